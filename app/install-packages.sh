@@ -27,6 +27,7 @@ packages=(
     libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev
     libtiff-dev                                         # TIFF images
     libexpat1-dev                                       # Excel workbooks
+    libcurl4-openssl-dev ca-certificates                # downloading the pretrained backbone
     libzmq3-dev libsodium-dev                           # several PCs
     dataset-fashion-mnist fonts-noto-cjk
 )

@@ -28,7 +28,10 @@ gossip_engine_module(data
     MODULES gossip_core gossip_spec gossip_protocols)
 gossip_engine_module(nn nn/layers nn/kernels
     MODULES gossip_core gossip_spec gossip_data
-    LIBRARIES TBB::tbb gossip::dnnl)
+    LIBRARIES TBB::tbb gossip::dnnl nlohmann_json::nlohmann_json)
+gossip_engine_module(backbone
+    MODULES gossip_core gossip_spec gossip_data gossip_nn
+    LIBRARIES CURL::libcurl gossip::sodium TBB::tbb)
 gossip_engine_module(metrics
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn
     LIBRARIES gossip::gsl)
@@ -40,17 +43,17 @@ gossip_engine_module(run_store
             gossip_scenario
     LIBRARIES nlohmann_json::nlohmann_json spdlog::spdlog)
 gossip_engine_module(model_io
-    MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_metrics gossip_scenario
+    MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_backbone gossip_metrics gossip_scenario
     LIBRARIES gossip::onnx nlohmann_json::nlohmann_json)
 gossip_engine_module(cluster
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
     LIBRARIES TBB::tbb)
 gossip_engine_module(run
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
-            gossip_scenario gossip_run_store gossip_model_io gossip_cluster)
+            gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster)
 gossip_engine_module(distributed distributed/transport distributed/session distributed/node
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
-            gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run
+            gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run
     LIBRARIES gossip::zeromq nlohmann_json::nlohmann_json)
 gossip_engine_module(experiment experiment/study
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_nn gossip_metrics gossip_scenario
@@ -71,7 +74,7 @@ add_library(gossip_engine INTERFACE)
 target_link_libraries(gossip_engine INTERFACE
     gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
     gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run gossip_export gossip_distributed
-    gossip_experiment gossip_lesson gossip_report)
+    gossip_backbone gossip_experiment gossip_lesson gossip_report)
 
 # The Python script that is written beside every exported model is compiled into the program.
 file(READ model_io/predict.py predict_script)

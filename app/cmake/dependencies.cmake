@@ -2,6 +2,7 @@
 # Finds the third-party libraries other than Qt. app/install-packages.sh lists their Debian packages.
 # This file is also installed: GossipLabConfig.cmake runs it in the projects that use the engine.
 
+find_package(CURL REQUIRED)
 find_package(Eigen3 REQUIRED NO_MODULE)
 find_package(EXPAT REQUIRED)
 find_package(fmt REQUIRED)
@@ -38,6 +39,7 @@ target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
 gossip_import_library(zip zip.h zip)
 
 gossip_import_library(gsl gsl/gsl_cdf.h gsl gslcblas)
+gossip_import_library(sodium sodium.h sodium)
 gossip_import_library(utf8proc utf8proc.h utf8proc)
 gossip_import_library(xlsxwriter xlsxwriter.h xlsxwriter)
 gossip_import_library(zeromq zmq.h zmq sodium)

@@ -9,7 +9,7 @@
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
-#include "datasets/io/standard_folders.h"
+#include <gossip/core/standard_folders.h>
 
 #include <gossip/core/string_utils.h>
 #include <gossip/scenario/data_path.h>

@@ -6,7 +6,7 @@
 #include <gossip/core/result.h>
 #include <gossip/data/data_outline.h>
 #include <gossip/data/dataset.h>
-#include <gossip/spec/dataset_spec.h>
+#include <gossip/spec/scenario.h>
 
 #include <functional>
 #include <string>
@@ -48,6 +48,10 @@ int trainingCount(const DatasetSpec& spec);
 /// validated; an error is one sentence that names the file.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress = {});
+
+/// Loads everything that training \p scenario needs: its dataset and, with `model.backbone`, the features.
+/// Threading: blocks, so do not call it on the GUI thread.
+Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress = {});
 
 /// Tells what load() would use, without building the samples. It lists images and decodes a few, or reads a table. It
 /// fails only if load() fails too. The outline of IDX and CIFAR files at `dataset.path` is empty, because no setting

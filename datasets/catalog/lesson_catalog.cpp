@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/lesson_catalog.h"
 
-#include "datasets/io/standard_folders.h"
+#include <gossip/core/standard_folders.h>
 
 #include <gossip/core/process.h>
 #include <gossip/core/string_utils.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/frozen_test_set.h"
 
-#include "datasets/io/standard_folders.h"
+#include <gossip/core/standard_folders.h>
 
 #include <gossip/core/atomic_file.h>
 

@@ -154,6 +154,9 @@ Program trainingProgram(CompiledNet& impl, const Layers& layers)
 {
     ProgramBuilder builder(impl.engine, Pass::training, impl.operandType, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
+    if (impl.options.isFrozen) {
+        return {};  // The forward pass was built only because it lays out the parameters.
+    }
     Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights, impl.options.labelSmoothing);
     const auto first = std::find_if(layers.begin(), layers.end(),
                                     [](const IndexedLayer& placed) { return placed.layer->hasParameters(); });
@@ -224,6 +227,8 @@ double drawInitialValue(const ParameterView& view, RandomStream& random)
         return 1.0 / std::sqrt(double(view.fanIn)) * (2.0 * random.uniform() - 1.0);
     case Initialization::he:
         return std::sqrt(2.0 / double(view.fanIn)) * random.normal();
+    case Initialization::ones:
+        return 1.0;
     case Initialization::zeros:
         break;
     }
@@ -255,7 +260,8 @@ Net::~Net() = default;
 
 Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
 {
-    const Result<std::vector<LayerShape>> shapes = layerShapes(options.layers, options.input);
+    const Result<std::vector<LayerShape>> shapes =
+        (options.isFrozen ? extractorShapes : layerShapes)(options.layers, options.input);
     GOSSIP_TRY(shapes);
     GOSSIP_TRY(checkBatches(options, *shapes));
     try {

@@ -37,6 +37,9 @@ struct NetOptions {
     Precision precision = Precision::f32;
     std::vector<float> classWeights = {};  ///< Training loss weight of each class. If empty, all weights are 1.
     double labelSmoothing = 0.0;           ///< See TrainingSpec.
+    /// A frozen network is only used for inference. It may end with any layer, whose output ExecutionSlot::infer()
+    /// returns.
+    bool isFrozen = false;
 };
 
 /// A network compiled for fixed batch sizes: oneDNN primitives and the layout of the parameters, but no values.

@@ -25,11 +25,6 @@ std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers
         return error(GOSSIP_TEXT("model.layers has %1 entries; it must have between 1 and %2."),
                      {std::to_string(layers.size()), std::to_string(kMaxLayers)});
     }
-    if (layers.back().kind != LayerKind::linear) {
-        return error(
-            GOSSIP_TEXT("model.layers ends with a %1 layer; the last layer must be linear, with one output per class."),
-            {descriptorOf(layers.back().kind).name});
-    }
     if (input.channels < 1 || input.height < 1 || input.width < 1 || input.size() > kMaxActivations) {
         return error(GOSSIP_TEXT("Images of %1 × %2 pixels with %3 channels cannot be used; an image must have at "
                                  "least one pixel and at most %4 values."),
@@ -42,6 +37,16 @@ std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers
 }  // namespace
 
 Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers, const ImageShape& input)
+{
+    if (!layers.empty() && layers.back().kind != LayerKind::linear) {
+        return error(
+            GOSSIP_TEXT("model.layers ends with a %1 layer; the last layer must be linear, with one output per class."),
+            {descriptorOf(layers.back().kind).name});
+    }
+    return extractorShapes(layers, input);
+}
+
+Result<std::vector<LayerShape>> extractorShapes(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
     if (auto failure = checkLayerListAndInput(layers, input)) {
         return *failure;

@@ -207,7 +207,8 @@ void addModelKeys(Keys& keys)
         "model.id", modelIds(), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The neural network that each worker trains.")},
         [](const Scenario& s) { return s.model.id; },
         [](Scenario& s, const std::string& choice) {
-            s.model = {choice, {}};
+            s.model.id = choice;
+            s.model.layers.clear();
         });
     id.write = [](const Scenario& s) {
         return s.model.layers.empty() ? Json(s.model.id) : Json(Json::value_t::discarded);
@@ -218,7 +219,8 @@ void addModelKeys(Keys& keys)
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::vector<LayerSpec>> layers = readLayers(json, "model.layers");
             GOSSIP_TRY(layers);
-            s.model = {"", *layers};
+            s.model.id.clear();
+            s.model.layers = *layers;
             return {};
         }));
 }

@@ -9,6 +9,8 @@
 
 namespace gossip {
 
+struct Backbone;
+
 /// The shape of one image: channels × height × width.
 struct ImageShape {
     int channels = 1;
@@ -52,7 +54,13 @@ struct Dataset {
     std::string labelColumn = {};
     /// Tables only: for each of `train.values`, whether it replaces a missing number.
     std::vector<bool> isImputed = {};
-    bool has16BitImages = false;  ///< User datasets only.
+    bool has16BitImages = false;                    ///< User datasets only.
+    std::shared_ptr<const Backbone> backbone = {};  ///< The backbone that computed `features`; null without them.
+    /// The features of every image, as a table with the same splits, order and labels; see addFeatures().
+    std::shared_ptr<const Dataset> features = {};
+
+    /// Returns what the trained layers read: the features if there is a backbone, and otherwise the samples themselves.
+    [[nodiscard]] const Dataset& modelInputs() const { return features ? *features : *this; }
 };
 
 using DatasetPtr = std::shared_ptr<const Dataset>;

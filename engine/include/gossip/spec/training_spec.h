@@ -19,13 +19,17 @@ enum class LayerKind {
     subtractMean,
     globalAveragePool,
     globalMaxPool,
-    globalAverageMaxPool
+    globalAverageMaxPool,
+    groupNorm,
+    frozenBatchNorm,
+    residual
 };
 /// The initial values of a layer's parameters.
 enum class Initialization {
     uniform,  ///< Weights and biases from U(±1/√fan_in), which is PyTorch's default.
     he,       ///< Weights from N(0, 2/fan_in) and zero biases (He et al., arXiv 1502.01852, equation 10).
-    zeros
+    zeros,
+    ones  ///< For the scale of a normalization. A scenario cannot choose it.
 };
 enum class ClassWeights { none, balanced, byName };
 enum class Schedule { constant, step, cosine, linear, wsd };
@@ -36,13 +40,15 @@ enum class Sampling { shuffle, balanced };
 struct LayerSpec {
     LayerKind kind = LayerKind::linear;
     int units = 0;       ///< Linear: number of outputs.
-    int filters = 0;     ///< Convolution: number of output channels.
+    int filters = 0;     ///< Convolution and residual block: number of output channels.
     int kernel = 0;      ///< Convolution and pooling: side of the square window, in pixels.
-    int stride = 1;      ///< Convolution and pooling. For pooling, 0 or a missing key means the kernel size.
+    int stride = 1;      ///< For pooling, 0 or a missing key means the kernel size.
     int padding = 0;     ///< Convolution and pooling: pixels added on each side.
     double rate = 0.5;   ///< Dropout: fraction of values that are dropped.
     double share = 1.0;  ///< Mean subtraction: fraction of each image's mean that is subtracted.
-    Initialization init = Initialization::uniform;  ///< Linear and convolution.
+    Initialization init = Initialization::uniform;  ///< Linear, convolution and residual block.
+    /// Group normalization: the number of channel groups. In a residual block, 0 selects frozen batch normalization.
+    int groups = 0;
     bool operator==(const LayerSpec&) const = default;
 };
 
@@ -50,6 +56,12 @@ struct LayerSpec {
 struct ModelSpec {
     std::string id = "lenet5";      ///< A built-in model. Empty if `layers` is given.
     std::vector<LayerSpec> layers;  ///< The last linear layer must have one output per class.
+    /// A frozen feature extractor: the id of a pretrained backbone, or the path of a safetensors file with its weights.
+    /// If it is set, `id` and `layers` describe the head, which is all that the workers train and exchange.
+    std::string backbone = {};
+    /// The path of the initial weights: a safetensors file, an exported model or a run folder. If empty, they are
+    /// random.
+    std::string init = {};
 };
 
 /// The learning rate schedule (`training.schedule`).
