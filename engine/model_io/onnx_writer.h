@@ -3,6 +3,7 @@
 
 #include "nn/layer_descriptor.h"
 
+#include <gossip/backbone/backbone.h>
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/inspection.h>
@@ -34,6 +35,8 @@ struct TrainedModel {
     InspectionRule inspection;  ///< Its good class is empty if there is no rule.
     /// For a partial model of a run on several PCs: the PCs that its final averaging did not include.
     std::vector<std::string> missingSites;
+    /// If it is set, `layers` are the head, `input` is features × 1 × 1, and `mean` and `deviation` are per feature.
+    BackbonePtr backbone;
 };
 
 /// Returns true if the dimensions and the number of the model's parameters are those of \p expected.
