@@ -267,7 +267,7 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
     try {
         auto impl = std::make_unique<Impl>();
         impl->options = options;
-        impl->classes = shapes->back().out.channels;
+        impl->classes = int(shapes->back().out.size());
         impl->operandType = operandTypeOf(options.precision);
         if (!supportsPrecision(options.precision)) {
             return error(GOSSIP_TEXT("training.precision: bf16 requires AVX-512, which this processor does not "

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/backbone/backbone.h>
+
+#include "backbone/feature_cache.h"
+#include "core/system_info.h"
+
+#include <gossip/nn/table_data.h>
+
+#include <tbb/parallel_for.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip {
+namespace {
+
+/// An image and the place for its features.
+struct FeatureJob {
+    std::span<const std::uint8_t> image;
+    std::span<float> features;
+};
+
+/// Makes room for the features in \p table and returns the images that are not in the cache.
+std::vector<FeatureJob> readCachedFeatures(const Dataset& images, const FeatureCache& cache, Dataset& table)
+{
+    const std::size_t pixels = images.shape.size();
+    const std::size_t features = table.shape.size();
+    std::vector<FeatureJob> missing;
+    for (const auto split : {&Dataset::train, &Dataset::validation, &Dataset::test}) {
+        LabeledSamples& rows = table.*split;
+        rows.labels = (images.*split).labels;
+        rows.values.resize(rows.count() * features);
+        for (std::size_t i = 0; i < rows.count(); ++i) {
+            const FeatureJob job{std::span((images.*split).pixels).subspan(i * pixels, pixels),
+                                 std::span(rows.values).subspan(i * features, features)};
+            if (!cache.read(job.image, job.features)) {
+                missing.push_back(job);
+            }
+        }
+    }
+    return missing;
+}
+
+}  // namespace
+
+Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const BackboneProgress& progress)
+{
+    if (isTable(dataset)) {
+        return error(GOSSIP_TEXT("model.backbone applies only to images, but the data is a table; remove it"));
+    }
+    const auto extractor = FeatureExtractor::compile(*backbone, dataset.shape);
+    GOSSIP_TRY(extractor);
+    Dataset table;
+    table.shape = {(*extractor)->featureCount(), 1, 1};
+    table.classNames = dataset.classNames;
+    const FeatureCache cache(*backbone, dataset.shape);
+    const std::vector<FeatureJob> jobs = readCachedFeatures(dataset, cache, table);
+
+    const std::size_t perReport = 8 * std::size_t(platform::coreCount());
+    for (std::size_t first = 0; first < jobs.size(); first += perReport) {
+        if (progress && !progress(double(first) / double(jobs.size()))) {
+            return error(GOSSIP_TEXT("Loading the dataset was canceled"));
+        }
+        tbb::parallel_for(first, std::min(first + perReport, jobs.size()), [&](std::size_t i) {
+            (*extractor)->extract(jobs[i].image, jobs[i].features);
+            cache.write(jobs[i].image, jobs[i].features);
+        });
+    }
+    if (!jobs.empty()) {
+        cache.trim();
+    }
+    dataset.backbone = backbone;
+    dataset.features = std::make_shared<const Dataset>(std::move(table));
+    return {};
+}
+
+}  // namespace gossip
