@@ -34,8 +34,11 @@ std::string weightsChecksum(std::string_view bytes);
 /// Returns the file of the backbone in the user's or the system's data folder, or an empty string if it is not
 /// installed.
 std::string installedPath(const PretrainedBackbone& backbone);
+/// Reads the installed file and returns whether it has the right checksum.
+bool isInstalledIntact(const PretrainedBackbone& backbone);
 
-/// Returns the address of the weights. The environment variable HF_ENDPOINT replaces https://huggingface.co.
+/// Returns the address of the weights for display, without a user name or password. The environment variable
+/// HF_ENDPOINT replaces https://huggingface.co.
 std::string downloadUrl(const PretrainedBackbone& backbone);
 
 /// Downloads the weights, verifies their checksum and installs them in the user's data folder. It blocks. If it fails
