@@ -50,6 +50,7 @@ int dispatch(int argc, char** argv)
     addCostCommand(app, exitCode);
     addReportCommand(app, exitCode);
     addDataCommand(app, exitCode);
+    addModelsCommand(app, exitCode);
     addPredictCommand(app, exitCode);
     addExportCommand(app, exitCode);
     addShowCommand(app, exitCode);

@@ -280,7 +280,9 @@ void addListCommand(CLI::App& app, int& exitCode)
     list->add_flag("--json", arguments->json, "Print JSON");
     list->footer(
         "list keys shows the keys that take a single value. The keys under protocol and topology are listed with their "
-        "protocol or topology; lists such as faults and workers.speed are described in the manual.\n\nExamples:\n  "
+        "protocol or topology; lists such as faults and workers.speed are described in the manual. "
+        "list models shows the architectures for model.id; for pretrained backbones, see gossiplab-cli "
+        "models.\n\nExamples:\n  "
         "gossiplab-cli list "
         "scenarios\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
     list->callback([arguments, &exitCode] { exitCode = listCommand(*arguments); });

@@ -53,4 +53,13 @@ bool isStderrTerminal()
 #endif
 }
 
+bool canAskUser()
+{
+#ifdef _WIN32
+    return _isatty(0) != 0 && isStderrTerminal();
+#else
+    return isatty(STDIN_FILENO) != 0 && isStderrTerminal();
+#endif
+}
+
 }  // namespace gossip::cli

@@ -13,4 +13,7 @@ bool stopRequested();
 /// Returns true if stderr is a terminal, where a progress line can be rewritten in place.
 bool isStderrTerminal();
 
+/// Returns true if stdin and stderr are terminals, so that the user can be asked a question.
+bool canAskUser();
+
 }  // namespace gossip::cli

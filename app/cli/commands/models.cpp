@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/common/output.h"
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
+#include "cli/shared_options.h"
+#include "cli/status_line.h"
+
+#include <gossip/backbone/pretrained.h>
+#include <gossip/core/format.h>
+#include <gossip/core/string_utils.h>
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <iostream>
+#include <memory>
+#include <string>
+
+namespace gossip::cli {
+namespace {
+
+/// Arguments of the `models` command.
+struct ModelsArguments {
+    std::string action;  ///< "download", "install", or empty for the list.
+    std::string backbone = kDefaultBackbone;
+    std::string file;
+    bool yes = false;
+    bool quiet = false;
+    bool json = false;
+};
+
+/// Formats a fact that is not wrapped, so that it can be copied.
+std::string backboneFactLine(const std::string& label, const std::string& text)
+{
+    return padded("  " + label, 12) + text + "\n";
+}
+
+/// Formats what the user must see before downloading.
+std::string backboneText(const PretrainedBackbone& backbone)
+{
+    return backbone.id + " (" + backbone.label + ")\n" + backboneFactLine("Size", formatBytes(double(backbone.bytes))) +
+           backboneFactLine("Source", downloadUrl(backbone)) + labeledText("  License", backbone.licenseNote, 12);
+}
+
+int listBackbones(bool asJson)
+{
+    auto list = nlohmann::ordered_json::array();
+    std::string text;
+    for (const PretrainedBackbone& backbone : pretrainedBackbones()) {
+        const std::string path = installedPath(backbone);
+        const std::string status = path.empty()                  ? "not installed"
+                                   : isInstalledIntact(backbone) ? "installed"
+                                                                 : "damaged";
+        list.push_back({{"id", backbone.id},
+                        {"label", backbone.label},
+                        {"bytes", backbone.bytes},
+                        {"source", downloadUrl(backbone)},
+                        {"sha256", backbone.checksum},
+                        {"license", backbone.licenseNote},
+                        {"status", status},
+                        {"path", path.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(path)}});
+        const std::string remedy = status == "installed" ? "" : "; run gossiplab-cli models download " + backbone.id;
+        text += backboneText(backbone) + backboneFactLine("Status", status + remedy) +
+                (path.empty() ? "" : backboneFactLine("File", path));
+    }
+    return printOutput(asJson ? list.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n" : text);
+}
+
+bool userConfirmsDownload()
+{
+    std::cerr << "Download it? [y/N] " << std::flush;
+    std::string answer;
+    std::getline(std::cin, answer);
+    answer = toLowerAscii(answer);
+    return answer == "y" || answer == "yes";
+}
+
+int printInstalled(const PretrainedBackbone& backbone)
+{
+    return printOutput(backbone.id + " is installed: " + installedPath(backbone) + "\n");
+}
+
+int downloadModel(const PretrainedBackbone& backbone, const ModelsArguments& arguments)
+{
+    if (isInstalledIntact(backbone)) {
+        return printInstalled(backbone);
+    }
+    std::cerr << backboneText(backbone);
+    if (const std::string damaged = installedPath(backbone); !damaged.empty()) {
+        std::cerr << damaged << " is damaged and must be downloaded again.\n";
+    }
+    // A script cannot answer, and whoever wrote it has asked for the download.
+    if (!arguments.yes && canAskUser() && !userConfirmsDownload()) {
+        return printDiagnostic("Nothing was downloaded", kExitFailed);
+    }
+    installSignalHandlers();
+    StatusLine status(isStderrTerminal());
+    const auto total = double(backbone.bytes);
+    const Result<void> downloaded = downloadBackbone(backbone, [&](double share) {
+        if (!arguments.quiet) {
+            status.show("Downloading: " + formatBytesIn(share * total, byteUnit(total)) + " of " + formatBytes(total));
+        }
+        return !stopRequested();
+    });
+    status.clear();
+    if (downloaded) {
+        return printInstalled(backbone);
+    }
+    printDiagnostic(downloaded.error().str(), kExitFailed);
+    if (!stopRequested()) {
+        std::cerr << "If this PC has no internet access, download the source above on another PC, copy it here and "
+                     "run:\n  gossiplab-cli models install "
+                  << backbone.id << " model.safetensors\n";
+    }
+    return kExitFailed;
+}
+
+int installModel(const PretrainedBackbone& backbone, const std::string& file)
+{
+    std::cerr << backboneText(backbone);
+    const Result<void> installed = installBackbone(backbone, file);
+    return installed ? printInstalled(backbone) : printDiagnostic(installed.error().str(), kExitFailed);
+}
+
+/// Lists, downloads or installs pretrained backbones. Returns the exit code.
+int modelsCommand(const ModelsArguments& arguments)
+{
+    if (arguments.action.empty()) {
+        return listBackbones(arguments.json);
+    }
+    if (arguments.json) {
+        return printDiagnostic("--json applies only to the list of backbones", kExitBadInput);
+    }
+    const PretrainedBackbone* backbone = findPretrainedBackbone(arguments.backbone);
+    if (backbone == nullptr) {
+        return printDiagnostic("There is no pretrained backbone named \"" + arguments.backbone +
+                                   "\"; gossiplab-cli models lists them",
+                               kExitBadInput);
+    }
+    if (arguments.action == "download") {
+        return arguments.file.empty() ? downloadModel(*backbone, arguments)
+                                      : printDiagnostic("download takes no file; use models install", kExitBadInput);
+    }
+    return arguments.file.empty()
+               ? printDiagnostic("Give the downloaded file: gossiplab-cli models install " + backbone->id + " FILE",
+                                 kExitBadInput)
+               : installModel(*backbone, arguments.file);
+}
+
+}  // namespace
+
+void addModelsCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<ModelsArguments>();
+    CLI::App* models = app.add_subcommand("models", "List, download or install pretrained backbones");
+    models
+        ->add_option("ACTION", arguments->action,
+                     "download, or install (from a file, for a PC without internet access); without it, the backbones "
+                     "are listed")
+        ->type_name("")
+        ->check(CLI::IsMember({"download", "install"}).description(""));
+    models->add_option("BACKBONE", arguments->backbone, "The backbone's name (default: " + arguments->backbone + ")");
+    models->add_option("FILE", arguments->file, "install: the file that was downloaded on another PC");
+    models->add_flag("-y,--yes", arguments->yes, "Download without asking, as when there is no terminal");
+    addQuietFlag(*models, arguments->quiet);
+    models->add_flag("--json", arguments->json, "Print the list as JSON");
+    models->footer("A backbone (model.backbone) is a pretrained network that lets you train with few images. For the "
+                   "architectures that you can train (model.id), see gossiplab-cli list models.\n\n"
+                   "download is the only command that uses the internet. It honors HF_ENDPOINT, HTTPS_PROXY, NO_PROXY "
+                   "and SSL_CERT_FILE.\n\n"
+                   "Examples:\n  gossiplab-cli models\n  gossiplab-cli models download resnet18\n"
+                   "  gossiplab-cli models install resnet18 /media/usb/model.safetensors");
+    models->callback([arguments, &exitCode] { exitCode = modelsCommand(*arguments); });
+}
+
+}  // namespace gossip::cli
