@@ -24,8 +24,8 @@ gossip_datasets_module(images images/lists
             gossip_datasets_folders
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(import
-    MODULES gossip_core gossip_spec gossip_data gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io
-            gossip_datasets_tables gossip_datasets_folders gossip_datasets_images
+    MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_backbone gossip_metrics gossip_scenario
+            gossip_datasets_common gossip_datasets_io gossip_datasets_tables gossip_datasets_folders gossip_datasets_images
     LIBRARIES PNG::PNG ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(catalog
     MODULES gossip_core gossip_spec gossip_data gossip_backbone gossip_scenario gossip_lesson gossip_datasets_common

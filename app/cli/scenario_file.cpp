@@ -139,14 +139,20 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
         return DatasetPtr{};
     }
     StatusLine status(isStderrTerminal());
-    const datasets::LoadProgress progress = [&](double share) {
-        if (!quiet && status.onTerminal()) {
-            status.show("Loading the dataset: " + formatPercent(share));
-        }
-        return !stopRequested();
+    const auto progressOf = [&](const std::string& task) {
+        return [&, task](double share) {
+            if (!quiet && status.onTerminal()) {
+                status.show(task + ": " + formatPercent(share));
+            }
+            return !stopRequested();
+        };
     };
+    const datasets::LoadProgress progress = progressOf("Loading the dataset");
     Result<DatasetPtr> data = warnings == DataWarnings::print ? loadAndWarn(scenario.dataset, progress, status)
                                                               : datasets::load(scenario.dataset, progress);
+    if (data) {
+        data = datasets::withFeatures(*data, scenario.model, progressOf("Computing features"));
+    }
     status.clear();
     if (data) {
         if (const Result<void> kept = datasets::freezeTestSet(scenario.dataset, **data); !kept) {

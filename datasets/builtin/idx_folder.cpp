@@ -54,15 +54,6 @@ std::map<std::string, IdxFilePaths> listIdxFiles(const fs::path& folder)
     return sets;
 }
 
-/// Returns a callback that maps 0–1 to the range \p from to \p to of \p progress.
-LoadProgress progressSubrange(const LoadProgress& progress, double from, double to)
-{
-    if (!progress) {
-        return {};
-    }
-    return [&progress, from, to](double share) { return progress(from + (to - from) * share); };
-}
-
 struct IdxSplit {
     ImageShape shape;
     LabeledSamples images;

@@ -9,6 +9,7 @@
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
+#include <gossip/backbone/backbone.h>
 #include <gossip/core/standard_folders.h>
 
 #include <gossip/core/string_utils.h>
@@ -441,6 +442,31 @@ Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
         return why;
     }
     return std::make_shared<const Dataset>(std::move(loaded->data));
+}
+
+Result<DatasetPtr> withFeatures(const DatasetPtr& dataset, const ModelSpec& model, const LoadProgress& progress)
+try {
+    const Result<BackbonePtr> backbone = model.backbone.empty() ? BackbonePtr() : loadBackbone(model.backbone);
+    GOSSIP_TRY(backbone);
+    const auto checksumOf = [](const BackbonePtr& each) { return each ? each->checksum : std::string(); };
+    if (checksumOf(*backbone) == checksumOf(dataset->backbone)) {
+        return dataset;
+    }
+    const auto copy = std::make_shared<Dataset>(*dataset);
+    copy->backbone = nullptr;
+    copy->features = nullptr;
+    GOSSIP_TRY(*backbone ? addFeatures(*copy, *backbone, progress) : Result<void>());
+    return DatasetPtr(copy);
+} catch (const std::bad_alloc&) {
+    return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
+}
+
+Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress)
+{
+    const double ofImages = scenario.model.backbone.empty() ? 1.0 : 0.1;  // The features take much longer.
+    const Result<DatasetPtr> dataset = load(scenario.dataset, progressSubrange(progress, 0.0, ofImages));
+    GOSSIP_TRY(dataset);
+    return withFeatures(*dataset, scenario.model, progressSubrange(progress, ofImages, 1.0));
 }
 
 }  // namespace gossip::datasets

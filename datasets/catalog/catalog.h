@@ -49,6 +49,11 @@ int trainingCount(const DatasetSpec& spec);
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress = {});
 
+/// Returns \p dataset with the features that `model.backbone` computes, or without any if there is no backbone. That is
+/// a copy unless it has them already.
+/// Threading: blocks, so do not call it on the GUI thread.
+Result<DatasetPtr> withFeatures(const DatasetPtr& dataset, const ModelSpec& model, const LoadProgress& progress = {});
+
 /// Loads everything that training \p scenario needs: its dataset and, with `model.backbone`, the features.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress = {});

@@ -10,6 +10,15 @@ namespace gossip::datasets {
 /// Progress callback, called with a fraction from 0 to 1 while loading. It returns false to cancel.
 using LoadProgress = std::function<bool(double share)>;
 
+/// Returns a callback that maps 0–1 to the range \p from to \p to of \p progress.
+inline LoadProgress progressSubrange(const LoadProgress& progress, double from, double to)
+{
+    if (!progress) {
+        return {};
+    }
+    return [&progress, from, to](double share) { return progress(from + (to - from) * share); };
+}
+
 /// Returns the error that reports cancellation by the progress callback.
 inline Error loadCancelled()
 {

@@ -3,11 +3,14 @@
 
 #include "datasets/import/import.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/core/utf8.h>
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/inspection.h>
+#include <gossip/nn/table_data.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -74,13 +77,21 @@ AugmentSpec proposedAugmentation(const ImageShape& shape)
     return augment;
 }
 
-/// Sets the number of steps and how often the workers gossip and are evaluated. The budget is in steps because a small
-/// dataset needs about as many steps as a large one, and therefore far more epochs.
-void proposeBudget(Scenario& scenario, std::size_t samples)
+/// Returns the number of steps per worker. The budget is in steps because a small dataset needs about as many steps as
+/// a large one, and therefore far more epochs.
+std::size_t proposedSteps(const Scenario& scenario, std::size_t samples)
 {
     constexpr std::size_t kMinStepsPerWorker = 1000;
     constexpr std::size_t kMaxStepsPerWorker = 2000;
     constexpr std::size_t kEpochs = 10;  // Decides between the two limits.
+    const std::size_t stepsForEpochs =
+        kEpochs * samples / std::size_t(scenario.training.batch * scenario.workers.count);
+    return stepsForEpochs > kMinStepsPerWorker ? kMaxStepsPerWorker : kMinStepsPerWorker;
+}
+
+/// Sets the length of the training to \p steps per worker, and how often the workers gossip and are evaluated.
+void setBudget(Scenario& scenario, std::size_t steps)
+{
     constexpr double kPushesPerWorker = 500.0;
     constexpr double kEvaluations = 20.0;
     constexpr double kStepMs = 10.0;  // In simulated time.
@@ -88,14 +99,26 @@ void proposeBudget(Scenario& scenario, std::size_t samples)
     // one site twice the sum-weight of another, whose classes then lose.
     constexpr double kStepJitter = 0.2;
 
-    const auto workers = std::size_t(scenario.workers.count);
-    const std::size_t stepsForEpochs = kEpochs * samples / (std::size_t(scenario.training.batch) * workers);
-    const std::size_t steps = stepsForEpochs > kMinStepsPerWorker ? kMaxStepsPerWorker : kMinStepsPerWorker;
-    scenario.stop = {.steps = steps * workers};
+    scenario.stop = {.steps = steps * std::size_t(scenario.workers.count)};
     scenario.protocol.parameters["probability"] = kPushesPerWorker / double(steps);
     scenario.workers.stepMs = kStepMs;
     scenario.workers.stepJitter = kStepJitter;
     scenario.evaluation.everyS = double(steps) * kStepMs / 1000.0 / kEvaluations;
+}
+
+/// Keeps the most frequent image size, unless that is more than the backbone was trained on or the features of so many
+/// images would take several minutes.
+void proposeBackboneImageSize(ImportSpec& import, const ImportReport& report)
+{
+    constexpr std::size_t kMany = 5000;
+    constexpr int kMinSide = 16;
+    const double squareSide = report.samples.size() > kMany ? 128.0 : 224.0;
+    const double height = report.sizes.front().height;
+    const double width = report.sizes.front().width;
+    const double scale =
+        std::min({1.0, squareSide / std::sqrt(height * width), 2.0 * squareSide / std::max(height, width)});
+    import.height = std::max(kMinSide, int(std::lround(scale * height)));
+    import.width = std::max(kMinSide, int(std::lround(scale * width)));
 }
 
 Metric proposedMetric(const ImportReport& report)
@@ -165,10 +188,24 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
     scenario.protocol.id = "gosgd-rr";
     scenario.network = base.network;
     scenario.network.compression = Compression::int8;
-    proposeBudget(scenario, data.train.count());
+    setBudget(scenario, proposedSteps(scenario, data.train.count()));
 
     scenario.evaluation.goal = 0.0;
     scenario.evaluation.metric = proposedMetric(report);
+    return scenario;
+}
+
+Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
+{
+    constexpr std::size_t kStepsPerWorker = 500;
+    Scenario scenario = std::move(fromScratch);
+    if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
+        proposeBackboneImageSize(scenario.dataset.import, report);
+    }
+    scenario.model = {.id = kDefaultHead, .layers = {}, .backbone = kDefaultBackbone};
+    scenario.training.augment = {};
+    scenario.training.learningRate = 0.01;
+    setBudget(scenario, kStepsPerWorker);
     return scenario;
 }
 

@@ -51,6 +51,7 @@ Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const Ba
     const auto extractor = FeatureExtractor::compile(*backbone, dataset.shape);
     GOSSIP_TRY(extractor);
     Dataset table;
+    table.id = backbone->checksum;
     table.shape = {(*extractor)->featureCount(), 1, 1};
     table.classNames = dataset.classNames;
     const FeatureCache cache(*backbone, dataset.shape);

@@ -73,7 +73,7 @@ public:
 
     float compute(std::span<const float> x, nn::ExecutionSlot* slot) override
     {
-        const LabeledSamples& train = m_data->dataset->train;
+        const LabeledSamples& train = m_data->dataset->modelInputs().train;
         if (m_augmenter) {
             (*m_augmenter)(train, m_images, m_augmentations, m_data->scaling, slot->trainingInput());
         } else {

@@ -11,7 +11,8 @@ namespace gossip::data {
 namespace {
 
 constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, height and width"), GOSSIP_TEXT("classes"),
-                                        GOSSIP_TEXT("training data"), GOSSIP_TEXT("test data")};
+                                        GOSSIP_TEXT("training data"), GOSSIP_TEXT("test data"),
+                                        GOSSIP_TEXT("backbone")};
 
 /// Formats a count and a checksum, e.g. "60000 (CRC 0a1b2c3d)".
 std::string formatCountAndChecksum(std::size_t count, std::uint32_t sum)
@@ -45,6 +46,9 @@ DatasetFingerprint::DatasetFingerprint(const Dataset& dataset)
                     std::to_string(shape.width),
                 formatCountAndChecksum(dataset.classNames.size(), checksum(names)), fingerprintOfSplit(dataset.train),
                 fingerprintOfSplit(dataset.test)};
+    if (dataset.features) {  // The features themselves are rounded differently on other processors.
+        m_fields.push_back(dataset.features->id);
+    }
 }
 
 Result<void> DatasetFingerprint::verifyMatches(const DatasetFingerprint& current, const std::string& folder) const

@@ -70,7 +70,7 @@ Result<void> raceAgainstGoSgd()
     const Result<ExperimentPlan> plan =
         planComparison({.scenario = *scenario, .protocols = {"exponential-push", "gosgd", "isolated"}});
     GOSSIP_TRY(plan);
-    const auto load = [](const Scenario& run) { return datasets::load(run.dataset); };
+    const auto load = [](const Scenario& run) { return datasets::loadForTraining(run); };
     const Result<std::unique_ptr<Experiment>> race =
         Experiment::start(*plan, load, {.folder = defaultRunFolder(*scenario)});
     GOSSIP_TRY(race);

@@ -19,7 +19,7 @@ Result<void> runScenario()
 {
     const Result<Scenario> scenario = parseScenario(kScenario);
     GOSSIP_TRY(scenario);
-    const Result<DatasetPtr> dataset = datasets::load(scenario->dataset);
+    const Result<DatasetPtr> dataset = datasets::loadForTraining(*scenario);
     GOSSIP_TRY(dataset);
     // With RunOptions::folder, the run would also write its CSV files, checkpoints and model.
     const Result<std::unique_ptr<Run>> run = Run::start(*scenario, *dataset, RunOptions());

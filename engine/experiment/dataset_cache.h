@@ -35,6 +35,7 @@ public:
         Scenario loaded;
         loaded.workload = scenario.workload;
         loaded.dataset = scenario.dataset;
+        loaded.model.backbone = scenario.model.backbone;
         loaded.dataset.partition = {};
         loaded.dataset.labelNoise = 0.0;
         loaded.dataset.labelNoiseByWorker.clear();

@@ -30,7 +30,7 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
         return sizeof(float) * double(scenario.dimension);
     }
     if (dataset) {
-        const auto input = networkInputShape(scenario.training.augment, dataset->shape);
+        const auto input = networkInputShape(scenario.training.augment, dataset->modelInputs().shape);
         const auto layers =
             input ? resolveModel(scenario.model, *input, int(dataset->classNames.size())) : input.error();
         if (layers) {

@@ -37,6 +37,17 @@ std::string tabularModelNames()
     return names;
 }
 
+bool isTabularModel(const std::string& id)
+{
+    return std::ranges::any_of(models(),
+                               [&](const ModelInfo& model) { return model.id == id && supportsTabularData(model); });
+}
+
+bool augmentsImages(const AugmentSpec& augment)
+{
+    return augment.crop > 0 || augment.flip || data::needsAugmenter(augment);
+}
+
 }  // namespace
 
 Result<void> checkTableCompatibility(const Scenario& scenario)
@@ -48,16 +59,32 @@ Result<void> checkTableCompatibility(const Scenario& scenario)
                 "model.layers[%1] requires images, but the data is a table; use only linear, relu and dropout layers"),
             {std::to_string(sliding - layers.begin())});
     }
-    const bool known = std::any_of(models().begin(), models().end(), [&](const ModelInfo& model) {
-        return model.id == scenario.model.id && supportsTabularData(model);
-    });
-    if (layers.empty() && !known) {
+    if (layers.empty() && !isTabularModel(scenario.model.id)) {
         return error(GOSSIP_TEXT("model.id: %1 requires images, but the data is a table; use one of %2"),
                      {scenario.model.id, tabularModelNames()});
     }
-    const AugmentSpec& augment = scenario.training.augment;
-    if (augment.crop > 0 || augment.flip || data::needsAugmenter(augment)) {
+    if (augmentsImages(scenario.training.augment)) {
         return error(GOSSIP_TEXT("training.augment applies only to images, but the data is a table; remove it"));
+    }
+    return {};
+}
+
+Result<void> checkHeadCompatibility(const Scenario& scenario)
+{
+    const ModelSpec& model = scenario.model;
+    if (model.backbone.empty()) {
+        return {};
+    }
+    if (model.layers.empty() ? !isTabularModel(model.id) : std::ranges::any_of(model.layers, isSpatialLayer)) {
+        return error(
+            GOSSIP_TEXT("model.backbone: the model on top of a backbone reads features, not images. Set model.id "
+                        "to one of %1, or use only linear, relu and dropout layers."),
+            {tabularModelNames()});
+    }
+    if (augmentsImages(scenario.training.augment)) {
+        return error(
+            GOSSIP_TEXT("training.augment cannot be used with model.backbone, because the features of each image "
+                        "are computed only once. Remove one of them."));
     }
     return {};
 }

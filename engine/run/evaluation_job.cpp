@@ -14,7 +14,7 @@ EvaluationJob::EvaluationJob(std::shared_ptr<const nn::Net> net, std::shared_ptr
 
 std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& options)
 {
-    const Dataset& data = *m_data->dataset;
+    const Dataset& data = m_data->dataset->modelInputs();
     const std::span<const std::uint32_t> all = options.onValidation ? m_data->validationOrder : m_data->testOrder;
     const std::size_t wanted = options.samples == 0 ? all.size() : std::min(all.size(), std::size_t(options.samples));
     const std::size_t model = m_models.size();

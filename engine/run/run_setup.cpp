@@ -96,12 +96,28 @@ Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Da
     return placed;
 }
 
+/// Many features of a backbone are almost always zero. Divided by its own deviation, such a feature would reach values
+/// of several hundred on new images, so each variance is raised by a part of the mean variance.
+void raiseSmallDeviations(std::vector<float>& deviations)
+{
+    constexpr double kShare = 0.25;
+    const double meanVariance =
+        std::inner_product(deviations.begin(), deviations.end(), deviations.begin(), 0.0) / double(deviations.size());
+    for (float& deviation : deviations) {
+        deviation = float(std::sqrt(double(deviation) * double(deviation) + kShare * meanVariance));
+    }
+}
+
 /// Returns the input normalization: the scenario's if specified, else the one agreed between processes, else that
 /// measured on this dataset.
 Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share)
 {
+    const Dataset& inputs = dataset.modelInputs();
     data::Standardization scaling =
-        share.scaling.mean.empty() ? data::computeStandardization(dataset.train, dataset.shape) : share.scaling;
+        share.scaling.mean.empty() ? data::computeStandardization(inputs.train, inputs.shape) : share.scaling;
+    if (dataset.features) {
+        raiseSmallDeviations(scaling.deviation);
+    }
     if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
         return error(
             GOSSIP_TEXT("dataset.scaling: it has %1 entries but needs %2, one for each channel or input of the data"),
@@ -118,14 +134,18 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
                                                         std::vector<std::uint16_t> labels, const NodeShare& share)
 {
+    if (scenario.model.backbone.empty() != (dataset->features == nullptr)) {
+        return error(GOSSIP_TEXT("The data was loaded for another model.backbone than that of the scenario."));
+    }
+    const Dataset& inputs = dataset->modelInputs();
     GOSSIP_TRY(isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>());
     const auto classes = int(dataset->classNames.size());
     GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
     Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share);
     GOSSIP_TRY(scaling);
-    const auto window = networkInputShape(scenario.training.augment, dataset->shape);
+    const auto window = networkInputShape(scenario.training.augment, inputs.shape);
     GOSSIP_TRY(window);
-    data::BatchGatherer gather(dataset->shape, *window, *scaling);
+    data::BatchGatherer gather(inputs.shape, *window, *scaling);
     // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
     auto parts = partitionForWorkers(scenario, *dataset, share);
     GOSSIP_TRY(parts);

@@ -223,6 +223,18 @@ void addModelKeys(Keys& keys)
             s.model.layers = *layers;
             return {};
         }));
+    Key backbone = textKey(
+        "model.backbone", {0, 4096},
+        {GOSSIP_TEXT("Pretrained backbone"),
+         GOSSIP_TEXT(
+             "A frozen network that turns each image into features: resnet18, or the path of a safetensors file "
+             "with a ResNet-18. The workers then train and exchange only the model on top of it, the head. "
+             "Leave it empty to train from scratch.")},
+        [](auto& s) -> auto& { return s.model.backbone; });
+    backbone.write = [](const Scenario& s) {
+        return s.model.backbone.empty() ? Json(Json::value_t::discarded) : Json(s.model.backbone);
+    };
+    keys.push_back(backbone);
 }
 
 }  // namespace gossip::scenario

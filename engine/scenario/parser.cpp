@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/scenario/parser.h>
 
+#include <gossip/nn/table_data.h>
+
 #include "scenario/keys.h"
 #include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
@@ -35,6 +37,10 @@ Result<Scenario> readDocument(const Json& document)
     }
     if (const Json* stop = findValue(document, "stop"); stop == nullptr || stop->empty()) {
         scenario.stop = defaultStop(scenario.workload);
+    }
+    if (!scenario.model.backbone.empty() && scenario.model.layers.empty() &&
+        findValue(document, "model.id") == nullptr) {
+        scenario.model.id = kDefaultHead;
     }
     if (findValue(document, "workers.step_ms") == nullptr) {
         scenario.workers.stepMs = defaultStepMs(scenario.clock);

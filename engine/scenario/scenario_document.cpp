@@ -210,8 +210,9 @@ Result<void> overrideValue(Json& document, const std::string& path, const Json& 
         return {};
     }
     // A model is given by id or by layers, never both, so the new key replaces the old one.
-    if (path == "model.id" || path == "model.layers") {
-        document["model"] = Json::object();
+    if (const auto model = document.find("model");
+        model != document.end() && model->is_object() && (path == "model.id" || path == "model.layers")) {
+        model->erase(path == "model.id" ? "layers" : "id");
     }
     if (const auto overrides = document.find("protocol_overrides"); overrides != document.end()) {
         dropOverrides(*overrides, path, value);

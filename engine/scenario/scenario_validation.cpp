@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/scenario_validation.h"
 
+#include <gossip/nn/table_data.h>
+
 #include "network/network_trace.h"
 #include "scenario/compound_values.h"
 #include "scenario/json_document.h"
@@ -288,6 +290,7 @@ Result<void> checkCrossKeyConstraints(const Scenario& scenario)
     GOSSIP_TRY(checkClassHolders(scenario));
     GOSSIP_TRY(checkLabelNoise(scenario));
     GOSSIP_TRY(checkSplit(scenario.dataset.split));
+    GOSSIP_TRY(checkHeadCompatibility(scenario));
     GOSSIP_TRY(checkClock(scenario));
     GOSSIP_TRY(checkTopologyAndNetwork(scenario));
     GOSSIP_TRY(scenario.clock == Clock::distributed ? checkDistributed(scenario) : Result<void>());

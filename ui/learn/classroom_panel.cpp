@@ -179,7 +179,7 @@ void ClassroomPanel::runExperiments(int seeds, const WithAnswers& use)
     const gossip::AnswerOptions options{
         .load =
             [stop](const gossip::Scenario& scenario) {
-                return datasets::load(scenario.dataset, [stop](double) { return !stop.stop_requested(); });
+                return datasets::loadForTraining(scenario, [stop](double) { return !stop.stop_requested(); });
             },
         .seeds = seeds,
         .progress = [this](double share) { m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); }); },

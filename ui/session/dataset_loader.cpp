@@ -48,6 +48,17 @@ gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::DatasetSpec
     return data;
 }
 
+gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::Scenario& scenario,
+                                                       const gossip::datasets::LoadProgress& progress)
+{
+    gossip::Result<gossip::DatasetPtr> data = load(scenario.dataset, progress);
+    GOSSIP_TRY(data);
+    data = gossip::datasets::withFeatures(*data, scenario.model, progress);
+    GOSSIP_TRY(data);
+    store(scenario.dataset, *data);
+    return data;
+}
+
 gossip::DatasetPtr DatasetLoader::cached(const gossip::DatasetSpec& spec)
 {
     const Lock lock(m_mutex);

@@ -21,7 +21,11 @@ public:
     /// \param progress  Called on the calling thread with the fraction loaded; returning false cancels loading.
     gossip::Result<gossip::DatasetPtr> load(const gossip::DatasetSpec& spec,
                                             const gossip::datasets::LoadProgress& progress);
-    /// Returns the cached dataset if it matches \p spec, otherwise null.
+    /// Loads the dataset of \p scenario with the features that its model needs.
+    gossip::Result<gossip::DatasetPtr> load(const gossip::Scenario& scenario,
+                                            const gossip::datasets::LoadProgress& progress);
+    /// Returns the cached dataset if it matches \p spec, otherwise null. It has the features that it was last loaded
+    /// with.
     [[nodiscard]] gossip::DatasetPtr cached(const gossip::DatasetSpec& spec);
     /// Caches a dataset that was loaded elsewhere. It must be what load() would return for \p spec.
     void store(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset);

@@ -86,7 +86,7 @@ gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& sto
         return !stop.stop_requested();
     };
     return [&from = data, report](const gossip::Scenario& scenario) {
-        return scenario.workload == gossip::Workload::training ? from.load(scenario.dataset, report)
+        return scenario.workload == gossip::Workload::training ? from.load(scenario, report)
                                                                : gossip::Result<gossip::DatasetPtr>(nullptr);
     };
 }

@@ -118,7 +118,7 @@ BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const
 {
     PreparedRun prepared;
     if (m_scenario.workload == gossip::Workload::training) {
-        const auto loaded = m_datasetLoader.load(m_scenario.dataset, [this, stop](double share) {
+        const auto loaded = m_datasetLoader.load(m_scenario, [this, stop](double share) {
             m_preparation.post([this, share] { Q_EMIT loadProgress(share); });
             return !stop.stop_requested();
         });
@@ -149,9 +149,9 @@ RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& option
         const auto isWanted = [&stop] { return !stop.stop_requested(); };
         GOSSIP_TRY(m_agent->start(m_scenario, isWanted, *m_startOptions));
         if (const gossip::SharedRun run = *m_agent->status().run; run.usesUserDataset) {
-            gossip::DatasetSpec agreed = run.scenario.dataset;
-            agreed.path = m_scenario.dataset.path;
-            agreed.import.exclude = m_scenario.dataset.import.exclude;
+            gossip::Scenario agreed = run.scenario;
+            agreed.dataset.path = m_scenario.dataset.path;
+            agreed.dataset.import.exclude = m_scenario.dataset.import.exclude;
             const auto loaded = m_datasetLoader.load(agreed, [&](double) { return isWanted(); });
             GOSSIP_TRY(loaded);
             dataset = *loaded;

@@ -26,7 +26,9 @@ gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& 
     const auto loaded = gossip::datasets::loadWithWarnings(scenario.dataset, progress);
     GOSSIP_TRY(loaded);
     loader.store(scenario.dataset, loaded->data);
-    return gossip::planStudy(scenario, loaded->data, gossip::datasets::warningsAboutResults(loaded->report));
+    const gossip::Result<gossip::DatasetPtr> data = loader.load(scenario, progress);
+    GOSSIP_TRY(data);
+    return gossip::planStudy(scenario, *data, gossip::datasets::warningsAboutResults(loaded->report));
 }
 
 }  // namespace

@@ -62,10 +62,12 @@ Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)
     GOSSIP_TRY(given);
     installSignalHandlers();  // Not earlier; see runCommand().
     const Scenario scenario = studyScenario(*given);
-    const Result<datasets::ImportResult> loaded =
-        datasets::loadWithWarnings(scenario.dataset, [](double) { return !stopRequested(); });
+    const auto isWanted = [](double) { return !stopRequested(); };
+    const Result<datasets::ImportResult> loaded = datasets::loadWithWarnings(scenario.dataset, isWanted);
     GOSSIP_TRY(loaded);
-    return planStudy(scenario, loaded->data, datasets::warningsAboutResults(loaded->report), arguments.seeds);
+    const Result<DatasetPtr> data = datasets::withFeatures(loaded->data, scenario.model, isWanted);
+    GOSSIP_TRY(data);
+    return planStudy(scenario, *data, datasets::warningsAboutResults(loaded->report), arguments.seeds);
 }
 
 int printStudy(const std::string& folder, const StudyArguments& arguments)

@@ -64,8 +64,9 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-/// Sets Dataset::backbone and Dataset::features. The features are computed on all cores and kept in the user's cache
-/// folder, so each image passes through the backbone only once. Fails for a table and if it is canceled.
+/// Sets Dataset::backbone and Dataset::features, whose id is the backbone's checksum. The features are computed on all
+/// cores and kept in the user's cache folder, so each image passes through the backbone only once. Fails for a table
+/// and if it is canceled.
 Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const BackboneProgress& progress = {});
 
 }  // namespace gossip
