@@ -9,6 +9,7 @@
 #include <tbb/enumerable_thread_specific.h>
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <utility>
 
@@ -119,8 +120,8 @@ struct FeatureExtractor::Impl {
 int backboneEnlargement(const ImageShape& images)
 {
     // The layers shrink an image 32-fold, so they would see almost nothing of a much smaller one.
-    constexpr int kSufficientSide = 128;
-    return std::max(1, kSufficientSide / std::max({images.height, images.width, 1}));
+    constexpr double kSufficientSide = 96.0;
+    return std::max(1, int(std::lround(kSufficientSide / std::max({images.height, images.width, 1}))));
 }
 
 FeatureExtractor::FeatureExtractor(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
