@@ -426,7 +426,7 @@ try {
     const BuiltInDataset* set = findBuiltInDataset(spec.id);
     const DatasetInfo info = set != nullptr ? set->describe(spec) : DatasetInfo();
     const double samples = info.trainCount * (1.0 + spec.split.validationShare) + info.testCount;
-    return DataOutline{.loadBytes = samples * double(info.shape.size())};
+    return DataOutline{.loadBytes = samples * double(info.shape.size()), .images = samples};
 } catch (const std::bad_alloc&) {
     return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
 } catch (const fs::filesystem_error& failure) {

@@ -35,7 +35,8 @@ Result<DataOutline> outlineImages(const ImageSource& source, const DatasetSpec& 
         hasGivenSplit || spec.split.kind == SplitKind::group ? 1.0 : spec.split.testShare + spec.split.validationShare;
     const Result<double> decoding = estimateDecodingBytes(*source.files, spec.import, copied);
     GOSSIP_TRY(decoding);
-    DataOutline outline{.loadBytes = *decoding + kImportBytesPerSample * double(files.size())};
+    DataOutline outline{.loadBytes = *decoding + kImportBytesPerSample * double(files.size()),
+                        .images = double(files.size())};
     for (const ColumnReport& column : source.columns) {
         addToOutline(outline, column.name, column.role);
     }

@@ -80,9 +80,10 @@ private:
 
 Result<std::string> readWeightsFile(const std::string& path)
 {
-    std::error_code unreadable;  // Only regular files are opened, because opening a pipe could block forever.
-    std::optional<std::string> bytes =
-        std::filesystem::is_regular_file(path, unreadable) ? platform::readFile(path, kMaxWeightsBytes) : std::nullopt;
+    // A model file may name any path. Pipes, devices and the files in /proc, which could block forever, have no size.
+    std::error_code unreadable;
+    const bool hasSize = std::filesystem::file_size(path, unreadable) > 0 && !unreadable;
+    std::optional<std::string> bytes = hasSize ? platform::readFile(path, kMaxWeightsBytes) : std::nullopt;
     if (!bytes) {
         return error(GOSSIP_TEXT("model.backbone: cannot read %1. Use %2 or the path of a safetensors file."),
                      {path, kDefaultBackbone});

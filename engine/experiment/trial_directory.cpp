@@ -74,6 +74,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
     RunOptions options{.folder = m_folder,
                        .threads = threads,
                        .writesPredictions = m_plan.experiment == ExperimentKind::study,
+                       .writesBackbone = false,
                        .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);
     if (before == RunFolderState::interrupted || before == RunFolderState::finished) {

@@ -31,6 +31,7 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
     const auto average = [](const std::vector<float>& values) {
         return std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
     };
+    const data::Standardization pixels = sampleStatistics(model);
     const auto range = stored.value("range", std::array{0.0, 65535.0});
     const auto level = [](double value) {
         return value == std::round(value) ? Description(std::llround(value)) : Description(value);
@@ -42,7 +43,7 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
         {"color", shape.channels == 1 ? "gray" : "rgb"},
         {"fit", stored.value("fit", "pad")},
         {"range_16_bit", Description::array({level(range[0]), level(range[1])})},
-        {"brightness", {{"mean", average(model.mean)}, {"deviation", average(model.deviation)}}},
+        {"brightness", {{"mean", average(pixels.mean)}, {"deviation", average(pixels.deviation)}}},
         {"steps",
          {"Apply the EXIF orientation, and composite transparent pixels over white.",
           "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
@@ -157,6 +158,9 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
         {kProvenanceName, model.provenance}};
     if (!model.missingSites.empty()) {
         description["missing_sites"] = model.missingSites;
+    }
+    if (model.backbone) {
+        description["backbone"] = {{"name", model.backbone->name}, {"checksum", model.backbone->checksum}};
     }
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return description.dump(2, ' ', false, Description::error_handler_t::replace) + '\n';

@@ -39,8 +39,10 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
     std::string description = describeModel(model, *onnx);
     std::vector<ExportedFile> files;
     files.push_back({path, std::move(*onnx)});
-    files.push_back({path + ".json", std::move(description)});
-    files.push_back({path + ".py", kPredictScript});
+    if (model.backboneSource.empty()) {
+        files.push_back({path + ".json", std::move(description)});
+        files.push_back({path + ".py", kPredictScript});
+    }
     return files;
 }
 

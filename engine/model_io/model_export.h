@@ -17,7 +17,7 @@ struct ExportedFile {
 
 /// Returns the files of an ONNX export: the model at \p path, its description (see describeModel()) at \p path +
 /// ".json" and the script predict.py at \p path + ".py". The endings are appended, not substituted, because a scenario
-/// line1.json often lies beside line1.onnx.
+/// line1.json often lies beside line1.onnx. A head without its backbone cannot be deployed, so it gets neither.
 Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path);
 
 /// Writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as onnxFiles(). Each

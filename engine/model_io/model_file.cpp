@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/model_io/model_file.h>
 
+#include "core/system_info.h"
 #include "data/batches.h"
 #include "metrics/score_accumulator.h"
 #include "model_io/model_export.h"
@@ -14,8 +15,10 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
+#include <future>
 #include <numeric>
 #include <span>
 #include <system_error>
@@ -29,6 +32,7 @@ namespace {
 /// scenario.
 constexpr std::size_t kMaxModelFileBytes = sizeof(float) * nn::kMaxParameters + (std::size_t{16} << 20U);
 constexpr int kPatchesAcross = 7;  // Patches that would fit side by side. The actual patches overlap by half.
+constexpr int kPatchesAcrossWithBackbone = 5;  // A pass through a backbone is slow.
 
 Result<std::string> readModelBytes(const std::string& path)
 {
@@ -54,6 +58,14 @@ Result<io::TrainedModel> loadTrainedModel(const std::string& path)
     return bytes ? io::fromOnnx(*bytes, path) : Result<io::TrainedModel>(bytes.error());
 }
 
+Result<io::TrainedModel> loadCompleteModel(const std::string& path)
+{
+    Result<io::TrainedModel> model = loadTrainedModel(path);
+    GOSSIP_TRY(model);
+    GOSSIP_TRY(io::embedBackbone(*model, path));
+    return model;
+}
+
 /// Returns the logit of \p label minus the mean logit. Like the softmax, it does not change if a constant is added to
 /// all logits.
 float centeredLogit(std::span<const float> logits, int label)
@@ -74,16 +86,23 @@ std::vector<int> windowOffsets(int length, int side)
     return offsets;
 }
 
-/// Sets a square in every channel to 0, which is the mean of the training images after normalization.
-void occludePatch(std::span<float> planes, const ImageShape& shape, int top, int left, int side)
-{
-    for (int channel = 0; channel < shape.channels; ++channel) {
-        for (int y = top; y < top + side; ++y) {
-            const std::size_t row = std::size_t(channel * shape.height + y) * std::size_t(shape.width);
-            std::fill_n(planes.begin() + std::ptrdiff_t(row + std::size_t(left)), side, 0.0F);
+/// A part of an image that is covered with the mean color of the training images. By default, it is empty.
+struct CoveredSquare {
+    int top = 0;
+    int left = 0;
+    int side = 0;
+
+    /// Sets the square in each channel of \p planes to the value that \p colorOf returns for that channel.
+    void fill(auto* planes, const ImageShape& shape, const auto& colorOf) const
+    {
+        for (int channel = 0; channel < shape.channels; ++channel) {
+            for (int y = top; y < top + side; ++y) {
+                const std::size_t row = std::size_t(channel * shape.height + y) * std::size_t(shape.width);
+                std::fill_n(planes + row + std::size_t(left), side, colorOf(std::size_t(channel)));
+            }
         }
     }
-}
+};
 
 /// Returns, for each pixel, the weighted mean drop of the patches that cover it. The weight decreases with the distance
 /// from the patch's center, so that patch borders leave no edges in the map.
@@ -111,16 +130,37 @@ std::vector<float> blendPatchDrops(const OcclusionMap& map, const ImageShape& sh
 }  // namespace
 
 struct ModelFile::Impl {
-    /// Calls \p use with the memory for one forward pass, which no other thread uses during the call.
-    template <class Use>
-    auto withSlot(const Use& use)
+    /// \param covered  Relative to the center crop, if the model takes one.
+    std::vector<float> logitsOf(const LabeledSamples& samples, std::size_t index, const CoveredSquare& covered = {})
     {
         nn::useOneThread();
         std::unique_ptr<nn::ExecutionSlot> slot = acquireSlot();
-        auto result = use(*slot);
+        const std::span<float> input = slot->inferenceInput();
+        if (extractor) {
+            gather(featuresOf(samples, index, covered), std::array{0U}, input);
+        } else {
+            gather(samples, std::array{std::uint32_t(index)}, input);
+            covered.fill(input.data(), model.input, [](std::size_t) { return 0.0F; });  // The standardized mean.
+        }
+        const std::span<const float> output = slot->infer(parameters, 1);
+        std::vector<float> logits(output.begin(), output.end());
         const Lock lock(mutex);
         idleSlots.push_back(std::move(slot));
-        return result;
+        return logits;
+    }
+
+    [[nodiscard]] LabeledSamples featuresOf(const LabeledSamples& samples, std::size_t index,
+                                            const CoveredSquare& covered) const
+    {
+        const std::size_t size = model.sampleShape.size();
+        const std::span<const std::uint8_t> original = std::span(samples.pixels).subspan(index * size, size);
+        std::vector<std::uint8_t> image(original.begin(), original.end());
+        covered.fill(image.data(), model.sampleShape, [this](std::size_t channel) {
+            return std::uint8_t(std::lround(std::clamp(statistics.mean[channel], 0.0F, 255.0F)));
+        });
+        LabeledSamples features{.pixels = {}, .labels = {0}, .values = std::vector<float>(model.input.size())};
+        extractor->extract(image, features.values);
+        return features;
     }
 
     std::unique_ptr<nn::ExecutionSlot> acquireSlot()
@@ -136,12 +176,9 @@ struct ModelFile::Impl {
         return std::make_unique<nn::ExecutionSlot>(net);
     }
 
-    void gatherInto(std::span<float> input, const LabeledSamples& samples, std::size_t index) const
-    {
-        gather(samples, std::array{std::uint32_t(index)}, input);
-    }
-
-    io::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
+    io::TrainedModel model;  ///< Its parameters have been moved to `parameters`, and its backbone to `extractor`.
+    data::Standardization statistics;
+    std::shared_ptr<const FeatureExtractor> extractor;  ///< Null without a backbone.
     std::shared_ptr<const nn::Net> net;
     data::BatchGatherer gather;
     FlatArray parameters;
@@ -154,16 +191,28 @@ ModelFile::~ModelFile() = default;
 
 Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path)
 {
-    Result<io::TrainedModel> model = loadTrainedModel(path);
+    Result<io::TrainedModel> model = loadCompleteModel(path);
     GOSSIP_TRY(model);
+    data::Standardization statistics = io::sampleStatistics(*model);
+    const BackbonePtr backbone = std::exchange(model->backbone, {});
+    auto extractor =
+        backbone ? FeatureExtractor::compile(*backbone, model->sampleShape) : std::shared_ptr<const FeatureExtractor>();
+    GOSSIP_TRY(extractor);
     nn::useOneThread();
     auto net = nn::Net::compile({.layers = model->layers, .input = model->input, .batch = 1, .inferenceBatch = 1});
     GOSSIP_TRY(net);
     FlatArray parameters((*net)->flatSize());
     (*net)->importPlain(std::exchange(model->parameters, {}), parameters);
-    data::BatchGatherer gather(model->sampleShape, model->input, {model->mean, model->deviation});
-    return std::shared_ptr<const ModelFile>(new ModelFile(std::unique_ptr<Impl>(
-        new Impl{std::move(*model), std::move(*net), std::move(gather), std::move(parameters), {}, {}})));
+    data::BatchGatherer gather(backbone ? model->input : model->sampleShape, model->input,
+                               {model->mean, model->deviation});
+    return std::shared_ptr<const ModelFile>(new ModelFile(std::unique_ptr<Impl>(new Impl{std::move(*model),
+                                                                                         std::move(statistics),
+                                                                                         std::move(*extractor),
+                                                                                         std::move(*net),
+                                                                                         std::move(gather),
+                                                                                         std::move(parameters),
+                                                                                         {},
+                                                                                         {}})));
 }
 
 Result<void> ModelFile::setInspection(const std::string& path, const InspectionRule& rule)
@@ -176,7 +225,7 @@ Result<void> ModelFile::setInspection(const std::string& path, const InspectionR
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to)
 {
-    const Result<io::TrainedModel> model = loadTrainedModel(from);
+    const Result<io::TrainedModel> model = loadCompleteModel(from);
     return model ? io::writeModel(*model, to) : Result<void>(model.error());
 }
 
@@ -198,11 +247,11 @@ const std::string& ModelFile::preprocessing() const
 }
 const std::vector<float>& ModelFile::mean() const
 {
-    return m_impl->model.mean;
+    return m_impl->statistics.mean;
 }
 const std::vector<float>& ModelFile::deviation() const
 {
-    return m_impl->model.deviation;
+    return m_impl->statistics.deviation;
 }
 const InspectionRule& ModelFile::inspection() const
 {
@@ -215,41 +264,40 @@ const std::vector<std::string>& ModelFile::missingSites() const
 
 Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index) const
 {
-    return m_impl->withSlot([&](nn::ExecutionSlot& slot) {
-        m_impl->gatherInto(slot.inferenceInput(), samples, index);
-        const std::span<const float> logits = slot.infer(m_impl->parameters, 1);
-        Prediction prediction;
-        prediction.label = int(std::max_element(logits.begin(), logits.end()) - logits.begin());
-        metrics::appendSoftmax(logits, prediction.probabilities);
-        return prediction;
-    });
+    const std::vector<float> logits = m_impl->logitsOf(samples, index);
+    Prediction prediction;
+    prediction.label = int(std::max_element(logits.begin(), logits.end()) - logits.begin());
+    metrics::appendSoftmax(logits, prediction.probabilities);
+    return prediction;
 }
 
 OcclusionMap ModelFile::explain(const LabeledSamples& samples, std::size_t index, int label) const
 {
     const ImageShape& imageShape = m_impl->model.sampleShape;
-    const ImageShape& inputShape = m_impl->model.input;
-    const int top = (imageShape.height - inputShape.height) / 2;
-    const int left = (imageShape.width - inputShape.width) / 2;
-    const int shorter = std::min(inputShape.height, inputShape.width);
-    OcclusionMap map{label, (shorter + kPatchesAcross - 1) / kPatchesAcross, {}, {}};
-    std::vector<float> image(inputShape.size());
-    m_impl->gatherInto(image, samples, index);
-    map.patches = m_impl->withSlot([&](nn::ExecutionSlot& slot) {
-        const std::span<float> input = slot.inferenceInput();
-        std::copy(image.begin(), image.end(), input.begin());
-        const float score = centeredLogit(slot.infer(m_impl->parameters, 1), label);
-        std::vector<OcclusionMap::Patch> patches;
-        for (const int y : windowOffsets(inputShape.height, map.side)) {
-            for (const int x : windowOffsets(inputShape.width, map.side)) {
-                std::copy(image.begin(), image.end(), input.begin());
-                occludePatch(input, inputShape, y, x, map.side);
-                const float covered = centeredLogit(slot.infer(m_impl->parameters, 1), label);
-                patches.push_back({top + y, left + x, score - covered});
-            }
+    const ImageShape& seen = m_impl->extractor ? imageShape : m_impl->model.input;
+    const int top = (imageShape.height - seen.height) / 2;
+    const int left = (imageShape.width - seen.width) / 2;
+    const int across = m_impl->extractor ? kPatchesAcrossWithBackbone : kPatchesAcross;
+    OcclusionMap map{label, (std::min(seen.height, seen.width) + across - 1) / across, {}, {}};
+    for (const int y : windowOffsets(seen.height, map.side)) {
+        for (const int x : windowOffsets(seen.width, map.side)) {
+            map.patches.push_back({top + y, left + x});
         }
-        return patches;
-    });
+    }
+    const float score = centeredLogit(m_impl->logitsOf(samples, index), label);
+    const auto threads = std::size_t(platform::coreCount());
+    const auto measureDrops = [&](std::size_t first) {
+        for (std::size_t i = first; i < map.patches.size(); i += threads) {
+            OcclusionMap::Patch& patch = map.patches[i];
+            const CoveredSquare covered{patch.top - top, patch.left - left, map.side};
+            patch.drop = score - centeredLogit(m_impl->logitsOf(samples, index, covered), label);
+        }
+    };
+    std::vector<std::future<void>> shares;
+    for (std::size_t thread = 0; thread < threads; ++thread) {
+        shares.push_back(std::async(std::launch::async | std::launch::deferred, measureDrops, thread));
+    }
+    std::ranges::for_each(shares, &std::future<void>::get);
     map.pixels = blendPatchDrops(map, imageShape);
     return map;
 }

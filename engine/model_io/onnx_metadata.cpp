@@ -2,6 +2,8 @@
 #include "model_io/onnx_metadata.h"
 
 #include "core/checksum.h"
+#include "scenario/compound_values.h"
+#include "scenario/json_document.h"
 
 #include <gossip/core/utf8.h>
 #include <gossip/model_io/provenance.h>
@@ -14,6 +16,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <memory>
+#include <utility>
 
 namespace gossip::io {
 
@@ -49,14 +53,13 @@ std::string inputMetadataJson(const TrainedModel& model)
                             {"deviation", model.deviation}});
 }
 
-bool hasValidNormalization(const TrainedModel& model)
+bool isValidNormalization(const data::Standardization& scaling, const ImageShape& shape)
 {
-    const auto channels = std::size_t(std::max(model.sampleShape.channels, 0));
+    const auto channels = std::size_t(std::max(shape.channels, 0));
     const auto finite = [](float value) { return std::isfinite(value); };
-    return model.mean.size() == channels && model.deviation.size() == channels &&
-           std::all_of(model.mean.begin(), model.mean.end(), finite) &&
-           std::all_of(model.deviation.begin(), model.deviation.end(),
-                       [&](float value) { return finite(value) && value > 0.0F; });
+    return scaling.mean.size() == channels && scaling.deviation.size() == channels &&
+           std::ranges::all_of(scaling.mean, finite) &&
+           std::ranges::all_of(scaling.deviation, [&](float value) { return finite(value) && value > 0.0F; });
 }
 
 /// The names are shown in warnings, so they must be few, short and free of control characters.
@@ -88,6 +91,57 @@ bool tryReadJson(const std::string& text, const Consumer& consume)
     }
 }
 
+void addBackboneMetadata(const TrainedModel& model, Metadata& metadata)
+{
+    const Backbone& backbone = *model.backbone;
+    metadata["backbone"] = dumpCompactJson({{"name", backbone.name}, {"checksum", backbone.checksum}});
+    metadata["pixel_statistics"] =
+        dumpCompactJson({{"mean", model.pixelStatistics.mean}, {"deviation", model.pixelStatistics.deviation}});
+    if (model.backboneSource.empty()) {
+        metadata["backbone_layers"] = scenario::writeLayers(backbone.layers).dump();
+        metadata["backbone_stages"] = dumpCompactJson(backbone.stageEnds);
+    } else {
+        metadata["backbone_source"] = model.backboneSource;
+    }
+}
+
+/// Like applyMetadata(), for the entries of addBackboneMetadata().
+std::string applyBackboneMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> parameters)
+{
+    constexpr std::size_t kMaxPathLength = 4096;
+    const auto canBeShown = [](const std::string& text) { return text == truncateForDisplay(text, kMaxPathLength); };
+    const auto backbone = std::make_shared<Backbone>();
+    model.backbone = backbone;
+    const auto readIdentity = [&](const SortedJson& json) {
+        json.at("name").get_to(backbone->name);
+        json.at("checksum").get_to(backbone->checksum);
+    };
+    if (!tryReadJson(metadataValue(metadata, "backbone"), readIdentity) || !canBeShown(backbone->name)) {
+        return "backbone";
+    }
+    const auto readStatistics = [&](const SortedJson& json) {
+        json.at("mean").get_to(model.pixelStatistics.mean);
+        json.at("deviation").get_to(model.pixelStatistics.deviation);
+    };
+    if (!tryReadJson(metadataValue(metadata, "pixel_statistics"), readStatistics) ||
+        !isValidNormalization(model.pixelStatistics, model.sampleShape)) {
+        return "pixel_statistics";
+    }
+    model.backboneSource = metadataValue(metadata, "backbone_source");
+    if (!model.backboneSource.empty()) {
+        return canBeShown(model.backboneSource) ? "" : "backbone_source";
+    }
+    const Result<scenario::Json> list = scenario::parseStrictJson(metadataValue(metadata, "backbone_layers"));
+    const auto layers = list ? scenario::readLayers(*list, "backbone_layers") : list.error();
+    if (!layers) {
+        return "backbone_layers";
+    }
+    backbone->layers = *layers;
+    backbone->parameters = std::move(parameters);
+    const auto readStages = [&](const SortedJson& json) { json.get_to(backbone->stageEnds); };
+    return tryReadJson(metadataValue(metadata, "backbone_stages"), readStages) ? "" : "backbone_stages";
+}
+
 }  // namespace
 
 Metadata metadataOf(const TrainedModel& model)
@@ -108,10 +162,13 @@ Metadata metadataOf(const TrainedModel& model)
     if (!model.missingSites.empty()) {
         metadata["missing_sites"] = dumpCompactJson(model.missingSites);
     }
+    if (model.backbone) {
+        addBackboneMetadata(model, metadata);
+    }
     return metadata;
 }
 
-std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters)
 {
     if (!tryReadJson(metadataValue(metadata, "class_names"),
                      [&](const SortedJson& json) { json.get_to(model.classNames); }) ||
@@ -125,7 +182,8 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
         json.at("mean").get_to(model.mean);
         json.at("deviation").get_to(model.deviation);
     };
-    if (!tryReadJson(metadataValue(metadata, "input"), readInput) || !hasValidNormalization(model)) {
+    if (!tryReadJson(metadataValue(metadata, "input"), readInput) ||
+        !isValidNormalization({model.mean, model.deviation}, model.input)) {
         return "input";
     }
     const auto layers =
@@ -148,7 +206,7 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
         !(tryReadJson(metadataValue(metadata, "missing_sites"), readMissingSites) && hasValidMissingSites(model))) {
         return "missing_sites";
     }
-    return {};
+    return metadata.contains("backbone") ? applyBackboneMetadata(metadata, model, std::move(backboneParameters)) : "";
 }
 
 std::string checksumTrailer(std::string_view bytes)

@@ -99,21 +99,29 @@ OnnxTensorView parseTensor(std::string_view message)
     return tensor;
 }
 
-/// Appends the layers' parameter tensors to \p model. The other initializers are constants that follow from the
-/// metadata.
-void readGraphParameters(std::string_view graph, TrainedModel& model)
+void appendFloats(std::string_view bytes, std::vector<float>& values)
 {
+    if (const std::size_t count = bytes.size() / sizeof(float); count > 0) {
+        values.resize(values.size() + count);
+        std::memcpy(&values[values.size() - count], bytes.data(), count * sizeof(float));
+    }
+}
+
+/// Appends the layers' parameter tensors to \p model, and those of the backbone to \p backbone. The other initializers
+/// are constants that follow from the metadata.
+void readGraphParameters(std::string_view graph, TrainedModel& model, std::vector<float>& backbone)
+{
+    const std::string backboneLayer = std::string(kBackboneTensorPrefix) + "layer";
     for (ProtobufFieldReader fields(graph); fields.next();) {
         if (fields.number != kGraphInitializer) {
             continue;
         }
         OnnxTensorView tensor = parseTensor(fields.bytes);
-        if (tensor.name.starts_with("layer") && model.dims.size() < 2 * nn::kMaxLayers) {
-            const std::size_t before = model.parameters.size();
-            model.parameters.resize(before + tensor.floats.size() / sizeof(float));
-            std::memcpy(model.parameters.data() + before, tensor.floats.data(),
-                        tensor.floats.size() / sizeof(float) * sizeof(float));
+        if (tensor.name.starts_with("layer") && model.dims.size() < nn::kMaxLayerTensors * nn::kMaxLayers) {
+            appendFloats(tensor.floats, model.parameters);
             model.dims.push_back(std::move(tensor.dims));
+        } else if (tensor.name.starts_with(backboneLayer)) {
+            appendFloats(tensor.floats, backbone);
         }
     }
 }
@@ -131,14 +139,8 @@ void readMetadataEntry(std::string_view message, Metadata& metadata)
 /// Returns true if the layers, classes and parameters are consistent and within the size limits of a run.
 bool isConsistentModel(const TrainedModel& model)
 {
-    const ImageShape& full = model.sampleShape;
-    const ImageShape& cropped = model.input;
-    const auto shapes = nn::layerShapes(model.layers, cropped);
-    if (!shapes || full.channels != cropped.channels || full.height < cropped.height || full.width < cropped.width ||
-        std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
-        return false;
-    }
-    return hasParameters(model, nn::parameterShapes(*shapes)) &&
+    const auto shapes = nn::layerShapes(model.layers, model.input);
+    return shapes && hasConsistentInput(model) && hasParameters(model, nn::parameterShapes(*shapes)) &&
            std::size_t(shapes->back().out.channels) == model.classNames.size();
 }
 
@@ -160,14 +162,15 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
     }
     TrainedModel model;
     Metadata metadata;
+    std::vector<float> backboneParameters;
     for (ProtobufFieldReader fields(bytes); fields.next();) {
         if (fields.number == kModelGraph) {
-            readGraphParameters(fields.bytes, model);
+            readGraphParameters(fields.bytes, model, backboneParameters);
         } else if (fields.number == kModelMetadata) {
             readMetadataEntry(fields.bytes, metadata);
         }
     }
-    std::string invalidEntry = applyMetadata(metadata, model);
+    std::string invalidEntry = applyMetadata(metadata, model, std::move(backboneParameters));
     if (invalidEntry.empty() && !isConsistentModel(model)) {
         invalidEntry = "parameters";
     }
@@ -176,13 +179,33 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
                                  "Use the version that exported it."),
                      {source, invalidEntry});
     }
-    if (!std::all_of(model.parameters.begin(), model.parameters.end(),
-                     [](float value) { return std::isfinite(value); })) {
+    const auto isFinite = [](float value) { return std::isfinite(value); };
+    if (!std::ranges::all_of(model.parameters, isFinite) ||
+        (model.backbone && !std::ranges::all_of(model.backbone->parameters, isFinite))) {
         return error(GOSSIP_TEXT("The model %1 diverged during training and cannot make predictions. Retrain it with a "
                                  "lower learning rate."),
                      {source});
     }
     return model;
+}
+
+Result<void> embedBackbone(TrainedModel& model, const std::string& source)
+{
+    if (model.backboneSource.empty()) {
+        return {};
+    }
+    const Result<BackbonePtr> loaded = loadBackbone(model.backboneSource);
+    if (!loaded) {
+        return error(GOSSIP_TEXT("%1 holds only the head of a model and needs its backbone. %2"),
+                     {source, translatable(loaded.error().str())});
+    }
+    const std::string path = std::exchange(model.backboneSource, {});
+    if (std::exchange(model.backbone, *loaded)->checksum != (*loaded)->checksum || !hasConsistentInput(model)) {
+        return error(GOSSIP_TEXT("%1 was trained with a different version of the backbone %2. Restore that version, or "
+                                 "train the model again."),
+                     {source, path});
+    }
+    return {};
 }
 
 }  // namespace gossip::io

@@ -3,6 +3,8 @@
 
 #include "core/version.h"
 #include "model_io/onnx_metadata.h"
+#include "nn/layers/normalization.h"
+#include "nn/layers/residual.h"
 #include "nn/shapes.h"
 
 #include <onnx/checker.h>
@@ -10,6 +12,7 @@
 #include <onnx/shape_inference/implementation.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <exception>
 #include <span>
@@ -23,10 +26,37 @@ using Dims = std::vector<std::int64_t>;
 
 constexpr int kIrVersion = 8;  // The IR version of ONNX 1.10 to 1.12.
 constexpr int kOpset = 13;     // Supported by every runtime since 2020.
+constexpr const char* kOwnDomain = "gossiplab";
 
 Error onnxExportError(const std::string& what)
 {
     return error(GOSSIP_TEXT("The model cannot be exported to ONNX: %1"), {what});
+}
+
+/// Returns the shapes of the backbone's layers. The images must be within the limits of hasConsistentInput().
+Result<std::vector<nn::LayerShape>> backboneShapes(const TrainedModel& model)
+{
+    const ImageShape& images = model.sampleShape;
+    const int factor = backboneEnlargement(images);
+    return nn::extractorShapes(model.backbone->layers, {3, images.height * factor, images.width * factor});
+}
+
+bool backboneFitsHead(const TrainedModel& model)
+{
+    const Backbone& backbone = *model.backbone;
+    const auto shapes = backboneShapes(model);
+    if (!shapes || nn::totalCount(nn::parameterShapes(*shapes)) != backbone.parameters.size()) {
+        return false;
+    }
+    std::size_t begin = 0;
+    std::size_t features = 0;
+    for (const std::size_t end : backbone.stageEnds) {
+        if (end <= std::exchange(begin, end) || end > shapes->size()) {
+            return false;
+        }
+        features += 2 * std::size_t((*shapes)[end - 1].out.channels);
+    }
+    return begin == shapes->size() && features == std::size_t(model.input.channels);
 }
 
 /// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.
@@ -45,8 +75,15 @@ public:
 private:
     void addInputsAndOutputs();
     void addCenterCrop();
-    void addNormalization();
+    void addBackbone();
+    void addBackbonePlaceholder();
+    void addNormalization(std::span<const float> mean, std::span<const float> deviation);
     void addLayer(const LayerSpec& layer, const nn::LayerShape& shape);
+    void addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters);
+    void addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters);
+    void addResidualBlock(const LayerSpec& block, const ImageShape& in, std::span<const std::string> parameters);
+    void addReshape(const Dims& dims);
+    [[nodiscard]] std::string constantName() const { return "constant_" + std::to_string(m_graph.node_size()); }
     void flattenOnce();
 
     onnx::NodeProto& addNode(const char* type, const std::vector<std::string>& constants = {});
@@ -58,6 +95,7 @@ private:
     std::string m_current;               // Name of the latest node's output.
     bool m_flat;                         // True once the output has the shape N × values.
     std::span<const float> m_remaining;  // The parameters of the layers that have not been added yet.
+    std::string m_prefix;                // Precedes the names of tensors.
 };
 
 void addAttribute(onnx::NodeProto& node, const char* name, std::int64_t value)
@@ -162,13 +200,54 @@ void GraphBuilder::addCenterCrop()
     addNode("Slice", {"crop_starts", "crop_ends", "crop_axes"});
 }
 
-void GraphBuilder::addNormalization()
+void GraphBuilder::addBackbone()
 {
-    const Dims perChannel = m_flat ? Dims{1, m_model.input.channels} : Dims{1, m_model.input.channels, 1, 1};
-    addInitializer("pixel_mean", perChannel, m_model.mean);
-    addInitializer("pixel_deviation", perChannel, m_model.deviation);
-    addNode("Sub", {"pixel_mean"});
-    addNode("Div", {"pixel_deviation"});
+    const Backbone& backbone = *m_model.backbone;
+    m_prefix = kBackboneTensorPrefix;
+    m_remaining = backbone.parameters;
+    addNormalization(kBackboneMean, kBackboneDeviation);  // Broadcasting turns a gray image into three channels.
+    if (const auto factor = float(backboneEnlargement(m_model.sampleShape)); factor > 1.0F) {
+        addInitializer("enlargement", {4}, std::array{1.0F, 1.0F, factor, factor});
+        // By default, Resize interpolates between pixel centers ("half_pixel").
+        onnx::AttributeProto& mode = *addNode("Resize", {"", "enlargement"}).add_attribute();
+        mode.set_name("mode");
+        mode.set_type(onnx::AttributeProto::STRING);
+        mode.set_s("linear");
+    }
+    const std::vector<nn::LayerShape> shapes = *backboneShapes(m_model);
+    std::vector<std::string> pooled;
+    std::size_t next = 0;
+    for (const std::size_t end : backbone.stageEnds) {
+        for (; next < end; ++next) {
+            addLayer(nn::withDefaults(backbone.layers[next]), shapes[next]);
+        }
+        for (const char* pooling : {"GlobalAveragePool", "GlobalMaxPool"}) {
+            const onnx::NodeProto& node = addNode(pooling);
+            pooled.push_back(std::exchange(m_current, node.input(0)));
+        }
+    }
+    m_current = pooled.front();
+    addAttribute(addNode("Concat", {pooled.begin() + 1, pooled.end()}), "axis", 1);
+    flattenOnce();
+    m_prefix.clear();
+    m_remaining = m_model.parameters;
+}
+
+void GraphBuilder::addBackbonePlaceholder()
+{
+    addNode("ThisFileLacksItsBackbone_ExportTheModelWithGossipLab").set_domain(kOwnDomain);
+    declareFloatTensor(*m_graph.add_value_info(), m_current.c_str(), {m_model.input.channels});
+    m_flat = true;
+}
+
+void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const float> deviation)
+{
+    const auto channels = std::int64_t(mean.size());
+    const Dims perChannel = m_flat ? Dims{1, channels} : Dims{1, channels, 1, 1};
+    addInitializer(m_prefix + "pixel_mean", perChannel, mean);
+    addInitializer(m_prefix + "pixel_deviation", perChannel, deviation);
+    addNode("Sub", {m_prefix + "pixel_mean"});
+    addNode("Div", {m_prefix + "pixel_deviation"});
 }
 
 void GraphBuilder::flattenOnce()
@@ -180,33 +259,93 @@ void GraphBuilder::flattenOnce()
 
 void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
 {
-    const nn::LayerDescriptor& descriptor = nn::descriptorOf(layer.kind);
-    if (descriptor.input == nn::LayerInput::flat) {
+    if (nn::descriptorOf(layer.kind).input == nn::LayerInput::flat) {
         flattenOnce();
     }
     std::vector<std::string> names;
     for (const nn::ParameterShape& parameter : shape.parameters) {
-        addInitializer(parameter.name, Dims(parameter.dims.begin(), parameter.dims.end()),
+        addInitializer(m_prefix + parameter.name, Dims(parameter.dims.begin(), parameter.dims.end()),
                        m_remaining.first(parameter.count()));
         m_remaining = m_remaining.subspan(parameter.count());
-        names.push_back(parameter.name);
+        names.push_back(m_prefix + parameter.name);
+    }
+    addNodes(layer, shape.in, names);
+}
+
+/// \param parameters  The names of the layer's initializers.
+void GraphBuilder::addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters)
+{
+    if (layer.kind == LayerKind::groupNorm) {
+        addGroupNorm(layer.groups, in, parameters);
+    } else if (layer.kind == LayerKind::residual) {
+        addResidualBlock(layer, in, parameters);
     }
     std::vector<std::string> values{m_current};
-    for (const nn::OnnxOperator& onnxOperator : descriptor.onnx) {
+    for (const nn::OnnxOperator& onnxOperator : nn::descriptorOf(layer.kind).onnx) {
         std::vector<std::string> others;
         for (const std::size_t input : std::span(onnxOperator.inputs).subspan(1)) {
             others.push_back(values[input]);
         }
         if (onnxOperator.constant != nullptr) {
             const auto constant = float(layer.*onnxOperator.constant);
-            others.push_back("constant_" + std::to_string(m_graph.node_size()));
+            others.push_back(constantName());
             addInitializer(others.back(), {}, {&constant, 1});
         }
-        others.insert(others.end(), names.begin(), names.end());
+        others.insert(others.end(), parameters.begin(), parameters.end());
         m_current = values[onnxOperator.inputs.front()];
         addAttributes(addNode(onnxOperator.type, others), onnxOperator.attributes, layer);
         values.push_back(m_current);
     }
+}
+
+void GraphBuilder::addReshape(const Dims& dims)
+{
+    const std::string name = constantName();
+    addInitializer(name, dims);
+    addNode("Reshape", {name});
+}
+
+/// Opset 13 has no group normalization, so each group is normalized as one channel of an instance.
+void GraphBuilder::addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters)
+{
+    constexpr std::int64_t kSameBatch = 0;
+    addReshape({kSameBatch, groups, std::int64_t(in.size()) / groups});
+    const std::vector<std::string> identity{constantName() + "_ones", constantName() + "_zeros"};
+    addInitializer(identity[0], {groups}, std::vector<float>(std::size_t(groups), 1.0F));
+    addInitializer(identity[1], {groups}, std::vector<float>(std::size_t(groups), 0.0F));
+    onnx::AttributeProto& epsilon = *addNode("InstanceNormalization", identity).add_attribute();
+    epsilon.set_name("epsilon");
+    epsilon.set_type(onnx::AttributeProto::FLOAT);
+    epsilon.set_f(nn::kGroupNormEpsilon);
+    addReshape({kSameBatch, in.channels, in.height, in.width});
+    const auto applyToChannels = [&](const char* type, const std::string& parameter) {
+        const std::string images = std::exchange(m_current, parameter);
+        addReshape({in.channels, 1, 1});
+        const std::string perChannel = std::exchange(m_current, images);
+        addNode(type, {perChannel});
+    };
+    applyToChannels("Mul", parameters[0]);
+    applyToChannels("Add", parameters[1]);
+}
+
+void GraphBuilder::addResidualBlock(const LayerSpec& block, const ImageShape& in,
+                                    std::span<const std::string> parameters)
+{
+    const std::string input = m_current;
+    const auto addBranch = [&](const nn::ResidualBranch& branch) {
+        m_current = input;
+        for (std::size_t i = 0; i < branch.layers.size(); ++i) {
+            const std::size_t count = branch.shapes[i].parameters.size();
+            addNodes(branch.layers[i], branch.shapes[i].in, parameters.first(count));
+            parameters = parameters.subspan(count);
+        }
+        return m_current;
+    };
+    const nn::ResidualBranches branches = nn::residualBranches(block, in);
+    const std::string main = addBranch(branches.main);
+    addBranch(branches.shortcut);
+    addNode("Add", {main});
+    addNode("Relu");
 }
 
 Result<void> GraphBuilder::build()
@@ -215,12 +354,10 @@ Result<void> GraphBuilder::build()
     if (m_model.mean.size() != channels || m_model.deviation.size() != channels) {
         return onnxExportError("its scaling does not fit " + std::to_string(channels) + " channels");
     }
-    const ImageShape& full = m_model.sampleShape;
-    const ImageShape& cropped = m_model.input;
-    if (full.channels != cropped.channels || full.height < cropped.height || full.width < cropped.width) {
+    if (!hasConsistentInput(m_model)) {
         return onnxExportError("its first layer takes more than the pictures hold");
     }
-    const auto shapes = nn::layerShapes(m_model.layers, cropped);
+    const auto shapes = nn::layerShapes(m_model.layers, m_model.input);
     if (!shapes) {
         return onnxExportError(shapes.error().str());
     }
@@ -228,8 +365,14 @@ Result<void> GraphBuilder::build()
         return onnxExportError("its parameters do not fit its layers");
     }
     addInputsAndOutputs();
-    addCenterCrop();
-    addNormalization();
+    if (!m_model.backbone) {
+        addCenterCrop();
+    } else if (m_model.backboneSource.empty()) {
+        addBackbone();
+    } else {
+        addBackbonePlaceholder();
+    }
+    addNormalization(m_model.mean, m_model.deviation);
     for (std::size_t i = 0; i < shapes->size(); ++i) {
         addLayer(nn::withDefaults(m_model.layers[i]), (*shapes)[i]);
     }
@@ -249,6 +392,25 @@ bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterSha
            model.parameters.size() == nn::totalCount(expected);
 }
 
+bool hasConsistentInput(const TrainedModel& model)
+{
+    const ImageShape& full = model.sampleShape;
+    const ImageShape& input = model.input;
+    if (full.height < 1 || full.width < 1 || std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
+        return false;
+    }
+    if (!model.backbone) {
+        return full.channels == input.channels && full.height >= input.height && full.width >= input.width;
+    }
+    return !model.isTable && (full.channels == 1 || full.channels == 3) && input.height == 1 && input.width == 1 &&
+           (!model.backboneSource.empty() || backboneFitsHead(model));
+}
+
+data::Standardization sampleStatistics(const TrainedModel& model)
+{
+    return model.backbone ? model.pixelStatistics : data::Standardization{model.mean, model.deviation};
+}
+
 Result<std::string> toOnnx(const TrainedModel& model)
 {
     onnx::ModelProto proto;
@@ -260,6 +422,11 @@ Result<std::string> toOnnx(const TrainedModel& model)
     onnx::OperatorSetIdProto& opset = *proto.add_opset_import();
     opset.set_domain("");
     opset.set_version(kOpset);
+    if (!model.backboneSource.empty()) {
+        onnx::OperatorSetIdProto& own = *proto.add_opset_import();
+        own.set_domain(kOwnDomain);
+        own.set_version(1);
+    }
     proto.mutable_graph()->set_name("gossiplab");
     const Result<void> built = GraphBuilder(*proto.mutable_graph(), model).build();
     GOSSIP_TRY(built);
@@ -280,7 +447,8 @@ Result<std::string> toOnnx(const TrainedModel& model)
     if (!proto.SerializeToString(&bytes)) {
         return onnxExportError("it is larger than the 2 GB that the format allows");
     }
-    return bytes + checksumTrailer(bytes);
+    bytes += checksumTrailer(bytes);
+    return bytes;
 }
 
 }  // namespace gossip::io

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "data/batches.h"
 #include "nn/layer_descriptor.h"
 
 #include <gossip/backbone/backbone.h>
@@ -17,6 +18,7 @@ inline constexpr const char* kImageInputName = "pictures";
 inline constexpr const char* kTableInputName = "rows";
 inline constexpr const char* kProbabilitiesOutputName = "probabilities";
 inline constexpr const char* kLogitsOutputName = "logits";
+inline constexpr const char* kBackboneTensorPrefix = "backbone.";
 
 /// A trained model with everything that is needed to use it outside Gossip Lab.
 struct TrainedModel {
@@ -37,15 +39,29 @@ struct TrainedModel {
     std::vector<std::string> missingSites;
     /// If it is set, `layers` are the head, `input` is features × 1 × 1, and `mean` and `deviation` are per feature.
     BackbonePtr backbone;
+    /// Unless it is empty, the model's file holds only the head, and this is the value for loadBackbone(). Of a
+    /// backbone that was read from such a file, only the name and the checksum are known.
+    std::string backboneSource;
+    /// With a backbone: the statistics of the training images per channel. They reveal a change of lighting.
+    data::Standardization pixelStatistics;
 };
 
 /// Returns true if the dimensions and the number of the model's parameters are those of \p expected.
 bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected);
 
+/// Returns true if the first layer can read the samples: a center crop of them, or the features of the backbone.
+bool hasConsistentInput(const TrainedModel& model);
+
+/// Returns the statistics of the training samples, per channel or table input.
+data::Standardization sampleStatistics(const TrainedModel& model);
+
 /// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
 /// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The outputs are
 /// "probabilities" and then "logits", both N×classes. The metadata hold the class names, the provenance and everything
 /// else that fromOnnx() needs. The result passes the ONNX checker.
+///
+/// The backbone is part of the graph. With TrainedModel::backboneSource, an operator that no runtime knows stands in
+/// for it, and its name says what to do.
 Result<std::string> toOnnx(const TrainedModel& model);
 
 }  // namespace gossip::io

@@ -92,6 +92,7 @@ struct Run::Impl {
     Checkpointer m_checkpointer;
     bool m_keepsState;
     bool m_writesPredictions;
+    bool m_writesBackbone;
     std::vector<std::uint64_t> m_savedCommandIds;  // See RunCoordinator::attach().
 
     mutable Mutex m_timelineMutex;  // No other lock is acquired while this one is held.

@@ -6,6 +6,7 @@
 #include "metrics/consensus.h"
 #include "model_io/model_export.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
@@ -360,6 +361,10 @@ Result<void> Run::Impl::writeModel(const std::string& name, ModelChoice choice, 
 {
     Result<io::TrainedModel> model = modelOf(choice, rule);
     GOSSIP_TRY(model);
+    if (const std::string& backbone = m_setup.scenario.model.backbone; model->backbone && !m_writesBackbone) {
+        model->backboneSource =
+            findPretrainedBackbone(backbone) ? backbone : std::filesystem::absolute(backbone).string();
+    }
     const Result<std::vector<io::ExportedFile>> files = io::onnxFiles(*model, name);
     GOSSIP_TRY(files);
     for (const io::ExportedFile& file : *files) {
@@ -466,11 +471,17 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     model.mean = m_setup.data->scaling.mean;
     model.deviation = m_setup.data->scaling.deviation;
     model.classNames = m_setup.data->dataset->classNames;
+    if (const Dataset& images = *m_setup.data->dataset; images.backbone) {
+        model.backbone = images.backbone;
+        model.pixelStatistics = m_coordinator ? m_coordinator->share().pixelStatistics
+                                              : data::computeStandardization(images.train, images.shape);
+    }
     model.inspection = rule;
     model.preprocessing = m_setup.data->dataset->preprocessing;
     // Models get shared, so store only the last component of the data path rather than the author's folders.
     Scenario stored = m_setup.scenario;
     stored.dataset.path = std::filesystem::path(stored.dataset.path).filename().string();
+    stored.model.backbone = std::filesystem::path(stored.model.backbone).filename().string();
     if (m_coordinator) {  // The model must be the same on all PCs, whatever their data are called.
         stored = m_coordinator->sharedScenario();
         stored.dataset.path = m_coordinator->share().usesLocalDataset ? "data" : "";

@@ -34,8 +34,9 @@ struct NodeShare {
     std::vector<int> workers;  ///< The workers that this process hosts.
     /// If true, these workers split the entire local dataset among themselves at random.
     bool usesLocalDataset = false;
-    data::Standardization scaling = {};  ///< Normalization common to all processes; empty until agreed.
-    std::size_t samples = 0;             ///< Training samples in all processes; 0 until agreed.
+    data::Standardization scaling = {};          ///< Normalization common to all processes; empty until agreed.
+    std::size_t samples = 0;                     ///< Training samples in all processes; 0 until agreed.
+    data::Standardization pixelStatistics = {};  ///< With a backbone: of the training images in all processes.
 };
 
 /// Returns the least memory that a run with this many workers needs, not counting the dataset.

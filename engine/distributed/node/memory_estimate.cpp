@@ -4,6 +4,7 @@
 #include "core/system_info.h"
 #include "distributed/session/reliable_channel.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology.h>
 
@@ -57,6 +58,11 @@ double modelCopiesOfNode(const Scenario& scenario, int node)
            kNotSaved;
 }
 
+double backboneBytes(const Dataset& dataset)
+{
+    return dataset.backbone ? sizeof(float) * double(dataset.backbone->parameters.size()) : 0.0;
+}
+
 }  // namespace
 
 double datasetBytes(const DatasetPtr& dataset)
@@ -65,12 +71,29 @@ double datasetBytes(const DatasetPtr& dataset)
     if (!dataset) {
         return 0.0;
     }
-    double bytes = 0.0;
+    double bytes = datasetBytes(dataset->features) + backboneBytes(*dataset);
     for (const LabeledSamples* part : {&dataset->train, &dataset->validation, &dataset->test}) {
         bytes += double(part->pixels.capacity() + sizeof(float) * part->values.capacity()) +
                  kPerSample * double(part->count());
     }
     return bytes;
+}
+
+double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline)
+{
+    constexpr double kWeightCopies = 5.0;  // The file, its tensors, the folded and the compiled weights, and a spare.
+    constexpr double kFeatureBytes = 8000.0;    // For each image.
+    constexpr double kActivationBytes = 600.0;  // For each pixel of the image that a core works on.
+    constexpr double kEnlargedPixels = 128.0 * 128.0;
+    const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);
+    if (backbone == nullptr) {
+        return outline.loadBytes;
+    }
+    const ImportSpec& import = scenario.dataset.import;
+    const double pixels = std::max(double(import.height) * import.width, kEnlargedPixels);
+    // The images are copied when they get their features.
+    return 2.0 * outline.loadBytes + kWeightCopies * double(backbone->bytes) + kFeatureBytes * outline.images +
+           kActivationBytes * pixels * platform::coreCount();
 }
 
 Result<RunSetup> layOutRun(Scenario scenario, const std::string& site, bool usesUserDataset, const DatasetPtr& dataset)
@@ -86,6 +109,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     constexpr double kForResults = 16.0;  // The output and the best model, their evaluation and the ONNX file.
     constexpr double kPerLink = 3.0;      // A message, its encoded form and its encrypted frames.
     constexpr double kPerPrediction = 16.0;
+    constexpr double kForExport = 4.0;  // Copies of the backbone while the ONNX file is written and read again.
     const double otherPcs = double(scenario.nodes.hosts.size()) - 1.0;
     const double modelBytes = sizeof(float) * double(layout.work->flatSize());
     const std::vector<int> nodes = nodesOfSite(scenario, site);
@@ -103,6 +127,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
         const double classes = double(dataset.classNames.size());
         const double scored = double(dataset.test.count() + dataset.validation.count());
         bytes += kPerPrediction * classes * (scored + classes) * double(nodes.size() + 1);
+        bytes += kForExport * backboneBytes(dataset);
     }
     return bytes;
 }

@@ -3,6 +3,8 @@
 
 #include "run/run_setup.h"
 
+#include <gossip/data/data_outline.h>
+
 #include <string>
 
 /// Estimates the memory that a node needs for its part of a distributed run. All sizes are in bytes.
@@ -10,6 +12,9 @@ namespace gossip::distributed {
 
 /// Returns the memory that a loaded dataset and its indices occupy during a run; 0 for null.
 double datasetBytes(const DatasetPtr& dataset);
+
+/// Returns the peak memory for loading the data of \p scenario and computing their features.
+double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline);
 
 /// Prepares the part of \p scenario that the PC \p site has, without allocating any model: the network is compiled in
 /// f32, which only lays it out, and no step is timed.

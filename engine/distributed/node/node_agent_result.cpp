@@ -8,6 +8,8 @@
 #include "model_io/model_export.h"
 #include "model_io/onnx_reader.h"
 
+#include <gossip/backbone/pretrained.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <limits>
@@ -70,8 +72,13 @@ Result<std::vector<io::ExportedFile>> downloadModel(ResultExchange& exchange, co
                              kPatienceS + double(offered.modelBytes) / kLeastBytesPerSecond));
         if (const MessageBody onnx = exchange.offers()[holder.node].model;
             onnx && hashOfModel(*onnx) == offered.modelHash) {
-            const Result<io::TrainedModel> model = io::fromOnnx(*onnx, "model.onnx");
-            return model ? io::onnxFiles(*model, "model.onnx") : model.error();
+            Result<io::TrainedModel> model = io::fromOnnx(*onnx, "model.onnx");
+            GOSSIP_TRY(model);
+            if (!model->backboneSource.empty() && !findPretrainedBackbone(model->backboneSource)) {
+                continue;  // A path from another PC is never opened.
+            }
+            GOSSIP_TRY(io::embedBackbone(*model, "model.onnx"));
+            return io::onnxFiles(*model, "model.onnx");
         }
     }
     return error(GOSSIP_TEXT("No PC has sent the model. Its model.onnx may have been moved or changed there, or the "

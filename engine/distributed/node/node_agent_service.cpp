@@ -9,6 +9,7 @@
 #include "distributed/node/site_guard.h"
 #include "distributed/session/listed_values.h"
 
+#include <gossip/backbone/backbone.h>
 #include <gossip/core/archive.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/summary_writer.h>
@@ -160,6 +161,11 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
         const Result<DatasetPtr> loaded = m_options.load(localScenario(commandLog));
         if (!loaded) {
             const Error generic = reportLocally(loaded.error());
+            if (const std::string& id = commandLog.run.scenario.model.backbone; !id.empty() && !loadBackbone(id)) {
+                return error(GOSSIP_TEXT("%1 does not have the pretrained model %2, or its copy is damaged. Run "
+                                         "gossiplab-cli models download %2 on that PC."),
+                             {m_name, id});
+            }
             return describeMisfit(loaded.error(), commandLog.run.scenario.dataset, m_name).value_or(generic);
         }
         if (*loaded) {

@@ -4,6 +4,7 @@
 #include "core/files.h"
 #include "distributed/transport/member_list.h"
 #include "distributed/transport/socket.h"
+#include "model_io/onnx_reader.h"
 
 #include <filesystem>
 #include <memory>
@@ -15,6 +16,27 @@ namespace {
 
 constexpr const char* kStoredResultFile = "/last-result";
 constexpr std::uint64_t kMaxOnnxBytes = std::uint64_t{1} << 31U;  // The format allows no more.
+constexpr const char* kHeadFile = "head.onnx";
+
+/// Returns the file that is sent to other PCs. \p folder ends with a slash.
+std::string servedModelPath(const std::string& folder)
+{
+    std::error_code unknown;
+    return folder + (std::filesystem::exists(folder + kHeadFile, unknown) ? kHeadFile : "model.onnx");
+}
+
+/// Writes the head of the model in \p folder to a file of its own, if it has a backbone. Every PC has that already.
+Result<void> separateHead(const std::string& folder)
+{
+    Result<io::TrainedModel> model =
+        io::fromOnnx(platform::readFile(folder + "model.onnx", kMaxOnnxBytes).value_or(""), "model.onnx");
+    if (!model || !model->backbone) {
+        return {};
+    }
+    model->backboneSource = model->backbone->name;
+    const Result<std::string> head = io::toOnnx(*model);
+    return head ? platform::writeFileAtomically(folder + kHeadFile, *head) : head.error();
+}
 
 }  // namespace
 
@@ -36,8 +58,10 @@ Result<void> ResultExchange::store(std::uint64_t run, std::uint64_t serial, cons
                                    bool sharesModel)
 {
     const Lock lock(m_mutex);
+    const std::string folder = m_folder + "/" + runFolder + "/";
+    GOSSIP_TRY(sharesModel ? separateHead(folder) : Result<void>());
     const std::optional<std::string> onnx =
-        sharesModel ? platform::readFile(m_folder + "/" + runFolder + "/model.onnx", kMaxOnnxBytes) : std::nullopt;
+        sharesModel ? platform::readFile(servedModelPath(folder), kMaxOnnxBytes) : std::nullopt;
     m_stored = {run, serial, runFolder, onnx ? hashOfModel(*onnx) : ""};
     return platform::writeFileAtomically(m_folder + kStoredResultFile, toBytes(m_stored));
 }
@@ -54,12 +78,12 @@ void ResultExchange::answer(transport::Wire& wire, ProcessId to, const ResultReq
         return MessageSender{wire}.send(to, ResultReply());
     }
     std::error_code failure;
-    const std::uintmax_t size = std::filesystem::file_size(folder + "model.onnx", failure);
+    const std::uintmax_t size = std::filesystem::file_size(servedModelPath(folder), failure);
     const ResultReply reply{m_stored.serial, *sites, m_stored.modelHash.empty() || failure ? 0 : size,
                             m_stored.modelHash};
     MessageBody model;
     if (request.wantsModel && reply.modelBytes > 0) {
-        model = std::make_shared<std::string>(platform::readFile(folder + "model.onnx", kMaxOnnxBytes).value_or(""));
+        model = std::make_shared<std::string>(platform::readFile(servedModelPath(folder), kMaxOnnxBytes).value_or(""));
         m_queuedModel = model;
     }
     MessageSender{wire, m_stored.run}.send(to, reply, transport::Lane::bulk, std::move(model));

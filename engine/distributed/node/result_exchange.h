@@ -21,7 +21,7 @@ struct StoredResult {
     std::uint64_t run = 0;
     std::uint64_t serial = 0;
     std::string runFolder;  ///< Relative to the node's folder.
-    std::string modelHash;  ///< hashOfModel() of model.onnx, or empty if the node does not hand it out.
+    std::string modelHash;  ///< hashOfModel() of the model that the node hands out, or empty if there is none.
 
     void serialize(Archive& archive) { archive(run, serial, runFolder, modelHash); }
 };
@@ -40,7 +40,8 @@ public:
 
     /// For nodes: serves the result that is recorded in \p nodeFolder, if there is one.
     void open(const std::string& nodeFolder);
-    /// For nodes: records on disk that \p runFolder holds the result of a run, and serves it from now on.
+    /// For nodes: records on disk that \p runFolder holds the result of a run, and serves it from now on. Of a model
+    /// with a backbone, only the head is served.
     Result<void> store(std::uint64_t run, std::uint64_t serial, const std::string& runFolder, bool sharesModel);
 
     /// For clients: forgets all answers and asks the connected nodes, or only \p modelFrom including its model.

@@ -101,19 +101,20 @@ Result<void> SiteGuard::checkBeforeLoading(const CommandLog& runLog)
         GOSSIP_TRY(
             counted(kSitePolicy, checkColumns(m_name, m_policy, spec, *wanted, detected ? *detected : DataOutline())));
     }
-    if (!fits(wanted->loadBytes)) {
+    const double loadBytes = estimateLoadBytes(runLog.run.scenario, *wanted);
+    if (!fits(loadBytes)) {
         const auto estimate = [&](const Scenario& other) -> Result<double> {
             const Result<DataOutline> smaller = outline(runLog, other.dataset);
-            return smaller ? Result<double>(smaller->loadBytes) : smaller.error();
+            return smaller ? Result<double>(estimateLoadBytes(other, *smaller)) : smaller.error();
         };
         // The size is stated, because an automatic one may be raised to that of another site.
         const std::vector<std::vector<std::string>> smallerImages{{"dataset.import.size=[64,64]"},
                                                                   {"dataset.import.size=[32,32]"}};
         const std::vector<std::vector<std::string>> fewerImages{{"dataset.surface.count=3000"}};
-        return counted(kMemoryLimit, memoryRefusal(runLog, wanted->loadBytes, estimate,
+        return counted(kMemoryLimit, memoryRefusal(runLog, loadBytes, estimate,
                                                    runLog.run.usesUserDataset ? smallerImages : fewerImages));
     }
-    makeRoomFor(wanted->loadBytes);
+    makeRoomFor(loadBytes);
     return {};
 }
 
@@ -142,7 +143,9 @@ Result<void> SiteGuard::checkLoaded(const CommandLog& runLog, const DatasetPtr& 
             return loadedBytes + estimateRunBytes(other, *smaller, m_name, m_options.threads);
         };
         const int batch = std::max(SitePolicy().minBatch, m_policy.minBatch);
-        const char* smallModel = dataset ? R"(model={"id":"softmax"})" : "workload_options.dimension=1000";
+        const char* smallModel = !dataset            ? "workload_options.dimension=1000"
+                                 : dataset->backbone ? "model.id=softmax"
+                                                     : R"(model={"id":"softmax"})";
         return counted(kMemoryLimit,
                        memoryRefusal(runLog, loadedBytes + runBytes, estimate,
                                      {{"training.batch=" + std::to_string(std::min(batch, scenario.training.batch))},

@@ -5,6 +5,7 @@
 #include "distributed/session/listed_values.h"
 #include "scenario/scenario_validation.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/distributed/run_start.h>
@@ -164,6 +165,43 @@ Result<void> checkSameUnits(const std::string& name, const DatasetProfile& own, 
     return {};
 }
 
+bool haveSameSize(const data::Standardization& a, const data::Standardization& b)
+{
+    return a.mean.size() == b.mean.size() && a.deviation.size() == b.deviation.size() &&
+           a.mean.size() == a.deviation.size();
+}
+
+/// Returns the mean and deviation that \p member would have for the union of all datasets.
+data::Standardization poolStatistics(const std::vector<DatasetProfile>& all,
+                                     data::Standardization DatasetProfile::*member, std::uint64_t samples)
+{
+    const auto meanOf = [&](const auto& statistic) {
+        double sum = 0.0;
+        for (const DatasetProfile& each : all) {
+            sum += double(each.samples) * statistic(each.*member);
+        }
+        return sum / double(samples);
+    };
+    data::Standardization pooled;
+    for (std::size_t i = 0; i < (all.front().*member).mean.size(); ++i) {
+        const double mean = meanOf([i](const data::Standardization& own) { return double(own.mean[i]); });
+        const double variance = meanOf([&](const data::Standardization& own) {
+            return std::pow(own.deviation[i], 2) + std::pow(own.mean[i] - mean, 2);
+        });
+        pooled.mean.push_back(float(mean));
+        pooled.deviation.push_back(variance == 0.0 ? 1.0F : float(std::sqrt(variance)));
+    }
+    return pooled;
+}
+
+/// Returns a scenario that makes the nodes describe their images without computing any features.
+Scenario withoutBackbone(Scenario scenario)
+{
+    scenario.model = {.id = kDefaultHead, .layers = {}};
+    scenario.dataset.scaling.clear();
+    return scenario;
+}
+
 /// The nodes' answers to one proposal.
 struct Answers {
     std::map<std::string, ProcessId> nodes;
@@ -264,6 +302,11 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
             GOSSIP_TEXT("dataset.import.list names a file, and file names are not sent to other PCs. Remove it, "
                         "and give each node its list with --data."));
     }
+    if (const std::string& backbone = scenario.model.backbone; !backbone.empty() && !findPretrainedBackbone(backbone)) {
+        return error(GOSSIP_TEXT("model.backbone names a file, and file names are not sent to other PCs. Use %1, and "
+                                 "install it on each PC with gossiplab-cli models download %1."),
+                     {kDefaultBackbone});
+    }
     dropSimulatedSettings(scenario);
     // The scenario that an import proposes is named after the file or folder.
     if (const std::string file = std::filesystem::path(scenario.dataset.path).filename().string();
@@ -306,6 +349,13 @@ DatasetProfile profileDataset(const Dataset& set, const ImportSpec& import)
             nlohmann::json::parse(set.preprocessing).at("range").get_to(profile.levels);
         }
     }
+    if (set.backbone) {
+        profile.backbone = set.backbone->checksum;
+        profile.pixelStatistics =
+            std::exchange(profile.scaling, data::computeStandardization(set.features->train, set.features->shape));
+        // A feature that is constant on this PC gets the deviation 1, which would distort the pooled deviation.
+        std::ranges::replace(profile.scaling.deviation, 1.0F, 0.0F);
+    }
     return profile;
 }
 
@@ -314,12 +364,17 @@ Result<void> checkCompatible(const std::string& name, const DatasetProfile& own,
 {
     GOSSIP_TRY(checkSameClasses(name, own, other, theirs));
     GOSSIP_TRY(checkSameUnits(name, own, other, theirs));
+    if (own.backbone != theirs.backbone) {
+        return error(
+            GOSSIP_TEXT("%1 and %2 have different versions of the pretrained model %3. Install the same version "
+                        "of Gossip Lab on both, and run gossiplab-cli models download %3 there."),
+            {name, other, run.scenario.model.backbone});
+    }
     if (own.preprocessing != theirs.preprocessing || (!own.columns.empty() && own.preprocessing.empty())) {
         return otherPreprocessingError(name, other);
     }
-    if (own.shape != theirs.shape || own.scaling.mean.size() != theirs.scaling.mean.size() ||
-        own.scaling.deviation.size() != theirs.scaling.deviation.size() ||
-        own.scaling.mean.size() != own.scaling.deviation.size()) {
+    if (own.shape != theirs.shape || !haveSameSize(own.scaling, theirs.scaling) ||
+        !haveSameSize(own.pixelStatistics, theirs.pixelStatistics)) {
         return error(GOSSIP_TEXT("The sample sizes differ: %1 has %2, but %3 has %4."),
                      {name, formatSampleShape(own.shape), other, formatSampleShape(theirs.shape)});
     }
@@ -345,21 +400,8 @@ DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
     for (const DatasetProfile& each : all) {
         whole.samples += each.samples;
     }
-    const auto meanOf = [&](const auto& statistic) {
-        double sum = 0.0;
-        for (const DatasetProfile& each : all) {
-            sum += double(each.samples) * statistic(each.scaling);
-        }
-        return sum / double(whole.samples);
-    };
-    for (std::size_t i = 0; i < whole.scaling.mean.size(); ++i) {
-        const double mean = meanOf([i](const data::Standardization& own) { return double(own.mean[i]); });
-        const double variance = meanOf([&](const data::Standardization& own) {
-            return std::pow(own.deviation[i], 2) + std::pow(own.mean[i] - mean, 2);
-        });
-        whole.scaling.mean[i] = float(mean);
-        whole.scaling.deviation[i] = variance == 0.0 ? 1.0F : float(std::sqrt(variance));
-    }
+    whole.scaling = poolStatistics(all, &DatasetProfile::scaling, whole.samples);
+    whole.pixelStatistics = poolStatistics(all, &DatasetProfile::pixelStatistics, whole.samples);
     const auto description = nlohmann::json::parse(whole.preprocessing, nullptr, false);
     for (std::size_t column = 0, input = 0; column < whole.columns.size() && input < whole.scaling.mean.size();
          input += std::max(1U, whole.columns[column++].categories)) {
@@ -376,7 +418,11 @@ DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
 Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask)
 {
     Result<Scenario> scenario = parseScenario(proposal.scenario);
-    Result<Answers> answers = scenario ? askForProfiles(proposal, ask) : scenario.error();
+    GOSSIP_TRY(scenario);
+    if (proposal.usesUserDataset && !scenario->model.backbone.empty()) {
+        proposal.scenario = toJson(withoutBackbone(*scenario));
+    }
+    Result<Answers> answers = askForProfiles(proposal, ask);
     GOSSIP_TRY(answers);
     if (proposal.usesUserDataset) {
         agreeOnPreprocessing(scenario->dataset.import, answers->profiles);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/command_log.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
@@ -23,10 +24,12 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
     Result<Scenario> scenario = parseScenario(runManifest.scenario);
     GOSSIP_TRY(scenario);
     // A dataset path is refused: it would let another PC make this one read any folder. So are excluded files and
-    // a list, with which it could probe for their names or single out samples.
+    // a list, with which it could probe for their names or single out samples, and files with weights.
+    const ModelSpec& model = scenario->model;
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
         !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty() ||
-        !scenario->dataset.import.list.empty()) {
+        !scenario->dataset.import.list.empty() || !model.init.empty() ||
+        !(model.backbone.empty() || findPretrainedBackbone(model.backbone))) {
         return error(GOSSIP_TEXT("This run is not set up for several PCs."));
     }
     SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};
@@ -58,7 +61,8 @@ std::vector<int> CommandLog::hostByNode() const
 
 NodeShare CommandLog::shareOf(int host) const
 {
-    NodeShare share{{}, manifest.usesUserDataset, manifest.data.scaling, manifest.data.samples};
+    NodeShare share{
+        {}, manifest.usesUserDataset, manifest.data.scaling, manifest.data.samples, manifest.data.pixelStatistics};
     if (host != Placement::kObserver) {
         share.workers = run.scenario.nodes.hosts[std::size_t(host)].second;
         std::erase(share.workers, kServerNode);

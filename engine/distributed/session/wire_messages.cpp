@@ -49,7 +49,8 @@ static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gon
 static void serialize(Archive& a, ColumnSummary& v) { a(v.count, v.mean, v.deviation, v.isCoarse); }
 static void serialize(Archive& a, ColumnProfile& v) { a(v.name, v.categories, v.numbers); }
 static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.preprocessing, v.layout, v.samples,
-    v.scaling.mean, v.scaling.deviation, v.columns, v.levels); }
+    v.scaling.mean, v.scaling.deviation, v.columns, v.levels, v.backbone, v.pixelStatistics.mean,
+    v.pixelStatistics.deviation); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
     v.earlierRuns, v.issuer, v.signature); }
 static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }

@@ -66,6 +66,8 @@ struct DatasetProfile {
     data::Standardization scaling;  ///< For one PC's table this is the identity, and `columns` has the statistics.
     std::vector<ColumnProfile> columns = {};  ///< Only for one PC's table.
     std::vector<double> levels = {};          ///< The range of one PC's 16-bit images; empty if it has none.
+    std::string backbone = {};  ///< Backbone::checksum, or empty. With a backbone, `scaling` is that of the features.
+    data::Standardization pixelStatistics = {};  ///< Only with a backbone; see TrainedModel.
 };
 
 /// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.
@@ -230,7 +232,7 @@ struct ResultRequest {
     bool wantsModel = false;
 };
 /// Answers a ResultRequest. Its envelope names that run, or 0 if there is none. The body holds model.onnx if it was
-/// requested.
+/// requested, without its backbone.
 struct ResultReply {
     std::uint64_t serial = 0;      ///< RunManifest::serial of that run.
     std::string sites;             ///< The contents of sites.json.

@@ -15,6 +15,7 @@ struct DataOutline {
     std::vector<std::string> groupingColumns =
         {};                                      ///< The columns that give the site, the lot or the split of a sample.
     std::vector<std::string> inputColumns = {};  ///< For tables: the columns that become the inputs of the model.
+    double images = 0.0;                         ///< The number of images in all splits; 0 for a table.
 };
 
 }  // namespace gossip

@@ -42,11 +42,12 @@ struct OcclusionMap {
 class ModelFile {
 public:
     /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
-    /// or truncated.
+    /// or truncated. If the file holds only a head (see RunOptions::writesBackbone), its backbone must be on this PC.
     static Result<std::shared_ptr<const ModelFile>> read(const std::string& path);
     /// Atomically replaces the inspection rule stored in a model file, and rewrites the files beside it.
     static Result<void> setInspection(const std::string& path, const InspectionRule& rule);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
+    /// An ONNX file is always written with its backbone.
     static Result<void> convert(const std::string& from, const std::string& to);
     ~ModelFile();
 
@@ -56,7 +57,7 @@ public:
     /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
     /// dataset.
     [[nodiscard]] const std::string& preprocessing() const;
-    /// The standardization that the model applies, with one value per channel or table input.
+    /// The statistics of the training samples, with one value per channel or table input.
     [[nodiscard]] const std::vector<float>& mean() const;
     [[nodiscard]] const std::vector<float>& deviation() const;
     [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
@@ -66,8 +67,8 @@ public:
     /// Classifies the sample at \p index.
     /// \param samples  Must have the shape shape(). Labels are not needed.
     [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index) const;
-    /// Computes the occlusion map of the image at \p index for the class \p label. This takes about as long as 150
-    /// predictions.
+    /// Computes the occlusion map of the image at \p index for the class \p label. This takes about 170 predictions,
+    /// or 80 with a backbone, which are spread over all cores.
     [[nodiscard]] OcclusionMap explain(const LabeledSamples& samples, std::size_t index, int label) const;
 
 private:

@@ -31,6 +31,8 @@ struct RunOptions {
     bool resume = false;
     bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
     bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
+    /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
+    bool writesBackbone = true;
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
