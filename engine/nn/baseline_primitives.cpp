@@ -2,6 +2,7 @@
 #include "nn/baseline_primitives.h"
 
 #include "nn/layers/pooling.h"
+#include "nn/layers/residual.h"
 #include "nn/shapes.h"
 
 namespace gossip::nn {
@@ -26,7 +27,7 @@ public:
         : m_net(net),
           m_pass(pass),
           m_specs(net.options.layers),
-          m_shapes(*layerShapes(m_specs, net.options.input)),
+          m_shapes(*extractorShapes(m_specs, net.options.input)),
           m_batch(pass == Pass::training ? net.options.batch : net.options.inferenceBatch)
     {}
 
@@ -59,7 +60,10 @@ private:
     {
         switch (primitiveAt(i)) {
         case BaselinePrimitive::convolution:
-            convolution(builder, i);
+            convolution(builder, i, m_specs[i], m_shapes[i], isRelu(i + 1));
+            break;
+        case BaselinePrimitive::residualBlock:
+            residualBlock(builder, i);
             break;
         case BaselinePrimitive::innerProduct:
             product(builder, i);
@@ -99,10 +103,22 @@ private:
         builder.addStep(Primitive(descriptor), descriptor.scratchpad_desc(), arguments);
     }
 
-    void convolution(ProgramBuilder& builder, std::size_t i)
+    /// The limit of a block is the time of its convolutions.
+    void residualBlock(ProgramBuilder& builder, std::size_t i)
     {
-        const LayerSpec& spec = m_specs[i];
-        const LayerShape& shape = m_shapes[i];
+        const ResidualBranches branches = residualBranches(m_specs[i], m_shapes[i].in);
+        for (const ResidualBranch* branch : {&branches.main, &branches.shortcut}) {
+            for (std::size_t part = 0; part < branch->layers.size(); ++part) {
+                if (branch->layers[part].kind == LayerKind::convolution) {
+                    builder.setLayerPass({int(i), false});
+                    convolution(builder, i, branch->layers[part], branch->shapes[part], false);
+                }
+            }
+        }
+    }
+
+    void convolution(ProgramBuilder& builder, std::size_t i, const LayerSpec& spec, const LayerShape& shape, bool relu)
+    {
         const ProductShape sizes{{m_batch, shape.in.channels, shape.in.height, shape.in.width},
                                  {spec.filters, shape.in.channels, spec.kernel, spec.kernel},
                                  {spec.filters},
@@ -111,7 +127,7 @@ private:
                                  {spec.padding, spec.padding},
                                  m_net.operandType};
         const UnconstrainedLayouts free(sizes);
-        const auto forward = convolutionForward(builder.engine(), sizes, m_pass, isRelu(i + 1), {free.forward});
+        const auto forward = convolutionForward(builder.engine(), sizes, m_pass, relu, {free.forward});
         forwardStep<dnnl::convolution_forward>(builder, forward, sizes);
         if (isTraining()) {
             builder.setLayerPass({int(i), true});

@@ -28,6 +28,11 @@ dnnl::primitive_attr attributes(bool relu = false)
     return attr;
 }
 
+Layout biasLayout(const ProductShape& shape)
+{
+    return shape.bias.empty() ? Layout() : plainLayout(shape.bias);
+}
+
 template <class Descriptor>
 Descriptor requireImplementation(Descriptor descriptor)
 {
@@ -133,9 +138,9 @@ dnnl::convolution_forward::primitive_desc convolutionForward(const dnnl::engine&
                                                              const std::vector<Layouts>& candidates)
 {
     return firstOptimized(candidates, [&](const Layouts& l) {
-        return describe<dnnl::convolution_forward>(
-            engine, attributes(relu), forwardKind(pass), algorithm::convolution_direct, l.src, l.weights,
-            plainLayout(shape.bias), l.dst, shape.strides, shape.padding, shape.padding);
+        return describe<dnnl::convolution_forward>(engine, attributes(relu), forwardKind(pass),
+                                                   algorithm::convolution_direct, l.src, l.weights, biasLayout(shape),
+                                                   l.dst, shape.strides, shape.padding, shape.padding);
     });
 }
 
@@ -158,8 +163,8 @@ convolutionBackwardWeights(const dnnl::engine& engine, const ProductShape& shape
 {
     return firstOptimized(candidates, [&](const Layouts& l) {
         return describeBackward<dnnl::convolution_backward_weights>(
-            engine, attributes(), forward, algorithm::convolution_direct, l.src, l.weights, plainLayout(shape.bias),
-            l.dst, shape.strides, shape.padding, shape.padding);
+            engine, attributes(), forward, algorithm::convolution_direct, l.src, l.weights, biasLayout(shape), l.dst,
+            shape.strides, shape.padding, shape.padding);
     });
 }
 

@@ -22,7 +22,7 @@ struct Layouts {
 struct ProductShape {
     Dims src;
     Dims weights;
-    Dims bias;
+    Dims bias;  ///< Empty for a convolution without bias.
     Dims dst;
     Dims strides;
     Dims padding;

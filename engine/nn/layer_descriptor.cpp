@@ -43,13 +43,12 @@ Result<ImageShape> LayerContext::slideWindow(int channels, int maxPadding) const
     return ImageShape{channels, side(in.height), side(in.width)};
 }
 
-std::vector<ParameterShape> LayerContext::weightAndBias(const std::vector<int>& weight) const
+std::vector<ParameterShape> weightAndBias(const std::string& layer, const std::vector<int>& weight, Initialization init)
 {
-    const std::string layer = "layer" + std::to_string(index);
     const auto fanIn =
         int(std::accumulate(weight.begin() + 1, weight.end(), std::size_t{1}, std::multiplies<std::size_t>()));
-    const Initialization biasInit = spec.init == Initialization::he ? Initialization::zeros : spec.init;
-    return {{layer + ".weight", weight, fanIn, spec.init}, {layer + ".bias", {weight[0]}, fanIn, biasInit}};
+    const Initialization biasInit = init == Initialization::he ? Initialization::zeros : init;
+    return {{layer + ".weight", weight, fanIn, init}, {layer + ".bias", {weight[0]}, fanIn, biasInit}};
 }
 
 OnnxOperator onnxWindowOperator(const char* type, const std::vector<OnnxAttribute>& more)

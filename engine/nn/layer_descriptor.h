@@ -21,6 +21,8 @@ struct LayerArguments;
 inline constexpr int kMaxChannels = 65'536;  ///< For filters and units. With kMaxKernel, sizes fit into 64 bits.
 inline constexpr int kMaxKernel = 255;       ///< Max pooling stores the position within a window in 16 bits.
 
+inline constexpr std::size_t kMaxLayerTensors = 9;  ///< The parameter tensors of a residual block with a projection.
+
 /// One learnable tensor of a layer.
 struct ParameterShape {
     std::string name;       ///< The name in model files, such as "layer0.weight".
@@ -36,7 +38,14 @@ struct LayerShape {
     ImageShape in;
     ImageShape out;
     std::vector<ParameterShape> parameters = {};
+    std::size_t innerActivations = 0;  ///< The number of values that the layers inside a residual block compute.
+
+    [[nodiscard]] std::size_t activations() const { return innerActivations + out.size(); }
 };
+
+/// Returns a weight tensor with the dimensions \p weight, and a bias with one value per entry of the first.
+std::vector<ParameterShape> weightAndBias(const std::string& layer, const std::vector<int>& weight,
+                                          Initialization init);
 
 /// A layer at its place in a network, with the helpers that a LayerDescriptor::shape function needs. Their errors name
 /// the layer as a scenario does.
@@ -45,13 +54,13 @@ struct LayerContext {
     LayerSpec spec;     ///< After withDefaults().
     ImageShape in;
 
+    /// Returns the name with which the names of the layer's parameters begin.
+    [[nodiscard]] std::string name() const { return "layer" + std::to_string(index); }
     /// Returns "model.layers[index].key", or "model.layers[index]" for an empty key.
     [[nodiscard]] std::string path(const std::string& key) const;
     [[nodiscard]] Result<void> checkRange(const char* key, int value, int minimum, int maximum) const;
     /// Checks the kernel, stride and padding, and returns the output shape of a window that slides over the input.
     [[nodiscard]] Result<ImageShape> slideWindow(int channels, int maxPadding) const;
-    /// Returns a weight tensor with the dimensions \p weight, and a bias with one value per entry of the first.
-    [[nodiscard]] std::vector<ParameterShape> weightAndBias(const std::vector<int>& weight) const;
 };
 
 /// A key of a layer in a scenario, with the member that it sets and the range that a scenario may state. The key is
@@ -73,7 +82,7 @@ enum class LayerInput {
 };
 
 /// The oneDNN primitive whose time the profiler takes as the lower limit for a layer.
-enum class BaselinePrimitive { none, convolution, innerProduct, relu, maxPooling, averagePooling };
+enum class BaselinePrimitive { none, convolution, innerProduct, relu, maxPooling, averagePooling, residualBlock };
 
 /// An attribute of an ONNX node: the integer `value`, a fixed `list`, or a list that repeats `member` `repeats` times.
 struct OnnxAttribute {
@@ -100,16 +109,18 @@ struct LayerDescriptor {
     LayerKind kind;
     const char* name;                     ///< The value of "kind" in a scenario.
     std::vector<LayerField> fields = {};  ///< In the order in which they are written.
-    bool hasParameters = false;           ///< If true, a scenario can also state the key "init".
+    bool hasParameters = false;           ///< True if it has random parameters, so that a scenario can state "init".
     LayerInput input = LayerInput::any;
     /// Returns the output and parameter shapes, or an error if the layer cannot compute with these values and this
     /// input. Null if the layer keeps the shape and has nothing to check.
     Result<LayerShape> (*shape)(const LayerContext&) = nullptr;
-    /// Creates the forward and backward passes. Null if the layer computes nothing.
+    /// Creates the forward and backward passes. Null if the layer computes nothing or consists of other layers.
     std::unique_ptr<Layer> (*make)(const LayerArguments&) = nullptr;
     bool canFuseRelu = false;  ///< True if the forward pass can also apply a ReLU that follows the layer.
     BaselinePrimitive baseline = BaselinePrimitive::none;
-    std::vector<OnnxOperator> onnx = {};  ///< The last node gives the layer's output.
+    /// The last node gives the layer's output. The ONNX writer itself builds group normalization and residual blocks,
+    /// whose nodes depend on the shapes.
+    std::vector<OnnxOperator> onnx = {};
 };
 
 /// Returns the descriptors of all kinds of layers. Like the following functions, it can be called on any thread.

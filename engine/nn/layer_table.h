@@ -20,6 +20,9 @@ LayerDescriptor subtractMeanDescriptor();
 LayerDescriptor globalAveragePoolingDescriptor();
 LayerDescriptor globalMaxPoolingDescriptor();
 LayerDescriptor globalAverageMaxPoolingDescriptor();
+LayerDescriptor groupNormDescriptor();
+LayerDescriptor frozenBatchNormDescriptor();
+LayerDescriptor residualDescriptor();
 
 /// In the order of LayerKind.
 inline constexpr std::array kLayerTable{linearDescriptor,
@@ -32,6 +35,9 @@ inline constexpr std::array kLayerTable{linearDescriptor,
                                         subtractMeanDescriptor,
                                         globalAveragePoolingDescriptor,
                                         globalMaxPoolingDescriptor,
-                                        globalAverageMaxPoolingDescriptor};
+                                        globalAverageMaxPoolingDescriptor,
+                                        groupNormDescriptor,
+                                        frozenBatchNormDescriptor,
+                                        residualDescriptor};
 
 }  // namespace gossip::nn

@@ -118,6 +118,29 @@ Layers compactCnn()
     return layers;
 }
 
+/// He et al., arXiv 1512.03385, section 4.2, with projections where the shape changes (their option B). Group
+/// normalization replaces batch normalization, whose statistics fail on non-IID data (Hsieh et al., arXiv 1910.00189).
+Layers resnet20()
+{
+    constexpr int kGroups = 2;
+    Layers layers{
+        {.kind = LayerKind::convolution, .filters = 16, .kernel = 3, .padding = 1, .init = Initialization::he},
+        {.kind = LayerKind::groupNorm, .groups = kGroups},
+        layerOfKind(LayerKind::relu)};
+    for (const int filters : {16, 32, 64}) {
+        for (int block = 0; block < 3; ++block) {
+            layers.push_back({.kind = LayerKind::residual,
+                              .filters = filters,
+                              .stride = block == 0 && filters > 16 ? 2 : 1,
+                              .init = Initialization::he,
+                              .groups = kGroups});
+        }
+    }
+    layers.insert(layers.end(),
+                  {layerOfKind(LayerKind::globalAveragePool), layerOfKind(LayerKind::flatten), linear(10)});
+    return layers;
+}
+
 struct NamedModel {
     ModelInfo info;
     /// Assumes 10 classes; resolveModel() adapts the last layer.
@@ -147,6 +170,9 @@ const std::vector<NamedModel>& namedModels()
         {{"compact-cnn", GOSSIP_TEXT("Five convolutional layers with global pooling and about 70,000 parameters, for "
                                      "your grayscale or color images of any size.")},
          always(compactCnn())},
+        {{"resnet20", GOSSIP_TEXT("Residual network with 20 layers, group normalization and about 270,000 parameters. "
+                                  "It is the usual benchmark for CIFAR-10.")},
+         always(resnet20())},
     };
     return all;
 }

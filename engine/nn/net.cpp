@@ -4,6 +4,7 @@
 #include "core/checksum.h"
 #include "nn/layers/cross_entropy.h"
 #include "nn/layers/fused_convolution.h"
+#include "nn/layers/residual.h"
 #include "nn/net_impl.h"
 #include "nn/shapes.h"
 
@@ -31,24 +32,35 @@ struct IndexedLayer {
 };
 using Layers = std::vector<IndexedLayer>;
 
-bool isGlobalPooling(const LayerSpec& layer)
+/// Winograd's algorithm for 3 × 3 filters rounds differently. Networks that version 0.2.0 could train, none of which
+/// has one of these layers, must keep their results to the bit.
+bool allowsWinograd3x3(const LayerSpec& layer)
 {
     return layer.kind == LayerKind::globalAveragePool || layer.kind == LayerKind::globalMaxPool ||
-           layer.kind == LayerKind::globalAverageMaxPool;
+           layer.kind == LayerKind::globalAverageMaxPool || layer.kind == LayerKind::groupNorm ||
+           layer.kind == LayerKind::residual;
 }
 
-/// Creates the Layer objects of a network. A ReLU is fused into the layer before it if that can fuse it. If max pooling
-/// follows, the backward ReLU moves after the pooling, where the tensors are smaller. This is valid because a maximum
-/// is positive exactly when the value it came from is.
+/// What all layers of a network share.
+struct LayerSetting {
+    bool usesFusedConvolutions;
+    bool allowsWinograd3x3;
+    ParameterTable& table;
+    std::shared_ptr<DropoutCounter> dropoutCounter = std::make_shared<DropoutCounter>();
+};
+
+/// Creates the Layer objects of a network, or of one branch of a residual block. A ReLU is fused into the layer before
+/// it if that can fuse it. If max pooling follows, the backward ReLU moves after the pooling, where the tensors are
+/// smaller. This is valid because a maximum is positive exactly when the value it came from is.
 class LayerFactory {
 public:
-    LayerFactory(const std::vector<LayerSpec>& specs, const std::vector<LayerShape>& shapes, Type operandType,
-                 ParameterTable& table)
+    /// \param branch  names the branch; empty for a whole network
+    LayerFactory(const std::vector<LayerSpec>& specs, const std::vector<LayerShape>& shapes,
+                 const LayerSetting& setting, std::string branch = {})
         : m_specs(specs),
           m_shapes(shapes),
-          m_usesFusedConvolutions(FusedConvolution::isSupported(operandType)),
-          m_table(table),
-          m_counter(std::make_shared<DropoutCounter>()),
+          m_setting(setting),
+          m_branch(std::move(branch)),
           m_computedBy(specs.size())
     {
         std::iota(m_computedBy.begin(), m_computedBy.end(), 0);
@@ -65,67 +77,87 @@ public:
     [[nodiscard]] const std::vector<int>& computedBy() const { return m_computedBy; }
 
 private:
-    [[nodiscard]] bool isKindAt(std::size_t i, LayerKind kind) const
+    [[nodiscard]] std::string nameAt(std::size_t i) const
     {
-        return i < m_specs.size() && m_specs[i].kind == kind;
+        return (m_branch.empty() ? "layer" : m_branch) + std::to_string(i);
+    }
+
+    /// Advances \p i if the next layer is of this kind.
+    bool takeNext(std::size_t& i, LayerKind kind) const
+    {
+        const bool isNext = i + 1 < m_specs.size() && m_specs[i + 1].kind == kind;
+        i += isNext ? 1 : 0;
+        return isNext;
     }
 
     void add(std::size_t i, bool isReluFused)
     {
         if (const auto create = descriptorOf(m_specs[i].kind).make) {
-            m_layers.push_back({int(i), create({"layer" + std::to_string(i), m_specs[i], m_shapes[i], isReluFused,
-                                                m_table, m_counter})});
+            m_layers.push_back({int(i), create({nameAt(i), m_specs[i], m_shapes[i], isReluFused, m_setting.table,
+                                                m_setting.dropoutCounter})});
         }
     }
 
     /// Adds layer \p i and the layers that are fused with it, and advances \p i to the last of them.
     void append(std::size_t& i)
     {
-        if (isKindAt(i, LayerKind::convolution) && m_usesFusedConvolutions) {
-            appendFusedConvolution(i);
-            return;
-        }
-        const bool fuses = descriptorOf(m_specs[i].kind).canFuseRelu && isKindAt(i + 1, LayerKind::relu);
-        add(i, fuses);
-        if (fuses) {
-            const std::size_t relu = ++i;
-            if (isKindAt(i + 1, LayerKind::maxPool)) {
-                add(++i, false);
+        const std::size_t first = i;
+        const LayerKind kind = m_specs[first].kind;
+        takeNext(i, LayerKind::frozenBatchNorm);  // It is already part of the convolution's parameters.
+        if (kind == LayerKind::residual) {
+            appendResidualBlock(first);
+        } else if (kind == LayerKind::convolution && m_setting.usesFusedConvolutions) {
+            appendFusedConvolution(first, i);
+        } else if (descriptorOf(kind).canFuseRelu && takeNext(i, LayerKind::relu)) {
+            const std::size_t relu = i;
+            add(first, true);
+            if (takeNext(i, LayerKind::maxPool)) {
+                add(i, false);
             }
             add(relu, true);
+        } else {
+            add(first, false);
         }
     }
 
-    void appendFusedConvolution(std::size_t& i)
+    void appendFusedConvolution(std::size_t first, std::size_t& i)
     {
-        const std::size_t first = i;
         FusedConvolution::FusedLayers parts;
-        parts.convolution = m_specs[i];
-        parts.shape = m_shapes[i];
-        parts.isFirst =
-            std::ranges::none_of(m_layers, [](const IndexedLayer& placed) { return placed.layer->hasParameters(); });
-        if (isKindAt(i + 1, LayerKind::relu)) {
-            parts.relu = true;
-            ++i;
-        }
-        if (isKindAt(i + 1, LayerKind::maxPool)) {
-            parts.pooling = m_specs[++i];
+        parts.convolution = m_specs[first];
+        parts.shape = m_shapes[first];
+        parts.isFirst = m_branch.empty() && std::ranges::none_of(m_layers, [](const IndexedLayer& placed) {
+                            return placed.layer->hasParameters();
+                        });
+        parts.relu = takeNext(i, LayerKind::relu);
+        if (takeNext(i, LayerKind::maxPool)) {
+            parts.pooling = m_specs[i];
         }
         parts.out = m_shapes[i].out;
-        // Winograd's algorithm rounds differently. Networks that version 0.2.0 could train, none of which has global
-        // pooling, must keep their results to the bit.
-        parts.allowsWinograd3x3 = std::ranges::any_of(m_specs, isGlobalPooling);
+        parts.allowsWinograd3x3 = m_setting.allowsWinograd3x3;
         std::fill(m_computedBy.begin() + std::ptrdiff_t(first), m_computedBy.begin() + std::ptrdiff_t(i + 1),
                   int(first));
+        m_layers.push_back({int(first), std::make_unique<FusedConvolution>(nameAt(first), parts, m_setting.table)});
+    }
+
+    void appendResidualBlock(std::size_t i)
+    {
+        const auto layersOf = [&](const ResidualBranch& branch, const char* name) {
+            std::vector<std::unique_ptr<Layer>> layers;
+            for (IndexedLayer& placed :
+                 LayerFactory(branch.layers, branch.shapes, m_setting, nameAt(i) + name).make()) {
+                layers.push_back(std::move(placed.layer));
+            }
+            return layers;
+        };
+        const ResidualBranches branches = residualBranches(m_specs[i], m_shapes[i].in, nameAt(i));
         m_layers.push_back(
-            {int(first), std::make_unique<FusedConvolution>("layer" + std::to_string(first), parts, m_table)});
+            {int(i), makeResidualBlock(layersOf(branches.main, ".main"), layersOf(branches.shortcut, ".shortcut"))});
     }
 
     const std::vector<LayerSpec>& m_specs;
     const std::vector<LayerShape>& m_shapes;
-    bool m_usesFusedConvolutions;
-    ParameterTable& m_table;
-    std::shared_ptr<DropoutCounter> m_counter;
+    const LayerSetting& m_setting;
+    std::string m_branch;
     std::vector<int> m_computedBy;
     Layers m_layers;
 };
@@ -195,7 +227,7 @@ Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShap
 {
     std::size_t activations = options.input.size();
     for (const LayerShape& shape : shapes) {
-        activations += shape.out.size();
+        activations += shape.activations();
     }
     const int largest = std::max(options.batch, options.inferenceBatch);
     if (options.batch < 1 || options.inferenceBatch < 1 || activations > kMaxBatchActivations / std::size_t(largest)) {
@@ -274,7 +306,9 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
                                      "support. Choose f32 or auto."));
         }
         ParameterTable table;
-        LayerFactory maker(options.layers, *shapes, impl->operandType, table);
+        const LayerSetting setting{FusedConvolution::isSupported(impl->operandType),
+                                   std::ranges::any_of(options.layers, allowsWinograd3x3), table};
+        LayerFactory maker(options.layers, *shapes, setting);
         const Layers layers = maker.make();
         impl->computedBy = maker.computedBy();
         impl->training = trainingProgram(*impl, layers);

@@ -90,7 +90,9 @@ void ProgramBuilder::addStep(const dnnl::primitive& primitive, const Layout& scr
     step.primitive = primitive;
     step.layerPass = m_layerPass;
     for (const auto& [role, tensor] : arguments) {
-        step.arguments.push_back({role, tensor.layout, tensor.location});
+        if (!tensor.isEmpty()) {
+            step.arguments.push_back({role, tensor.layout, tensor.location});
+        }
     }
     step.arguments.push_back({DNNL_ARG_SCRATCHPAD, scratchpad, {MemoryRegion::scratchpad, 0}});
     m_program.scratchpadBytes = std::max(m_program.scratchpadBytes, alignArenaSize(scratchpad.get_size()));

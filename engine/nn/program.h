@@ -118,7 +118,7 @@ public:
     /// Returns \p tensor in the given layout, appending a reorder step only if the layout differs.
     Tensor reordered(const Tensor& tensor, const Layout& layout);
     void reorderInto(const Tensor& from, const Tensor& to);
-    /// Appends a step to the program. Nothing is executed yet.
+    /// Appends a step to the program. Nothing is executed yet. Empty tensors are left out of the arguments.
     void addStep(const dnnl::primitive& primitive, const Layout& scratchpad,
                  const std::vector<std::pair<int, Tensor>>& arguments);
     void addStep(std::shared_ptr<const Kernel> kernel);

@@ -57,11 +57,15 @@ Result<std::vector<LayerShape>> extractorShapes(const std::vector<LayerSpec>& la
     std::size_t activations = input.size();
     for (std::size_t i = 0; i < layers.size(); ++i) {
         const LayerDescriptor& descriptor = descriptorOf(layers[i].kind);
+        if (layers[i].kind == LayerKind::frozenBatchNorm && (i == 0 || layers[i - 1].kind != LayerKind::convolution)) {
+            return error(GOSSIP_TEXT("model.layers[%1]: a %2 layer must directly follow a convolution."),
+                         {std::to_string(i), descriptor.name});
+        }
         const Result<LayerShape> shape =
             shapeOf({i, withDefaults(layers[i]), i == 0 ? input : shapes.back().out}, isFlat);
         GOSSIP_TRY(shape);
         parameters += totalCount(shape->parameters);
-        activations += shape->out.size();
+        activations += shape->activations();
         if (parameters > kMaxParameters || activations > kMaxActivations) {
             return error(GOSSIP_TEXT("model.layers[%1] (%2) makes the model too large: it has %3 parameters and %4 "
                                      "activations per sample, and the limits are %5 and %6."),

@@ -6,6 +6,7 @@
 #include <gossip/core/format.h>
 #include <gossip/core/utf8.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/model_label.h>
 #include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
@@ -116,6 +117,7 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"easgd-cnn", GOSSIP_TEXT("EASGD-CNN (7 layers, slower)")},
     {"small-cnn", GOSSIP_TEXT("small CNN (any image size)")},
     {"compact-cnn", GOSSIP_TEXT("compact CNN (for your images)")},
+    {"resnet20", GOSSIP_TEXT("ResNet-20 (slow)")},
     {"balanced", GOSSIP_TEXT("balanced")},
     {"accuracy", GOSSIP_TEXT("accuracy")},
     {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")},
@@ -238,6 +240,9 @@ std::string choiceLabel(std::string_view path, const std::string& choice)
         const ProtocolInfo* protocol = findProtocol(choice);
         return protocol != nullptr ? protocol->label : choice;
     }
+    if (path == "model.backbone") {
+        return choice.empty() ? GOSSIP_TEXT("none (from scratch)") : backboneLabel(choice);
+    }
     if (path == "training.precision" && choice == "auto") {
         return GOSSIP_TEXT("auto (fastest)");
     }
@@ -254,6 +259,10 @@ LocalizedText valueLabel(const std::string& path, const std::string& json)
     }
     if (value && *value == 0 && key.path == "network.bandwidth_mbps") {
         return {GOSSIP_TEXT("unlimited"), {}};
+    }
+    if (value && value->is_string() && key.path == "model.backbone") {
+        const std::string label = choiceLabel(key.path, value->get<std::string>());
+        return {"%1", {translatable(truncateForDisplay(label, kMaxValueLabelLength))}};
     }
     if (value && (value->is_string() || value->is_boolean())) {
         const std::string word =

@@ -5,7 +5,7 @@
 namespace gossip::nn {
 namespace {
 
-/// Two-dimensional convolution (strictly, cross-correlation) with bias and optional fused ReLU, computed by oneDNN.
+/// Two-dimensional convolution (strictly, cross-correlation) with optional bias and fused ReLU, computed by oneDNN.
 class Convolution final : public Layer {
 public:
     explicit Convolution(const LayerArguments& arguments)
@@ -42,7 +42,7 @@ ProductShape Convolution::sizes(const ProgramBuilder& builder, const Tensor& src
     const Dims batch = dimsOf(src.layout);
     return {batch,
             {m_spec.filters, m_shape.in.channels, m_spec.kernel, m_spec.kernel},
-            {m_spec.filters},
+            m_shape.parameters.size() > 1 ? Dims{m_spec.filters} : Dims{},
             {batch[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width},
             {m_spec.stride, m_spec.stride},
             {m_spec.padding, m_spec.padding},
@@ -74,7 +74,9 @@ Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
         {{anyLayout(m_sizes.src, m_sizes.type), anyLayout(m_sizes.weights, m_sizes.type), anyLayout(m_sizes.dst)}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
     m_parameters.weights = m_table.add(m_shape.parameters[0], masterLayout(m_forward.weights_desc()));
-    m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
+    if (!m_sizes.bias.empty()) {
+        m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
+    }
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());
     return runForward<dnnl::convolution_forward>(builder, m_forward, m_src, m_parameters);
@@ -118,7 +120,8 @@ Result<LayerShape> convolutionShape(const LayerContext& context)
     const Result<ImageShape> out = context.slideWindow(spec.filters, spec.kernel - 1);
     GOSSIP_TRY(out);
     return LayerShape{context.in, *out,
-                      context.weightAndBias({spec.filters, context.in.channels, spec.kernel, spec.kernel})};
+                      weightAndBias(context.name(), {spec.filters, context.in.channels, spec.kernel, spec.kernel},
+                                    context.spec.init)};
 }
 
 }  // namespace

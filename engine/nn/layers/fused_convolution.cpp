@@ -9,8 +9,15 @@
 namespace gossip::nn {
 namespace {
 
+std::optional<MemoryLocation> locationIfAny(const Tensor& tensor)
+{
+    return tensor.isEmpty() ? std::nullopt : std::optional(tensor.location);
+}
+
 struct ForwardLocations {
-    MemoryLocation src, weights, bias, dst, argmax;
+    MemoryLocation src, weights;
+    std::optional<MemoryLocation> bias;
+    MemoryLocation dst, argmax;
     MemoryLocation padded, sums, paddedBias, convOut;  ///< Scratch buffers.
 };
 
@@ -33,7 +40,9 @@ public:
         m_algorithm->prepare(frame.at(m_locations.weights), frame.at(m_locations.sums));
         float* bias = frame.at(m_locations.paddedBias);
         std::fill_n(bias, std::size_t(s.convOut.blocks()) * s.convOut.kernels.lanes, 0.0F);
-        std::copy_n(frame.at(m_locations.bias), s.convOut.channels, bias);
+        if (m_locations.bias) {
+            std::copy_n(frame.at(*m_locations.bias), s.convOut.channels, bias);
+        }
         float* scratch = frame.at(m_locations.padded);
         std::fill_n(scratch, s.paddedScratchFloats(), 0.0F);
         s.forEachGroup([&](std::size_t first, int count) {
@@ -62,7 +71,7 @@ private:
 class BackwardPrologue final : public Kernel {
 public:
     BackwardPrologue(const ConvolutionSizes& sizes, const BackwardLocations& locations, const MemoryLocation& dst,
-                     const MemoryLocation& diffBias)
+                     const std::optional<MemoryLocation>& diffBias)
         : m_sizes(sizes),
           m_locations(locations),
           m_dst(dst),
@@ -75,15 +84,17 @@ public:
         const std::size_t n = out.kernels.lanes;
         const auto blocks = std::size_t(out.blocks());
         std::fill_n(frame.at(m_locations.diffWeights), blocks * m_sizes.terms() * n, 0.0F);
-        std::fill_n(frame.at(m_diffBias), blocks * n, 0.0F);
+        if (m_diffBias) {
+            std::fill_n(frame.at(*m_diffBias), blocks * n, 0.0F);
+        }
         for (std::size_t image = 0; image < std::size_t(m_sizes.images); ++image) {
             float* diff = frame.at(m_locations.diffDst) + image * out.imageFloats();
             if (m_sizes.relu) {
                 out.kernels.dropNegative(out.imageFloats(), frame.at(m_dst) + image * out.imageFloats(), diff);
             }
-            for (std::size_t b = 0; b < blocks; ++b) {
+            for (std::size_t b = 0; m_diffBias && b < blocks; ++b) {
                 out.kernels.sumVectors(std::size_t(out.pixels()), out.lanes, diff + b * out.block,
-                                       frame.at(m_diffBias) + b * n);
+                                       frame.at(*m_diffBias) + b * n);
             }
         }
     }
@@ -92,7 +103,7 @@ private:
     ConvolutionSizes m_sizes;
     BackwardLocations m_locations;
     MemoryLocation m_dst;
-    MemoryLocation m_diffBias;
+    std::optional<MemoryLocation> m_diffBias;
 };
 
 /// \return the name of the implementation
@@ -137,7 +148,9 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
         const Layout weights{dims, dnnl::memory::data_type::f32,
                              s.convOut.kernels.lanes == 16 ? Tag::Ohwi16o : Tag::Ohwi8o};
         m_weights = m_table.add(m_fused.shape.parameters[0], weights);
-        m_bias = m_table.add(m_fused.shape.parameters[1], plainLayout({spec.filters}));
+        if (m_fused.shape.parameters.size() > 1) {
+            m_bias = m_table.add(m_fused.shape.parameters[1], plainLayout({spec.filters}));
+        }
     }
     Tensor dst = builder.allocate(s.out.layout(images));
     const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());
@@ -152,7 +165,7 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
     }
     builder.addStep(std::make_shared<FusedConvolutionForward>(
         s, std::move(sums),
-        ForwardLocations{src.location, m_weights.location, m_bias.location, dst.location, argmax.location,
+        ForwardLocations{src.location, m_weights.location, locationIfAny(m_bias), dst.location, argmax.location,
                          padded.location, scratch.location, bias.location, middle.location},
         builder.isTraining()));
     builder.recordImplementation(m_name + " forward", isWinograd ? "own, Winograd" : "own");
@@ -170,13 +183,11 @@ Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, 
     const ConvolutionSizes s(m_fused, images, readsPlain(m_src));
     const Tensor diffDst = builder.reordered(given, s.out.layout(images));
     Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(images)) : Tensor();
-    const BackwardLocations locations{m_src.location,
-                                      m_weights.location,
-                                      m_argmax.location,
-                                      diffDst.location,
-                                      gradientOf(m_weights).location,
-                                      wantsDiffSrc ? std::optional(diffSrc.location) : std::nullopt};
-    builder.addStep(std::make_shared<BackwardPrologue>(s, locations, m_dst.location, gradientOf(m_bias).location));
+    const BackwardLocations locations{
+        m_src.location,        m_weights.location, m_argmax.location, diffDst.location, gradientOf(m_weights).location,
+        locationIfAny(diffSrc)};
+    builder.addStep(
+        std::make_shared<BackwardPrologue>(s, locations, m_dst.location, locationIfAny(gradientOf(m_bias))));
     const char* const implementation = appendFastestBackward(builder, s, locations);
     builder.recordImplementation(m_name + " backward weights", implementation);
     if (wantsDiffSrc) {

@@ -44,7 +44,7 @@ private:
     FusedLayers m_fused;
     ParameterTable& m_table;
     Tensor m_weights;
-    Tensor m_bias;
+    Tensor m_bias;  ///< empty if the shape lists no bias
     // Tensors of the training pass that backward() needs.
     Tensor m_src;
     Tensor m_dst;     ///< empty without ReLU

@@ -126,7 +126,8 @@ Result<LayerShape> linearShape(const LayerContext& context)
 {
     const int units = context.spec.units;
     GOSSIP_TRY(context.checkRange("units", units, 1, kMaxChannels));
-    return LayerShape{context.in, {units, 1, 1}, context.weightAndBias({units, int(context.in.size())})};
+    return LayerShape{
+        context.in, {units, 1, 1}, weightAndBias(context.name(), {units, int(context.in.size())}, context.spec.init)};
 }
 
 }  // namespace
