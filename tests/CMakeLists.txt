@@ -16,6 +16,8 @@ set(test_environment
     OMP_NUM_THREADS=1
     QT_QPA_PLATFORM=offscreen
     XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data   # Runs on a user's data remember their test sets here.
+    XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_cache
+    XDG_DATA_DIRS=/usr/share                              # Hides a backbone that is installed in /usr/local/share.
     QTEST_FUNCTION_TIMEOUT=36000000                       # CTest's timeouts apply instead.
     # Without a short atexit_sleep_ms, every program that a test starts ends a second late.
     TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/tsan.supp:halt_on_error=1:history_size=7:atexit_sleep_ms=20
@@ -46,7 +48,7 @@ add_subdirectory(bench)
 # is barely optimized, because compiling it takes longer than running it.
 function(gossip_test_base target)
     cmake_parse_arguments(arg "" "" "LIBRARIES;HEADERS" ${ARGN})
-    add_library(${target} OBJECT support/tsan_clone.cpp)
+    add_library(${target} OBJECT support/tsan_clone.cpp support/user_folders.cpp)
     target_compile_options(${target} PUBLIC $<$<CONFIG:Release>:-Og>)
     target_compile_definitions(${target} PUBLIC
         GOSSIP_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/support/data"
@@ -173,7 +175,8 @@ set(threaded_tests ${command_tests}
     test_industrial_images)
 
 if(GOSSIP_GUI)
-    list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen)
+    list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen
+        test_backbone_dialog)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
     set_property(TEST test_lessons test_every_page test_window_lifecycle PROPERTY COST 90)

@@ -89,7 +89,7 @@ copy_sources() {
 # inside COMMAND...: runs it in the system, among the sources. What it starts and what is mounted for it ends with it.
 inside() {
     local -a network
-    mapfile -t network < <(env | grep -iE '^((https?|no)_proxy|pip_index_url)=')
+    mapfile -t network < <(env | grep -iE '^((https?|no)_proxy|pip_index_url|hf_endpoint)=')
     # shellcheck disable=SC2016  # the inner shells expand these
     unshare --mount --pid --fork --kill-child bash -euc '
         mount -t proc proc "$0/proc"

@@ -40,6 +40,15 @@ install_onnxruntime() {
     fi
 }
 
+# The real weights of the backbone are fetched once, with our own command. Without them some tests skip, except in CI.
+download_backbone() {
+    heading "pretrained backbone"
+    if ! XDG_DATA_HOME=$PWD/build/pretrained XDG_DATA_DIRS=$PWD/build/pretrained \
+        build/check/bin/gossiplab-cli models download resnet18 --yes --quiet; then
+        [[ -z ${CI:-} ]]
+    fi
+}
+
 check_format() {
     heading "format"
     if clang-format --version | grep -q 'version 14\.'; then
@@ -81,6 +90,7 @@ fi
 
 check_format
 build check
+download_backbone
 run_tests check "${selection[@]}"
 
 if [[ $stress == yes ]]; then

@@ -2,7 +2,7 @@
 # Finds the third-party libraries other than Qt. app/install-packages.sh lists their Debian packages.
 # This file is also installed: GossipLabConfig.cmake runs it in the projects that use the engine.
 
-find_package(CURL REQUIRED)
+find_package(CURL 7.87 REQUIRED)
 find_package(Eigen3 REQUIRED NO_MODULE)
 find_package(EXPAT REQUIRED)
 find_package(fmt REQUIRED)

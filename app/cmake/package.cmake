@@ -81,7 +81,8 @@ hands you the trained model and the figures. With a window and a command line.")
     set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
     set(CPACK_DEBIAN_PACKAGE_SECTION science)
     set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-    set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.6)")   # loaded, not linked: arrows and ticks
+    # Loaded, not linked: the plugin that draws arrows and ticks, and the certificates for downloading a backbone.
+    set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.6), ca-certificates")
     # Clothing to learn from, what a Japanese window needs, and what reads WebP.
     set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "dataset-fashion-mnist, fonts-noto-cjk, qt6-image-formats-plugins, qt6-translations-l10n")
     set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)

@@ -2,7 +2,7 @@
 # Completion for bash. Commands, options, scenarios and lists are asked of the program itself.
 _gossiplab_cli_ids()
 {
-    "$1" list "$2" --json 2>/dev/null | sed -n 's/^    "id": "\(.*\)",/\1/p'
+    "$@" --json 2>/dev/null | sed -n 's/^    "id": "\(.*\)",/\1/p'
 }
 
 _gossiplab_cli()
@@ -24,7 +24,7 @@ _gossiplab_cli()
             # Everything before the last comma stays as it was typed.
             local done=""
             [[ $cur == *,* ]] && done=${cur%,*},
-            COMPREPLY=($(compgen -P "$done" -W "$(_gossiplab_cli_ids "$1" protocols)" -- "${cur##*,}"))
+            COMPREPLY=($(compgen -P "$done" -W "$(_gossiplab_cli_ids "$1" list protocols)" -- "${cur##*,}"))
             compopt -o nospace
             return
             ;;
@@ -40,7 +40,7 @@ _gossiplab_cli()
             return
             ;;
         *\ --set)
-            COMPREPLY=($(compgen -S = -W "$(_gossiplab_cli_ids "$1" keys)" -- "$cur"))
+            COMPREPLY=($(compgen -S = -W "$(_gossiplab_cli_ids "$1" list keys)" -- "$cur"))
             compopt -o nospace
             return
             ;;
@@ -57,11 +57,18 @@ _gossiplab_cli()
         "" | help) COMPREPLY=($(compgen -W "$("$1" --help | sed -n '/^Commands:/,/^$/s/^  \([a-z]*\) .*/\1/p')" -- "$cur")) ;;
         run | race)
             _filedir json
-            COMPREPLY+=($(compgen -W "$(_gossiplab_cli_ids "$1" scenarios)" -- "$cur"))
+            COMPREPLY+=($(compgen -W "$(_gossiplab_cli_ids "$1" list scenarios)" -- "$cur"))
             ;;
         sweep) _filedir json ;;  # which also offers folders
         list) COMPREPLY=($(compgen -W "scenarios keys protocols models topologies datasets" -- "$cur")) ;;
         lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers typical worksheet guesses" -- "$cur")) || _filedir ;;
+        models)
+            case $cword in
+                2) COMPREPLY=($(compgen -W "download install" -- "$cur")) ;;
+                3) COMPREPLY=($(compgen -W "$(_gossiplab_cli_ids "$1" models)" -- "$cur")) ;;
+                *) _filedir safetensors ;;
+            esac
+            ;;
         net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
         control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start resume stop fault status" -- "$cur")) || _filedir json ;;
         cost | diagnostics) _filedir -d ;;

@@ -18,8 +18,8 @@
 namespace gossip::ui {
 
 /// The dialog behind Run ▸ Several PCs. Creates a cluster, invites nodes, shows their status, and starts or attaches to
-/// a distributed run in the main window. The program sends nothing and does not listen on the network until this dialog
-/// is first opened.
+/// a distributed run in the main window. The program neither looks for other PCs nor listens on the network until this
+/// dialog is first opened.
 class ClusterDialog : public QDialog {
     Q_OBJECT
 public:

@@ -121,8 +121,9 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     QTest::addColumn<QString>("help");
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
-    for (const char* command : {"study", "run", "race", "sweep", "list", "cost", "report", "data", "predict", "export",
-                                "show", "lesson", "net invite", "node", "observe", "control", "control start"}) {
+    for (const char* command :
+         {"study", "run", "race", "sweep", "list", "cost", "report", "data", "models", "predict", "export", "show",
+          "lesson", "net invite", "node", "observe", "control", "control start"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
@@ -157,13 +158,16 @@ void TestPackage::completionAsksTheProgram()
                            "_gossiplab_cli gossiplab-cli; echo ${COMPREPLY[*]}");
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
-    QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("study run race sweep list cost report data predict export show lesson net node observe "
-                            "control diagnostics help"));
+    QCOMPARE(
+        offered(QStringLiteral("gossiplab-cli ")),
+        QStringLiteral("study run race sweep list cost report data models predict export show lesson net node observe "
+                       "control diagnostics help"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),
              QStringLiteral("training.learning_rate="));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli help ra")), QStringLiteral("race"));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli models d")), QStringLiteral("download"));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli models download r")), QStringLiteral("resnet18"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),
              QStringLiteral("gosgd,elastic-gossip"));

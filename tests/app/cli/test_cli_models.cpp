@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/model_server.h"
+#include "tests/support/pretrained_weights.h"
+
+#include <QJsonArray>
+#include <QtTest>
+
+#include <memory>
+
+using namespace gossip::test;
+
+namespace {
+
+QJsonObject listedBackbone()
+{
+    return QJsonDocument::fromJson(cli({"models", "--json"}).out.toUtf8()).array().at(0).toObject();
+}
+
+/// Runs the download on a terminal and types \p answer.
+Ended downloadOnTerminal(const QString& answer, const QString& options = {})
+{
+    return shell("echo " + answer + " | script -qec \"'$0' models download resnet18 " + options + "\" /dev/null");
+}
+
+}  // namespace
+
+/// Tests the command `models` against a server on this PC.
+class TestCliModels : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void theListShowsSizeSourceAndLicense();
+    void mistakesAreExplained();
+    void aFailedDownloadNamesTheWayWithoutInternet();
+    void aTerminalUserIsAskedFirst();
+    void ctrlCCancels();
+    void theRealWeightsAreDownloadedRepairedAndInstalled();
+
+private:
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ModelServer> m_server;
+};
+
+void TestCliModels::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    m_server = std::make_unique<ModelServer>();
+    isolateDownloads(*m_folder);
+    qputenv("HF_ENDPOINT", m_server->endpoint("missing"));
+}
+
+void TestCliModels::theListShowsSizeSourceAndLicense()
+{
+    const Ended list = cli({"models"});
+    QCOMPARE(list.code, 0);
+    for (const char* part : {"46.8 MB", "/timm/resnet18.a1_in1k/", "ImageNet", "not installed", "models download"}) {
+        QVERIFY2(list.out.contains(part), qPrintable(list.out));
+    }
+    const QJsonObject listed = listedBackbone();
+    QCOMPARE(listed["id"].toString(), "resnet18");
+    QCOMPARE(listed["status"].toString(), "not installed");
+    QVERIFY(listed["path"].isNull());
+    QCOMPARE(m_server->requests(), "");
+}
+
+void TestCliModels::mistakesAreExplained()
+{
+    for (const QString line : {"remove", "download resnet20", "download resnet18 file", "download --json", "install"}) {
+        const Ended ended = shell("\"$0\" models " + line);
+        QVERIFY2(ended.code == 2 && !ended.err.isEmpty(), qPrintable(line));
+    }
+    const Ended wrong = cli({"models", "install", "resnet18", m_server->weightsFile()});
+    QVERIFY2(wrong.code == 1 && wrong.err.contains("is not the file of ResNet-18"), qPrintable(wrong.err));
+    QCOMPARE(m_server->requests(), "");
+}
+
+void TestCliModels::aFailedDownloadNamesTheWayWithoutInternet()
+{
+    const Ended ended = cli({"models", "download", "resnet18", "--quiet"});
+    QCOMPARE(ended.code, 1);
+    QCOMPARE(ended.out, "");
+    for (const char* part : {"46.8 MB", "ImageNet", "HTTP status 404", "models install resnet18"}) {
+        QVERIFY2(ended.err.contains(part), qPrintable(ended.err));
+    }
+}
+
+void TestCliModels::aTerminalUserIsAskedFirst()
+{
+    if (shell("script -qec true /dev/null").code != 0) {
+        QSKIP("No terminal can be created with script");
+    }
+    const Ended declined = downloadOnTerminal("n");
+    QVERIFY2(declined.code == 1 && declined.out.contains("ImageNet") && declined.out.contains("[y/N]"),
+             qPrintable(declined.out));
+    QCOMPARE(m_server->requests(), "");
+    QVERIFY(downloadOnTerminal("Y").out.contains("HTTP status 404"));
+    const Ended unasked = downloadOnTerminal("n", "--yes");
+    QVERIFY2(unasked.out.contains("HTTP status 404") && !unasked.out.contains("[y/N]"), qPrintable(unasked.out));
+}
+
+void TestCliModels::ctrlCCancels()
+{
+    qputenv("HF_ENDPOINT", m_server->endpoint("stalled"));
+    QProcess process;
+    process.start(program(), {"models", "download", "resnet18"});
+    QTRY_VERIFY_WITH_TIMEOUT(!m_server->requests().isEmpty(), kProgramTimeoutMs);
+    QCOMPARE(shell("kill -INT $0", QString::number(process.processId())).code, 0);
+    QVERIFY(process.waitForFinished());
+    QCOMPARE(process.exitCode(), 1);
+    QVERIFY(process.readAllStandardError().endsWith("The download was canceled.\n"));
+    QVERIFY(QDir(m_folder->path()).isEmpty());
+}
+
+void TestCliModels::theRealWeightsAreDownloadedRepairedAndInstalled()
+{
+    if (pretrainedWeights().empty()) {
+        QSKIP("The pretrained weights are missing (tests/run.sh downloads them)");
+    }
+    const QByteArray weights = contentOf(QString::fromStdString(pretrainedWeights()));
+    const ModelServer server(weights);
+    qputenv("HF_ENDPOINT", server.endpoint("good"));
+    const QString file = m_folder->filePath("user/gossiplab/models/resnet18.safetensors");
+    for (int round = 0; round < 2; ++round) {
+        QCOMPARE(cli({"models", "download", "resnet18"}).out, "resnet18 is installed: " + file + "\n");
+        QCOMPARE(server.requests().count('\n'), 1);
+    }
+    QCOMPARE(listedBackbone()["status"].toString(), "installed");
+    QCOMPARE(listedBackbone()["path"].toString(), file);
+
+    QVERIFY(QFile::resize(file, 1000));
+    QCOMPARE(listedBackbone()["status"].toString(), "damaged");
+    QCOMPARE(cli({"models", "download", "resnet18"}).code, 0);
+    QVERIFY(contentOf(file) == weights);
+
+    QVERIFY(QFile::remove(file));
+    QCOMPARE(cli({"models", "install", "resnet18", server.weightsFile()}).code, 0);
+    QVERIFY(contentOf(file) == weights);
+    QCOMPARE(server.requests().count('\n'), 2);
+}
+
+QTEST_GUILESS_MAIN(TestCliModels)
+#include "test_cli_models.moc"
