@@ -72,9 +72,10 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
 
     auto* facts = new QGridLayout;
     facts->setColumnStretch(1, 1);
-    for (const auto& [name, value] : {std::pair(tr("Size"), byteCountText(m_backbone.bytes)),
-                                      std::pair(tr("Source"), QString::fromStdString(gossip::downloadUrl(m_backbone))),
-                                      std::pair(tr("License"), engineText(m_backbone.licenseNote))}) {
+    for (const auto& [name, value] :
+         {std::pair(tr("Size"), byteCountText(m_backbone.bytes)),
+          std::pair(tr("Source URL"), QString::fromStdString(gossip::downloadUrl(m_backbone))),
+          std::pair(tr("License"), engineText(m_backbone.licenseNote))}) {
         QLabel* heading = makeRoleLabel(QStringLiteral("muted"), this);
         heading->setWordWrap(false);
         heading->setText(name);
