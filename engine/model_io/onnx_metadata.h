@@ -22,7 +22,7 @@ Metadata metadataOf(const TrainedModel& model);
 /// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.
 /// \param backboneParameters  Become those of the backbone, if the model has one.
 /// \return The name of the first missing or invalid entry, or an empty string on success.
-std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters);
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters = {});
 
 /// Returns a serialized `checksum` metadata entry to append to the ONNX file \p bytes. This works because fields
 /// appended to a Protocol BufferPool message become part of it.

@@ -3,11 +3,13 @@
 #include "datasets/tables/csv_table.h"
 #include "tests/support/onnx_runtime.h"
 #include "tests/support/programs.h"
+#include "tests/support/random_backbone.h"
 
 #include <gossip/core/philox.h>
 #include <gossip/model_io/model_file.h>
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFileInfo>
 #include <QMap>
 #include <QTemporaryDir>
@@ -117,6 +119,7 @@ private Q_SLOTS:
     void initTestCase();
     void imagesGetTheAnswersOfPredict_data();
     void imagesGetTheAnswersOfPredict();
+    void aModelWithABackboneIsSelfContained();
     void aModelOfABuiltInDatasetPadsImages();
     void tableRowsGetTheAnswersOfPredict();
     void problemsAreReported();
@@ -174,6 +177,50 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
     // Agreement would mean little if the model had not learned, or if the threshold never mattered.
     QVERIFY2(correct > kImages * 2 / 3, qPrintable(QString::number(correct)));
     QVERIFY2(rejectedByThreshold > kImages / 100, qPrintable(QString::number(rejectedByThreshold)));
+}
+
+void TestExportedScript::aModelWithABackboneIsSelfContained()
+{
+    QVERIFY(QDir().mkpath("canary") && QDir().mkpath("parts/dim") && QDir().mkpath("parts/lit"));
+    RandomStream random(1, RandomPurpose::noise, 0);
+    for (int i = 0; i < 40; ++i) {
+        QByteArray image = "P5 24 18 255\n";
+        for (int pixel = 0; pixel < 24 * 18; ++pixel) {
+            image += char(120 + 30 * (i % 2) + int(random.below(30)));
+        }
+        write(QString(i % 2 == 0 ? "parts/dim/%1.pgm" : "parts/lit/%1.pgm").arg(i), image);
+    }
+    write("dark.pgm", "P5 24 18 255\n" + QByteArray(24 * 18, 0));
+    const QString backbone = m_folder.filePath("canary/net.safetensors");
+    test::writeRandomBackbone(backbone.toStdString());
+    const QString setting = "model.backbone=" + backbone;
+    const Ended trained = train("single", {"dataset.path=parts", setting});
+    QVERIFY2(trained.code == 0, qPrintable(trained.err));
+
+    // The runs of an experiment keep only their heads.
+    const Ended raced = cli({"race", "scenario.json", "--protocols", "gosgd,allreduce", "--quiet", "--out", "race",
+                             "--set", "dataset.path=parts", "--set", setting});
+    QVERIFY2(raced.code == 0, qPrintable(raced.err));
+    const QString head = QDirIterator("race", {"model.onnx"}, QDir::Files, QDirIterator::Subdirectories).next();
+    QVERIFY(QFileInfo::exists(head) && !QFileInfo::exists(head + ".py"));
+    QCOMPARE(cli({"predict", head, "parts"}).code, 0);
+    QCOMPARE(cli({"export", QFileInfo(head).path(), "raced.onnx"}).code, 0);
+    QVERIFY(QFileInfo("raced.onnx").size() - QFileInfo(head).size() > QFileInfo(backbone).size() / 2);
+
+    QVERIFY(QFile::remove(backbone));
+    QVERIFY(cli({"predict", head, "parts"}).err.contains("holds only the head"));
+    for (const QString model : {"single/model.onnx", "raced.onnx"}) {
+        QVERIFY(!test::contentOf(model).contains("canary") && !test::contentOf(model + ".json").contains("canary"));
+        Answers answers;
+        compareWithPredict(model, "parts", 40, answers);
+        for (const QString& file : answers.keys()) {
+            QCOMPARE(answers[file].className, QFileInfo(file).dir().dirName());
+        }
+        for (const Ended& ended :
+             {cli({"predict", model, "dark.pgm", "parts", "--csv"}), python({model + ".py", "dark.pgm", "parts"})}) {
+            QCOMPARE(ended.out.count("check the lighting"), 1);
+        }
+    }
 }
 
 void TestExportedScript::aModelOfABuiltInDatasetPadsImages()

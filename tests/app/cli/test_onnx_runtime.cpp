@@ -2,8 +2,11 @@
 // Exported ONNX models compute the same outputs in onnxruntime, which shares no code with ours.
 #include "model_io/onnx_writer.h"
 #include "nn/net.h"
+#include "tests/support/backbone_model.h"
 #include "tests/support/nn_fixtures.h"
 #include "tests/support/onnx_runtime.h"
+#include "tests/support/pretrained_weights.h"
+#include "tests/support/programs.h"
 
 #include <gossip/core/aligned.h>
 #include <gossip/core/philox.h>
@@ -58,6 +61,7 @@ ReferenceCase makeReferenceCase(const std::vector<LayerSpec>& layers, const Imag
     }
     FlatArray flat((*net)->flatSize(), 0.0F);
     (*net)->initialize(5, flat);
+    test::varyNormalizations(**net, flat);
     ReferenceCase reference;
     reference.classes = classes;
     reference.model.layers = layers;
@@ -135,6 +139,8 @@ private Q_SLOTS:
     void initTestCase();
     void foreignRuntimeComputesOurOutputs_data();
     void foreignRuntimeComputesOurOutputs();
+    void backboneAndHeadAreOneGraph_data();
+    void backboneAndHeadAreOneGraph();
 };
 
 void TestOnnxRuntime::initTestCase()
@@ -145,9 +151,10 @@ void TestOnnxRuntime::initTestCase()
 void TestOnnxRuntime::foreignRuntimeComputesOurOutputs_data()
 {
     QTest::addColumn<QString>("id");
-    for (const char* id : {"softmax", "mlp", "lenet5", "small-cnn", "easgd-cnn",
-                           "easgd-cnn on the centre of CIFAR-10's pictures", "strided, average pooling, padding",
-                           "compact-cnn", "global average pooling", "global max pooling", "mlp on a table"}) {
+    for (const char* id :
+         {"softmax", "mlp", "lenet5", "small-cnn", "easgd-cnn", "easgd-cnn on the centre of CIFAR-10's pictures",
+          "strided, average pooling, padding", "compact-cnn", "global average pooling", "global max pooling",
+          "resnet20", "normalizations and odd residual blocks", "mlp on a table"}) {
         QTest::newRow(id) << QString::fromLatin1(id);
     }
 }
@@ -174,6 +181,11 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     } else if (id == QLatin1String("compact-cnn")) {
         images = input = {3, 27, 40};
         layers = test::randomCompactCnn(input, classes);
+    } else if (id.startsWith(QLatin1String("normalizations"))) {
+        images = input = {3, 13, 10};
+        layers = {test::groupNorm(3),      test::convolution(9, 3),  {.kind = LayerKind::frozenBatchNorm},
+                  test::residual(9, 1, 0), test::residual(21, 2, 7), test::residual(5, 2, 0),
+                  test::linear(classes)};
     } else if (id.startsWith(QLatin1String("global"))) {
         layers = {{.kind = LayerKind::subtractMean, .share = 0.5},
                   {.kind = LayerKind::convolution, .filters = 9, .kernel = 3},
@@ -225,6 +237,65 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
                               values) < kTolerance);
     QVERIFY(largestDifference(runtimeOutputs.data() + 2 * values, reference.logits.data(), std::size_t(classes)) <
             kTolerance);
+}
+
+void TestOnnxRuntime::backboneAndHeadAreOneGraph_data()
+{
+    QTest::addColumn<int>("channels");
+    QTest::addColumn<int>("height");
+    QTest::addColumn<int>("width");
+    QTest::addColumn<bool>("isPretrained");
+    QTest::newRow("gray") << 1 << 70 << 97 << false;
+    QTest::newRow("gray, enlarged") << 1 << 40 << 33 << false;
+    QTest::newRow("color") << 3 << 130 << 65 << false;
+    QTest::newRow("color, enlarged") << 3 << 17 << 32 << false;
+    QTest::newRow("pretrained") << 1 << 64 << 48 << true;
+}
+
+void TestOnnxRuntime::backboneAndHeadAreOneGraph()
+{
+    QFETCH(int, channels);
+    QFETCH(int, height);
+    QFETCH(int, width);
+    QFETCH(bool, isPretrained);
+    const QTemporaryDir folder;
+    const std::string weights =
+        isPretrained ? test::pretrainedWeights() : test::writeRandomBackbone(folder.filePath("net").toStdString());
+    if (weights.empty()) {
+        QSKIP("the pretrained weights are not installed (tests/run.sh downloads them)");
+    }
+    const ImageShape shape{channels, height, width};
+    io::TrainedModel model = test::modelWithBackbone(weights, shape);
+    const LabeledSamples images = test::randomImages(shape, 2);
+    const std::vector<float> pixels(images.pixels.begin(), images.pixels.end());
+    QVERIFY(save(folder.filePath("images"), reinterpret_cast<const char*>(pixels.data()), 4 * pixels.size()));
+    const auto runModel = [&] {
+        const Result<std::string> bytes = io::toOnnx(model);
+        if (!bytes || !save(folder.filePath("model"), bytes->data(), bytes->size())) {
+            qFatal("%s", bytes ? "cannot save the model" : bytes.error().str().c_str());
+        }
+        return test::runProgram(test::pythonWithOnnxRuntime(),
+                                {GOSSIP_SOURCE_DIR "/tests/support/run_onnx.py", folder.filePath("model"),
+                                 folder.filePath("images"), QString::number(channels), QString::number(height),
+                                 QString::number(width), folder.filePath("out")});
+    };
+    const test::Ended ended = runModel();
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QByteArray raw = test::contentOf(folder.filePath("out"));
+    std::vector<float> outputs(15);
+    QCOMPARE(std::size_t(raw.size()), outputs.size() * sizeof(float));
+    std::memcpy(outputs.data(), raw.constData(), std::size_t(raw.size()));
+    QVERIFY2(largestDifference(&outputs[0], &outputs[3], 3) > 20 * kTolerance, "the images hardly matter");
+    for (std::size_t i = 0; i < 2; ++i) {
+        const std::vector<double> logits = test::logitsOf(model, std::span(images.pixels).subspan(i * shape.size()));
+        const std::vector<float> expected(logits.begin(), logits.end());
+        QVERIFY(largestDifference(&outputs[3 * i], expected.data(), 3) < kTolerance);
+        QVERIFY(largestDifference(&outputs[6 + 3 * i], softmax(expected, 3).data(), 3) < kTolerance);
+    }
+
+    model.backboneSource = weights;
+    const test::Ended refused = runModel();
+    QVERIFY2(refused.code == 1 && refused.err.contains("ExportTheModelWithGossipLab"), qPrintable(refused.err));
 }
 
 QTEST_GUILESS_MAIN(TestOnnxRuntime)

@@ -6,6 +6,7 @@
 #include "distributed/session/command_log.h"
 #include "distributed/session/listed_values.h"
 
+#include <gossip/backbone/backbone.h>
 #include <gossip/core/philox.h>
 #include <gossip/distributed/run_start.h>
 #include <gossip/scenario/parser.h>
@@ -194,6 +195,57 @@ private Q_SLOTS:
         scenario.dataset.import.list = "canary.csv";
         const Result<Scenario> sent = makeDistributedScenario(scenario, {"A"});
         QVERIFY(!sent && sent.error().str().starts_with("dataset.import.list names a file"));
+    }
+
+    void aBackboneIsNamedByItsIdAndNeverByAPath()
+    {
+        Scenario scenario = *parseScenario(R"({"schema_version": 1, "model": {"backbone": "resnet18"}})");
+        Scenario hostile = *makeDistributedScenario(scenario, {"A"});
+        QVERIFY(CommandLog::create(1, {1, toJson(hostile)}));
+        scenario.model.backbone = hostile.model.backbone = "/etc/passwd";
+        QVERIFY(!CommandLog::create(1, {1, toJson(hostile)}));
+        const Result<Scenario> sent = makeDistributedScenario(scenario, {"A"});
+        QVERIFY(!sent && sent.error().str().starts_with("model.backbone names a file"));
+    }
+
+    void pcsAgreeOnTheBackboneAndOnItsFeatures()
+    {
+        std::vector<Scenario> proposed;
+        const auto negotiate = [&](const std::string& checksumOfB) {
+            const auto ask = [&](const RunManifest& proposal) {
+                const Scenario& scenario = proposed.emplace_back(*parseScenario(proposal.scenario));
+                std::map<std::string, std::pair<ProcessId, ProposalReply>> replies;
+                for (const bool isB : {false, true}) {
+                    const int side = std::max(isB ? 8 : 4, scenario.dataset.import.height);
+                    Dataset images{"own", {1, side, side}, {"OK"}, {{}, {0, 0}}, {}};
+                    images.preprocessing = "{}";
+                    images.train.pixels.assign(images.shape.size(), isB ? 110 : 90);
+                    images.train.pixels.resize(2 * images.shape.size(), isB ? 130 : 70);
+                    if (!scenario.model.backbone.empty()) {
+                        // The first feature is constant at A, and the second everywhere.
+                        const std::vector<float> values{isB ? 2.0F : 0.0F, 0.0F, isB ? 6.0F : 0.0F, 0.0F};
+                        images.features =
+                            std::make_shared<Dataset>(Dataset{"", {2, 1, 1}, {}, {{}, {0, 0}, values}, {}});
+                        images.backbone = std::make_shared<Backbone>(Backbone{"", isB ? checksumOfB : "1", {}, {}, {}});
+                    }
+                    const std::string sent = encodeEnvelope({1, ProposalReply{profileDataset(images, {})}});
+                    replies[isB ? "B" : "A"] = {1, std::get<ProposalReply>(decodeEnvelope(sent)->payload)};
+                }
+                return replies;
+            };
+            const Scenario scenario = *parseScenario(R"({"schema_version": 1, "model": {"backbone": "resnet18"}})");
+            return negotiateRun({1, toJson(*makeDistributedScenario(scenario, {"A", "B"})), true}, ask);
+        };
+        const Result<RunManifest> agreed = negotiate("1");
+        QVERIFY2(agreed, agreed ? "" : agreed.error().str().c_str());
+        QVERIFY(proposed.size() == 2 && proposed[0].model.backbone.empty());
+        QVERIFY(proposed[1].model.backbone == "resnet18" && proposed[1].dataset.import.height == 8);
+        QCOMPARE(agreed->data.scaling.mean, (std::vector{2.0F, 0.0F}));
+        QCOMPARE(agreed->data.scaling.deviation, (std::vector{std::sqrt(6.0F), 1.0F}));
+        QCOMPARE(agreed->data.pixelStatistics.mean, std::vector{100.0F});
+        QCOMPARE(agreed->data.pixelStatistics.deviation, std::vector{std::sqrt(500.0F)});
+        const Result<RunManifest> refused = negotiate("2");
+        QVERIFY(!refused && refused.error().str().starts_with("B and A have different versions of the pretrained"));
     }
 
     void noMessageHoldsACellOrAFileName()

@@ -1,14 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the result of a run on each site's own images: one model for all, tested at every site."""
+import csv
 import json
+import os
+import pathlib
 import shutil
 import signal
 import unittest
+import unittest.mock
 
 import lan
 from lan import Cluster, rows, until
 from test_pcs import LEARNING, write_pictures
 
+PRETRAINED = pathlib.Path(__file__).resolve().parents[3] / "build/pretrained"
 CLASSES = ["OK", "dent", "scratch", "stain"]
 OWN = {**LEARNING, "dataset": {"path": "a", "classes": CLASSES}, "workers": {"count": 3, "step_ms": 5}, "stop": {"steps": 900}}
 
@@ -30,6 +35,38 @@ def result_of(c, name):
 
 def fetch(c, out, member="plant.net/owner", code=0):
     return c.call("observe", f"--join={member}.member", "--last", f"--out={out}", *c.finding(), code=code)
+
+
+class Backbone(unittest.TestCase):
+    @unittest.skipUnless("CI" in os.environ or any(PRETRAINED.glob("*/models/resnet18.safetensors")), "the pretrained weights are not installed")
+    def test_only_the_head_travels(self):
+        with Cluster("AB", lines=lan.HAS_NAMESPACES, nodes=False) as c, unittest.mock.patch.dict(
+                os.environ, XDG_DATA_HOME=str(c.folder / "data"), XDG_CACHE_HOME=str(c.folder / "cache"), XDG_DATA_DIRS=str(PRETRAINED)):
+            write_pictures(c.folder / "a", CLASSES[:2])
+            write_pictures(c.folder / "b", CLASSES[:2], brightness=20, side=12)
+            scenario = {**OWN, "dataset": {"path": "a"}, "model": {"backbone": "resnet18"}, "training": {"batch": 16},
+                        "workers": {"count": 2, "step_ms": 5}, "protocol": {"id": "gosgd", "probability": 0.05}, "stop": {"steps": 600}}
+            c.node("A", "--data=a")
+            c.node("B", "--data=b", XDG_DATA_DIRS="/nowhere")
+            self.assertIn("names a file", c.start(scenario, "model.backbone=net.safetensors", code=2))
+            self.assertRegex(" ".join(c.start(scenario, code=2).split()), "B does not have the pretrained model resnet18.*models download resnet18")
+            c.kill("B")
+            c.node("B", "--data=b")
+            if c.switch:
+                c.switch.capture = []
+            c.start(scenario)
+            folders = [result_of(c, name) for name in "AB"]
+            fetch(c, "fetched")
+            models = {(folder / "model.onnx").read_bytes() for folder in [*folders, c.folder / "fetched"]}
+            self.assertEqual(len(models), 1)
+            self.assertGreater(len(models.pop()), 44e6)
+            self.assertLess((folders[0] / "head.onnx").stat().st_size, 2e5)
+            if c.switch:
+                self.assertLess(sum(map(len, c.switch.capture)), 4e6)
+            with unittest.mock.patch.dict(os.environ, XDG_DATA_DIRS="/nowhere"):
+                self.assertIn("needs its backbone", " ".join(fetch(c, "lacking", code=1).split()))
+                answers = list(csv.DictReader(c.call("predict", "fetched/model.onnx", "a", "b", "--csv").splitlines()))
+            self.assertGreater(sum(row["class"] == pathlib.Path(row["file"]).parent.name for row in answers), 150)
 
 
 class Results(unittest.TestCase):
