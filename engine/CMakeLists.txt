@@ -36,7 +36,7 @@ gossip_engine_module(metrics
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn
     LIBRARIES gossip::gsl)
 gossip_engine_module(scenario
-    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_nn
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_nn gossip_backbone
     LIBRARIES nlohmann_json::nlohmann_json)
 gossip_engine_module(run_store
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics

@@ -172,11 +172,11 @@ set(threaded_tests ${command_tests}
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
     test_simulated_clock test_sweep_runs test_failed_training test_relay test_transport_limits test_site_policy
-    test_industrial_images)
+    test_industrial_images test_model_decision)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen
-        test_backbone_dialog)
+        test_backbone_dialog test_import_model)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
     set_property(TEST test_lessons test_every_page test_window_lifecycle PROPERTY COST 90)

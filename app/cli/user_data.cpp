@@ -5,12 +5,16 @@
 #include "cli/status_line.h"
 #include "datasets/catalog/inspect.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/core/format.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
+#include <iterator>
+#include <utility>
 
 namespace gossip::cli {
 namespace {
@@ -26,13 +30,18 @@ datasets::ValidationPolicy splitModeFor(const std::vector<std::string>& settings
 /// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
 class ImportProgressPrinter {
 public:
-    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
+    ImportProgressPrinter(std::string activity, bool quiet)
+        : m_activity(std::move(activity)),
+          m_status(isStderrTerminal()),
+          m_quiet(quiet)
+    {}
+    ~ImportProgressPrinter() { m_status.clear(); }
 
     bool operator()(double share)
     {
         constexpr double kMinShareForEstimate = 0.05;
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
-        std::string line = "Checking the data";
+        std::string line = m_activity;
         if (share > 0.0) {
             line += ": " + formatPercent(share);
         }
@@ -44,28 +53,68 @@ public:
         }
         return !stopRequested();
     }
-    void clear() { m_status.clear(); }
 
 private:
+    std::string m_activity;
     StatusLine m_status;
     bool m_quiet;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
+Result<datasets::ImportResult> inspectWithProgress(const Scenario& scenario, datasets::ValidationPolicy policy,
+                                                   bool quiet)
+{
+    ImportProgressPrinter progress("Checking the data", quiet);
+    return datasets::inspectDataset(scenario, std::ref(progress), policy);
+}
+
+Result<datasets::ModelDecision> decideWithProgress(const datasets::ImportResult& import, bool quiet)
+{
+    ImportProgressPrinter progress("Checking whether the pretrained model does better", quiet);
+    return datasets::decideModel(import, kDefaultBackbone, std::ref(progress));
+}
+
 }  // namespace
 
-Result<datasets::ImportResult> inspectUserData(const std::string& path, const std::vector<std::string>& settings,
-                                               bool quiet)
+bool isModelSetting(const std::string& setting)
+{
+    return setting.starts_with("model") || setting.starts_with("training.augment");
+}
+
+std::string decisionText(const datasets::ModelDecision& decision)
+{
+    const std::string remedy = std::string(" To get it: gossiplab-cli models download ") + kDefaultBackbone;
+    return decision.reason.str() + (decision.offersBackbone ? remedy : "");
+}
+
+Result<UserData> inspectUserData(const std::string& path, const std::vector<std::string>& settings, bool quiet)
 {
     Result<Scenario> scenario = parseScenario(R"({"schema_version": 1})", settings);
     GOSSIP_TRY(scenario);
     scenario->dataset.path = path;
-    makePathAbsolute(scenario->dataset, ".");
-    ImportProgressPrinter progress(quiet);
-    Result<datasets::ImportResult> import = datasets::inspectDataset(
-        *scenario, [&progress](double share) { return progress(share); }, splitModeFor(settings));
-    progress.clear();
-    return import;
+    makePathsAbsolute(*scenario, ".");
+    Result<datasets::ImportResult> import = inspectWithProgress(*scenario, splitModeFor(settings), quiet);
+    GOSSIP_TRY(import);
+    std::vector<std::string> ofModel;
+    std::ranges::copy_if(settings, std::back_inserter(ofModel), isModelSetting);
+    const Result<datasets::ModelDecision> decision =
+        ofModel.empty() ? decideWithProgress(*import, quiet) : datasets::ModelDecision();
+    GOSSIP_TRY(decision);
+    if (const std::string backbone = ofModel.empty() ? decision->backbone : scenario->model.backbone;
+        !backbone.empty()) {
+        import = inspectWithProgress(datasets::requestModel(import->report.proposal, import->report, backbone),
+                                     datasets::ValidationPolicy::fromScenario, quiet);
+        GOSSIP_TRY(import);
+    }
+    Scenario& proposal = import->report.proposal;
+    if (!ofModel.empty()) {
+        const Result<Scenario> changed = parseScenario(toJson(proposal), ofModel, ".");
+        GOSSIP_TRY(changed);
+        proposal = *changed;
+    } else if (decision->pretrainedScore || !decision->backbone.empty()) {
+        proposal.description["en"] = decision->reason.str();
+    }
+    return UserData{std::move(*import), *decision};
 }
 
 }  // namespace gossip::cli

@@ -59,7 +59,13 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
         addDataWarnings(*loaded, scenario.dataset.import.fit);
     }
     report.source = scenario.dataset.path;
-    const Result<Scenario> proposal = checkScenario(proposeScenario(scenario, report, loaded->data));
+    Scenario recipe = proposeScenario(scenario, report, loaded->data);
+    if (!scenario.model.backbone.empty() && report.kind != SourceKind::table) {
+        recipe = proposeWithBackbone(std::move(recipe), report);
+        recipe.model.backbone = scenario.model.backbone;
+        recipe.dataset.import = scenario.dataset.import;  // The report describes the images as they were read.
+    }
+    const Result<Scenario> proposal = checkScenario(recipe);
     GOSSIP_TRY(proposal);
     report.proposal = *proposal;
     std::optional<ShrinkExample> example =

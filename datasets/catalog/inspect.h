@@ -14,7 +14,8 @@ namespace gossip::datasets {
 /// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
 /// `dataset` gives the same data.
 /// Threading: blocks, so do not call it on the GUI thread.
-/// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal.
+/// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal. With
+///                  `model.backbone`, the recipe for a backbone is proposed; see requestModel().
 Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
                                     ValidationPolicy policy = ValidationPolicy::fromScenario);
 

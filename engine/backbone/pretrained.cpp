@@ -283,7 +283,8 @@ const std::vector<PretrainedBackbone>& pretrainedBackbones()
          "80c49dee3da4822c009c5a7fe591e9223c5a2cfcf95a4067ca4dfb5a7b89c612",
          GOSSIP_TEXT("The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow "
                      "only non-commercial research and education. Those terms may apply to the weights too, so check "
-                     "before commercial use.")}};
+                     "before commercial use."),
+         2 * (128 + 256 + 512)}};
     return backbones;
 }
 

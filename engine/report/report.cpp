@@ -18,6 +18,7 @@
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/command_line.h>
 #include <gossip/scenario/key_labels.h>
+#include <gossip/scenario/model_label.h>
 
 #include <algorithm>
 #include <chrono>
@@ -517,8 +518,9 @@ std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const st
                           {path.empty() ? translatable(datasetLabel.empty() ? scenario.dataset.id : datasetLabel)
                                         : TextArgument(std::filesystem::path(path).filename().string())}});
     }
-    if (isShared("model.id") && isShared("model.layers") && !scenario.model.id.empty()) {
-        labels.push_back({choiceLabel("model.id", scenario.model.id), {}});
+    if (isShared("model.id") && isShared("model.layers") && isShared("model.backbone") &&
+        !(scenario.model.id.empty() && scenario.model.backbone.empty())) {
+        labels.push_back(modelLabel(scenario.model));
     }
     return labels;
 }

@@ -228,13 +228,21 @@ void addModelKeys(Keys& keys)
         {GOSSIP_TEXT("Pretrained backbone"),
          GOSSIP_TEXT(
              "A frozen network that turns each image into features: resnet18, or the path of a safetensors file "
-             "with a ResNet-18. The workers then train and exchange only the model on top of it, the head. "
-             "Leave it empty to train from scratch.")},
+             "with a ResNet-18. The workers then train and exchange only the model on top of it, the head.")},
         [](auto& s) -> auto& { return s.model.backbone; });
     backbone.write = [](const Scenario& s) {
         return s.model.backbone.empty() ? Json(Json::value_t::discarded) : Json(s.model.backbone);
     };
     keys.push_back(backbone);
+    keys.push_back(textKey(
+        "model.init", {0, 4096},
+        {GOSSIP_TEXT("Initial weights"),
+         GOSSIP_TEXT(
+             "The weights that all workers start with: a run folder, an exported model (.onnx) or a safetensors "
+             "file, relative to the scenario file. The layers must be the same. Leave it empty to start with "
+             "random weights.")},
+        [](auto& s) -> auto& { return s.model.init; }));
+    keys.back().isOmittedAtDefault = true;
 }
 
 }  // namespace gossip::scenario

@@ -7,6 +7,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
+#include "ui/forms/backbone_dialog.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -27,6 +28,7 @@
 #include <QWheelEvent>
 
 #include <cmath>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -150,6 +152,9 @@ void FieldEditor::makeEditor()
         m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
         m_choice->setFocusPolicy(Qt::StrongFocus);
         connect(m_choice, &QComboBox::activated, this, [this](int index) {
+            if (m_field.info.path == kBackbonePath) {
+                return chooseBackbone(index);
+            }
             Q_EMIT edited(m_field.info.path, toJsonString(m_choice->itemData(index).toString()));
         });
     } else if (m_field.info.type == FormFieldType::boolean) {
@@ -165,12 +170,32 @@ void FieldEditor::makeEditor()
     }
 }
 
+/// Asks for the weights file or offers the download, if the choice needs that. The last item stands for another file.
+void FieldEditor::chooseBackbone(int index)
+{
+    const QString id = m_choice->itemData(index).toString();
+    const bool isFile = index == m_choice->count() - 1;
+    const gossip::PretrainedBackbone* pretrained = gossip::findPretrainedBackbone(id.toStdString());
+    fillChoices();  // The old value stays if the user cancels.
+    if (isFile) {
+        submitPath(QFileDialog::getOpenFileName(this, tr("Choose the weights of a ResNet-18"), QString(),
+                                                tr("Weights (*.safetensors);;All files (*)")));
+    } else if (pretrained == nullptr || !gossip::installedPath(*pretrained).empty()) {
+        Q_EMIT edited(m_field.info.path, toJsonString(id));
+    } else {
+        auto* dialog = new BackboneDialog(*pretrained, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, [this, id] { Q_EMIT edited(m_field.info.path, toJsonString(id)); });
+        dialog->open();
+    }
+}
+
 /// Creates a browse button with two actions, because the data may be a folder or a single file and native dialogs
 /// select only one kind.
 void FieldEditor::makeBrowseButton()
 {
     m_browse = new QToolButton(this);
-    m_browse->setObjectName(QStringLiteral("browse"));
+    m_browse->setObjectName(isModelPath() ? QStringLiteral("browseModel") : QStringLiteral("browse"));
     m_browse->setText(QStringLiteral("…"));
     m_browse->setPopupMode(QToolButton::InstantPopup);
     setRole(m_browse, "browse");
@@ -180,7 +205,8 @@ void FieldEditor::makeBrowseButton()
     });
     m_chooseFile = menu->addAction(QString(), this, [this] {
         submitPath(QFileDialog::getOpenFileName(this, m_chooseFile->text(), m_lineEdit->text(),
-                                                tr("Archives (*.tar.gz *.tgz *.tar);;All files (*)")));
+                                                isModelPath() ? tr("Models (*.onnx *.safetensors);;All files (*)")
+                                                              : tr("Archives (*.tar.gz *.tgz *.tar);;All files (*)")));
     });
     m_browse->setMenu(menu);
 }
@@ -301,7 +327,9 @@ QString FieldEditor::formatNumber(double value) const
 
 void FieldEditor::setValue(const std::string& json)
 {
-    m_value = json;
+    if (std::exchange(m_value, json) != json && m_field.info.path == kBackbonePath) {
+        fillChoices();
+    }
     m_error->clear();
     m_error->hide();
     const QJsonValue value = parseJsonValue(json);
@@ -437,17 +465,30 @@ void FieldEditor::retranslate()
     editor()->setToolTip(help);
     editor()->setWhatsThis(tr("%1 Its key in scenario files is %2.").arg(help, key));
     if (m_browse != nullptr) {
-        m_chooseFolder->setText(tr("Choose a folder…"));
-        m_chooseFile->setText(tr("Choose an archive…"));
-        m_browse->setToolTip(tr("Browse for data"));
+        m_chooseFolder->setText(isModelPath() ? tr("Choose a run folder…") : tr("Choose a folder…"));
+        m_chooseFile->setText(isModelPath() ? tr("Choose a model file…") : tr("Choose an archive…"));
+        m_browse->setToolTip(isModelPath() ? tr("Browse for a model") : tr("Browse for data"));
         m_browse->setAccessibleName(m_browse->toolTip());
     }
-    if (m_choice == nullptr) {
-        return;
+    if (m_choice != nullptr) {
+        fillChoices();
     }
+}
+
+void FieldEditor::fillChoices()
+{
     m_choice->clear();
+    const auto add = [this](const QString& choice) {
+        m_choice->addItem(choiceText(m_field.info.path, choice.toStdString()), choice);
+    };
     for (const std::string& choice : m_field.info.choices) {
-        m_choice->addItem(choiceText(m_field.info.path, choice), QString::fromStdString(choice));
+        add(QString::fromStdString(choice));
+    }
+    if (m_field.info.path == kBackbonePath) {
+        if (const QString file = parseJsonValue(m_value).toString(); m_choice->findData(file) < 0) {
+            add(file);
+        }
+        m_choice->addItem(tr("Other file…"));
     }
     m_choice->setEnabled(m_choice->count() > 1);
     if (!m_value.empty()) {

@@ -55,7 +55,10 @@ Q_SIGNALS:
 
 private:
     void makeEditor();
+    void fillChoices();
+    void chooseBackbone(int index);
     void makeBrowseButton();
+    [[nodiscard]] bool isModelPath() const { return m_field.section == FormSection::model; }
     void submitPath(const QString& path);
     void makeLayout();
     void fitWidths();

@@ -5,6 +5,8 @@
 #include "datasets/import/import.h"
 #include "ui/forms/groups_text.h"
 
+#include <gossip/backbone/pretrained.h>
+#include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/key_labels.h>
@@ -74,7 +76,14 @@ FormField makeFormField(gossip::FieldInfo info)
             info.choices.push_back(set.id);
         }
     }
-    made.isPath = info.path == "dataset.path";
+    if (info.path == kBackbonePath) {
+        info.type = FormFieldType::choice;
+        info.choices = {""};
+        for (const gossip::PretrainedBackbone& backbone : gossip::pretrainedBackbones()) {
+            info.choices.push_back(backbone.id);
+        }
+    }
+    made.isPath = info.path == "dataset.path" || info.path == "model.init";
     made.percent = gossip::isPercent(info.path);
     made.info = std::move(info);
     return made;
@@ -361,6 +370,19 @@ ScenarioResult withProtocol(gossip::Scenario scenario, const std::string& json)
     return gossip::checkScenario(scenario);
 }
 
+/// Also removes what cannot be combined with a backbone: augmentation, and a model that reads pixels.
+ScenarioResult withBackbone(gossip::Scenario scenario, const std::string& json)
+{
+    scenario.model.backbone = stringFromJson(json).toStdString();
+    if (!scenario.model.backbone.empty()) {
+        scenario.training.augment = {};
+    }
+    if (!gossip::checkHeadCompatibility(scenario)) {
+        scenario.model = {gossip::kDefaultHead, {}, scenario.model.backbone};
+    }
+    return gossip::checkScenario(scenario);
+}
+
 QString joinNumbers(const std::vector<double>& numbers)
 {
     QStringList texts;
@@ -456,6 +478,9 @@ bool fieldApplies(const gossip::Scenario& scenario, const std::string& path)
         (startsWith(path, "training.") || startsWith(path, "evaluation."))) {
         return false;
     }
+    if (startsWith(path, "training.augment.") && !scenario.model.backbone.empty()) {
+        return false;
+    }
     if (startsWith(path, "dataset.import.") || startsWith(path, "dataset.split.")) {
         // These are edited on the import page, where their effect is visible. A built-in dataset has no such page.
         return scenario.dataset.path.empty() && startsWith(path, "dataset.split.");
@@ -517,6 +542,9 @@ ScenarioResult withField(const gossip::Scenario& scenario, const std::string& pa
     }
     if (path == "protocol.id") {
         return withProtocol(changed, json);
+    }
+    if (path == kBackbonePath) {
+        return withBackbone(changed, json);
     }
     if (path == "topology.id") {
         return withTopology(changed, stringFromJson(json).toStdString());

@@ -31,6 +31,8 @@ struct FormField {
     [[nodiscard]] std::string keyInFile() const;
 };
 
+inline constexpr auto kBackbonePath = "model.backbone";  ///< Its choices also include any file.
+
 /// Keys of the form fields that have no individual description in the engine.
 inline constexpr auto kSitesPath = "form.plants";                  ///< The number of sites.
 inline constexpr auto kGroupsPath = "workers.groups";              ///< "A: 0-3; B: 4-7"

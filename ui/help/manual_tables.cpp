@@ -49,7 +49,7 @@ QString choicesHtml(const gossip::FieldInfo& info)
 {
     QString html;
     for (const std::string& choice : info.choices) {
-        const QString word = QString::fromStdString(choice).toHtmlEscaped();
+        const QString word = QString::fromStdString(choice.empty() ? "\"\"" : choice).toHtmlEscaped();
         QString name = choiceText(info.path, choice).toHtmlEscaped();
         if (name == word) {
             name.clear();

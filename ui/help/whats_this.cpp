@@ -238,6 +238,9 @@ const QHash<QString, const char*> kViewHelpTexts = {
      QT_TRANSLATE_NOOP("explain", "Opens a run folder. The window and the command line write the same files.")},
     {QStringLiteral("reset"),
      QT_TRANSLATE_NOOP("explain", "Resets this setting to its default. Other settings do not change.")},
+    {QStringLiteral("browseModel"),
+     QT_TRANSLATE_NOOP("explain", "Selects the run folder or model file whose weights the workers start with. It is "
+                                  "only read.")},
     {QStringLiteral("browse"),
      QT_TRANSLATE_NOOP(
          "explain", "Selects the folder or archive with your data, which is only read and never leaves this PC. A "
@@ -334,6 +337,11 @@ const QHash<QString, const char*> kImportHelpTexts = {
     {QStringLiteral("importSize"),
      QT_TRANSLATE_NOOP("explain", "The size in pixels to which every image is resized. Small images train faster; "
                                   "large ones preserve fine defects.")},
+    {QStringLiteral("importSkipComparison"),
+     QT_TRANSLATE_NOOP("explain", "Stops comparing the models and keeps the one that is shown.")},
+    {QStringLiteral("importGetBackbone"),
+     QT_TRANSLATE_NOOP("explain", "Shows the size, source and license of the pretrained model before you download it. "
+                                  "Your images stay on this PC.")},
     {QStringLiteral("importStudy"),
      QT_TRANSLATE_NOOP("explain", "Runs local-only, gossip and centralized training on this data. The study compares "
                                   "the three and recommends one.")},

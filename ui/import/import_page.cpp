@@ -196,9 +196,13 @@ void ImportPage::connectSignals()
     connect(m_session, &ImportSession::progressed, this, &ImportPage::showProgress);
     connect(m_workspace, &Workspace::commitRequested, this, &ImportPage::commitEditors);
     connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_workspace->document()->lastChange() == ScenarioChange::replaced && !m_isWritingToDocument) {
+        if (m_isWritingToDocument) {
+            return;
+        }
+        if (m_workspace->document()->lastChange() == ScenarioChange::replaced) {
             deactivate();
         }
+        m_session->skipComparison();  // Its result would overwrite what the user is doing on another page.
     });
     connect(m_proposal, &ImportProposal::studyRequested, this, &ImportPage::studyRequested);
     connect(m_proposal, &ImportProposal::trainingRequested, this, &ImportPage::trainingRequested);
@@ -290,6 +294,9 @@ QString ImportPage::blockingReason() const
         if (!refusal.isEmpty()) {
             return refusal;
         }
+    }
+    if (m_session->isComparing()) {
+        return tr("The models are still being compared. Wait for the result or click Skip.");
     }
     return m_session->isReady() ? QString()
            : m_session->isInspecting()
@@ -435,7 +442,7 @@ void ImportPage::refresh()
         if (isNew) {
             m_session->history()->clear();  // The initial state cannot be undone.
         }
-        if (!loadsSameData(m_session->requested().dataset, m_workspace->document()->scenario().dataset)) {
+        if (!m_session->isImporting(m_workspace->document()->scenario())) {
             m_lastSynced.reset();  // The user changed the settings on this page in the meantime.
         }
     }
@@ -445,10 +452,10 @@ void ImportPage::refresh()
 /// A change to the data, such as an image excluded on the Results page, triggers a rescan and can be undone here too.
 void ImportPage::applyExternalEdits()
 {
-    const gossip::DatasetSpec& wanted = m_workspace->document()->scenario().dataset;
+    const gossip::Scenario& wanted = m_workspace->document()->scenario();
     if (!m_session->isImporting(wanted)) {
         m_isOpenedFromDocument = true;
-        m_session->setDatasetSpec(wanted, m_workspace->document()->history()->undoText(), documentUndoKey());
+        m_session->setDataAndBackbone(wanted, m_workspace->document()->history()->undoText(), documentUndoKey());
     } else if (m_session->isReady()) {
         loadFromDocument();
     }

@@ -9,6 +9,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/import/augmentation_preview.h"
 #include "ui/import/import_fields.h"
+#include "ui/import/import_model_choice.h"
 #include "ui/session/run_duration_estimator.h"
 
 #include <gossip/scenario/parser.h>
@@ -55,6 +56,7 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     : QFrame(parent),
       m_session(session),
       m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_modelChoice(new ImportModelChoice(session, this)),
       m_sizeLabel(new QLabel(this)),
       m_size(new QComboBox(this)),
       m_preprocessingFields(
@@ -94,6 +96,7 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     auto* lines = new QVBoxLayout(form);
     lines->setContentsMargins(0, 0, 2, 0);
     lines->setSpacing(0);
+    lines->addWidget(m_modelChoice);
     lines->addLayout(size);
     lines->addWidget(m_preprocessingFields);
     lines->addWidget(m_trainingFields);
@@ -180,6 +183,14 @@ gossip::Scenario ImportProposal::appliedTo(const gossip::Scenario& document) con
     next.dataset.import = shown.dataset.import;
     next.dataset.split = shown.dataset.split;
     next.model = shown.model;
+    if (document.model.backbone != shown.model.backbone) {  // A head and a whole network need different recipes.
+        next.training = shown.training;
+        next.stop = shown.stop;
+        next.workers.stepMs = shown.workers.stepMs;
+        if (next.protocol.id == shown.protocol.id) {
+            next.protocol = shown.protocol;
+        }
+    }
     // The user may have edited the partition, so keep it as long as the workers, classes and sites are unchanged.
     if (document.workers.count != shown.workers.count || !sameSites(document.workers, shown.workers) ||
         document.dataset.import.classes != shown.dataset.import.classes) {
@@ -242,6 +253,7 @@ void ImportProposal::refresh()
     }
     const gossip::datasets::ImportReport& report = m_session->found()->report;
     const bool images = report.kind != gossip::datasets::SourceKind::table;
+    m_modelChoice->setVisible(images && report.kind != gossip::datasets::SourceKind::known);
     fillSizes();
     for (QWidget* part : std::initializer_list<QWidget*>{m_sizeLabel, m_size, m_preprocessingFields}) {
         part->setVisible(images && report.kind != gossip::datasets::SourceKind::known);
@@ -254,14 +266,14 @@ void ImportProposal::refresh()
     const gossip::Scenario shown = scenario();
     m_trainingFields->setScenario(shown, report.proposal);
     m_augmentationFields->setScenario(shown, report.proposal);
-    m_augmentationTitle->setVisible(images);
-    m_augmentationFields->setVisible(images);
+    m_augmentationTitle->setVisible(images && shown.model.backbone.empty());
+    m_augmentationFields->setVisible(images && shown.model.backbone.empty());
     updatePreviews(shown);
     m_sites->setText(sitesText(shown));
     m_sites->setVisible(!m_sites->text().isEmpty());
-    m_study->setEnabled(m_session->isReady());
-    m_train->setEnabled(m_session->isReady());
-    m_settings->setEnabled(m_session->isReady());
+    m_study->setEnabled(m_session->canTrain());
+    m_train->setEnabled(m_session->canTrain());
+    m_settings->setEnabled(m_session->canTrain());
 }
 
 /// Previews each augmentation separately, so that the user can see which one makes a defect disappear.
@@ -286,13 +298,18 @@ void ImportProposal::fillSizes()
     const auto add = [this](const QString& text, int height, int width) {
         m_size->addItem(text, QSize(width, height));
     };
-    add(import.height == 0 ? tr("%1 (suggested)").arg(sizeText(shape.height, shape.width)) : tr("as suggested"), 0, 0);
+    const QSize now(import.width, import.height);
+    const QString nowText =
+        import.height == 0 ? sizeText(shape.height, shape.width) : sizeText(import.height, import.width);
+    const gossip::ImportSpec suggested =
+        gossip::datasets::suggestedImageSize(m_session->found()->report, m_session->requested().model.backbone);
+    add(now == QSize(suggested.width, suggested.height) ? tr("%1 (suggested)").arg(nowText) : tr("as suggested"),
+        suggested.height, suggested.width);
     for (const int side : kSampleSideChoices) {
         add(sizeText(side, side), side, side);
     }
-    const QSize now(import.width, import.height);
     if (m_size->findData(now) < 0) {
-        add(sizeText(import.height, import.width), import.height, import.width);
+        add(nowText, import.height, import.width);
     }
     m_size->setCurrentIndex(m_size->findData(now));
 }

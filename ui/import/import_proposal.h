@@ -16,6 +16,7 @@ class QPushButton;
 namespace gossip::ui {
 
 class ImportFields;
+class ImportModelChoice;
 class AugmentationPreview;
 
 /// Panel that shows the proposed training settings for a user dataset as a form, with the buttons that start
@@ -52,6 +53,7 @@ private:
 
     ImportSession* m_session;
     QLabel* m_title;
+    ImportModelChoice* m_modelChoice;
     QLabel* m_sizeLabel;
     QComboBox* m_size;
     ImportFields* m_preprocessingFields;

@@ -9,11 +9,13 @@
 #include "ui/prepare/class_assignment.h"
 #include "ui/prepare/data_distribution_view.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/data/augment.h>
 #include <gossip/data/partition.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/model_label.h>
 #include <gossip/topology/topology.h>
 
 #include <QLabel>
@@ -56,6 +58,16 @@ std::vector<std::uint16_t> balancedLabels(const gossip::datasets::DatasetInfo& i
         labels[i] = std::uint16_t(i % info.classNames.size());
     }
     return labels;
+}
+
+/// Returns the shape of the features that a head reads, or nullopt if only loading the backbone's file would tell.
+std::optional<gossip::ImageShape> featureShape(const std::string& backbone, const gossip::DatasetPtr& dataset)
+{
+    if (const gossip::PretrainedBackbone* pretrained = gossip::findPretrainedBackbone(backbone)) {
+        return gossip::ImageShape{pretrained->featureCount, 1, 1};
+    }
+    const bool isLoaded = dataset && dataset->backbone && dataset->backbone->name == gossip::backboneLabel(backbone);
+    return isLoaded ? std::optional(dataset->features->shape) : std::nullopt;
 }
 
 QStringList workerNames(const gossip::Scenario& scenario)
@@ -269,14 +281,19 @@ void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::Dat
     const QLocale locale;
     const auto info = scenario.dataset.path.empty() ? findCatalogDataset(scenario.dataset.id) : std::nullopt;
     const bool trains = scenario.workload == gossip::Workload::training;
-    if (trains && !dataset && !info) {
+    const std::string& backbone = scenario.model.backbone;
+    const std::optional<gossip::ImageShape> shape = !backbone.empty() ? featureShape(backbone, dataset)
+                                                    : dataset         ? std::optional(dataset->shape)
+                                                    : info            ? std::optional(info->shape)
+                                                                      : std::nullopt;
+    if (trains && (!shape || (!dataset && !info))) {
         m_costs->setText(tr("Shown after the data has been loaded."));
         return;
     }
     std::size_t values = std::size_t(std::max(0, scenario.dimension));
     QStringList lines;
     if (trains) {
-        const auto input = gossip::networkInputShape(scenario.training.augment, dataset ? dataset->shape : info->shape);
+        const auto input = gossip::networkInputShape(scenario.training.augment, *shape);
         const std::size_t classes = dataset ? dataset->classNames.size() : info->classNames.size();
         const auto layers = input ? gossip::resolveModel(scenario.model, *input, int(classes)) : input.error();
         if (!layers) {
@@ -284,7 +301,9 @@ void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::Dat
             return;
         }
         values = gossip::parameterCount(*layers, *input);
-        lines << tr("The model has %1 parameters.").arg(locale.toString(qulonglong(values)));
+        lines << (backbone.empty() ? tr("The model has %1 parameters.")
+                                   : tr("The head has %1 parameters. The backbone is neither trained nor sent."))
+                     .arg(locale.toString(qulonglong(values)));
     }
     const gossip::ExpectedTraffic step = gossip::expectedTraffic(scenario, values);
     if (step.messages <= 0.0) {

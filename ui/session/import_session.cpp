@@ -7,6 +7,7 @@
 
 #include <QUndoCommand>
 
+#include <algorithm>
 #include <stop_token>
 #include <utility>
 
@@ -18,6 +19,22 @@ constexpr int kImportDebounceMs = 250;           // Delay after an edit, in case
 constexpr double kImportProgressStep = 0.002;    // The smallest progress increment that is reported.
 constexpr double kMinElapsedForEstimateS = 1.5;  // Earlier estimates would fluctuate too much.
 constexpr double kMinProgressForEstimate = 0.02;
+
+/// Returns true for a key whose proposed value depends on the model.
+bool isRecipeKey(const std::string& path)
+{
+    return path.starts_with("model.") || path.starts_with("training.") || path.starts_with("stop.");
+}
+
+/// Returns the settings that define the classes and the split. Other edits are too small to compare the models again.
+gossip::DatasetSpec problemOf(gossip::DatasetSpec dataset)
+{
+    dataset.import.height = dataset.import.width = 0;
+    dataset.import.color = {};
+    dataset.import.fit = {};
+    dataset.import.exclude.clear();
+    return dataset;
+}
 
 }  // namespace
 
@@ -52,7 +69,10 @@ private:
     std::string m_field;
 };
 
-ImportSession::ImportSession(Inspect inspect, QObject* parent) : QObject(parent), m_inspect(std::move(inspect))
+ImportSession::ImportSession(Inspect inspect, QObject* parent, std::string backbone)
+    : QObject(parent),
+      m_inspect(std::move(inspect)),
+      m_backbone(std::move(backbone))
 {
     m_debounce.setSingleShot(true);
     m_debounce.setInterval(kImportDebounceMs);
@@ -66,14 +86,19 @@ void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::Valida
     m_found.reset();
     m_surveyedLevels.clear();
     m_settings = {asked, {}, holding, ++m_lastRevision};
+    stopComparison();
+    m_decidedFor.reset();
+    m_decidesModel = holding == gossip::datasets::ValidationPolicy::proposed && !m_backbone.empty();
     startInspection();
     Q_EMIT changed();
 }
 
-bool ImportSession::isImporting(const gossip::DatasetSpec& dataset) const
+bool ImportSession::isImporting(const gossip::Scenario& scenario) const
 {
-    return !isEmpty() && (loadsSameData(m_settings.requested.dataset, dataset) ||
-                          (m_found && loadsSameData(m_found->report.proposal.dataset, dataset)));
+    const auto matches = [&scenario](const gossip::Scenario& own) {
+        return loadsSameData(own.dataset, scenario.dataset) && own.model.backbone == scenario.model.backbone;
+    };
+    return !isEmpty() && (matches(m_settings.requested) || (m_found && matches(m_found->report.proposal)));
 }
 
 bool ImportSession::isInspecting() const
@@ -95,8 +120,7 @@ std::optional<double> ImportSession::secondsLeft(double share) const
     return sinceS * (1.0 - share) / share;
 }
 
-void ImportSession::setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description,
-                                   const std::string& field)
+ImportSession::Settings ImportSession::withDataset(const gossip::DatasetSpec& dataset)
 {
     Settings next = m_settings;
     if (dataset.split.validationShare != m_settings.requested.dataset.split.validationShare) {
@@ -104,6 +128,22 @@ void ImportSession::setDatasetSpec(const gossip::DatasetSpec& dataset, const QSt
     }
     next.requested.dataset = dataset;
     next.revision = ++m_lastRevision;
+    return next;
+}
+
+void ImportSession::setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description,
+                                   const std::string& field)
+{
+    m_history.push(new EditCommand(this, withDataset(dataset), description, field));
+}
+
+void ImportSession::setDataAndBackbone(const gossip::Scenario& scenario, const QString& description,
+                                       const std::string& field)
+{
+    Settings next = withDataset(scenario.dataset);
+    if (std::exchange(next.requested.model.backbone, scenario.model.backbone) != scenario.model.backbone) {
+        leaveModelToUser();
+    }
     m_history.push(new EditCommand(this, std::move(next), description, field));
 }
 
@@ -111,7 +151,97 @@ void ImportSession::setOverrides(const Overrides& choices, const QString& descri
 {
     Settings next = m_settings;
     next.overrides = choices;
+    if (std::ranges::any_of(choices, [](const auto& choice) { return isRecipeKey(choice.first); })) {
+        leaveModelToUser();
+    }
     m_history.push(new EditCommand(this, std::move(next), description, field));
+}
+
+void ImportSession::setBackbone(const std::string& backbone)
+{
+    leaveModelToUser();
+    switchRecipe(backbone);
+}
+
+void ImportSession::switchRecipe(const std::string& backbone)
+{
+    if (backbone == m_settings.requested.model.backbone) {
+        return Q_EMIT changed();
+    }
+    Settings next = m_settings;
+    next.requested = gossip::datasets::requestModel(m_settings.requested, m_found->report, backbone);
+    std::erase_if(next.overrides, [](const auto& choice) { return isRecipeKey(choice.first); });
+    next.revision = ++m_lastRevision;
+    m_history.push(new EditCommand(this, std::move(next), tr("Pretrained backbone"), {}));
+}
+
+void ImportSession::skipComparison()
+{
+    if (m_isComparing) {
+        leaveModelToUser();
+        Q_EMIT changed();
+    }
+}
+
+void ImportSession::proposeModelAgain()
+{
+    m_decidesModel = true;
+    m_decidedFor.reset();
+    if (isReady()) {  // Otherwise the end of the inspection does it.
+        updateDecision();
+    }
+    Q_EMIT changed();
+}
+
+void ImportSession::stopComparison()
+{
+    m_comparison.requestStop();
+    m_isComparing = false;
+}
+
+void ImportSession::leaveModelToUser()
+{
+    stopComparison();
+    m_decidesModel = false;
+}
+
+/// Discards a decision that was about other classes or another split, and starts the next one.
+void ImportSession::updateDecision()
+{
+    const gossip::DatasetSpec problem = problemOf(m_found->report.proposal.dataset);
+    if (m_decidedFor && loadsSameData(*m_decidedFor, problem)) {
+        return;
+    }
+    stopComparison();
+    m_decidedFor = problem;
+    m_decision = {};
+    if (!m_decidesModel) {
+        return;
+    }
+    if (!gossip::datasets::canTryBackbone(m_found->report, m_backbone)) {
+        m_decision = *gossip::datasets::decideModel(*m_found, m_backbone);
+        return;
+    }
+    const auto compare = [this, found = m_found,
+                          backbone = m_backbone](const std::stop_token& stop) -> BackgroundJob::Completion {
+        int reported = 0;
+        const auto decision = gossip::datasets::decideModel(*found, backbone, [&](double share) {
+            if (const int percent = int(100.0 * share); percent > reported) {
+                reported = percent;
+                m_comparison.post([this, percent] { Q_EMIT comparisonProgressed(percent); });
+            }
+            return !stop.stop_requested();
+        });
+        return [this, stop, decision] {
+            if (!stop.stop_requested()) {  // Nothing else makes the decision fail.
+                m_isComparing = false;
+                m_decision = *decision;
+                switchRecipe(m_decision.backbone);
+            }
+        };
+    };
+    Q_EMIT comparisonProgressed(0);
+    m_isComparing = m_comparison.startCancelable(compare).isEmpty();
 }
 
 void ImportSession::reinspect()
@@ -129,6 +259,7 @@ void ImportSession::cancel()
         m_found.reset();
         m_surveyedLevels.clear();
         m_settings = {};
+        stopComparison();
     }
     m_job.requestStop();
     Q_EMIT changed();
@@ -204,6 +335,7 @@ void ImportSession::finish(std::uint64_t revision, bool wasStopped,
         m_found = std::make_shared<const gossip::datasets::ImportResult>(std::move(*outcome));
         m_foundRevision = revision;
         applyProposedValidationShare();
+        updateDecision();
     } else {
         m_failure = engineText(outcome.error());
         m_failedRevision = revision;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/catalog/model_decision.h"
 #include "datasets/import/import.h"
 #include "ui/common/background_job.h"
 
@@ -25,9 +26,12 @@ namespace gossip::ui {
 /// The state of importing a user dataset before training: the user's import settings, the result of the latest
 /// inspection of the data, and the undo history of the settings.
 ///
+/// For newly opened data, the session also decides between a pretrained backbone and training from scratch. It decides
+/// again when the classes or the split change, until the user chooses the model or edits its training settings.
+///
 /// Threading: lives on the GUI thread. Inspections run on a background thread, one at a time, and are canceled when
-/// their settings become outdated.
-/// Ownership: the destructor stops and joins that thread.
+/// their settings become outdated. The comparison of the models runs on another.
+/// Ownership: the destructor stops and joins these threads.
 class ImportSession : public QObject {
     Q_OBJECT
 public:
@@ -37,15 +41,17 @@ public:
     using ImportPtr = std::shared_ptr<const gossip::datasets::ImportResult>;
     using Overrides = std::map<std::string, std::string>;  ///< Maps a scenario key to its value as JSON.
 
-    explicit ImportSession(Inspect inspect, QObject* parent = nullptr);
+    /// \param backbone  The backbone to try or to offer. If it is empty, the session never decides on the model.
+    explicit ImportSession(Inspect inspect, QObject* parent = nullptr, std::string backbone = {});
 
     /// Starts importing another dataset. The `dataset` section of \p asked specifies the data and how to read it; the
     /// rest is the base of the proposed scenario.
-    /// \param holding  If `proposed`, the inspection chooses the validation fraction until the user enters another.
+    /// \param holding  If `proposed`, the inspection chooses the validation fraction until the user enters another,
+    ///                 and the session decides on the model.
     void open(const gossip::Scenario& asked,
               gossip::datasets::ValidationPolicy holding = gossip::datasets::ValidationPolicy::fromScenario);
-    /// Returns true if \p dataset is the data being imported, read in the same way.
-    [[nodiscard]] bool isImporting(const gossip::DatasetSpec& dataset) const;
+    /// Returns true if \p scenario has the data being imported, read in the same way and for the same backbone.
+    [[nodiscard]] bool isImporting(const gossip::Scenario& scenario) const;
     [[nodiscard]] bool isEmpty() const { return m_settings.revision == 0; }  ///< True if no dataset has been opened.
 
     /// Returns the most recently requested scenario.
@@ -72,6 +78,8 @@ public:
     /// \param field  Consecutive changes to the same field merge into one undo step. If empty, the step is never
     /// merged.
     void setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description, const std::string& field = {});
+    /// Like setDatasetSpec(), but also takes the backbone from \p scenario.
+    void setDataAndBackbone(const gossip::Scenario& scenario, const QString& description, const std::string& field);
     void setOverrides(const Overrides& choices, const QString& description, const std::string& field);
     void reinspect();  ///< Inspects the data again, in case the files have changed.
     /// Cancels the running inspection or discards a failed one. The settings revert to those of the latest successful
@@ -79,9 +87,21 @@ public:
     void cancel();
     [[nodiscard]] QUndoStack* history() { return &m_history; }
 
+    /// Returns the latest decision on the model for the current classes and split. It is empty if there is none.
+    [[nodiscard]] const gossip::datasets::ModelDecision& decision() const { return m_decision; }
+    [[nodiscard]] bool isComparing() const { return m_isComparing; }
+    /// Returns true if found() matches the settings and no comparison is about to change them.
+    [[nodiscard]] bool canTrain() const { return isReady() && !m_isComparing; }
+    /// Switches the whole recipe to \p backbone, or to training from scratch if it is empty, as an undoable step. There
+    /// must be a found().
+    void setBackbone(const std::string& backbone);
+    void skipComparison();     ///< Stops a running comparison and keeps the model that is shown.
+    void proposeModelAgain();  ///< Decides on the model anew, such as after the backbone has been installed.
+
 Q_SIGNALS:
     void changed();
     void progressed(double share);
+    void comparisonProgressed(int percent);
 
 private:
     struct Settings {
@@ -95,6 +115,11 @@ private:
     void applyProposedValidationShare();  ///< Uses the validation fraction that the latest inspection proposes.
     void startInspection();
     void finish(std::uint64_t revision, bool wasStopped, gossip::Result<gossip::datasets::ImportResult> outcome);
+    [[nodiscard]] Settings withDataset(const gossip::DatasetSpec& dataset);
+    void switchRecipe(const std::string& backbone);
+    void updateDecision();
+    void stopComparison();
+    void leaveModelToUser();
 
     Inspect m_inspect;
     Settings m_settings;
@@ -108,7 +133,14 @@ private:
     QUndoStack m_history;
     QTimer m_debounce;  ///< Coalesces a burst of edits into one inspection.
     QElapsedTimer m_inspectionTimer;
-    BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
+    std::string m_backbone;
+    bool m_decidesModel = false;
+    bool m_isComparing = false;
+    gossip::datasets::ModelDecision m_decision;
+    std::optional<gossip::DatasetSpec> m_decidedFor;  ///< The problem that m_decision or the comparison is about.
+    // Declared last, so that their tasks end before the other members are destroyed.
+    BackgroundJob m_job;
+    BackgroundJob m_comparison;
 };
 
 }  // namespace gossip::ui

@@ -38,6 +38,7 @@
 #include "ui/study/study_presenter.h"
 #include "ui/study/study_screen.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/scenario/command_line.h>
 
 #include <QApplication>
@@ -91,7 +92,7 @@ MainWindow::MainWindow(Language& language, QWidget* parent)
       m_language(language),
       m_workspace(new Workspace(this)),
       m_history(new RunHistory(m_workspace->run(), this)),
-      m_import(new ImportSession(&gossip::datasets::inspectDataset, this)),
+      m_import(new ImportSession(&gossip::datasets::inspectDataset, this, gossip::kDefaultBackbone)),
       m_prepare(new QStackedWidget),
       m_recovery(new Recovery(m_workspace, this)),
       m_runBar(new RunBar(m_workspace)),

@@ -143,7 +143,9 @@ QString StudyDetails::settingsHtml() const
         const auto isIn = [&field](const std::vector<std::string>& paths) {
             return std::find(paths.begin(), paths.end(), field.path) != paths.end();
         };
-        const bool isMain = isIn(kMainSettingPaths) && gossip::fieldValue(scenarios.front(), field.path) != "0";
+        const bool isMain = field.path == "model.backbone"
+                                ? !study.scenario.model.backbone.empty()
+                                : isIn(kMainSettingPaths) && gossip::fieldValue(scenarios.front(), field.path) != "0";
         if (field.path != "protocol.id" && (isMain || isIn(differing))) {
             rows << QStringList(engineText(gossip::keyLabel(field.path)));
             for (const gossip::Scenario& scenario : scenarios) {

@@ -13,8 +13,10 @@
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/format.h>
 #include <gossip/scenario/data_path.h>
+#include <gossip/scenario/model_label.h>
 
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <filesystem>
@@ -154,19 +156,27 @@ std::string columnsText(const ImportReport& report)
     return text.empty() ? "" : wrapWithPrefix("Columns   ", text);
 }
 
-std::string proposalText(const ImportReport& report, const Dataset& data, const DataArguments& arguments)
+std::string proposalText(const UserData& user, const DataArguments& arguments)
 {
+    const ImportReport& report = user.import.report;
+    const Dataset& data = *user.import.data;
     const Scenario& proposal = report.proposal;
     const std::string shape = report.kind == SourceKind::table
                                   ? std::to_string(data.shape.channels) + " features per row"
                                   : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
                                         " pixels in " + (data.shape.channels == 1 ? "grayscale" : "color");
+    const std::string model = proposal.model.backbone.empty() && proposal.model.layers.empty()
+                                  ? proposal.model.id
+                                  : modelLabel(proposal.model).str();
     const bool hasSites = proposal.dataset.partition.kind == PartitionKind::sites;
     std::string text = wrapWithPrefix(
         "Proposal  ",
-        shape + ", model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) + " workers" +
+        shape + ", model " + model + " on " + std::to_string(proposal.workers.count) + " workers" +
             (hasSites ? ", each with its own site's data" : "") + ", protocol " + proposal.protocol.id +
             (proposal.stop.steps > 0 ? ", for " + formatCount(proposal.stop.steps) + " steps in total" : ""));
+    if (const std::string reason = decisionText(user.decision); !reason.empty()) {
+        text += wrapWithPrefix("Model     ", reason);
+    }
     if (arguments.scenario.empty()) {
         text += "\nTo train: repeat this command with --scenario FILE, then gossiplab-cli run FILE\n";
     } else {
@@ -175,8 +185,9 @@ std::string proposalText(const ImportReport& report, const Dataset& data, const 
     return text;
 }
 
-std::string importReportText(const datasets::ImportResult& import, const DataArguments& arguments)
+std::string importReportText(const UserData& user, const DataArguments& arguments)
 {
+    const datasets::ImportResult& import = user.import;
     const ImportReport& report = import.report;
     const std::size_t used = import.data->train.count() + import.data->validation.count() + import.data->test.count();
     const std::string noun = report.kind == SourceKind::table ? " rows" : " images";
@@ -188,7 +199,21 @@ std::string importReportText(const datasets::ImportResult& import, const DataArg
     text += "\n\n" + dataWarningsText(import, arguments) + classesText(report) + levelsText(report) +
             sitesText(report) + sizesText(report) + columnsText(report) +
             (report.text ? wrapWithPrefix("Text      ", datasets::describeTextFormat(*report.text).str()) : "");
-    return text + proposalText(report, *import.data, arguments);
+    return text + proposalText(user, arguments);
+}
+
+std::string importReportJson(const UserData& user)
+{
+    using Json = nlohmann::ordered_json;
+    const auto orNull = [](const std::optional<double>& score) { return score ? Json(*score) : Json(); };
+    const datasets::ModelDecision& decision = user.decision;
+    Json json = Json::parse(toJson(user.import.report));
+    json["model"] = {{"name", modelLabel(user.import.report.proposal.model).str()},
+                     {"reason", decision.reason.str()},
+                     {"offers_backbone", decision.offersBackbone},
+                     {"validation_score_pretrained", orNull(decision.pretrainedScore)},
+                     {"validation_score_from_scratch", orNull(decision.fromScratchScore)}};
+    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 Result<void> writeImportFiles(const datasets::ImportResult& import, const DataArguments& arguments)
@@ -212,14 +237,14 @@ Result<void> writeImportFiles(const datasets::ImportResult& import, const DataAr
 int dataCommand(const DataArguments& arguments)
 {
     installSignalHandlers();
-    const Result<datasets::ImportResult> import = inspectUserData(arguments.path, arguments.settings, arguments.quiet);
-    if (!import) {
-        return printDiagnostic(import.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+    const Result<UserData> user = inspectUserData(arguments.path, arguments.settings, arguments.quiet);
+    if (!user) {
+        return printDiagnostic(user.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    if (const Result<void> written = writeImportFiles(*import, arguments); !written) {
+    if (const Result<void> written = writeImportFiles(user->import, arguments); !written) {
         return printDiagnostic(written.error().str(), kExitFailed);
     }
-    return printOutput(arguments.json ? toJson(import->report) : importReportText(*import, arguments));
+    return printOutput(arguments.json ? importReportJson(*user) : importReportText(*user, arguments));
 }
 
 }  // namespace
@@ -237,7 +262,9 @@ void addDataCommand(CLI::App& app, int& exitCode)
     data->add_option("--scenario", arguments->scenario, "Write the proposed scenario")->type_name("FILE");
     data->add_flag("--json", arguments->json, "Print JSON that lists every sample");
     addQuietFlag(*data, arguments->quiet);
-    data->footer("Your data stays on this PC.\n"
+    data->footer("Your data stays on this PC. If the pretrained backbone is installed (see help models), the proposal "
+                 "for images uses it where it does better on validation data. Setting model.backbone or model.id skips "
+                 "that comparison.\n"
                  "\n"
                  "Examples:\n"
                  "  gossiplab-cli data our-images --scenario ours.json\n"

@@ -8,6 +8,7 @@
 #include "cli/shared_options.h"
 #include "cli/study_report.h"
 #include "cli/user_data.h"
+#include "datasets/catalog/catalog.h"
 #include "datasets/catalog/inspect.h"
 
 #include <gossip/experiment/experiment.h>
@@ -48,12 +49,15 @@ Result<Scenario> scenarioToStudy(const StudyArguments& arguments)
     installSignalHandlers();
     std::vector<std::string> importSettings;
     std::ranges::copy_if(arguments.settings, std::back_inserter(importSettings), [](const std::string& setting) {
-        return setting.starts_with("dataset.") && !setting.starts_with("dataset.partition");
+        return (setting.starts_with("dataset.") && !setting.starts_with("dataset.partition")) ||
+               isModelSetting(setting);
     });
-    const Result<datasets::ImportResult> import =
-        inspectUserData(arguments.path, importSettings, arguments.common.quiet);
-    GOSSIP_TRY(import);
-    return parseScenario(toJson(import->report.proposal), arguments.settings, ".");
+    const Result<UserData> data = inspectUserData(arguments.path, importSettings, arguments.common.quiet);
+    GOSSIP_TRY(data);
+    if (const std::string text = decisionText(data->decision); !text.empty() && !arguments.common.quiet) {
+        printDiagnostic(text, kExitDone);
+    }
+    return parseScenario(toJson(data->import.report.proposal), arguments.settings, ".");
 }
 
 Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)

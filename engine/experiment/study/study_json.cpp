@@ -7,6 +7,7 @@
 
 #include <gossip/experiment/study_page.h>
 #include <gossip/run_store/prices_file.h>
+#include <gossip/scenario/model_label.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
@@ -100,6 +101,7 @@ std::string studyJson(const Study& study)
                    {"name", study.scenario.name},
                    {"is_complete", study.isComplete},
                    {"metric", nameOf(study.scenario.evaluation.metric)},
+                   {"model", modelLabel(study.scenario.model).str()},
                    {"seeds", study.seeds},
                    {"sites", study.data.sites},
                    {"simulated_sites", study.data.hasSimulatedSites},

@@ -7,6 +7,7 @@
 #include <gossip/experiment/study_page.h>
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/primary_metric.h>
+#include <gossip/scenario/model_label.h>
 
 #include <algorithm>
 #include <cmath>
@@ -363,6 +364,16 @@ void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences
     }
 }
 
+LocalizedText modelNote(const ModelSpec& model)
+{
+    if (model.backbone.empty()) {
+        return {GOSSIP_TEXT("Model: %1."), {trainedLayersLabel(model)}};
+    }
+    return {GOSSIP_TEXT("Model: %1 (pretrained) + %2. Only the head is trained and exchanged, and the times exclude "
+                        "computing the features."),
+            {backboneLabel(model.backbone), trainedLayersLabel(model)}};
+}
+
 }  // namespace
 
 const char* study::armLabel(StudyArm arm)
@@ -476,6 +487,7 @@ std::vector<LocalizedText> study::notes(const Study& study)
         {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which were not used for training. "
                      "“Local only” is the mean over the sites."),
          {formatCount(totalOf(study.data.test))}}};
+    sentences.push_back(modelNote(study.scenario.model));
     if (hasEnoughSeeds(study)) {
         sentences.push_back(
             {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "

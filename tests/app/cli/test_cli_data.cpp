@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/pretrained_weights.h"
 #include "tests/support/programs.h"
+#include "tests/support/random_backbone.h"
 
 #include <QImage>
 #include <QJsonArray>
@@ -20,6 +22,8 @@ private Q_SLOTS:
     void theProposedScenarioRunsAndResumes();
     void smallAndFewDefectsAreReportedBeforeTraining();
     void twoProgramsMayOpenOneFolderAtOnce();
+    void theBackboneIsOfferedUnlessTheModelIsSet();
+    void theInstalledBackboneIsTriedAndNamed();
     void aMissingPathGivesOneError();
 
 private:
@@ -127,6 +131,47 @@ void TestCliData::twoProgramsMayOpenOneFolderAtOnce()
         // The cache holds one file for both processes, and no partial file.
         QCOMPARE(QDir(cache.filePath(QStringLiteral("gossiplab"))).entryList(QDir::Files).size(), 1);
     }
+}
+
+void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
+{
+    QVERIFY(run({"data", m_data}).out.simplified().contains("To get it: gossiplab-cli models download resnet18"));
+    const auto modelWith = [this](const QString& setting) {
+        return QJsonDocument::fromJson(run({"data", m_data, "--json", "--set", setting}).out.toUtf8())["model"];
+    };
+    QVERIFY(modelWith("seed=2")["offers_backbone"].toBool());
+    const QJsonValue plain = modelWith("model.id=softmax");
+    QCOMPARE(plain["name"].toString(), QString("softmax regression"));
+    QVERIFY(!plain["offers_backbone"].toBool());
+
+    const QString own =
+        "model.backbone=" +
+        QString::fromStdString(test::writeRandomBackbone(m_folder->filePath("ours.safetensors").toStdString()));
+    const QString name = "ours.safetensors (pretrained) + softmax regression";
+    QCOMPARE(modelWith(own)["name"].toString(), name);
+    const QString folder = m_folder->filePath("study");
+    const test::Ended study =
+        run({"study", m_data, "-o", folder, "--seeds", "1", "--set", own, "--set", "stop.steps=40"});
+    QVERIFY2(study.out.simplified().contains("Model: " + name), qPrintable(study.out + study.err));
+    const QJsonObject json = test::jsonFile(folder + "/study.json");
+    QCOMPARE(json["model"].toString(), name);
+    // Centralized training uploads the files of the 160 images outside the test set, not their features.
+    QCOMPARE(json["arms"]["centralized"]["bytes_sent"].toInteger(), 160 * QFileInfo(m_data + "/A/ok/0.pgm").size());
+}
+
+void TestCliData::theInstalledBackboneIsTriedAndNamed()
+{
+    const QString weights = QString::fromStdString(test::pretrainedWeights());
+    if (weights.isEmpty()) {
+        QSKIP("The pretrained weights are missing");
+    }
+    QCOMPARE(run({"models", "install", "resnet18", weights}).code, 0);
+    const QString file = m_folder->filePath("ours.json");
+    const test::Ended ended = run({"data", m_data, "--scenario", file});
+    QVERIFY2(ended.out.contains("\nModel     Pretrained ResNet-18 is proposed"), qPrintable(ended.out + ended.err));
+    const QJsonObject scenario = test::jsonFile(file);
+    QCOMPARE(scenario["model"]["backbone"].toString(), QString("resnet18"));
+    QVERIFY(scenario["description"]["en"].toString().startsWith("Pretrained ResNet-18 is proposed"));
 }
 
 void TestCliData::aMissingPathGivesOneError()

@@ -5,6 +5,7 @@
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
+#include "ui/forms/backbone_dialog.h"
 #include "ui/forms/groups_text.h"
 #include "ui/forms/scenario_form.h"
 #include "ui/prepare/class_assignment.h"
@@ -49,6 +50,7 @@ private Q_SLOTS:
 
     void everyNumberIsRefusedOutsideItsRangeAndTakenInside();
     void everyChoiceThatIsOfferedIsTakenOrExplained();
+    void aBackboneGetsAHeadAndItsOwnPreview();
     void theErrorShowsTheRangeAndTheInput();
     void sharesAreTypedAsPercent();
     void fullWidthDigitsAreUnderstood();
@@ -167,11 +169,40 @@ void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
             Q_EMIT box->activated(index);
             const bool taken = formValue(m_workspace->document()->scenario(), field.info.path) == '"' + choice + '"';
             FieldEditor* editor = m_page->editor(field.info.path);
-            QVERIFY2(taken || !editor->errorText().isEmpty(), (field.info.path + "=" + choice).c_str());
+            auto* download = editor->findChild<BackboneDialog*>();
+            QVERIFY2(taken || download != nullptr || !editor->errorText().isEmpty(),
+                     (field.info.path + "=" + choice).c_str());
+            delete download;
             QCoreApplication::sendPostedEvents();  // Otherwise each deleted widget scans the whole queue.
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         }
     }
+}
+
+void TestPreparePage::aBackboneGetsAHeadAndItsOwnPreview()
+{
+    m_workspace->document()->setScenario(*gossip::parseScenario(R"({"schema_version": 1, "dataset": {"id": "digits"},
+        "model": {"id": "compact-cnn"}, "training": {"augment": {"flip": true}}})"));
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    FieldEditor* editor = m_page->editor(kBackbonePath);
+    auto* box = qobject_cast<QComboBox*>(editor->editor());
+    box->setCurrentText(QStringLiteral("ResNet-18"));
+    Q_EMIT box->activated(box->currentIndex());
+    QCOMPARE(box->currentText(), QStringLiteral("none (from scratch)"));  // It is not installed yet.
+    QVERIFY(scenario.model.backbone.empty());
+
+    editor->findChild<BackboneDialog*>()->accept();
+    QCOMPARE(box->currentText(), QStringLiteral("ResNet-18"));
+    QCOMPARE(scenario.model.id, std::string("softmax"));
+    QVERIFY(!scenario.training.augment.flip);
+    QVERIFY(m_page->editor("training.augment.flip") == nullptr);
+    const auto saysHeadSize = [](const QLabel* label) {  // Ten classes, each with 1,792 weights and a bias.
+        return label->text().startsWith(QStringLiteral("The head has %1 parameters.").arg(QLocale().toString(17930)));
+    };
+    QTRY_VERIFY(std::ranges::any_of(m_page->findChildren<QLabel*>(), saysHeadSize));
+
+    Q_EMIT editor->edited(kBackbonePath, R"("/models/ours.safetensors")");
+    QCOMPARE(box->currentText(), QStringLiteral("ours.safetensors"));
 }
 
 void TestPreparePage::theErrorShowsTheRangeAndTheInput()

@@ -22,6 +22,7 @@ struct PretrainedBackbone {
     std::uint64_t bytes = 0;
     std::string checksum;     ///< SHA-256, in hexadecimal.
     std::string licenseNote;  ///< Marked with GOSSIP_TEXT. The user must see it before downloading.
+    int featureCount = 0;     ///< Per image. It tells the size of a head without loading the weights.
 };
 
 const std::vector<PretrainedBackbone>& pretrainedBackbones();
