@@ -8,7 +8,7 @@ usage() {
 usage: app/install-packages.sh run|test [--list]
 
   run     what building and running the lab needs
-  test    the same, and what tests and measurements need: Google Benchmark, locales, Python, clang,
+  test    the same, and what tests and measurements need: Google Benchmark, locales, Python, PyTorch, clang,
           and the checkers of the Debian package
   --list  only print the packages' names
 HELP
@@ -65,7 +65,7 @@ if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; the
     packages+=(qt6-svg-plugins)
 fi
 if [[ $what == test ]]; then
-    packages+=(libbenchmark-dev locales python3-openpyxl python3-venv poppler-utils iproute2
+    packages+=(libbenchmark-dev locales python3-openpyxl python3-venv python3-torch poppler-utils iproute2
         clang clang-format clang-tidy libclang-rt-dev lld lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
 if [[ ${2:-} == --list ]]; then

@@ -40,6 +40,17 @@ install_onnxruntime() {
     fi
 }
 
+# The exchange of weights is checked with Debian's PyTorch, because the one on PyPI brings gigabytes of CUDA libraries.
+# It has its own environment, since it needs Debian's NumPy. Without it those tests skip, except in CI.
+install_safetensors() {
+    heading "safetensors"
+    if ! { /usr/bin/python3 -m venv --system-site-packages build/venv-torch &&
+        build/venv-torch/bin/pip install --quiet safetensors==0.5.3; }; then
+        echo "safetensors could not be installed from PyPI." >&2
+        [[ -z ${CI:-} ]]
+    fi
+}
+
 # The real weights of the backbone are fetched once, with our own command. Without them some tests skip, except in CI.
 download_backbone() {
     heading "pretrained backbone"
@@ -80,6 +91,7 @@ run_tests() {
 
 app/install-packages.sh test
 install_onnxruntime
+install_safetensors
 if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
     export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
 fi

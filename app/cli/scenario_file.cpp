@@ -126,9 +126,10 @@ Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<s
     Result<Scenario> scenario = parseScenario(*text, settings, scenarioFolder(nameOrPath));
     if (scenario) {
         // A path on the command line is relative to the working directory; a path in a file is relative to that file.
-        const bool typed = std::any_of(settings.begin(), settings.end(),
-                                       [](const std::string& each) { return each.starts_with("dataset.path="); });
-        makePathAbsolute(scenario->dataset, typed ? "." : scenarioFolder(nameOrPath));
+        for (const auto& [key, path] : pathsOf(*scenario)) {
+            const auto setsKey = [start = key + "="](const std::string& each) { return each.starts_with(start); };
+            *path = absolutePath(*path, std::ranges::any_of(settings, setsKey) ? "." : scenarioFolder(nameOrPath));
+        }
     }
     return scenario;
 }

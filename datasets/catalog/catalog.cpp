@@ -349,7 +349,7 @@ bool isUserDatasetPath(const std::string& path)
 /// Derives a dataset's name from its path: the folder name, or the file name without extensions.
 std::string datasetName(DatasetSpec spec)
 {
-    makePathAbsolute(spec, ".");
+    spec.path = absolutePath(spec.path, ".");
     const std::string name = fs::path(spec.path).filename().string();
     return isDirectory(spec.path) ? name : name.substr(0, name.find('.'));
 }

@@ -137,17 +137,25 @@ private:
 class TrainingWorkFactory : public WorkFactory {
 public:
     TrainingWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
-                        std::shared_ptr<const TrainingData> data)
+                        std::shared_ptr<const TrainingData> data, std::vector<float> initial)
         : m_scenario(scenario),
           m_net(std::move(net)),
           m_data(std::move(data)),
+          m_initial(std::move(initial)),
           m_classSizes(data::classSizes(m_data->dataset->classNames.size(), m_data->labels, m_data->parts))
     {}
     [[nodiscard]] std::size_t flatSize() const override { return m_net->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_net->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return m_net->options().batch; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_data->samplesPerEpoch; }
-    void initialize(int /*worker*/, std::span<float> x) const override { m_net->initialize(m_scenario.seed, x); }
+    void initialize(int /*worker*/, std::span<float> x) const override
+    {
+        if (m_initial.empty()) {
+            m_net->initialize(m_scenario.seed, x);
+        } else {
+            m_net->importPlain(m_initial, x);
+        }
+    }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {
         return std::make_unique<TrainingWork>(m_scenario, *m_net, m_data, worker, makeSampler(worker),
@@ -173,6 +181,7 @@ private:
     Scenario m_scenario;
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;
+    const std::vector<float> m_initial;
     std::vector<double> m_classSizes;  ///< Over all shards that this process knows.
 };
 
@@ -225,10 +234,10 @@ double epochsAtStop(const StopSpec& stop, const WorkFactory& work)
 }
 
 std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
-                                             std::shared_ptr<const TrainingData> data)
+                                             std::shared_ptr<const TrainingData> data, std::vector<float> initial)
 {
     if (net) {
-        return std::make_unique<TrainingWorkFactory>(scenario, std::move(net), std::move(data));
+        return std::make_unique<TrainingWorkFactory>(scenario, std::move(net), std::move(data), std::move(initial));
     }
     return std::make_unique<VectorWorkFactory>(scenario);
 }

@@ -71,7 +71,9 @@ struct TrainingData {
 };
 
 /// \param net, data  Null for workloads without data.
+/// \param initial  The parameters that every worker starts with, as Net::importPlain() takes them. If empty, they are
+/// random.
 std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
-                                             std::shared_ptr<const TrainingData> data);
+                                             std::shared_ptr<const TrainingData> data, std::vector<float> initial = {});
 
 }  // namespace gossip

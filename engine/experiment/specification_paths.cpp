@@ -14,32 +14,31 @@ namespace {
 
 using scenario::Json;
 
-constexpr const char* kDataPath = "dataset.path";
-
 using PathTransform = std::function<std::string(const std::string&)>;
 
-void transformPathValue(Json& value, const PathTransform& transform)
+void transformPathValue(const char* key, Json& value, const PathTransform& transform)
 {
-    if (value.is_string() && !value.get_ref<const std::string&>().empty()) {
+    if (value.is_string() && holdsPath(key, value.get_ref<const std::string&>())) {
         value = transform(value.get<std::string>());
     }
 }
 
-/// Transforms the dataset paths under `keys` and `runs`.
+/// Transforms the paths under `keys` and `runs`.
 void transformKeyPaths(Json& specification, const PathTransform& transform)
 {
     const auto keys = specification.find("keys");
-    if (keys != specification.end() && keys->is_object() && keys->contains(kDataPath) &&
-        (*keys)[kDataPath].is_array()) {
-        for (Json& path : (*keys)[kDataPath]) {
-            transformPathValue(path, transform);
-        }
-    }
     const auto runs = specification.find("runs");
-    if (runs != specification.end() && runs->is_array()) {
-        for (Json& run : *runs) {
-            if (run.is_object() && run.contains(kDataPath)) {
-                transformPathValue(run[kDataPath], transform);
+    for (const char* key : kPathKeys) {
+        if (keys != specification.end() && keys->is_object() && keys->contains(key) && (*keys)[key].is_array()) {
+            for (Json& path : (*keys)[key]) {
+                transformPathValue(key, path, transform);
+            }
+        }
+        if (runs != specification.end() && runs->is_array()) {
+            for (Json& run : *runs) {
+                if (run.is_object() && run.contains(key)) {
+                    transformPathValue(key, run[key], transform);
+                }
             }
         }
     }
@@ -47,22 +46,19 @@ void transformKeyPaths(Json& specification, const PathTransform& transform)
 
 void transformScenarioPath(Json& document, const PathTransform& transform)
 {
-    if (const Json* path = scenario::findValue(document, kDataPath); path != nullptr && path->is_string()) {
-        Json changed = *path;
-        transformPathValue(changed, transform);
-        scenario::setValueAtPath(document, kDataPath, std::move(changed));
+    for (const char* key : kPathKeys) {
+        if (const Json* path = scenario::findValue(document, key); path != nullptr && path->is_string()) {
+            Json changed = *path;
+            transformPathValue(key, changed, transform);
+            scenario::setValueAtPath(document, key, std::move(changed));
+        }
     }
 }
 
 /// Returns a transform that resolves a path against \p folder.
 PathTransform absoluteFrom(const std::string& folder)
 {
-    return [folder](const std::string& path) {
-        DatasetSpec spec;
-        spec.path = path;
-        makePathAbsolute(spec, folder);
-        return spec.path;
-    };
+    return [folder](const std::string& path) { return absolutePath(path, folder); };
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 
 #include <gossip/experiment/experiment.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/parser.h>
 
@@ -36,7 +37,7 @@ constexpr double kProgressIntervalS = 0.1;  // In real time.
 std::string scenarioIdentity(Scenario scenario)
 {
     scenario.dataset.path = scenario.dataset.path.empty() ? "" : "data";
-    return toEffectiveJson(withoutProtocolOverrides(std::move(scenario)));
+    return toEffectiveJson(withoutProtocolOverrides(withoutFolders(std::move(scenario))));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/nn/versions.h>
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
@@ -94,8 +95,10 @@ std::string supportReportText(const SupportReportContext& context)
     redactPath(text, context.folder);
     if (context.scenario) {
         Scenario redacted = *context.scenario;
-        redactPath(text, redacted.dataset.path);
-        redacted.dataset.path = std::filesystem::path(redacted.dataset.path).filename().string();
+        for (const auto& [key, path] : pathsOf(redacted)) {
+            redactPath(text, *path);
+        }
+        redacted = withoutFolders(redacted);
         redacted.dataset.import.exclude.clear();  // These are image file names.
         redacted.dataset.import.list = std::filesystem::path(redacted.dataset.import.list).filename().string();
         redacted.description.clear();

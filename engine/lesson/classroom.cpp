@@ -5,6 +5,7 @@
 #include "core/files.h"
 #include "scenario/simple_values.h"
 
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -34,7 +35,7 @@ std::string editionChecksum(const Lesson& lesson)
     std::uint32_t sum = 0;
     for (const LessonStep& step : lesson.steps) {
         if (step.hasAnswer()) {
-            Scenario bare = step.scenario;
+            Scenario bare = withoutFolders(step.scenario);
             bare.title = bare.description = {};
             bare.dataset.path.clear();
             sum = checksum(Json::array({step.id, step.observed, step.limits, toJson(bare)}).dump(), sum);

@@ -362,7 +362,7 @@ Result<Lesson> readLesson(const std::string& folder)
     }
     for (LessonStep& step : lesson.steps) {
         step.scenario.name = lesson.id;
-        makePathAbsolute(step.scenario.dataset, path.string());
+        makePathsAbsolute(step.scenario, path.string());
         Result<Scenario> checked = checkScenario(step.scenario);
         if (!checked) {
             return errorInFile(kExperimentFile, checked.error());

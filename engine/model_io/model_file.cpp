@@ -14,47 +14,22 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <cmath>
-#include <filesystem>
-#include <fstream>
 #include <future>
 #include <numeric>
 #include <span>
-#include <system_error>
 #include <utility>
 
 namespace gossip {
 
 namespace {
 
-/// An upper bound for the file of any model that a run can train: its parameters plus space for the names and the
-/// scenario.
-constexpr std::size_t kMaxModelFileBytes = sizeof(float) * nn::kMaxParameters + (std::size_t{16} << 20U);
 constexpr int kPatchesAcross = 7;  // Patches that would fit side by side. The actual patches overlap by half.
 constexpr int kPatchesAcrossWithBackbone = 5;  // A pass through a backbone is slow.
 
-Result<std::string> readModelBytes(const std::string& path)
-{
-    std::error_code unknown;  // Ignored: the read below reports a better error.
-    if (std::filesystem::is_other(path, unknown)) {
-        return error(GOSSIP_TEXT("%1 is not a file"), {path});  // Opening a pipe could block forever.
-    }
-    std::ifstream file(path, std::ios::binary | std::ios::ate);
-    const std::streamoff size = file ? std::streamoff(file.tellg()) : -1;
-    if (size > std::streamoff(kMaxModelFileBytes)) {
-        return error(GOSSIP_TEXT("%1 is too large to be a Gossip Lab model."), {path});
-    }
-    std::string bytes(std::size_t(std::max<std::streamoff>(size, 0)), '\0');
-    if (size < 0 || !file.seekg(0) || !file.read(bytes.data(), std::streamsize(bytes.size()))) {
-        return error(GOSSIP_TEXT("Cannot read %1: %2"), {path, std::generic_category().message(errno)});
-    }
-    return bytes;
-}
-
 Result<io::TrainedModel> loadTrainedModel(const std::string& path)
 {
-    const Result<std::string> bytes = readModelBytes(path);
+    const Result<std::string> bytes = io::readModelBytes(path);
     return bytes ? io::fromOnnx(*bytes, path) : Result<io::TrainedModel>(bytes.error());
 }
 

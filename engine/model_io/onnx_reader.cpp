@@ -7,8 +7,12 @@
 #include <google/protobuf/io/coded_stream.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cmath>
 #include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
 #include <utility>
 
 namespace gossip::io {
@@ -24,6 +28,9 @@ constexpr std::uint32_t kTensorDims = 1;
 constexpr std::uint32_t kTensorFloats = 4;
 constexpr std::uint32_t kTensorName = 8;
 
+/// An upper bound for the file of any model that a run can train: its parameters plus space for the names and the
+/// scenario.
+constexpr std::size_t kMaxModelFileBytes = sizeof(float) * nn::kMaxParameters + (std::size_t{16} << 20U);
 constexpr std::size_t kMaxDims = 4;
 constexpr std::size_t kProducerSearchBytes = 32;  // The producer name must appear this close to the start of the file.
 
@@ -145,6 +152,24 @@ bool isConsistentModel(const TrainedModel& model)
 }
 
 }  // namespace
+
+Result<std::string> readModelBytes(const std::string& path)
+{
+    std::error_code unknown;  // Ignored: the read below reports a better error.
+    if (std::filesystem::is_other(path, unknown)) {
+        return error(GOSSIP_TEXT("%1 is not a file"), {path});  // Opening a pipe could block forever.
+    }
+    std::ifstream file(path, std::ios::binary | std::ios::ate);
+    const std::streamoff size = file ? std::streamoff(file.tellg()) : -1;
+    if (size > std::streamoff(kMaxModelFileBytes)) {
+        return error(GOSSIP_TEXT("%1 is too large to be a Gossip Lab model."), {path});
+    }
+    std::string bytes(std::size_t(std::max<std::streamoff>(size, 0)), '\0');
+    if (size < 0 || !file.seekg(0) || !file.read(bytes.data(), std::streamsize(bytes.size()))) {
+        return error(GOSSIP_TEXT("Cannot read %1: %2"), {path, std::generic_category().message(errno)});
+    }
+    return bytes;
+}
 
 Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
 {

@@ -10,6 +10,9 @@
 
 namespace gossip::io {
 
+/// Reads a whole file, unless it is too large to be a model or is not a regular file.
+Result<std::string> readModelBytes(const std::string& path);
+
 /// Restores the model that toOnnx() serialized. Uses at most twice as much memory as \p bytes.
 ///
 /// Fails for models that other programs wrote, for truncated or modified files (detected by the checksum), for

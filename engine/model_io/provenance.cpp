@@ -135,7 +135,7 @@ Result<Provenance> readProvenance(std::string_view document, const std::string& 
         return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {translatable(scenario.error().str())});
     }
     found.scenario = std::move(*scenario);
-    makePathAbsolute(found.scenario.dataset, folder);
+    makePathsAbsolute(found.scenario, folder);
     using State = Provenance::State;
     found.state = written != provenanceChecksum(found.version, text) ? State::changed
                   : isNewer                                          ? State::fromNewerVersion

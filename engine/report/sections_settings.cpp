@@ -5,6 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
@@ -45,7 +46,7 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
     }
     return path == "dataset.id" && !reproduction.datasetLabel.empty()
                ? LocalizedText{reproduction.datasetLabel, {}}
-               : valueLabel(path, fieldValue(reproduction.scenario, path));
+               : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }
 
 /// Returns true if the key has a row in ReproductionInfo::sweptRows or ReproductionInfo::armRows.

@@ -5,6 +5,7 @@
 #include "core/files.h"
 #include "run/file_marks.h"
 
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
@@ -59,6 +60,10 @@ void CheckpointHeader::serialize(Archive& archive)
     archive(fingerprint, layout);
     serializeFileMarks(archive, marks);
     archive.seconds(wallSeconds);
+    // The condition keeps the checkpoints of earlier versions readable.
+    if (const Result<Scenario> parsed = parseScenario(scenario); parsed && !parsed->model.init.empty()) {
+        archive(initial);
+    }
 }
 
 double checkpointDelayS(double everyS, double lastS)
@@ -88,8 +93,8 @@ std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
     m_last = Steady::now();
     Scenario stored = m_setup.scenario;
     stored.dataset.path.clear();  // The data is identified by its fingerprint.
-    CheckpointHeader header{toJson(stored), m_setup.precision, m_setup.fingerprint,
-                            m_layout,       m_folder->marks(), wallSeconds()};
+    CheckpointHeader header{toJson(stored),    m_setup.precision, m_setup.fingerprint, m_layout,
+                            m_folder->marks(), wallSeconds(),     m_setup.initial};
     Archive archive = Archive::forSaving(m_expectedBytes);
     archive(header);
     save(archive);
@@ -176,6 +181,9 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
     saved->checkpointEveryS = wanted.checkpointEveryS;
     saved->dataset.id = wanted.dataset.id;
     saved->dataset.path = wanted.dataset.path;
+    if (withoutFolders(*saved).model.init == withoutFolders(wanted).model.init) {
+        saved->model.init = wanted.model.init;
+    }
     // The run's scenario.json lacks the settings without effect, whereas the checkpoint has them all.
     if (toEffectiveJson(withoutProtocolOverrides(*saved)) != toEffectiveJson(withoutProtocolOverrides(wanted))) {
         return error(

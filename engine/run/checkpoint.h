@@ -27,6 +27,7 @@ struct CheckpointHeader {
     std::uint32_t layout = 0;      ///< Checksum of the in-memory parameter layout, or 0 without a network.
     io::RunFolder::Marks marks{};  ///< How much of each record file had been written.
     double wallSeconds = 0.0;
+    io::InitialModel initial = {};  ///< Kept so that resuming and exporting do not need the file `model.init`.
 
     void serialize(Archive& archive);
 };
@@ -83,6 +84,7 @@ public:
     [[nodiscard]] double wallSeconds() const { return m_header.wallSeconds; }
     /// Returns the precision as it was determined when the run started.
     [[nodiscard]] const std::optional<PrecisionChoice>& precision() const { return m_header.precision; }
+    [[nodiscard]] const io::InitialModel& initialModel() const { return m_header.initial; }
 
 private:
     Checkpoint(const std::string& folder, std::string bytes);

@@ -15,6 +15,7 @@
 #include <gossip/nn/table_data.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run/failure.h>
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/effective_settings.h>
 
 #include <algorithm>
@@ -478,10 +479,8 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     }
     model.inspection = rule;
     model.preprocessing = m_setup.data->dataset->preprocessing;
-    // Models get shared, so store only the last component of the data path rather than the author's folders.
-    Scenario stored = m_setup.scenario;
-    stored.dataset.path = std::filesystem::path(stored.dataset.path).filename().string();
-    stored.model.backbone = std::filesystem::path(stored.model.backbone).filename().string();
+    // Models get shared, so store only the last component of each path rather than the author's folders.
+    Scenario stored = withoutFolders(m_setup.scenario);
     if (m_coordinator) {  // The model must be the same on all PCs, whatever their data are called.
         stored = m_coordinator->sharedScenario();
         stored.dataset.path = m_coordinator->share().usesLocalDataset ? "data" : "";

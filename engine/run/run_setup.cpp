@@ -108,14 +108,17 @@ void raiseSmallDeviations(std::vector<float>& deviations)
     }
 }
 
-/// Returns the input normalization: the scenario's if specified, else the one agreed between processes, else that
-/// measured on this dataset.
-Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share)
+/// Returns the input normalization: the scenario's if specified, else that of the initial model, else the one
+/// agreed between processes, else that measured on this dataset.
+Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share,
+                                               const io::InitialModel& initial)
 {
     const Dataset& inputs = dataset.modelInputs();
     data::Standardization scaling =
         share.scaling.mean.empty() ? data::computeStandardization(inputs.train, inputs.shape) : share.scaling;
-    if (dataset.features) {
+    if (!initial.scaling.mean.empty()) {
+        scaling = initial.scaling;
+    } else if (dataset.features) {
         raiseSmallDeviations(scaling.deviation);
     }
     if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
@@ -132,7 +135,8 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 
 /// \param labels  The labels that the workers train on, including label noise.
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
-                                                        std::vector<std::uint16_t> labels, const NodeShare& share)
+                                                        std::vector<std::uint16_t> labels, const NodeShare& share,
+                                                        const io::InitialModel& initial)
 {
     if (scenario.model.backbone.empty() != (dataset->features == nullptr)) {
         return error(GOSSIP_TEXT("The data was loaded for another model.backbone than that of the scenario."));
@@ -141,7 +145,7 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
     GOSSIP_TRY(isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>());
     const auto classes = int(dataset->classNames.size());
     GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
-    Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share);
+    Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share, initial);
     GOSSIP_TRY(scaling);
     const auto window = networkInputShape(scenario.training.augment, inputs.shape);
     GOSSIP_TRY(window);
@@ -261,7 +265,8 @@ std::optional<PrecisionChoice> precisionOf(Scenario& running, const std::shared_
 }  // namespace
 
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionChoice>& precision, const std::optional<NodeShare>& share)
+                            const std::optional<PrecisionChoice>& precision, const std::optional<NodeShare>& share,
+                            const io::InitialModel& initial)
 {
     Result<Scenario> checked = checkScenario(wanted);
     GOSSIP_TRY(checked);
@@ -290,7 +295,10 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         auto labels = data::trainingLabels(
             own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers) : setup.scenario, *dataset);
         GOSSIP_TRY(labels);
-        auto data = prepareData(running, dataset, std::move(*labels), own);
+        Result<io::InitialModel> loaded = io::loadInitialModel(running, *dataset, initial);
+        GOSSIP_TRY(loaded);
+        setup.initial = std::move(*loaded);
+        auto data = prepareData(running, dataset, std::move(*labels), own, setup.initial);
         GOSSIP_TRY(data);
         setup.precision = precision ? precision : precisionOf(setup.effective, *data);
         setup.scenario.training.precision = running.training.precision;
@@ -300,7 +308,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         setup.data = std::move(*data);
         setup.net = std::move(*net);
     }
-    setup.work = makeWorkFactory(running, setup.net, setup.data);
+    setup.work = makeWorkFactory(running, setup.net, setup.data, setup.initial.parameters);
     GOSSIP_TRY(checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size())));
     if (running.workers.measureStep) {
         // Centralized training is measured with its larger batch, but a scenario states the time for its own.

@@ -3,6 +3,7 @@
 
 #include "cluster/work.h"
 #include "data/fingerprint.h"
+#include "model_io/initial_model.h"
 #include "nn/net.h"
 
 #include <gossip/core/result.h>
@@ -27,6 +28,7 @@ struct RunSetup {
     std::shared_ptr<const WorkFactory> work;
     std::optional<PrecisionChoice> precision;  ///< How the precision was chosen; nullopt if f32 was requested.
     data::DatasetFingerprint fingerprint;      ///< Identifies the dataset.
+    io::InitialModel initial;
 };
 
 /// The workers and data of one process in a distributed run.
@@ -47,9 +49,10 @@ double runMemoryBytes(const RunSetup& setup, int workers);
 /// \param precision  When resuming, the precision found at the start of the run. If nullopt, step times are measured if
 /// necessary.
 /// \param share  Required for a run on the distributed clock.
+/// \param initial  When resuming, what the run took from `model.init` at its start.
 Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
                             const std::optional<PrecisionChoice>& precision = {},
-                            const std::optional<NodeShare>& share = {});
+                            const std::optional<NodeShare>& share = {}, const io::InitialModel& initial = {});
 
 /// Returns those of \p faults that have a target in the scenario \p running (see
 /// ActiveFaults::restrictedToExistingNodes()).

@@ -270,7 +270,7 @@ Result<Scenario> readFolderScenario(const std::string& folder)
     }
     Result<Scenario> scenario = parseScenario(*json);
     if (scenario) {
-        makePathAbsolute(scenario->dataset, folder);
+        makePathsAbsolute(*scenario, folder);
     }
     return scenario;
 }

@@ -30,7 +30,7 @@ std::optional<Scenario> loadWithSettings(const std::string& path, const std::vec
     if (!scenario) {
         return std::nullopt;
     }
-    makePathAbsolute(scenario->dataset, folder);
+    makePathsAbsolute(*scenario, folder);
     return *scenario;
 }
 

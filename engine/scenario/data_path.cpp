@@ -35,16 +35,48 @@ fs::path relativePathInside(const fs::path& folder, const fs::path& path)
 
 }  // namespace
 
-void makePathAbsolute(DatasetSpec& spec, const std::string& folder)
+bool holdsPath(std::string_view key, const std::string& value)
 {
-    if (spec.path.empty()) {
-        return;
+    return key == "model.backbone" ? value.find_first_of("./") != std::string::npos : !value.empty();
+}
+
+std::vector<std::pair<std::string, std::string*>> pathsOf(Scenario& scenario)
+{
+    const std::array members{&scenario.dataset.path, &scenario.model.init, &scenario.model.backbone};
+    std::vector<std::pair<std::string, std::string*>> paths;
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        if (holdsPath(kPathKeys[i], *members[i])) {
+            paths.emplace_back(kPathKeys[i], members[i]);
+        }
     }
-    fs::path path(spec.path);
-    if (*path.begin() == "~") {  // No shell expands ~ inside a scenario file.
-        path = homeFolder() / path.lexically_relative("~");
+    return paths;
+}
+
+std::string absolutePath(const std::string& path, const std::string& folder)
+{
+    if (path.empty()) {
+        return path;
     }
-    spec.path = normalizedAbsolutePath(folder / path).string();
+    fs::path expanded(path);
+    if (*expanded.begin() == "~") {  // No shell expands ~ inside a scenario file.
+        expanded = homeFolder() / expanded.lexically_relative("~");
+    }
+    return normalizedAbsolutePath(folder / expanded).string();
+}
+
+void makePathsAbsolute(Scenario& scenario, const std::string& folder)
+{
+    for (const auto& [key, path] : pathsOf(scenario)) {
+        *path = absolutePath(*path, folder);
+    }
+}
+
+Scenario withoutFolders(Scenario scenario)
+{
+    for (const auto& [key, path] : pathsOf(scenario)) {
+        *path = fs::path(*path).filename().string();
+    }
+    return scenario;
 }
 
 std::string portablePath(const std::string& path, const std::string& folder)
@@ -58,7 +90,9 @@ std::string portablePath(const std::string& path, const std::string& folder)
 
 std::string toPortableJson(Scenario scenario, const std::string& folder)
 {
-    scenario.dataset.path = portablePath(scenario.dataset.path, folder);
+    for (const auto& [key, path] : pathsOf(scenario)) {
+        *path = portablePath(*path, folder);
+    }
     return toEffectiveJson(scenario);
 }
 

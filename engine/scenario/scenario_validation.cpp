@@ -224,6 +224,11 @@ Result<void> checkDistributed(const Scenario& s)
     if (const std::string& why = findProtocol(s.protocol.id)->singleNodeReason; !why.empty()) {
         return error(why);
     }
+    // Nodes parse the scenario that they receive, so this also keeps another PC from making them read a file.
+    if (s.workload == Workload::training && !s.model.init.empty()) {
+        return error(GOSSIP_TEXT("model.init is not available on several PCs, because a scenario cannot name a file on "
+                                 "another PC. Remove it, or train on one PC."));
+    }
     if (s.workers.count > kMaxDistributedWorkers) {
         return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }

@@ -47,7 +47,7 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
         *error = ScenarioDocument::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;
     }
-    gossip::makePathAbsolute(parsed->dataset, folder);
+    gossip::makePathsAbsolute(*parsed, folder);
     return *parsed;
 }
 

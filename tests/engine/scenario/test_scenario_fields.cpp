@@ -239,7 +239,7 @@ void TestScenarioFields::aSingleRunUsesTheOverridesOfTheProtocolThatItChooses()
     QCOMPARE(rateOf({"training.learning_rate=0.3", "protocol.id=downpour"}), 0.3);
     // The window keeps its learning rate when the protocol changes, so its command must state that rate.
     Scenario edited = scenarioFrom(json, {"protocol.id=downpour"});
-    makePathAbsolute(edited.dataset, GOSSIP_SOURCE_DIR "/resources/scenarios");
+    makePathsAbsolute(edited, GOSSIP_SOURCE_DIR "/resources/scenarios");
     const std::string command = commandLine(edited, path, "run");
     QVERIFY2(command.find("--set training.learning_rate=" + fieldValue(edited, "training.learning_rate")) !=
                  std::string::npos,

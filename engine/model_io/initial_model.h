@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "data/batches.h"
+
+#include <gossip/core/archive.h>
+#include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/scenario.h>
+
+#include <vector>
+
+namespace gossip::io {
+
+/// What a run takes from `model.init`. It is empty if the run starts from random weights.
+struct InitialModel {
+    std::vector<float> parameters;  ///< The row-major tensors of all layers, in the order of parameterShapes().
+    data::Standardization scaling;  ///< What the weights were trained with. Empty if another program saved them.
+
+    void serialize(Archive& archive) { archive(parameters, scaling.mean, scaling.deviation); }
+};
+
+/// Reads `model.init` and fits it to the scenario's model and to the classes of \p dataset.
+///
+/// The classes of a model from Gossip Lab are matched by name, and those of any other by position if their number is
+/// the same. A new class starts with the mean of the stored outputs, so it changes no prediction until it is trained.
+/// Fails if the weights belong to other layers, another backbone, or inputs that were prepared differently.
+/// \param saved  When resuming, the result from the start of the run. If it is not empty, the file is not read.
+Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& dataset, const InitialModel& saved = {});
+
+}  // namespace gossip::io

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+#include "tests/support/run_files.h"
+
+#include <gossip/model_io/model_file.h>
+#include <gossip/run_store/run_files.h>
+
+#include <QDirIterator>
+#include <nlohmann/json.hpp>
+
+#include <cmath>
+#include <fstream>
+
+using namespace gossip;
+using namespace gossip::test;
+
+#define VERIFY_SUCCEEDS(command)                                                                                       \
+    do {                                                                                                               \
+        const Ended ended = command;                                                                                   \
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));                                                              \
+    } while (false)
+
+/// Tests `model.init` on the command line, and the exchange of weights with PyTorch.
+class TestCliInit : public QObject {
+    Q_OBJECT
+    std::unique_ptr<QTemporaryDir> m_dir;
+
+private Q_SLOTS:
+    void init()
+    {
+        m_dir = std::make_unique<QTemporaryDir>();
+        QVERIFY(QDir::setCurrent(m_dir->path()));
+    }
+
+    void everyRunOfAComparisonStartsFromIt()
+    {
+        QVERIFY(QDir().mkdir("work"));
+        std::ofstream("work/next.json")
+            << R"({"dataset": {"id": "stripes"}, "clock": "simulated", "stop": {"steps": 200},
+            "model": {"id": "mlp", "init": "first"}, "evaluation": {"samples": 0, "worker_samples": 0}})";
+        VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=\"\"", "--out", "work/first"}));
+        // A path in a file is relative to that file, and a typed one to the working directory.
+        VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=work/first", "--out", "typed"}));
+        const QStringList race{"race", "work/next.json", "--protocols", "gosgd,isolated", "--seeds",
+                               "2",    "--out",          "race"};
+        VERIFY_SUCCEEDS(cli(race));
+        VERIFY_SUCCEEDS(cli(race));  // It recognizes its finished runs.
+
+        const double accuracy = *readRunFolder("work/first")->records.back().metrics.testAccuracy;
+        int runs = 0;
+        for (QDirIterator files(".", {"metrics.csv"}, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+            if (const QString folder = files.nextFileInfo().path(); !folder.endsWith("first")) {
+                const MetricsRow first = readRunFolder(folder.toStdString())->records.front().metrics;
+                QVERIFY2(std::abs(*first.testAccuracy - accuracy) < 1e-6, qPrintable(folder));
+                ++runs;
+            }
+        }
+        QVERIFY(runs >= 5);
+    }
+
+    void pyTorchComputesTheSame_data()
+    {
+        QTest::addColumn<QStringList>("arguments");
+        QTest::addColumn<QStringList>("runs");
+        for (const char* language : {"en", "ja"}) {
+            const QString page = QStringLiteral(GOSSIP_SOURCE_DIR "/resources/manual/%1/files.html").arg(language);
+            QTest::addRow("manual, %s", language) << QStringList{"manual", page} << QStringList{"tuned"};
+        }
+        for (const char* type : {"float32", "float16", "bfloat16", "float64"}) {
+            QTest::addRow("residual, %s", type) << QStringList{"residual", type} << QStringList{"kept", "tuned"};
+        }
+    }
+    void pyTorchComputesTheSame()
+    {
+        QFETCH(QStringList, arguments);
+        QFETCH(QStringList, runs);
+        const QString python = QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv-torch/bin/python");
+        static const bool hasPyTorch = runProgram(python, {"-c", "import safetensors.torch"}).code == 0;
+        if (!hasPyTorch) {
+            QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "PyTorch and safetensors are required in CI");
+            QSKIP("PyTorch or safetensors is not installed (tests/run.sh installs them): nothing was compared");
+        }
+        constexpr std::size_t kImages = 32;
+        const LabeledSamples& images = stripes()->test;
+        std::ofstream("images.bin")
+            .write(reinterpret_cast<const char*>(images.pixels.data()),
+                   std::streamsize(kImages * stripes()->shape.size()));
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert("PATH", GOSSIP_BIN_DIR ":" + environment.value("PATH"));
+        arguments.prepend(GOSSIP_SOURCE_DIR "/tests/app/cli/pytorch_round_trip.py");
+        VERIFY_SUCCEEDS(runProgram(python, arguments, environment));
+
+        for (const QString& run : runs) {
+            const ModelFilePtr model = *ModelFile::read(run.toStdString() + "/model.onnx");
+            const auto expected = nlohmann::json::parse(contentOf(run + ".json").toStdString());
+            for (std::size_t i = 0; i < kImages; ++i) {
+                const std::vector<float> ours = model->predict(images, i).probabilities;
+                for (std::size_t k = 0; k < ours.size(); ++k) {
+                    // This is the difference of the logits, apart from a constant.
+                    const double difference = std::log(double(ours[k]) / expected.at(i).at(k).get<double>());
+                    QVERIFY2(std::abs(difference) < 1e-4, qPrintable(run + ": " + QString::number(difference)));
+                }
+            }
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCliInit)
+#include "test_cli_init.moc"
