@@ -204,16 +204,16 @@ std::string importReportText(const UserData& user, const DataArguments& argument
 
 std::string importReportJson(const UserData& user)
 {
-    using Json = nlohmann::ordered_json;
-    const auto orNull = [](const std::optional<double>& score) { return score ? Json(*score) : Json(); };
+    using ReportJson = nlohmann::ordered_json;
+    const auto orNull = [](const std::optional<double>& score) { return score ? ReportJson(*score) : ReportJson(); };
     const datasets::ModelDecision& decision = user.decision;
-    Json json = Json::parse(toJson(user.import.report));
+    ReportJson json = ReportJson::parse(toJson(user.import.report));
     json["model"] = {{"name", modelLabel(user.import.report.proposal.model).str()},
                      {"reason", decision.reason.str()},
                      {"offers_backbone", decision.offersBackbone},
                      {"validation_score_pretrained", orNull(decision.pretrainedScore)},
                      {"validation_score_from_scratch", orNull(decision.fromScratchScore)}};
-    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    return json.dump(2, ' ', false, ReportJson::error_handler_t::replace) + "\n";
 }
 
 Result<void> writeImportFiles(const datasets::ImportResult& import, const DataArguments& arguments)
