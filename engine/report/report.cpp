@@ -33,6 +33,7 @@ namespace {
 constexpr std::size_t kMaxReportImages = 24;     // Fills one page.
 constexpr std::size_t kMaxVerdictSentences = 3;  // The headline and two more.
 constexpr std::size_t kMaxPredictedImages = 10'000;
+constexpr std::size_t kMaxPredictedImagesWithBackbone = 500;  // Each takes tens of milliseconds.
 
 /// Returns the file's modification date, or an empty string on failure.
 std::string modificationDateOf(const std::string& folder, const char* name)
@@ -397,10 +398,12 @@ Result<std::string> featuredModelFolder(const std::string& folder)
                             : error(GOSSIP_TEXT("No run in %1 has finished, so there is no model."), {folder});
 }
 
-Evaluation predictSubsample(const ModelFile& model, const LabeledSamples& images)
+Evaluation predictSubsample(const ModelFile& model, const Dataset& data)
 {
+    const LabeledSamples& images = data.test;
     Evaluation answers;
-    const std::size_t stride = images.count() / kMaxPredictedImages + 1;
+    const std::size_t stride =
+        images.count() / (data.backbone ? kMaxPredictedImagesWithBackbone : kMaxPredictedImages) + 1;
     for (std::size_t i = 0; i < images.count(); i += stride) {
         const Prediction answer = model.predict(images, i);
         answers.sampleIndices.push_back(std::uint32_t(i));
@@ -489,7 +492,7 @@ Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& 
             {*shown});
     }
     ImageGrid wrong{{GOSSIP_TEXT("Most confident errors"), {}}, data.shape, {}};
-    for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data.test), data.test)) {
+    for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data), data.test)) {
         if (wrong.images.size() == kMaxReportImages) {
             break;
         }

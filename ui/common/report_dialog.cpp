@@ -53,7 +53,7 @@ gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSo
         if (scenario->workload != gossip::Workload::training) {
             return gossip::report::ImageGrid();
         }
-        const auto loaded = gossip::datasets::load(scenario->dataset);
+        const auto loaded = gossip::datasets::loadForTraining(*scenario);
         GOSSIP_TRY(loaded);
         dataset = *loaded;
     }

@@ -109,7 +109,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     constexpr double kForResults = 16.0;  // The output and the best model, their evaluation and the ONNX file.
     constexpr double kPerLink = 3.0;      // A message, its encoded form and its encrypted frames.
     constexpr double kPerPrediction = 16.0;
-    constexpr double kForExport = 4.0;  // Copies of the backbone while the ONNX file is written and read again.
+    constexpr double kForExport = 7.0;  // Copies of the backbone while the ONNX file is written and read again.
     const double otherPcs = double(scenario.nodes.hosts.size()) - 1.0;
     const double modelBytes = sizeof(float) * double(layout.work->flatSize());
     const std::vector<int> nodes = nodesOfSite(scenario, site);

@@ -65,7 +65,7 @@ class Backbone(unittest.TestCase):
                 self.assertLess(sum(map(len, c.switch.capture)), 4e6)
             with unittest.mock.patch.dict(os.environ, XDG_DATA_DIRS="/nowhere"):
                 self.assertIn("needs its backbone", " ".join(fetch(c, "lacking", code=1).split()))
-                answers = list(csv.DictReader(c.call("predict", "fetched/model.onnx", "a", "b", "--csv").splitlines()))
+                answers = list(csv.DictReader(c.call("predict", "fetched/model.onnx", "a", "b", "--csv").lstrip("\ufeff").splitlines()))
             self.assertGreater(sum(row["class"] == pathlib.Path(row["file"]).parent.name for row in answers), 150)
 
 
