@@ -82,7 +82,7 @@ private Q_SLOTS:
         qputenv("XDG_DATA_HOME", path("data").c_str());
         qputenv("XDG_DATA_DIRS", path("system").c_str());
         const Result<BackbonePtr> loaded = loadBackbone(writeRandomBackbone(path("random.safetensors")));
-        QVERIFY2(loaded, loaded.error().str().c_str());
+        QVERIFY(loaded);
         m_backbone = *loaded;
         m_images = **datasets::load(headScenario().dataset);
     }
@@ -210,7 +210,7 @@ private Q_SLOTS:
             RunOptions options;
             options.threads = threads;
             const auto run = Run::start(headScenario(), *data, options);
-            QVERIFY2(run, run.error().str().c_str());
+            QVERIFY(run);
             (*run)->wait();
             const Result<Evaluation> result = (*run)->evaluate({});
             QVERIFY2(result->accuracy > 0.6, std::to_string(result->accuracy).c_str());  // Guessing gives 0.25.
