@@ -183,6 +183,7 @@ gossip::Scenario ImportProposal::appliedTo(const gossip::Scenario& document) con
     next.dataset.import = shown.dataset.import;
     next.dataset.split = shown.dataset.split;
     next.model = shown.model;
+    next.model.init = document.model.init;                  // It is chosen on the Prepare page.
     if (document.model.backbone != shown.model.backbone) {  // A head and a whole network need different recipes.
         next.training = shown.training;
         next.stop = shown.stop;
@@ -303,7 +304,7 @@ void ImportProposal::fillSizes()
         import.height == 0 ? sizeText(shape.height, shape.width) : sizeText(import.height, import.width);
     const gossip::ImportSpec suggested =
         gossip::datasets::suggestedImageSize(m_session->found()->report, m_session->requested().model.backbone);
-    add(now == QSize(suggested.width, suggested.height) ? tr("%1 (suggested)").arg(nowText) : tr("as suggested"),
+    add(now == QSize(suggested.width, suggested.height) ? tr("%1 (auto)").arg(nowText) : tr("automatic"),
         suggested.height, suggested.width);
     for (const int side : kSampleSideChoices) {
         add(sizeText(side, side), side, side);

@@ -41,10 +41,9 @@ private Q_SLOTS:
         VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=\"\"", "--out", "work/first"}));
         // A path in a file is relative to that file, and a typed one to the working directory.
         VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=work/first", "--out", "typed"}));
-        const QStringList race{"race", "work/next.json", "--protocols", "gosgd,isolated", "--seeds",
-                               "2",    "--out",          "race"};
-        VERIFY_SUCCEEDS(cli(race));
-        VERIFY_SUCCEEDS(cli(race));  // It recognizes its finished runs.
+        VERIFY_SUCCEEDS(
+            cli({"race", "work/next.json", "--protocols", "gosgd,isolated", "--seeds", "2", "--out", "race"}));
+        VERIFY_SUCCEEDS(cli({"race", "race"}));  // It recognizes its finished runs.
 
         const double accuracy = *readRunFolder("work/first")->records.back().metrics.testAccuracy;
         int runs = 0;

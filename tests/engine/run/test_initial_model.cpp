@@ -85,7 +85,8 @@ class TestInitialModel : public QObject {
     Result<ModelFilePtr> modelAtStart(const std::string& init, const DatasetPtr& data, Settings settings = {})
     {
         settings.push_back("model.init=" + path(init));
-        const auto run = Run::start(scenarioFrom(kScenario, settings), data, {.threads = 1, .horizonS = 0.0});
+        const auto run =
+            Run::start(scenarioFrom(kScenario, settings), data, {.folder = {}, .threads = 1, .horizonS = 0.0});
         GOSSIP_TRY(run);
         (*run)->runUntil(0.0);
         GOSSIP_TRY((*run)->exportModel(path("start.onnx"), {}));
