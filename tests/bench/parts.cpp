@@ -27,7 +27,8 @@ struct Model {
     ImageShape input;
     int batch;
 };
-constexpr std::array kModels{Model{"easgd-cnn", {3, 28, 28}, 64}, Model{"lenet5", {1, 28, 28}, 32}};
+constexpr std::array kModels{Model{"easgd-cnn", {3, 28, 28}, 64}, Model{"lenet5", {1, 28, 28}, 32},
+                             Model{"resnet20", {3, 32, 32}, 32}};
 
 std::shared_ptr<const nn::Net> compile(const Model& model)
 {
@@ -64,6 +65,29 @@ void inference(benchmark::State& state, const Model& model)
         benchmark::DoNotOptimize(slot.infer(x, count).data());
     }
     state.SetItemsProcessed(state.iterations() * count);
+}
+
+/// Times the layers of the pretrained backbone on one image.
+void resnet18(benchmark::State& state)
+{
+    std::vector<LayerSpec> layers{
+        {.kind = LayerKind::convolution, .filters = 64, .kernel = 7, .stride = 2, .padding = 3},
+        {.kind = LayerKind::frozenBatchNorm},
+        {.kind = LayerKind::relu},
+        {.kind = LayerKind::maxPool, .kernel = 3, .stride = 2, .padding = 1}};
+    for (const int filters : {64, 128, 256, 512}) {
+        layers.push_back({.kind = LayerKind::residual, .filters = filters, .stride = filters == 64 ? 1 : 2});
+        layers.push_back({.kind = LayerKind::residual, .filters = filters});
+    }
+    nn::useOneThread();
+    const auto net = *nn::Net::compile(
+        {.layers = layers, .input = {3, 224, 224}, .batch = 1, .inferenceBatch = 1, .isFrozen = true});
+    nn::ExecutionSlot slot(net);
+    FlatArray x(net->flatSize());
+    net->initialize(1, x);
+    for (auto turn : state) {
+        benchmark::DoNotOptimize(slot.infer(x, 1).data());
+    }
 }
 
 /// Times one layer's pass within a training step and reports its limit as a counter. Both are the minimum over all
@@ -203,6 +227,7 @@ int main(int argc, char** argv)
         add("gather", gather)->Unit(benchmark::kMicrosecond);
         registerLayers(model);
     }
+    benchmark::RegisterBenchmark("inference/resnet18", resnet18)->Unit(benchmark::kMillisecond);
     benchmark::RegisterBenchmark("scoring", scoring);
     benchmark::RegisterBenchmark("philox", philox);
     registerPasses();

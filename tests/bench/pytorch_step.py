@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Times a training step (forward, backward, SGD with momentum 0.9) of the lab's networks in PyTorch, as a rival to measure against.
 
-usage: pytorch_step.py MODEL BATCH [--threads N] [--bf16]     MODEL: easgd-cnn | lenet5 | compact-cnn
+usage: pytorch_step.py MODEL BATCH [--threads N] [--bf16]     MODEL: easgd-cnn | lenet5 | compact-cnn | resnet20
 
 Both memory layouts are tried; the faster one counts. The best of seven rounds of ten steps is printed as one JSON line:
 seconds a step, pictures a second. The pictures are already in memory as floats: PyTorch is spared gathering them.
@@ -54,7 +54,28 @@ def compact_cnn():
     return (1, 64, 64), nn.Sequential(*layers, GlobalAverageMaxPool(), nn.Linear(2 * before, 10))
 
 
-MODELS = {"easgd-cnn": easgd_cnn, "lenet5": lenet5, "compact-cnn": compact_cnn}
+class Block(nn.Module):
+    def __init__(self, channels, filters, stride):
+        super().__init__()
+        self.main = nn.Sequential(nn.Conv2d(channels, filters, 3, stride, 1, bias=False), nn.GroupNorm(2, filters), nn.ReLU(inplace=True),
+                                  nn.Conv2d(filters, filters, 3, 1, 1, bias=False), nn.GroupNorm(2, filters))
+        self.shortcut = nn.Identity() if stride == 1 else nn.Sequential(
+            nn.Conv2d(channels, filters, 1, stride, bias=False), nn.GroupNorm(2, filters))
+
+    def forward(self, x):
+        return self.main(x).add_(self.shortcut(x)).relu_()
+
+
+def resnet20():
+    """He et al., arXiv 1512.03385, section 4.2, with group normalization and projections."""
+    layers, before = [nn.Conv2d(3, 16, 3, 1, 1), nn.GroupNorm(2, 16), nn.ReLU(inplace=True)], 16
+    for filters in 16, 16, 16, 32, 32, 32, 64, 64, 64:
+        layers.append(Block(before, filters, filters // before))
+        before = filters
+    return (3, 32, 32), nn.Sequential(*layers, nn.AdaptiveAvgPool2d(1), nn.Flatten(), nn.Linear(before, 10))
+
+
+MODELS = {"easgd-cnn": easgd_cnn, "lenet5": lenet5, "compact-cnn": compact_cnn, "resnet20": resnet20}
 
 
 def best_step(model, batch, layout, bf16):
@@ -72,13 +93,15 @@ def best_step(model, batch, layout, bf16):
         loss.backward()
         optimizer.step()
 
+    # One thread is timed by its CPU time, so that other programs do not slow the rival down.
+    clock = time.process_time if torch.get_num_threads() == 1 else time.perf_counter
     best = float("inf")
     for turn in range(ROUNDS + 1):   # the first one warms up
-        start = time.perf_counter()
+        start = clock()
         for _ in range(STEPS):
             step()
         if turn > 0:
-            best = min(best, (time.perf_counter() - start) / STEPS)
+            best = min(best, (clock() - start) / STEPS)
     return best
 
 

@@ -5,11 +5,12 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/bench/versus_pytorch.sh [--install] [--rounds N] [--bench PATH] [--avx2] [--system FOLDER]...
+usage: tests/bench/versus_pytorch.sh [--install] [--rounds N] [--bench PATH] [--python PATH] [--avx2] [--system FOLDER]...
 
   --install        install python3-torch and a fast BLAS first, if they are missing
-  --rounds N       turns of each (default 3; a turn takes about 40 seconds)
+  --rounds N       turns of each (default 3; a turn takes about a minute)
   --bench PATH     the gossiplab-bench to measure (default: build/release/bin/gossiplab-bench)
+  --python PATH    a Python with another PyTorch than Debian's, such as the newest from PyPI
   --avx2           let both sides use no wider vectors than AVX2, as on a processor without AVX-512
   --system FOLDER  measure the PyTorch of another system, too, e.g. a newer one made with debootstrap; needs root
 
@@ -22,6 +23,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 install=no
 rounds=3
 bench=build/release/bin/gossiplab-bench
+# Debian's own Python knows python3-torch; another one that comes first in PATH does not.
+python=/usr/bin/python3
 systems=(/)
 # What each side may use of the processor is the same, whatever the caller's environment says.
 instructions=(-u OPENBLAS_L2_SIZE -u OPENBLAS_CORETYPE -u ONEDNN_MAX_CPU_ISA -u DNNL_MAX_CPU_ISA -u ATEN_CPU_CAPABILITY)
@@ -30,6 +33,7 @@ while [[ $# -gt 0 ]]; do
         --install) install=yes; shift ;;
         --rounds) rounds=${2:?--rounds needs a number}; shift 2 ;;
         --bench) bench=${2:?--bench needs a path}; shift 2 ;;
+        --python) python=${2:?--python needs a path}; shift 2 ;;
         --avx2) instructions+=(OPENBLAS_CORETYPE=Haswell ONEDNN_MAX_CPU_ISA=AVX2 ATEN_CPU_CAPABILITY=avx2); shift ;;
         --system) systems+=("${2:?--system needs a folder}"); shift 2 ;;
         -h | --help) usage; exit 0 ;;
@@ -50,8 +54,7 @@ pytorch() {
     local system=$1 script=tests/bench/$2 enter=()
     shift 2
     [[ $system == / ]] || enter=(unshare --mount --pid --fork --mount-proc --root="$system")
-    # Debian's own Python knows python3-torch; another one that comes first in PATH does not.
-    env "${instructions[@]}" "${enter[@]}" /usr/bin/python3 - "$@" <"$script"
+    env "${instructions[@]}" "${enter[@]}" "$python" - "$@" <"$script"
 }
 
 if [[ $install == yes ]]; then

@@ -63,6 +63,16 @@ inline LayerSpec pooling(LayerKind kind, int kernel, int stride = 0, int padding
     return layer;
 }
 
+inline LayerSpec groupNorm(int groups)
+{
+    return {.kind = LayerKind::groupNorm, .groups = groups};
+}
+
+inline LayerSpec residual(int filters, int stride, int groups)
+{
+    return {.kind = LayerKind::residual, .filters = filters, .stride = stride, .groups = groups};
+}
+
 /// Returns compact-cnn with a random last layer. Its own starts at zero, which would hide all other layers from a test.
 inline std::vector<LayerSpec> randomCompactCnn(const ImageShape& input, int classes)
 {
@@ -80,6 +90,21 @@ inline std::vector<float> fill(std::size_t count, int seed, double amplitude)
         values[i] = float(amplitude * std::sin(0.7 * x + 1.3 * seed + 0.001 * x * x));
     }
     return values;
+}
+
+/// Gives every normalization its own scales and shifts. They start as ones and zeros, which would hide mistakes.
+inline void varyNormalizations(const nn::Net& net, std::span<float> flat)
+{
+    const std::vector<nn::ParameterView>& views = net.parameters();
+    for (std::size_t t = 0; t < views.size(); ++t) {
+        if (views[t].init == Initialization::ones) {
+            const std::vector<float> changes = fill(2 * views[t].count(), int(t), 0.5);
+            for (std::size_t c = 0; c < views[t].count(); ++c) {
+                flat[views[t].offset + c] += changes[2 * c];
+                flat[views[t + 1].offset + c] += changes[2 * c + 1];
+            }
+        }
+    }
 }
 
 }  // namespace gossip::test

@@ -334,8 +334,8 @@ void TestCli::listsAreComplete_data()
     QTest::addColumn<QString>("kind");
     QTest::addColumn<QStringList>("ids");
     QTest::newRow("protocols") << "protocols" << QStringList{"gosgd", "isolated", "pooled"};
-    QTest::newRow("models") << "models"
-                            << QStringList{"softmax", "mlp", "lenet5", "easgd-cnn", "small-cnn", "compact-cnn"};
+    QTest::newRow("models") << "models" << QStringList{"softmax",   "mlp",         "lenet5",  "easgd-cnn",
+                                                       "small-cnn", "compact-cnn", "resnet20"};
     QTest::newRow("topologies") << "topologies"
                                 << QStringList{
                                        "complete", "ring",        "torus",       "exponential", "one-peer-exponential",

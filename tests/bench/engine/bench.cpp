@@ -76,6 +76,7 @@ Result<void> measureAll(BenchSession& session, BenchReport& report, bool stepsOn
     done = done ? measureModel(session, report, kEasgdCnn, 10.0, stepsOnly) : done;
     done = done ? measureModel(session, report, kLenet5, 3.0, stepsOnly) : done;
     done = done ? measureModel(session, report, kCompactCnn, 4.0, stepsOnly) : done;
+    done = done ? measureModel(session, report, kResnet20, 6.0, stepsOnly) : done;
     done = done && report.hasBf16 ? measureModel(session, report, kEasgdCnnBf16, 6.0, stepsOnly) : done;
     if (!done || stepsOnly) {
         return done;

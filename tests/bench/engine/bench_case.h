@@ -16,10 +16,11 @@ struct BenchCase {
 inline const BenchCase kEasgdCnn{"easgd-cnn", 64};
 inline const BenchCase kLenet5{"lenet5", 32};
 inline const BenchCase kCompactCnn{"compact-cnn", 16};
+inline const BenchCase kResnet20{"resnet20", 32};
 inline const BenchCase kEasgdCnnBf16{"easgd-cnn", 64, Precision::bf16};
 
 /// Creates a dataset of random pixels: 1 × 28 × 28 for lenet5, 1 × 64 × 64 for compact-cnn, and 3 × 32 × 32 for
-/// easgd-cnn, which trains on randomly flipped random crops of 28 × 28.
+/// resnet20 and easgd-cnn. The latter trains on randomly flipped random crops of 28 × 28.
 DatasetPtr makeRandomDataset(const BenchCase& subject, int train, int test);
 
 /// Returns a scenario for this case that uses SGD with momentum 0.9, effectively never stops, and does not evaluate

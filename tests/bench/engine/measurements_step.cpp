@@ -34,6 +34,11 @@ std::string nameOf(const LayerSpec& layer)
     case LayerKind::globalMaxPool:
     case LayerKind::globalAverageMaxPool:
         return "global pooling";
+    case LayerKind::groupNorm:
+    case LayerKind::frozenBatchNorm:
+        return "normalization";
+    case LayerKind::residual:
+        return "residual block " + std::to_string(layer.filters);
     case LayerKind::flatten:
         break;
     }

@@ -71,9 +71,12 @@ double multiplyAddsOfStep(const nn::NetOptions& options)
     double sum = 0.0;
     double first = 0.0;
     for (const nn::LayerShape& layer : *shapes) {
-        const double forward = layer.parameters.empty() ? 0.0 : double(layer.out.size()) * layer.parameters[0].fanIn;
-        first = first == 0.0 ? forward : first;
-        sum += forward;
+        // Every convolution of a residual block has the output shape of the block.
+        for (const nn::ParameterShape& parameter : layer.parameters) {
+            const double forward = parameter.dims.size() > 1 ? double(layer.out.size()) * parameter.fanIn : 0.0;
+            first = first == 0.0 ? forward : first;
+            sum += forward;
+        }
     }
     return options.batch * (3.0 * sum - first);
 }

@@ -5,8 +5,10 @@
 #include <gossip/spec/training_spec.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <span>
 #include <vector>
@@ -81,6 +83,8 @@ public:
 
 private:
     static int stride(const LayerSpec& layer) { return layer.stride == 0 ? layer.kernel : layer.stride; }
+    /// branches() marks the convolutions of a block with group normalization by passing on its groups.
+    static bool hasBias(const LayerSpec& convolution) { return convolution.groups == 0; }
     static int side(const LayerSpec& layer, int pixels)
     {
         return (pixels + 2 * layer.padding - layer.kernel) / stride(layer) + 1;
@@ -133,6 +137,11 @@ private:
             std::transform(dst.v.begin(), dst.v.end(), dst.v.begin(), [](double x) { return std::max(x, 0.0); });
             return dst;
         }
+        case LayerKind::groupNorm:
+            return groupNorm(layer, src, next);
+        case LayerKind::residual:
+            return residual(layer, src, next);
+        case LayerKind::frozenBatchNorm:
         case LayerKind::dropout:
             break;  // as in inference
         }
@@ -168,14 +177,14 @@ private:
         const std::size_t weights = weightAt(layer, src, layer.filters, 0, 0, 0);
         overWindows(layer, dst, [&](int i, int o, int oy, int ox, int ky, int kx, int y, int x) {
             double& sum = dst.v[dst.at(i, o, oy, ox)];
-            if (ky == 0 && kx == 0) {
+            if (ky == 0 && kx == 0 && hasBias(layer)) {
                 sum += m_plain[next + weights + std::size_t(o)];
             }
             for (int c = 0; c < src.shape.channels && src.holds(y, x); ++c) {
                 sum += m_plain[next + weightAt(layer, src, o, c, ky, kx)] * src.v[src.at(i, c, y, x)];
             }
         });
-        next += weights + std::size_t(layer.filters);
+        next += weights + (hasBias(layer) ? std::size_t(layer.filters) : 0);
         return dst;
     }
 
@@ -234,6 +243,119 @@ private:
         return dst;
     }
 
+    /// Calls what(first index, end index, mean, deviation) for every group of every sample.
+    template <class What>
+    static void overGroups(const LayerSpec& layer, const Values& src, What what)
+    {
+        const std::size_t size = src.shape.size() / std::size_t(layer.groups);
+        for (std::size_t begin = 0; begin < src.v.size(); begin += size) {
+            double mean = 0.0;
+            double variance = 0.0;
+            for (std::size_t k = begin; k < begin + size; ++k) {
+                mean += src.v[k] / double(size);
+            }
+            for (std::size_t k = begin; k < begin + size; ++k) {
+                variance += (src.v[k] - mean) * (src.v[k] - mean) / double(size);
+            }
+            what(begin, begin + size, mean, std::sqrt(variance + 1e-5));
+        }
+    }
+
+    static std::size_t channelAt(const Values& values, std::size_t k)
+    {
+        return k % values.shape.size() / std::size_t(values.shape.height * values.shape.width);
+    }
+
+    Values groupNorm(const LayerSpec& layer, const Values& src, std::size_t& next) const
+    {
+        const auto channels = std::size_t(src.shape.channels);
+        Values dst = src;
+        overGroups(layer, src, [&](std::size_t begin, std::size_t end, double mean, double deviation) {
+            for (std::size_t k = begin; k < end; ++k) {
+                const std::size_t scale = next + channelAt(src, k);
+                dst.v[k] = m_plain[scale] * (src.v[k] - mean) / deviation + m_plain[scale + channels];
+            }
+        });
+        next += 2 * channels;
+        return dst;
+    }
+
+    /// Returns the layers of the main branch and of the shortcut.
+    static std::array<std::vector<LayerSpec>, 2> branches(const LayerSpec& block, const Values& src)
+    {
+        const auto convolution = [&](int kernel, int stride) {
+            return LayerSpec{.kind = LayerKind::convolution,
+                             .filters = block.filters,
+                             .kernel = kernel,
+                             .stride = stride,
+                             .padding = kernel / 2,
+                             .groups = block.groups};
+        };
+        const LayerSpec norm{.kind = block.groups > 0 ? LayerKind::groupNorm : LayerKind::frozenBatchNorm,
+                             .groups = block.groups};
+        const std::vector<LayerSpec> main{
+            convolution(3, block.stride), norm, {.kind = LayerKind::relu}, convolution(3, 1), norm};
+        if (block.stride == 1 && block.filters == src.shape.channels) {
+            return {main, {}};
+        }
+        return {main, {convolution(1, block.stride), norm}};
+    }
+
+    Values residual(const LayerSpec& layer, const Values& src, std::size_t& next) const
+    {
+        std::vector<Values> outputs;
+        for (const std::vector<LayerSpec>& branch : branches(layer, src)) {
+            outputs.push_back(src);
+            for (const LayerSpec& part : branch) {
+                outputs.back() = forward(part, outputs.back(), next);
+            }
+        }
+        for (std::size_t k = 0; k < outputs[0].v.size(); ++k) {
+            outputs[0].v[k] = std::max(outputs[0].v[k] + outputs[1].v[k], 0.0);
+        }
+        return outputs[0];
+    }
+
+    /// Multiplies by the whole Jacobian of each group.
+    void groupNormBackward(const LayerSpec& layer, const Values& src, const Values& diffDst, std::size_t first,
+                           Values& diffSrc)
+    {
+        overGroups(layer, src, [&](std::size_t begin, std::size_t end, double mean, double deviation) {
+            for (std::size_t k = begin; k < end; ++k) {
+                const std::size_t scale = first + channelAt(src, k);
+                const double normalized = (src.v[k] - mean) / deviation;
+                m_gradient[scale] += diffDst.v[k] * normalized;
+                m_gradient[scale + std::size_t(src.shape.channels)] += diffDst.v[k];
+                const double diff = diffDst.v[k] * m_plain[scale] / deviation;
+                diffSrc.v[k] += diff;
+                for (std::size_t other = begin; other < end; ++other) {
+                    diffSrc.v[other] -=
+                        diff * (1.0 + normalized * (src.v[other] - mean) / deviation) / double(end - begin);
+                }
+            }
+        });
+    }
+
+    void residualBackward(const LayerSpec& layer, const Values& src, const Values& diffDst, std::size_t first,
+                          Values& diffSrc)
+    {
+        std::size_t end = first;
+        const Values diffSum = backward({.kind = LayerKind::relu}, residual(layer, src, end), diffDst, 0);
+        for (const std::vector<LayerSpec>& branch : branches(layer, src)) {
+            std::vector<Values> inputs{src};
+            std::vector<std::size_t> firsts;
+            for (const LayerSpec& part : branch) {
+                firsts.push_back(first);
+                inputs.push_back(forward(part, inputs.back(), first));
+            }
+            Values diff = diffSum;
+            for (std::size_t l = branch.size(); l-- > 0;) {
+                diff = backward(branch[l], inputs[l], diff, firsts[l]);
+            }
+            std::transform(diff.v.begin(), diff.v.end(), diffSrc.v.begin(), diffSrc.v.begin(), std::plus<>());
+        }
+    }
+
     Values backward(const LayerSpec& layer, const Values& src, const Values& diffDst, std::size_t first)
     {
         Values diffSrc(src.n, src.shape);
@@ -263,6 +385,13 @@ private:
                 diffSrc.v[k] = src.v[k] > 0.0 ? diffDst.v[k] : 0.0;
             }
             return diffSrc;
+        case LayerKind::groupNorm:
+            groupNormBackward(layer, src, diffDst, first, diffSrc);
+            return diffSrc;
+        case LayerKind::residual:
+            residualBackward(layer, src, diffDst, first, diffSrc);
+            return diffSrc;
+        case LayerKind::frozenBatchNorm:
         case LayerKind::flatten:
         case LayerKind::dropout:
             break;
@@ -294,7 +423,7 @@ private:
         const std::size_t weights = weightAt(layer, src, layer.filters, 0, 0, 0);
         overWindows(layer, diffDst, [&](int i, int o, int oy, int ox, int ky, int kx, int y, int x) {
             const double diff = diffDst.v[diffDst.at(i, o, oy, ox)];
-            if (ky == 0 && kx == 0) {
+            if (ky == 0 && kx == 0 && hasBias(layer)) {
                 m_gradient[first + weights + std::size_t(o)] += diff;
             }
             for (int c = 0; c < src.shape.channels && src.holds(y, x); ++c) {

@@ -91,8 +91,9 @@ private:
         int seed = 1;
         for (const auto& view : m_net->parameters()) {
             const double amplitude = std::sqrt(2.0 / view.fanIn) * (view.dims.size() > 1 ? 1.0 : 0.1);
-            const auto values = gossip::test::fill(view.count(), seed++, amplitude);
-            plain.insert(plain.end(), values.begin(), values.end());
+            for (const float value : gossip::test::fill(view.count(), seed++, amplitude)) {
+                plain.push_back(view.init == gossip::Initialization::ones ? 1.0F + value : value);
+            }
         }
         m_x.resize(m_net->flatSize());
         m_gradient.resize(m_x.size());
@@ -184,7 +185,7 @@ void TestGolden::initTestCase()
     QFile file(GOSSIP_TEST_DATA "/golden.json");
     QVERIFY(file.open(QIODevice::ReadOnly));
     m_golden = json::parse(file.readAll().toStdString());
-    QCOMPARE(m_golden["cases"].size(), std::size_t(18));
+    QCOMPARE(m_golden["cases"].size(), std::size_t(19));
 }
 
 void TestGolden::threeStepsAreThoseOfPyTorch_data()

@@ -17,7 +17,7 @@ namespace {
 
 constexpr ImageShape kInput{2, 6, 6};
 
-/// Returns a layer of the given kind with every required key set to 2, followed by a linear layer.
+/// Returns a layer of the given kind with every required key set to 2, between a convolution and a linear layer.
 std::vector<LayerSpec> layersWith(const nn::LayerDescriptor& descriptor)
 {
     LayerSpec layer{.kind = descriptor.kind,
@@ -26,7 +26,9 @@ std::vector<LayerSpec> layersWith(const nn::LayerDescriptor& descriptor)
         std::visit([&](auto member) { layer.*member = layer.*member < field.minimum ? 2 : layer.*member; },
                    field.member);
     }
-    return {layer, {.kind = LayerKind::linear, .units = 2, .init = Initialization::zeros}};
+    return {{.kind = LayerKind::convolution, .filters = 4, .kernel = 1},
+            layer,
+            {.kind = LayerKind::linear, .units = 2, .init = Initialization::zeros}};
 }
 
 }  // namespace

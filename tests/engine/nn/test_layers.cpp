@@ -22,6 +22,7 @@ struct Case {
 };
 
 const LayerSpec kRelu = layerOf(LayerKind::relu);
+const LayerSpec kFrozenNorm = layerOf(LayerKind::frozenBatchNorm);
 const LayerSpec kFlatten = layerOf(LayerKind::flatten);
 const LayerSpec kSubtractMean{.kind = LayerKind::subtractMean, .share = 0.75};
 const LayerSpec kGlobalAverage = layerOf(LayerKind::globalAveragePool);
@@ -199,6 +200,41 @@ const std::vector<Case>& cases()
          3},
         {"compact-cnn, gray, 8 pixels", randomCompactCnn({1, 8, 8}, 5), {1, 8, 8}, 3},
         {"compact-cnn, color, odd sides", randomCompactCnn({3, 27, 37}, 5), {3, 27, 37}, 2},
+        {"group normalization, whole blocks", {convolution(32, 3), groupNorm(4), linear(4)}, {2, 7, 6}, 3},
+        {"group normalization, groups across blocks, with relu",
+         {convolution(21, 3), groupNorm(3), kRelu, convolution(5, 3), linear(4)},
+         {3, 9, 7},
+         2},
+        {"group normalization, one group, relu and pooling, batch 1",
+         {convolution(6, 3), groupNorm(1), kRelu, maxPool(2), linear(4)},
+         {1, 9, 8},
+         1},
+        {"group normalization of the images, a group per channel",
+         {groupNorm(3), convolution(6, 3), linear(4)},
+         {3, 5, 7},
+         4},
+        {"group normalization of one pixel", {convolution(24, 3), kGlobalMax, groupNorm(2), linear(4)}, {2, 5, 5}, 3},
+        {"frozen batch normalization",
+         {convolution(9, 3), kFrozenNorm, kRelu, maxPool(3, 2, 1), convolution(5, 1), kFrozenNorm, linear(4)},
+         {3, 9, 8},
+         2},
+        {"residual block, identity", {convolution(16, 3), residual(16, 1, 2), linear(4)}, {2, 8, 7}, 3},
+        {"residual block, stride 2, odd sides and channels",
+         {convolution(7, 3), residual(21, 2, 3), linear(4)},
+         {2, 9, 8},
+         2},
+        {"residual block, only the channels change, batch 1",
+         {convolution(16, 1), residual(32, 1, 8), linear(4)},
+         {2, 5, 6},
+         1},
+        {"residual block, only the size changes", {convolution(10, 1), residual(10, 3, 1), linear(4)}, {2, 7, 9}, 2},
+        {"residual block on the images, identity", {residual(3, 1, 1), linear(4)}, {3, 5, 6}, 3},
+        {"residual block on the images, projection", {residual(8, 2, 2), maxPool(2), linear(4)}, {1, 7, 9}, 3},
+        {"residual blocks without normalization",
+         {convolution(16, 3), kRelu, residual(16, 1, 0), residual(19, 2, 0), residual(19, 1, 0), kGlobalBoth,
+          linear(4)},
+         {3, 9, 10},
+         2},
         {"whole network",
          {convolution(20, 3, 2, 1), kRelu, convolution(33, 3, 1, 1), kRelu, averagePool(2), kFlatten, linear(21), kRelu,
           linear(7)},
@@ -251,6 +287,7 @@ public:
           m_gradient(m_net->flatSize(), 7.0F)
     {
         m_net->initialize(3, m_flat);
+        varyNormalizations(*m_net, m_flat);
         m_net->exportPlain(m_flat, m_plain);
         const auto input = fill(m_slot.trainingInput().size(), 11, 1.0);
         std::copy(input.begin(), input.end(), m_slot.trainingInput().begin());
@@ -300,6 +337,8 @@ private Q_SLOTS:
     void classWeightsAreFactorsOnTheLoss();
     void aClassWeightEqualsDuplicatingSamples();
     void paddingOfTheGradientIsZero();
+    void groupNormalizationSurvivesALargeMean();
+    void frozenBatchNormalizationCostsNothing();
     void comparatorRejectsZerosAndDetectsSmallErrors();
 
 private:
@@ -446,6 +485,30 @@ void TestLayers::paddingOfTheGradientIsZero()
     zeros -= std::size_t(std::count(plain.begin(), plain.end(), 0.0F));
     QVERIFY(bench.m_net->flatSize() > bench.m_net->parameterCount());
     QCOMPARE(zeros, bench.m_net->flatSize() - bench.m_net->parameterCount());
+}
+
+void TestLayers::groupNormalizationSurvivesALargeMean()
+{
+    const Case tested{"large mean", {groupNorm(2), linear(4)}, {4, 9, 9}, 1};
+    Bench bench(tested);
+    Values input(1, tested.input);
+    for (std::size_t i = 0; i < input.v.size(); ++i) {
+        // The mean of each group is exactly 1000, but the squares are too large for a float to hold the variance.
+        input.v[i] = bench.m_slot.inferenceInput()[i] = 1000.0F + 0.25F * float(int(i % 3) - 1);
+    }
+    const QString failure =
+        difference(bench.m_slot.infer(bench.m_flat, 1), NaiveNet(tested.layers, bench.m_plain).logits(input));
+    QVERIFY2(failure.isEmpty(), qPrintable(failure));
+}
+
+void TestLayers::frozenBatchNormalizationCostsNothing()
+{
+    // A ReLU or a pooling that is not fused would need a tensor of its own.
+    const LayerSpec maxPool = pooling(LayerKind::maxPool, 2);
+    Bench with({"with", {convolution(16, 3), kFrozenNorm, kRelu, maxPool, linear(4)}, {3, 16, 16}, 4});
+    Bench without({"without", {convolution(16, 3), kRelu, maxPool, linear(4)}, {3, 16, 16}, 4});
+    QCOMPARE(with.m_net->slotBytes(), without.m_net->slotBytes());
+    QCOMPARE(with.loss(), without.loss());
 }
 
 void TestLayers::comparatorRejectsZerosAndDetectsSmallErrors()

@@ -36,6 +36,7 @@ class TestNamedModels : public QObject {
 private Q_SLOTS:
     void namedModelsHaveTheirPublishedSizes();
     void namedModelsFollowTheData();
+    void residualBlocksHaveTheTensorsOfTorchvision();
     void dropoutStandsBeforeTheLastLayerOfEasgdCnn();
     void smallCnnGrowsWithTheImages_data();
     void smallCnnGrowsWithTheImages();
@@ -59,6 +60,8 @@ void TestNamedModels::namedModelsHaveTheirPublishedSizes()
     for (const ImageShape input : {ImageShape{1, 64, 64}, ImageShape{1, 8, 8}, ImageShape{1, 601, 333}}) {
         QCOMPARE(parameterCount(named("compact-cnn", input, 10), input), std::size_t(71'018));
     }
+    // The usual 272,474 of a ResNet-20 with projections, and the bias of the first convolution.
+    QCOMPARE(parameterCount(named("resnet20", {3, 32, 32}, 10), {3, 32, 32}), std::size_t(272'474 + 16));
 }
 
 void TestNamedModels::namedModelsFollowTheData()
@@ -67,6 +70,24 @@ void TestNamedModels::namedModelsFollowTheData()
     QCOMPARE(layers.back().units, 7);
     // 456 + 2416 + (16·6·6·120 + 120) + 10164 + 595
     QCOMPARE(parameterCount(layers, {3, 32, 32}), std::size_t(456 + 2'416 + 69'240 + 10'164 + 595));
+}
+
+void TestNamedModels::residualBlocksHaveTheTensorsOfTorchvision()
+{
+    const auto net =
+        nn::Net::compile({{residual(4, 2, 2), residual(4, 1, 0), residual(6, 1, 0), linear(2)}, {3, 5, 5}, 1, 1});
+    QVERIFY(net);
+    QStringList names;
+    for (const nn::ParameterView& view : (*net)->parameters()) {
+        names << QString::fromStdString(view.name);
+    }
+    QCOMPARE(
+        names.join(' '),
+        "layer0.conv1.weight layer0.bn1.weight layer0.bn1.bias layer0.conv2.weight layer0.bn2.weight layer0.bn2.bias "
+        "layer0.downsample.0.weight layer0.downsample.1.weight layer0.downsample.1.bias "
+        "layer1.conv1.weight layer1.conv1.bias layer1.conv2.weight layer1.conv2.bias "
+        "layer2.conv1.weight layer2.conv1.bias layer2.conv2.weight layer2.conv2.bias "
+        "layer2.downsample.0.weight layer2.downsample.0.bias layer3.weight layer3.bias");
 }
 
 void TestNamedModels::dropoutStandsBeforeTheLastLayerOfEasgdCnn()
@@ -171,6 +192,21 @@ void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace_data()
         << Layers{linear(30), pooling(LayerKind::maxPool, 1), linear(10)} << "flat vector";
     QTest::newRow("no linear layer at the end") << Layers{linear(10), relu} << "the last layer must be linear";
     QTest::newRow("drop everything") << Layers{dropAll, linear(10)} << "model.layers[0].rate";
+    QTest::newRow("no groups") << Layers{groupNorm(0), linear(10)} << "model.layers[0].groups is 0";
+    QTest::newRow("unequal groups")
+        << Layers{convolution(6, 3), groupNorm(4), linear(10)}
+        << "model.layers[1].groups is 4; it must be a divisor of the number of channels, which is 6";
+    QTest::newRow("unequal groups in a block") << Layers{residual(6, 1, 4), linear(10)} << "model.layers[0].groups";
+    QTest::newRow("negative groups in a block") << Layers{residual(6, 1, -2), linear(10)} << "model.layers[0].groups";
+    QTest::newRow("block without stride") << Layers{residual(6, 0, 2), linear(10)} << "model.layers[0].stride";
+    QTest::newRow("block without filters") << Layers{residual(0, 1, 2), linear(10)} << "model.layers[0].filters";
+    QTest::newRow("block on a vector") << Layers{flatten, residual(6, 1, 2), linear(10)} << "flat vector";
+    QTest::newRow("too many activations inside a block")
+        << Layers{residual(3'000, 1, 2), linear(10)} << "model.layers[0] (residual) makes the model too large";
+    const LayerSpec frozen = layerOf(LayerKind::frozenBatchNorm);
+    QTest::newRow("frozen normalization first") << Layers{frozen, linear(10)} << "must directly follow a convolution";
+    QTest::newRow("frozen normalization behind relu")
+        << Layers{convolution(4, 3), relu, frozen, linear(10)} << "model.layers[2]: a frozen_batch_norm layer";
     QTest::newRow("a thousand layers") << Layers(1'000, linear(10)) << "between 1 and 100";
 }
 

@@ -348,6 +348,7 @@ void TestNet::bf16FollowsF32OrIsRefused_data()
                                                          pooling(LayerKind::maxPool, 2), convolution(24, 3), linear(10)}
                                << 0.1;
     QTest::newRow("compact-cnn") << randomCompactCnn({3, 12, 12}, 10) << 0.2;
+    QTest::newRow("resnet20") << *resolveModel({.id = "resnet20", .layers = {}}, {3, 12, 12}, 10) << 0.5;
 }
 
 /// bf16 has eight bits of mantissa, so each factor is off by up to 2⁻⁹ and a smooth gradient by a small multiple of

@@ -71,10 +71,8 @@ void TestNoReferenceImpl::expectOptimised(const char* id, const ImageShape& inpu
     model.id = id;
     const auto layers = *resolveModel(model, input, 10);
     const auto net = *nn::Net::compile({layers, input, batch, 250});
-    const auto isProduct = [](const LayerSpec& layer) {
-        return layer.kind == LayerKind::linear || layer.kind == LayerKind::convolution;
-    };
-    const auto products = std::count_if(layers.begin(), layers.end(), isProduct);
+    const auto products =
+        std::ranges::count_if(net->parameters(), [](const nn::ParameterView& view) { return view.dims.size() > 1; });
     // Forward, backward by weights and inference for each, backward by data for all but the first.
     QCOMPARE(std::ptrdiff_t(net->implementations().size()), 4 * products - 1);
     for (const std::string& implementation : net->implementations()) {

@@ -19,6 +19,7 @@ private Q_SLOTS:
     void initTestCase() { useOneThread(); }
     void everyLayerThatComputesIsTimedAndCounts_data();
     void everyLayerThatComputesIsTimedAndCounts();
+    void aResidualBlockIsTimedAsOneLayer();
     void multiplicationsOfAStepAreThoseOfItsLoops();
 };
 
@@ -75,6 +76,22 @@ void TestProfile::everyLayerThatComputesIsTimedAndCounts()
     QCOMPARE(times.back().layer, -1);
     QCOMPARE(times.back().limit, 0.0);
     QCOMPARE(times.back().chained > 0.0, isTraining);  // the loss
+}
+
+void TestProfile::aResidualBlockIsTimedAsOneLayer()
+{
+    const auto net = Net::compile({{test::groupNorm(1), test::residual(8, 2, 2), test::linear(3)}, {2, 9, 9}, 4, 4});
+    QVERIFY(net);
+    Profiler profile(*net, true);
+    profile.runRound();
+    const std::vector<PassTime> times = profile.times();
+    for (std::size_t row = 0; row < 4; ++row) {
+        QVERIFY(times[row].chained > 0.0);
+        QCOMPARE(times[row].limit > 0.0, times[row].layer == 1);  // oneDNN has no group normalization.
+    }
+    const double convolutions = 5.0 * 5.0 * 8.0 * (9.0 * 2.0 + 9.0 * 8.0 + 2.0);
+    QCOMPARE(bench::multiplyAddsOfStep((*net)->options()),
+             4.0 * (3.0 * (convolutions + 200.0 * 3.0) - 5.0 * 5.0 * 8.0 * 9.0 * 2.0));
 }
 
 /// The count for easgd-cnn is computed by hand as outputs × filters × inputs per filter.

@@ -150,6 +150,8 @@ private Q_SLOTS:
     void workersBalanceTogetherUnlessTheyTrainAlone();
     void samplingBalancesTheNoisyLabels();
     void compressionDoesNotEraseTheUpdatesOfAllReduce();
+    void everyProtocolTrainsResnet20Reproducibly_data() { addProtocolRows(); }
+    void everyProtocolTrainsResnet20Reproducibly();
     void threadsAndResumingChangeNothing();
     void aResumedRunKeepsTheLengthOfItsSchedule();
 };
@@ -208,6 +210,23 @@ void TestTrainingSettings::compressionDoesNotEraseTheUpdatesOfAllReduce()
         return expectedTraffic(scenarioFrom(kTwoSites, {"protocol.id=allreduce", compression}), 1000).bytes;
     };
     QCOMPARE(expectedBytes("network.compression=int8"), expectedBytes("network.compression=none"));
+}
+
+void TestTrainingSettings::everyProtocolTrainsResnet20Reproducibly()
+{
+    QFETCH(QString, setting);
+    const Scenario scenario =
+        scenarioFrom(R"({"model": {"id": "resnet20"}, "clock": "simulated", "stop": {"steps": 120},
+        "workers": {"count": 2}, "training": {"batch": 8, "learning_rate": 0.02, "clip_norm": 2}})",
+                     {setting.toStdString()});
+    const auto trainOn = [&](int threads) {
+        const std::unique_ptr<Run> run = startRun(scenario, {.folder = {}, .threads = threads});
+        run->wait();
+        return *run->evaluate({0}, {.probabilities = true});
+    };
+    const auto scores = trainOn(1);
+    QVERIFY2(scores.accuracy > 0.9, qPrintable(QString::number(scores.accuracy)));
+    QVERIFY(trainOn(2).probabilities == scores.probabilities);
 }
 
 void TestTrainingSettings::threadsAndResumingChangeNothing()
