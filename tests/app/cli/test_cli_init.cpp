@@ -43,7 +43,7 @@ private Q_SLOTS:
         VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=work/first", "--out", "typed"}));
         VERIFY_SUCCEEDS(
             cli({"race", "work/next.json", "--protocols", "gosgd,isolated", "--seeds", "2", "--out", "race"}));
-        VERIFY_SUCCEEDS(cli({"race", "race"}));  // It recognizes its finished runs.
+        VERIFY_SUCCEEDS(cli({"race", "race", "--resume"}));  // It recognizes its finished runs.
 
         const double accuracy = *readRunFolder("work/first")->records.back().metrics.testAccuracy;
         int runs = 0;
