@@ -328,7 +328,11 @@ void ImportPage::writeToDocument()
     }
     const QScopedValueRollback<bool> handingOver(m_isWritingToDocument, true);
     ScenarioDocument* document = m_workspace->document();
-    if (document->scenario().dataset.path != m_documentDatasetPath) {
+    // One untouched proposal replaces another, so that the decision on the model does not count as an unsaved change.
+    const bool isOtherProposal = m_lastSynced && m_lastSynced->model.backbone != shown.model.backbone &&
+                                 document->path().isEmpty() && !document->isModified() &&
+                                 gossip::toJson(*m_lastSynced) == gossip::toJson(document->scenario());
+    if (document->scenario().dataset.path != m_documentDatasetPath || isOtherProposal) {
         document->replaceWith(shown, tr("Your data"));
     } else {
         document->edit(m_proposal->appliedTo(document->scenario()), {tr("Your data"), {}, ScenarioChange::edited});

@@ -484,10 +484,10 @@ std::vector<LocalizedText> study::warnings(const Study& study)
 std::vector<LocalizedText> study::notes(const Study& study)
 {
     std::vector<LocalizedText> sentences{
+        modelNote(study.scenario.model),
         {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which were not used for training. "
                      "“Local only” is the mean over the sites."),
          {formatCount(totalOf(study.data.test))}}};
-    sentences.push_back(modelNote(study.scenario.model));
     if (hasEnoughSeeds(study)) {
         sentences.push_back(
             {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "

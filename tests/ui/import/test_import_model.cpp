@@ -34,6 +34,7 @@ private Q_SLOTS:
         QVERIFY(!m_rig.workspace->checkCanStart());
         QVERIFY(waitUntilSettled());
         QCOMPARE(document().model.backbone, m_backbone);
+        QVERIFY(!m_rig.workspace->document()->isModified());
         QVERIFY(!document().training.augment.flip);
         QCOMPARE(document().training.learningRate, m_rig.session->found()->report.proposal.training.learningRate);
         QVERIFY(m_rig.find<QLabel>("importModelNote")->text().contains("on validation data is 100"));
@@ -55,9 +56,10 @@ private Q_SLOTS:
     {
         test::writeRandomBackbone(m_backbone);
         open(10);
-        const Scenario fromScratch = document();
+        const Scenario fromScratch = *withField(document(), "network.latency_ms", "30");
         QVERIFY(waitUntilSettled());
         QCOMPARE(document().model.backbone, m_backbone);
+        m_rig.workspace->document()->edit(*withField(document(), "network.latency_ms", "30"), {"Latency", {}});
         Q_EMIT qobject_cast<QComboBox*>(m_rig.find<FieldEditor>(kBackbonePath)->editor())->activated(0);
         QVERIFY(waitUntilSettled());
         QCOMPARE(toJson(document()), toJson(fromScratch));
