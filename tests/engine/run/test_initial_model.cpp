@@ -105,7 +105,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         qputenv("XDG_CACHE_HOME", m_dir.path().toLocal8Bit());
-        m_earlier = train("earlier", stripes());
+        m_earlier = train("earlier", stripes(), {"stop.steps=2000"});
         QVERIFY(*m_earlier.testAccuracy > 0.5);  // Chance is 0.25.
         QVERIFY(ModelFile::convert(path("earlier/model.onnx"), path("earlier.safetensors")));
     }
