@@ -204,7 +204,9 @@ Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
     }
     scenario.model = {.id = kDefaultHead, .layers = {}, .backbone = kDefaultBackbone};
     scenario.training.augment = {};
-    scenario.training.learningRate = 0.01;
+    // The head has more inputs than most users have images, so it needs small steps and strong regularization.
+    scenario.training.learningRate = 0.005;
+    scenario.training.weightDecay = 0.05;
     setBudget(scenario, kStepsPerWorker);
     return scenario;
 }
