@@ -57,6 +57,9 @@ DatasetPtr darker()
 DatasetPtr tableOf(const QByteArray& csv)
 {
     Dataset data = trainingSetFromTable(csv);
+    data.classNames = {"bad", "good"};
+    data.train.labels.resize(data.train.values.size() / data.shape.size());
+    data.train.labels[0] = 1;
     data.test = data.train;
     return std::make_shared<const Dataset>(std::move(data));
 }
