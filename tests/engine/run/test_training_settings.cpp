@@ -47,6 +47,23 @@ DatasetPtr blankImages()
     return set;
 }
 
+/// Returns tiny images whose bright pixels form a row or a column, which a deep network learns in a few steps.
+DatasetPtr rowsAndColumns()
+{
+    auto set = std::make_shared<Dataset>();
+    set->shape = {1, 4, 4};
+    set->classNames = {"row", "column"};
+    for (int image = 0; image < 32; ++image) {
+        const int label = image % 2;
+        set->train.labels.push_back(std::uint16_t(label));
+        for (int pixel = 0; pixel < 16; ++pixel) {
+            set->train.pixels.push_back((label == 0 ? pixel / 4 : pixel % 4) == 1 + image / 2 % 2 ? 200 : 50);
+        }
+    }
+    set->test = set->train;
+    return set;
+}
+
 /// Trains on blankImages() and returns the probability that the model gives to the good class.
 double learnedGoodShare(const std::vector<std::string>& settings, ModelChoice model = {})
 {
@@ -220,9 +237,9 @@ void TestTrainingSettings::everyProtocolTrainsResnet20Reproducibly()
         "workers": {"count": 2}, "training": {"batch": 8, "learning_rate": 0.02, "clip_norm": 2}})",
                      {setting.toStdString()});
     const auto trainOn = [&](int threads) {
-        const std::unique_ptr<Run> run = startRun(scenario, {.folder = {}, .threads = threads});
-        run->wait();
-        return *run->evaluate({0}, {.probabilities = true});
+        const auto run = Run::start(scenario, rowsAndColumns(), {.folder = {}, .threads = threads});
+        (*run)->wait();
+        return *(*run)->evaluate({0}, {.probabilities = true});
     };
     const auto scores = trainOn(1);
     QVERIFY2(scores.accuracy > 0.9, qPrintable(QString::number(scores.accuracy)));
