@@ -58,8 +58,6 @@ DatasetPtr tableOf(const QByteArray& csv)
 {
     Dataset data = trainingSetFromTable(csv);
     data.classNames = {"bad", "good"};
-    data.train.labels.resize(data.train.values.size() / data.shape.size());
-    data.train.labels[0] = 1;
     data.test = data.train;
     return std::make_shared<const Dataset>(std::move(data));
 }
