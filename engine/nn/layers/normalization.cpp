@@ -298,7 +298,7 @@ LayerShape groupNormShape(const std::string& name, const ImageShape& in)
 LayerDescriptor groupNormDescriptor()
 {
     return {.kind = LayerKind::groupNorm,
-            .name = "group_norm",
+            .name = "group-norm",
             .fields = {{"groups", &LayerSpec::groups, 1, 4096}},
             .input = LayerInput::image,
             .shape = checkedGroupNormShape,
@@ -309,7 +309,7 @@ LayerDescriptor groupNormDescriptor()
 LayerDescriptor frozenBatchNormDescriptor()
 {
     // The layer computes nothing, because importWeights() folds it into the convolution before it.
-    return {.kind = LayerKind::frozenBatchNorm, .name = "frozen_batch_norm"};
+    return {.kind = LayerKind::frozenBatchNorm, .name = "frozen-batch-norm"};
 }
 
 }  // namespace gossip::nn

@@ -55,7 +55,7 @@ def network(folded):
 
 
 # The flatten layer is left for Gossip Lab to insert.
-LAYERS = [{"kind": "convolution", "filters": 8, "kernel": 3}, {"kind": "frozen_batch_norm"}, {"kind": "relu"},
+LAYERS = [{"kind": "convolution", "filters": 8, "kernel": 3}, {"kind": "frozen-batch-norm"}, {"kind": "relu"},
           {"kind": "residual", "filters": 8, "groups": 0}, {"kind": "residual", "filters": 12, "stride": 2, "groups": 0},
           {"kind": "residual", "filters": 16, "stride": 2, "groups": 4}, {"kind": "global-average-pool"},
           {"kind": "linear", "units": 4}]

@@ -206,7 +206,7 @@ void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace_data()
     const LayerSpec frozen = layerOf(LayerKind::frozenBatchNorm);
     QTest::newRow("frozen normalization first") << Layers{frozen, linear(10)} << "must directly follow a convolution";
     QTest::newRow("frozen normalization behind relu")
-        << Layers{convolution(4, 3), relu, frozen, linear(10)} << "model.layers[2]: a frozen_batch_norm layer";
+        << Layers{convolution(4, 3), relu, frozen, linear(10)} << "model.layers[2]: a frozen-batch-norm layer";
     QTest::newRow("a thousand layers") << Layers(1'000, linear(10)) << "between 1 and 100";
 }
 

@@ -156,9 +156,9 @@ row("class twice", R"({"dataset": {"partition": {"classes": {"A": [1, 1]}}}})",
 row("model twice", R"({"model": {"id": "mlp", "layers": []}})", "model: both id and layers are set; use only one of them");
 row("no layers", R"({"model": {"layers": []}})", "model.layers: the list is empty; specify 1 to 100 layers, or use a model id instead");
 row("layer kind", R"({"model": {"layers": [{"kind": "lstm"}]}})",
-    "model.layers[0].kind: \"lstm\" is not valid; it must be one of linear, convolution, relu, max-pool, average-pool, flatten, dropout, subtract-mean, global-average-pool, global-max-pool, global-average-max-pool, group_norm, frozen_batch_norm, residual");
-row("group normalization without groups", R"({"model": {"layers": [{"kind": "group_norm"}]}})",
-    "model.layers[0].groups: this key is required for a group_norm layer; it must be between 1 and 4096");
+    "model.layers[0].kind: \"lstm\" is not valid; it must be one of linear, convolution, relu, max-pool, average-pool, flatten, dropout, subtract-mean, global-average-pool, global-max-pool, global-average-max-pool, group-norm, frozen-batch-norm, residual");
+row("group normalization without groups", R"({"model": {"layers": [{"kind": "group-norm"}]}})",
+    "model.layers[0].groups: this key is required for a group-norm layer; it must be between 1 and 4096");
 row("layer key", R"({"model": {"layers": [{"kind": "relu"}, {"kind": "linear", "filters": 3}]}})",
     "model.layers[1].filters: unknown key; valid keys are kind, units, init");
 row("layer initialization", R"({"model": {"layers": [{"kind": "linear", "units": 2, "init": "xavier"}]}})",
