@@ -7033,6 +7033,270 @@
         <source>live uses this PC&apos;s real time, and distributed that of several PCs. simulated uses a computed time, which is exactly reproducible and can model more workers than this PC has cores.</source>
         <translation>実行中の時間の測り方です。liveはこのPCの実時間、distributedは複数のPCの実時間です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
+    <message>
+        <source>There is no validation data to compare models on. %1 is proposed, because a pretrained model needs far fewer images.</source>
+        <translation>モデルの比較に使える検証データがありません。少ない画像でも学習できる、事前学習済みの%1を提案します。</translation>
+    </message>
+    <message>
+        <source>Pretrained %1 is proposed: its %2 on validation data is %3.</source>
+        <translation>事前学習済みの%1を提案します。検証データでの%2は%3です。</translation>
+    </message>
+    <message>
+        <source>Pretrained %1 is proposed: its %2 on validation data is %3, compared with %4 from scratch.</source>
+        <translation>事前学習済みの%1を提案します。検証データでの%2は%3で、最初から学習した場合は%4でした。</translation>
+    </message>
+    <message>
+        <source>Training from scratch is proposed: its %2 on validation data is %4, compared with %3 for pretrained %1.</source>
+        <translation>最初からの学習を提案します。検証データでの%2は%4で、事前学習済みの%1は%3でした。</translation>
+    </message>
+    <message>
+        <source>With this few images, a pretrained model is usually much more accurate.</source>
+        <translation>画像が少ないため、事前学習済みモデルを使うと正解率が大きく上がる見込みです。</translation>
+    </message>
+    <message>
+        <source>Training from scratch is proposed, because %1 could not be tried. %2</source>
+        <translation>%1を試せなかったため、最初からの学習を提案します。%2</translation>
+    </message>
+    <message>
+        <source>model.backbone: %1 does not hold a ResNet-18 with the tensor names of timm or torchvision. Save the state_dict() of such a model as a safetensors file.</source>
+        <translation>model.backbone：%1は、timmまたはtorchvisionのテンソル名を持つResNet-18ではありません。該当するモデルのstate_dict()をsafetensors形式で保存してください。</translation>
+    </message>
+    <message>
+        <source>model.backbone: cannot read %1. Use %2 or the path of a safetensors file.</source>
+        <translation>model.backbone：%1を読み込めません。%2、またはsafetensorsファイルのパスを指定してください。</translation>
+    </message>
+    <message>
+        <source>model.backbone: %1 is too large to be a ResNet-18.</source>
+        <translation>model.backbone：%1は、ResNet-18としてはサイズが大きすぎます。</translation>
+    </message>
+    <message>
+        <source>The pretrained model %1 is not installed. Download it on the Data page or with gossiplab-cli models download %2.</source>
+        <translation>事前学習済みモデル%1がインストールされていません。データ画面、またはgossiplab-cli models download %2でダウンロードしてください。</translation>
+    </message>
+    <message>
+        <source>The pretrained model %1 is damaged. Replace it with gossiplab-cli models download %2.</source>
+        <translation>事前学習済みモデル%1が破損しています。gossiplab-cli models download %2で入れ直してください。</translation>
+    </message>
+    <message>
+        <source>The layers and the weights of the backbone %1 do not match.</source>
+        <translation>バックボーン%1の層と重みが一致しません。</translation>
+    </message>
+    <message>
+        <source>model.backbone needs grayscale or color images, but these have %1 channels.</source>
+        <translation>model.backboneにはグレースケールまたはカラーの画像が必要ですが、この画像は%1チャンネルです。</translation>
+    </message>
+    <message>
+        <source>model.backbone applies only to images, but the data is a table; remove it</source>
+        <translation>model.backboneは画像専用です。表データでは設定を削除してください</translation>
+    </message>
+    <message>
+        <source>%1 is not an HTTP or HTTPS address. Check the environment variable HF_ENDPOINT.</source>
+        <translation>%1はHTTPまたはHTTPSのアドレスではありません。環境変数HF_ENDPOINTを確認してください。</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 could not be verified (%2). Check this PC&apos;s clock. If your network inspects HTTPS traffic, set the environment variable %3 to its CA certificate file.</source>
+        <translation>%1の証明書を検証できません（%2）。このPCの日時を確認してください。HTTPS通信を検査するネットワークでは、そのCA証明書のファイルを環境変数%3に設定してください。</translation>
+    </message>
+    <message>
+        <source>The CA certificates could not be read (%1). Check the environment variables REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE and SSL_CERT_FILE, or install the package ca-certificates.</source>
+        <translation>CA証明書を読み込めません（%1）。環境変数REQUESTS_CA_BUNDLE、CURL_CA_BUNDLE、SSL_CERT_FILEを確認するか、ca-certificatesパッケージをインストールしてください。</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached (%2). Check the internet connection. If your network requires a proxy, set the environment variable HTTPS_PROXY.</source>
+        <translation>%1に接続できません（%2）。インターネット接続を確認してください。プロキシが必要なネットワークでは、環境変数HTTPS_PROXYを設定してください。</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached (%2). Check the network and the proxy %3, which is set in the environment variable %4.</source>
+        <translation>%1に接続できません（%2）。ネットワークと、環境変数%4に設定されたプロキシ%3を確認してください。</translation>
+    </message>
+    <message>
+        <source>The download was canceled.</source>
+        <translation>ダウンロードをキャンセルしました。</translation>
+    </message>
+    <message>
+        <source>The proxy %1 requires a valid user name and password. Set the environment variable %2 to http://USER:PASSWORD@%1.</source>
+        <translation>プロキシ%1には、正しいユーザー名とパスワードが必要です。環境変数%2をhttp://USER:PASSWORD@%1の形式で設定してください。</translation>
+    </message>
+    <message>
+        <source>The proxy %1 did not connect to %2 (HTTP status %3). Ask your network administrator to allow access.</source>
+        <translation>プロキシ%1から%2に接続できません（HTTPステータス%3）。ネットワーク管理者に接続の許可を依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 answered with HTTP status %2 instead of the file. Try again later, or ask your network administrator whether the site is blocked.</source>
+        <translation>%1からファイルを取得できません（HTTPステータス%2）。時間をおいてやり直すか、接続が制限されていないかネットワーク管理者に確認してください。</translation>
+    </message>
+    <message>
+        <source>%1 sent a web page instead of the file. Your network may require a login or block the site. Open the address in a browser to find out.</source>
+        <translation>%1から、ファイルではなくWebページが返されました。ネットワークへのログインが必要か、接続が制限されている可能性があります。入手元のアドレスをブラウザーで開いて確認してください。</translation>
+    </message>
+    <message>
+        <source>The download from %1 stopped after %2 of %3 (%4). Check the connection and try again.</source>
+        <translation>%1からのダウンロードが、%3のうち%2で中断しました（%4）。接続を確認して、やり直してください。</translation>
+    </message>
+    <message>
+        <source>The file from %1 was discarded because its size or checksum is not that of %2. Try again. If this happens again, the file on the server has changed.</source>
+        <translation>%1から取得したファイルは、サイズまたはチェックサムが%2と一致しないため破棄しました。やり直しても同じ場合は、サーバー上のファイルが変更されています。</translation>
+    </message>
+    <message>
+        <source>The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow only non-commercial research and education. Those terms may apply to the weights too, so check before commercial use.</source>
+        <translation>重みはApache-2.0で公開されていますが、学習に使われたImageNetの利用は、非商用の研究と教育に限られています。この条件が重みにも及ぶ可能性があるため、商用で利用する前にご確認ください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened. Check that it exists and that you may read it.</source>
+        <translation>%1を開けません。ファイルの有無と読み取り権限を確認してください。</translation>
+    </message>
+    <message>
+        <source>%1 is not the file of %2, or it is damaged. Download it from %3 (%4).</source>
+        <translation>%1は%2のファイルではないか、破損しています。%3 からダウンロードしてください（%4）。</translation>
+    </message>
+    <message>
+        <source>backbone</source>
+        <translation>バックボーン</translation>
+    </message>
+    <message>
+        <source>%1 does not have the pretrained model %2, or its copy is damaged. Run gossiplab-cli models download %2 on that PC.</source>
+        <translation>%1に事前学習済みモデル%2がないか、ファイルが壊れています。そのPCでgossiplab-cli models download %2を実行してください。</translation>
+    </message>
+    <message>
+        <source>model.backbone names a file, and file names are not sent to other PCs. Use %1, and install it on each PC with gossiplab-cli models download %1.</source>
+        <translation>model.backboneにファイルが指定されていますが、ファイル名はほかのPCに送信しません。%1を指定し、各PCでgossiplab-cli models download %1を実行してインストールしてください。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different versions of the pretrained model %3. Install the same version of Gossip Lab on both, and run gossiplab-cli models download %3 there.</source>
+        <translation>%1と%2で、事前学習済みモデル%3のバージョンが異なります。両方のPCに同じバージョンのGossip Labをインストールし、gossiplab-cli models download %3を実行してください。</translation>
+    </message>
+    <message>
+        <source>Model: %1.</source>
+        <translation>モデル：%1。</translation>
+    </message>
+    <message>
+        <source>Model: %1 (pretrained) + %2. Only the head is trained and exchanged, and the times exclude computing the features.</source>
+        <translation>モデル：%1（事前学習済み）＋%2。学習して交換するのはヘッドだけです。時間に特徴量の計算は含みません。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 has no model.onnx. Choose the folder of a finished run, an exported model or a safetensors file.</source>
+        <translation>model.init：%1 に model.onnx がありません。完了した実行の結果フォルダー、エクスポートしたモデル、safetensorsファイルのいずれかを指定してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 was trained on data that was prepared differently. Set %2 to %3, or remove model.init.</source>
+        <translation>model.init：%1 は、前処理の異なるデータで学習されています。%2 を %3 にするか、model.init を削除してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 was trained without a backbone. Remove model.backbone or model.init.</source>
+        <translation>model.init：%1 は、バックボーンなしで学習されています。model.backbone か model.init を削除してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 was trained with the backbone %2. Set model.backbone to exactly those weights, or remove model.init.</source>
+        <translation>model.init：%1 は、バックボーン %2 で学習されています。model.backbone に同じ重みを指定するか、model.init を削除してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 has other layers than this scenario&apos;s model. Use the same model.id or model.layers; gossiplab-cli show prints those of a model or a run.</source>
+        <translation>model.init：%1 は、このシナリオのモデルと層の構成が異なります。model.id または model.layers を同じにしてください。元の設定は gossiplab-cli show で確認できます。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 was trained on numbers with another unit in the column %2. Write them as in the earlier table, or remove model.init.</source>
+        <translation>model.init：列「%2」の単位や形式が、%1 の学習に使った表と異なります。元の表と同じ書き方にするか、model.init を削除してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 was trained on another kind or size of input. Choose a model that was trained on data like this, or remove model.init.</source>
+        <translation>model.init：%1 は、入力の形式やサイズが異なるデータで学習されています。同じ形式のデータで学習したモデルを選ぶか、model.init を削除してください。</translation>
+    </message>
+    <message>
+        <source>The run cannot be resumed with another model or other data.</source>
+        <translation>モデルやデータを変更して実行を再開することはできません。</translation>
+    </message>
+    <message>
+        <source>%1 holds only the head of a model and needs its backbone. %2</source>
+        <translation>%1にはモデルのヘッドだけが保存されているため、バックボーンが必要です。%2</translation>
+    </message>
+    <message>
+        <source>%1 was trained with a different version of the backbone %2. Restore that version, or train the model again.</source>
+        <translation>%1の学習に使ったバックボーンは、現在の%2とバージョンが異なります。学習時のファイルに戻すか、学習をやり直してください。</translation>
+    </message>
+    <message>
+        <source>%1 is %2; it must be a divisor of the number of channels, which is %3.</source>
+        <translation>%1が%2になっています。チャンネル数（%3）の約数を指定してください。</translation>
+    </message>
+    <message>
+        <source>Residual network with 20 layers, group normalization and about 270,000 parameters. It is the usual benchmark for CIFAR-10.</source>
+        <translation>グループ正規化を使う20層の残差ネットワークです。パラメータは約27万個で、CIFAR-10の標準的なベンチマークです。</translation>
+    </message>
+    <message>
+        <source>model.layers[%1]: a %2 layer must directly follow a convolution.</source>
+        <translation>model.layers[%1]：%2層は畳み込み層の直後に置いてください。</translation>
+    </message>
+    <message>
+        <source>model.backbone: the model on top of a backbone reads features, not images. Set model.id to one of %1, or use only linear, relu and dropout layers.</source>
+        <translation>model.backbone：バックボーンの後段のモデルは、画像ではなく特徴量を入力とします。model.idに%1のいずれかを指定するか、linear、relu、dropoutの層のみを使用してください。</translation>
+    </message>
+    <message>
+        <source>training.augment cannot be used with model.backbone, because the features of each image are computed only once. Remove one of them.</source>
+        <translation>特徴量は画像ごとに1回だけ計算するため、training.augmentとmodel.backboneは併用できません。どちらかを削除してください。</translation>
+    </message>
+    <message>
+        <source>%1 is not a safetensors file, or it is damaged. In PyTorch, save the weights with safetensors.torch.save_file().</source>
+        <translation>%1 はsafetensorsファイルではないか、破損しています。PyTorchでは safetensors.torch.save_file() で重みを保存してください。</translation>
+    </message>
+    <message>
+        <source>%1: the tensor %2 has the unsupported type %3. Save it as F32, F16, BF16 or F64.</source>
+        <translation>%1：テンソル %2 の型 %3 には対応していません。F32、F16、BF16、F64のいずれかで保存してください。</translation>
+    </message>
+    <message>
+        <source>%1 has no tensor %2, which the model needs with the shape %3. Tensors must be named by their layer&apos;s index, as in a torch.nn.Sequential.</source>
+        <translation>%1 に、モデルに必要なテンソル %2（形状 %3）がありません。テンソル名には、torch.nn.Sequential と同じく層の番号を使ってください。</translation>
+    </message>
+    <message>
+        <source>%1: the tensor %2 has the shape %3, but the model needs %4. Use the layers and the input size that the weights were trained with.</source>
+        <translation>%1：テンソル %2 の形状は %3 ですが、モデルには %4 が必要です。層と入力サイズを、この重みの学習時と同じにしてください。</translation>
+    </message>
+    <message>
+        <source>%1: the tensor %2 belongs to no layer of the model. Use the layers that the weights were trained with.</source>
+        <translation>%1：テンソル %2 に対応する層がモデルにありません。層の構成を、この重みの学習時と同じにしてください。</translation>
+    </message>
+    <message>
+        <source>%1: the tensor %2 has invalid values, such as NaN or infinity. Use weights from before the training diverged.</source>
+        <translation>%1：テンソル %2 に、NaNや無限大などの使えない値があります。学習が発散する前の重みを使ってください。</translation>
+    </message>
+    <message>
+        <source>The data was loaded for another model.backbone than that of the scenario.</source>
+        <translation>データは、シナリオとは異なるmodel.backboneの設定で読み込まれています。</translation>
+    </message>
+    <message>
+        <source>ResNet-20 (slow)</source>
+        <translation>ResNet-20（低速）</translation>
+    </message>
+    <message>
+        <source>none (from scratch)</source>
+        <translation>なし（最初から学習）</translation>
+    </message>
+    <message>
+        <source>Pretrained backbone</source>
+        <translation>事前学習済みバックボーン</translation>
+    </message>
+    <message>
+        <source>Initial weights</source>
+        <translation>初期の重み</translation>
+    </message>
+    <message>
+        <source>The weights that all workers start with: a run folder, an exported model (.onnx) or a safetensors file, relative to the scenario file. The layers must be the same. Leave it empty to start with random weights.</source>
+        <translation>すべてのPCが学習を始めるときの重みです。結果フォルダー、エクスポートしたモデル（.onnx）、safetensorsファイルのいずれかを指定します。相対パスの基準はシナリオファイルです。層の構成は同じにしてください。空欄の場合は、ランダムな重みから始めます。</translation>
+    </message>
+    <message>
+        <source>custom layers</source>
+        <translation>独自の層構成</translation>
+    </message>
+    <message>
+        <source>%1 (pretrained) + %2</source>
+        <translation>%1（事前学習済み）＋%2</translation>
+    </message>
+    <message>
+        <source>model.init is not available on several PCs, because a scenario cannot name a file on another PC. Remove it, or train on one PC.</source>
+        <translation>シナリオではほかのPCのファイルを指定できないため、model.init は複数PCでの実行には使えません。削除するか、1台のPCで学習してください。</translation>
+    </message>
+    <message>
+        <source>A frozen network that turns each image into features: resnet18, or the path of a safetensors file with a ResNet-18. The workers then train and exchange only the model on top of it, the head.</source>
+        <translation>画像を特徴量に変換する、学習済みの固定ネットワークです。resnet18、またはResNet-18のsafetensorsファイルのパスを指定します。各PCは、その後段のモデル（ヘッド）のみを学習して交換します。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -7588,6 +7852,18 @@
         <source>Shows the setup of the experiment and the symbols of the formula. After you have tried an open question, it also shows a model answer.</source>
         <translation>実験の条件と、数式の記号の意味を表示します。自由課題を実行した後は、解答例も表示します。</translation>
     </message>
+    <message>
+        <source>Stops comparing the models and keeps the one that is shown.</source>
+        <translation>モデルの比較を中止し、表示中のモデルを使います。</translation>
+    </message>
+    <message>
+        <source>Shows the size, source and license of the pretrained model before you download it. Your images stay on this PC.</source>
+        <translation>事前学習済みモデルのサイズ、入手元、ライセンスを確認してからダウンロードできます。画像がこのPCの外に出ることはありません。</translation>
+    </message>
+    <message>
+        <source>Selects the run folder or model file whose weights the workers start with. It is only read.</source>
+        <translation>学習の開始時に使う重みを、結果フォルダーかモデルファイルから選びます。選んだファイルは変更されません。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AccuracyChart</name>
@@ -7840,6 +8116,81 @@
     <message>
         <source>One image with the random augmentation used in training. Test images are not augmented.</source>
         <translation>学習時にランダムに加える変化の例です。テストには元の画像を使います。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::BackboneDialog</name>
+    <message>
+        <source>Download the pretrained model</source>
+        <translation>事前学習済みモデルのダウンロード</translation>
+    </message>
+    <message>
+        <source>Download progress</source>
+        <translation>ダウンロードの進捗</translation>
+    </message>
+    <message>
+        <source>Use a file…</source>
+        <translation>ファイルを指定…</translation>
+    </message>
+    <message>
+        <source>Installs the model from a file that you downloaded on another PC. This needs no internet access.</source>
+        <translation>別のPCでダウンロードしたファイルからモデルをインストールします。インターネット接続は不要です。</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>ダウンロード</translation>
+    </message>
+    <message>
+        <source>Downloads the model, verifies its checksum and installs it. None of your data is sent.</source>
+        <translation>モデルをダウンロードし、チェックサムを検証してインストールします。お手持ちのデータは送信しません。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Stops the download and closes this dialog.</source>
+        <translation>ダウンロードを中止して、この画面を閉じます。</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>サイズ</translation>
+    </message>
+    <message>
+        <source>License</source>
+        <translation>ライセンス</translation>
+    </message>
+    <message>
+        <source>%1 has already learned from over a million photos, so training needs far fewer of your images and finishes sooner.</source>
+        <translation>%1は100万枚以上の写真で学習済みのため、少ない画像でも短時間で学習できます。</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>接続しています…</translation>
+    </message>
+    <message>
+        <source>If this PC has no internet access, download the file from the source above on another PC, copy it here and click “Use a file…”.</source>
+        <translation>このPCがインターネットに接続できない場合は、別のPCで上記の入手元からダウンロードし、このPCにコピーして「ファイルを指定…」をクリックしてください。</translation>
+    </message>
+    <message>
+        <source>Choose the downloaded model</source>
+        <translation>ダウンロードしたモデルの選択</translation>
+    </message>
+    <message>
+        <source>Model weights (*.safetensors);;All files (*)</source>
+        <translation>モデルの重み (*.safetensors);;すべてのファイル (*)</translation>
+    </message>
+    <message>
+        <source>Checking the file…</source>
+        <translation>ファイルを確認しています…</translation>
+    </message>
+    <message>
+        <source>Downloaded %1 of %2</source>
+        <translation>ダウンロード中：%1 / %2</translation>
+    </message>
+    <message>
+        <source>Source URL</source>
+        <translation>入手元</translation>
     </message>
 </context>
 <context>
@@ -9519,6 +9870,34 @@ Restart it first, or select another worker.</source>
         <source>Browse for data</source>
         <translation>データの場所を選択</translation>
     </message>
+    <message>
+        <source>Choose the weights of a ResNet-18</source>
+        <translation>ResNet-18の重みファイルを選択</translation>
+    </message>
+    <message>
+        <source>Weights (*.safetensors);;All files (*)</source>
+        <translation>重み (*.safetensors);;すべてのファイル (*)</translation>
+    </message>
+    <message>
+        <source>Models (*.onnx *.safetensors);;All files (*)</source>
+        <translation>モデル (*.onnx *.safetensors);;すべてのファイル (*)</translation>
+    </message>
+    <message>
+        <source>Choose a run folder…</source>
+        <translation>結果フォルダーを選択…</translation>
+    </message>
+    <message>
+        <source>Choose a model file…</source>
+        <translation>モデルファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Browse for a model</source>
+        <translation>モデルを参照</translation>
+    </message>
+    <message>
+        <source>Other file…</source>
+        <translation>その他のファイル…</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::FinishedRunsPage</name>
@@ -10343,6 +10722,25 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
+    <name>gossip::ui::ImportModelChoice</name>
+    <message>
+        <source>Progress of the model comparison</source>
+        <translation>モデル比較の進捗</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>スキップ</translation>
+    </message>
+    <message>
+        <source>Get the pretrained model…</source>
+        <translation>事前学習済みモデルを入手…</translation>
+    </message>
+    <message>
+        <source>Checking whether the pretrained model does better…</source>
+        <translation>事前学習済みモデルのほうが良いか確認しています…</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::ImportNotice</name>
     <message>
         <source>Everything stays on this PC.</source>
@@ -10535,6 +10933,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>Rescan</source>
         <translation>再読み込み</translation>
     </message>
+    <message>
+        <source>The models are still being compared. Wait for the result or click Skip.</source>
+        <translation>モデルを比較しています。結果を待つか、「スキップ」を押してください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ImportProposal</name>
@@ -10549,14 +10951,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>All settings…</source>
         <translation>すべての設定…</translation>
-    </message>
-    <message>
-        <source>%1 (suggested)</source>
-        <translation>%1（推奨）</translation>
-    </message>
-    <message>
-        <source>as suggested</source>
-        <translation>推奨設定</translation>
     </message>
     <message>
         <source>Training setup</source>
@@ -10590,6 +10984,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>Workers per site: %1. They train only on their own site&apos;s data.</source>
         <translation>PCは%1です。それぞれ、その拠点のデータだけで学習します。</translation>
     </message>
+    <message>
+        <source>%1 (auto)</source>
+        <translation>%1（自動）</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自動</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ImportSampleTr</name>
@@ -10615,6 +11017,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Rescan</source>
         <translation>再読み込み</translation>
+    </message>
+    <message>
+        <source>Pretrained backbone</source>
+        <translation>事前学習済みバックボーン</translation>
     </message>
 </context>
 <context>
@@ -11476,7 +11882,7 @@ Lowest %2</source>
     </message>
     <message>
         <source>%1, estimated</source>
-        <translation>毎回同期なら約%1</translation>
+        <translation>同期なら約%1</translation>
     </message>
     <message>
         <source>Consensus distance</source>
@@ -12287,6 +12693,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Total traffic when every worker takes 1,000 steps: about %1.</source>
         <translation>全台が1,000ステップ進む間の総通信量：約%1</translation>
+    </message>
+    <message>
+        <source>The head has %1 parameters. The backbone is neither trained nor sent.</source>
+        <translation>ヘッドのパラメータ数は%1です。バックボーンは学習も送信もしません。</translation>
     </message>
 </context>
 <context>
