@@ -11476,7 +11476,7 @@ Lowest %2</source>
     </message>
     <message>
         <source>%1, estimated</source>
-        <translation>毎回同期なら約%1</translation>
+        <translation>同期なら約%1</translation>
     </message>
     <message>
         <source>Consensus distance</source>

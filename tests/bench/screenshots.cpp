@@ -202,7 +202,8 @@ void captureRunViews(MainWindow& window, ScreenshotTaker& camera)
 
 void captureLessonViews(MainWindow& window, ScreenshotTaker& camera)
 {
-    camera.take(QStringLiteral("learn"), [&] { window.setPage(Page::learn); });
+    window.setPage(Page::learn);  // The page creates its cards when it is first shown.
+    camera.take(QStringLiteral("learn"));
     window.findChildren<QPushButton*>(QStringLiteral("beginLesson")).at(3)->click();
     window.findChild<QSlider*>(QStringLiteral("guess"))->setValue(70);
     window.actions().start->trigger();
