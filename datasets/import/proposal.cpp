@@ -89,10 +89,9 @@ std::size_t proposedSteps(const Scenario& scenario, std::size_t samples)
     return stepsForEpochs > kMinStepsPerWorker ? kMaxStepsPerWorker : kMinStepsPerWorker;
 }
 
-/// Sets the length of the training to \p steps per worker, and how often the workers gossip and are evaluated.
-void setBudget(Scenario& scenario, std::size_t steps)
+/// Sets the length of the training to \p steps and \p pushes per worker, and how often the workers are evaluated.
+void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
 {
-    constexpr double kPushesPerWorker = 500.0;
     constexpr double kEvaluations = 20.0;
     constexpr double kStepMs = 10.0;  // In simulated time.
     // In perfect lockstep, which real PCs never are, regular pushes repeat one pattern for the whole run. That can give
@@ -100,7 +99,7 @@ void setBudget(Scenario& scenario, std::size_t steps)
     constexpr double kStepJitter = 0.2;
 
     scenario.stop = {.steps = steps * std::size_t(scenario.workers.count)};
-    scenario.protocol.parameters["probability"] = kPushesPerWorker / double(steps);
+    scenario.protocol.parameters["probability"] = double(pushes) / double(steps);
     scenario.workers.stepMs = kStepMs;
     scenario.workers.stepJitter = kStepJitter;
     scenario.evaluation.everyS = double(steps) * kStepMs / 1000.0 / kEvaluations;
@@ -188,7 +187,8 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
     scenario.protocol.id = "gosgd-rr";
     scenario.network = base.network;
     scenario.network.compression = Compression::int8;
-    setBudget(scenario, proposedSteps(scenario, data.train.count()));
+    constexpr std::size_t kPushesPerWorker = 500;
+    setBudget(scenario, proposedSteps(scenario, data.train.count()), kPushesPerWorker);
 
     scenario.evaluation.goal = 0.0;
     scenario.evaluation.metric = proposedMetric(report);
@@ -198,6 +198,7 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
 Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
 {
     constexpr std::size_t kStepsPerWorker = 500;
+    constexpr std::size_t kPushesPerWorker = 250;
     Scenario scenario = std::move(fromScratch);
     if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
         proposeBackboneImageSize(scenario.dataset.import, report);
@@ -207,7 +208,7 @@ Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
     // The head has more inputs than most users have images, so it needs small steps and strong regularization.
     scenario.training.learningRate = 0.005;
     scenario.training.weightDecay = 0.05;
-    setBudget(scenario, kStepsPerWorker);
+    setBudget(scenario, kStepsPerWorker, kPushesPerWorker);
     return scenario;
 }
 
