@@ -32,9 +32,8 @@ struct ReportArguments {
 
 Result<report::ImageGrid> imagesOf(const std::string& folder)
 {
-    Result<Scenario> scenario = report::readReportScenario(folder);
+    const Result<Scenario> scenario = report::readReportScenario(folder);
     GOSSIP_TRY(scenario);
-    scenario->model.backbone.clear();  // Showing the images needs no features.
     const Result<DatasetPtr> data = loadData(*scenario, /*quiet=*/false);
     GOSSIP_TRY(data);
     return *data ? report::misclassifiedImages(folder, **data) : Result<report::ImageGrid>(report::ImageGrid());

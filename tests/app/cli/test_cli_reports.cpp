@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the command line writes reports without a display and in the requested language.
 #include "tests/support/programs.h"
+#include "tests/support/random_backbone.h"
 
 #include <gossip/lesson/classroom.h>
 
+#include <QDir>
+#include <QImage>
+#include <QRandomGenerator>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -31,6 +35,7 @@ private Q_SLOTS:
     void aServerMakesReportsInBothLanguages();
     void aLessonIsExportedAndItsGuessesAreCounted();
     void aSweepsFolderGivesAReport();
+    void aRunWithABackboneShowsItsMistakes();
     void invalidReportArgumentsAreRejected();
 
 private:
@@ -97,6 +102,29 @@ void TestCliReports::aSweepsFolderGivesAReport()
         cli({QStringLiteral("report"), folder, page, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
     QVERIFY(contentOf(page).contains("Sweep of 2 settings"));
+}
+
+void TestCliReports::aRunWithABackboneShowsItsMistakes()
+{
+    QRandomGenerator random(1);
+    for (int i = 0; i < 60; ++i) {  // Noise cannot be classified, so there are mistakes.
+        const QDir folder(m_folder.filePath(i % 2 == 0 ? "noise/a" : "noise/b"));
+        QImage image(32, 32, QImage::Format_Grayscale8);
+        random.fillRange(reinterpret_cast<quint32*>(image.bits()), image.sizeInBytes() / 4);
+        QVERIFY(folder.mkpath(".") && image.save(folder.filePath(QString::number(i) + ".png")));
+    }
+    const std::string backbone = writeRandomBackbone(m_folder.filePath("random.safetensors").toStdString());
+    const QString scenario = m_folder.filePath("noise.json");
+    const QString run = m_folder.filePath("noise-run");
+    const QString page = m_folder.filePath("noise.html");
+    QCOMPARE(cli({"data", m_folder.filePath("noise"), "--set", "model.backbone=" + QString::fromStdString(backbone),
+                  "--scenario", scenario})
+                 .code,
+             0);
+    QCOMPARE(cli({"run", scenario, "--set", "stop.steps=60", "--out", run}).code, 0);
+    const Ended report = cli({"report", run, page, "--images", "--language", "en"});
+    QVERIFY2(report.code == 0, qPrintable(report.err));
+    QVERIFY(contentOf(page).contains("Most confident errors"));
 }
 
 void TestCliReports::invalidReportArgumentsAreRejected()
