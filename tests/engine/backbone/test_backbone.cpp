@@ -203,13 +203,16 @@ private Q_SLOTS:
 
     void headLearnsAlikeOnAnyNumberOfThreads()
     {
-        const Result<DatasetPtr> data = datasets::loadForTraining(headScenario());
+        // The features of a random backbone are weak, so the head needs all images.
+        const Scenario scenario =
+            headScenario({"dataset.train_limit=0", "training.learning_rate=0.05", "stop.steps=4000"});
+        const Result<DatasetPtr> data = datasets::loadForTraining(scenario);
         QVERIFY(data);
         std::vector<double> losses;
         for (const int threads : {1, 2}) {
             RunOptions options;
             options.threads = threads;
-            const auto run = Run::start(headScenario(), *data, options);
+            const auto run = Run::start(scenario, *data, options);
             QVERIFY(run);
             (*run)->wait();
             const Result<Evaluation> result = (*run)->evaluate({});
