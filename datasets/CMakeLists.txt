@@ -8,7 +8,7 @@ function(gossip_datasets_module name)
 endfunction()
 
 gossip_datasets_module(common
-    MODULES gossip_core gossip_spec)
+    MODULES gossip_core gossip_spec gossip_scenario)
 gossip_datasets_module(io
     MODULES gossip_core gossip_datasets_common
     LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
@@ -18,7 +18,7 @@ gossip_datasets_module(tables tables/formats
     MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_datasets_common gossip_datasets_io
     LIBRARIES nlohmann_json::nlohmann_json gossip::utf8proc)
 gossip_datasets_module(folders
-    MODULES gossip_core gossip_metrics gossip_datasets_common gossip_datasets_io)
+    MODULES gossip_core gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(images images/lists
     MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
             gossip_datasets_folders

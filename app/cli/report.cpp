@@ -138,7 +138,7 @@ std::string allReduceComparisonText(const Scenario& resolved, const Summary& sum
         return {};
     }
     const std::string ratio = formatRatio(double(summary.totalBytes()) / computed);
-    return ", " + ratio + (ratio.starts_with("1/") ? " of" : " times") + " all-reduce (" + formatBytes(computed) +
+    return ", " + ratio + (ratio.starts_with("1/") ? " of" : " ×") + " all-reduce (" + formatBytes(computed) +
            ", computed)";
 }
 

@@ -89,6 +89,12 @@ struct FolderLevelReport {
     std::vector<std::string> examples;  ///< The first few names.
 };
 
+/// Settings that answer a warning. The command line prints them as options, and the window offers a button.
+struct WarningAnswer {
+    LocalizedText label;                ///< The text of the button.
+    std::vector<std::string> settings;  ///< Each has the form KEY=VALUE.
+};
+
 /// A problem or an assumption that the user should know about before training.
 struct DataWarning {
     enum class Kind {
@@ -116,6 +122,7 @@ struct DataWarning {
     std::vector<std::size_t> samples = {};  ///< Indices into ImportReport::samples; the members of a pair are adjacent.
     /// For a question about the folders: the values of ImportSpec::levels that answer it. The first one is in use.
     std::vector<std::vector<FolderRole>> readings = {};
+    std::vector<WarningAnswer> answers = {};  ///< The last arguments of `text` are their options; see withAnswers().
 };
 
 /// Everything that an import found in a source and decided about it.

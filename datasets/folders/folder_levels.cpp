@@ -5,6 +5,7 @@
 #include "datasets/io/file_names.h"
 
 #include <gossip/core/utf8.h>
+#include <gossip/scenario/command_line.h>
 
 #include <algorithm>
 #include <utility>
@@ -42,13 +43,18 @@ std::string folderRoleName(FolderRole role)
     return "ignore";
 }
 
-std::string levelsOption(const FolderRoles& roles)
+std::string levelsSetting(const FolderRoles& roles)
 {
     std::string list;
     for (const FolderRole role : roles) {
         list += (list.empty() ? "" : ",") + folderRoleName(role);
     }
-    return "--set \"dataset.import.levels=[" + list + "]\"";
+    return "dataset.import.levels=[" + list + "]";
+}
+
+std::string levelsOption(const FolderRoles& roles)
+{
+    return formatSetOptions({levelsSetting(roles)});
 }
 
 std::string formatExamples(const FolderLevelReport& level)

@@ -28,6 +28,8 @@ std::optional<std::size_t> levelOf(const FolderRoles& roles, FolderRole role);
 /// Returns the name of a role in `dataset.import.levels`.
 std::string folderRoleName(FolderRole role);
 
+/// Returns the setting (KEY=VALUE) that gives the levels these \p roles.
+std::string levelsSetting(const FolderRoles& roles);
 /// Returns the command-line option that sets \p roles.
 std::string levelsOption(const FolderRoles& roles);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/common/warning_answers.h"
 #include "datasets/folders/annotations.h"
 #include "datasets/folders/class_pattern.h"
 #include "datasets/folders/folder_levels.h"
@@ -326,12 +327,14 @@ void FolderImport::askAboutFileNames(const std::string& classes, ImageSource& so
         m_pattern.empty() ? m_inNames.evidence == ClassEvidence::named && m_inNames.dividesFolders
                           : m_inNames.evidence != ClassEvidence::named && m_proposal.evidence != ClassEvidence::none;
     if (isDoubtful && !isExplicit()) {
-        source.warnings.push_back(
+        source.warnings.push_back(withAnswers(
             {DataWarning::Kind::ambiguous,
              true,
              {GOSSIP_TEXT("Both the folders and the file names may give the classes. For now the classes are %1; "
                           "choose the folders with %2, or the file names with %3"),
-              {classes, levelsOption(m_proposal.roles), levelsOption(m_proposal.rolesWithoutClass)}}});
+              {classes}}},
+            {{{GOSSIP_TEXT("Use the folders"), {}}, {levelsSetting(m_proposal.roles)}},
+             {{GOSSIP_TEXT("Use the file names"), {}}, {levelsSetting(m_proposal.rolesWithoutClass)}}}));
     }
 }
 
@@ -341,11 +344,13 @@ void FolderImport::askAboutTestClass(const std::set<std::string>& classes, Image
     const auto test =
         std::ranges::find_if(classes, [](const std::string& name) { return splitFromFolderName(name) == Split::test; });
     if (test != classes.end() && !isExplicit() && m_pattern.empty() && m_spec.import.classes.empty()) {
-        source.warnings.push_back({DataWarning::Kind::ambiguous,
-                                   true,
-                                   {GOSSIP_TEXT("The folder %1 is treated as a class, but is named like test data. If "
-                                                "it is a class, confirm that with %2; otherwise leave it out"),
-                                    {*test, levelsOption(m_roles)}}});
+        source.warnings.push_back(
+            withAnswers({DataWarning::Kind::ambiguous,
+                         true,
+                         {GOSSIP_TEXT("The folder %1 is treated as a class, but is named like test data. If "
+                                      "it is a class, confirm that with %2; otherwise leave it out"),
+                          {*test}}},
+                        {{{GOSSIP_TEXT("It is a class"), {}}, {levelsSetting(m_roles)}}}));
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/common/warning_answers.h"
 #include "datasets/folders/name_hints.h"
 #include "datasets/images/lists/json_list.h"
 #include "datasets/images/lists/list_search.h"
@@ -184,12 +185,15 @@ void warnAboutContradictedFolders(const std::vector<ImageFile>& files, std::vect
         }
     }
     // Numbered folders that often differ from numbered classes are lots or cameras.
-    if (byNumber < contradicted.count || byNumber * 4 < confirmed) {
-        contradicted.report(
-            DataWarning::Kind::conflict, true,
-            GOSSIP_TEXT("Images whose folder contradicts the list: %1, such as %2. The list takes precedence; to take "
-                        "the classes from the folders, use --set dataset.import.kind=folders"),
-            warnings);
+    if (contradicted.count > 0 && (byNumber < contradicted.count || byNumber * 4 < confirmed)) {
+        warnings.push_back(withAnswers(
+            {DataWarning::Kind::conflict,
+             true,
+             {GOSSIP_TEXT(
+                  "Images whose folder contradicts the list: %1, such as %2. The list takes precedence; to take "
+                  "the classes from the folders, use %3"),
+              {std::to_string(contradicted.count), contradicted.example}}},
+            {answerThatUsesFolders()}));
     }
 }
 

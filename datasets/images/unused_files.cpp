@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/unused_files.h"
 
+#include "datasets/common/warning_answers.h"
 #include "datasets/io/file_names.h"
-#include "datasets/tables/labels.h"
 
 #include <gossip/core/string_utils.h>
 
@@ -57,14 +57,15 @@ std::optional<DataWarning> findUnusedFiles(const FileListing& listing, const std
         examples.insert(examples.end(), names.begin(),
                         names.size() > kMaxNamedPerType ? names.begin() + 1 : names.end());
     }
-    const char* kindName = kind == ImportKind::folders ? "folders" : kind == ImportKind::list ? "list" : "table";
-    return DataWarning{
-        DataWarning::Kind::ignoredData,
-        true,
-        {GOSSIP_TEXT("Files that are not used: %1, such as %2. If they hold samples, labels or a split, "
-                     "unpack them, or convert them to PNG images or a CSV table. Otherwise move them "
-                     "away, or confirm with %3"),
-         {std::to_string(count), formatNameList(examples), importSetOption("dataset.import.kind", kindName)}}};
+    const std::string kindName = kind == ImportKind::folders ? "folders" : kind == ImportKind::list ? "list" : "table";
+    return withAnswers(
+        {DataWarning::Kind::ignoredData,
+         true,
+         {GOSSIP_TEXT("Files that are not used: %1, such as %2. If they hold samples, labels or a split, "
+                      "unpack them, or convert them to PNG images or a CSV table. Otherwise move them "
+                      "away, or confirm with %3"),
+          {std::to_string(count), formatNameList(examples)}}},
+        {{{GOSSIP_TEXT("Ignore the files"), {}}, {"dataset.import.kind=" + kindName}}});
 }
 
 }  // namespace gossip::datasets

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/label_columns.h"
 
+#include "datasets/common/warning_answers.h"
 #include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/labels.h"
 #include "datasets/tables/table_columns.h"
@@ -255,12 +256,14 @@ std::optional<LabelChoice> detectLabelColumns(const CsvTable& table, const std::
     LabelChoice choice{best.columns, best.evidence != LabelEvidence::fewValues};
     if (!rivals.empty()) {
         const std::string name = labelColumnsName(table, best.columns);
-        choice.ambiguity = {DataWarning::Kind::ambiguous,
-                            true,
-                            {GOSSIP_TEXT("The classes are taken from the column \"%1\", but they could also be in %2. "
-                                         "Confirm the column with %3, or choose another, as with %4"),
-                             {name, formatNameList(rivals), importSetOption("dataset.import.label_column", name),
-                              importSetOption("dataset.import.label_column", rivals.front())}}};
+        choice.ambiguity =
+            withAnswers({DataWarning::Kind::ambiguous,
+                         true,
+                         {GOSSIP_TEXT("The classes are taken from the column \"%1\", but they could also be in %2. "
+                                      "Confirm the column with %3, or choose another, as with %4"),
+                          {name, formatNameList(rivals)}}},
+                        {answerThatUses("dataset.import.label_column", name),
+                         answerThatUses("dataset.import.label_column", rivals.front())});
     }
     return choice;
 }

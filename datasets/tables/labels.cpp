@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/labels.h"
 
+#include "datasets/common/warning_answers.h"
+
 #include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
-#include <gossip/scenario/command_line.h>
 
 #include <nlohmann/json.hpp>
 
@@ -44,14 +45,14 @@ ClassMembers classMembersOf(const ImportReport& report)
     return members;
 }
 
-std::string classesOption(const ClassMembers& members)
+std::string classesSetting(const ClassMembers& members)
 {
-    return importSetOption("dataset.import.classes",
-                           nlohmann::json(members).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+    return "dataset.import.classes=" +
+           nlohmann::json(members).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-/// Returns the options that make one good class of \p good, which are classes of the report or kBlankClass.
-std::string optionsForOneGoodClass(const ImportReport& report, const std::vector<std::string>& good)
+/// Returns the answer that makes one good class of \p good, which are classes of the report or kBlankClass.
+WarningAnswer answerThatMerges(const ImportReport& report, const std::vector<std::string>& good)
 {
     ClassMembers members;
     for (auto& [name, found] : classMembersOf(report)) {
@@ -60,7 +61,13 @@ std::string optionsForOneGoodClass(const ImportReport& report, const std::vector
     if (good.back() == kBlankClass) {
         members[good.front()].insert(kBlankClass);
     }
-    return classesOption(members) + " " + importSetOption("dataset.import.good_class", good.front());
+    return {{GOSSIP_TEXT("Merge into %1"), {good.front()}},
+            {classesSetting(members), "dataset.import.good_class=" + good.front()}};
+}
+
+WarningAnswer answerThatNamesGoodClass(const std::string& name)
+{
+    return {{GOSSIP_TEXT("%1 is good"), {name}}, {"dataset.import.good_class=" + name}};
 }
 
 /// Returns a warning without a text about the samples that are excluded for \p reason. It is serious if they are more
@@ -124,11 +131,12 @@ std::optional<DataWarning> findUndecidedClasses(const ImportReport& report)
     for (const std::string& name : undecided) {
         others.erase(name);
     }
-    return DataWarning{DataWarning::Kind::labels,
-                       true,
-                       {GOSSIP_TEXT("These classes probably hold samples that have no label yet: %1. They are learned "
-                                    "like any other class. Label them, or leave them out with %2"),
-                        {formatNameList(undecided), classesOption(others)}}};
+    return withAnswers({DataWarning::Kind::labels,
+                        true,
+                        {GOSSIP_TEXT("These classes probably hold samples that have no label yet: %1. They are learned "
+                                     "like any other class. Label them, or leave them out with %2"),
+                         {formatNameList(undecided)}}},
+                       {{{GOSSIP_TEXT("Leave out"), {}}, {classesSetting(others)}}});
 }
 
 /// Returns true for names such as 0, B or true, which do not say what they stand for.
@@ -153,12 +161,21 @@ DataWarning unknownGoodClassWarning(const ImportReport& report)
     }
     // Many data sets have no good class, so this is serious only if the names suggest a pass or fail decision.
     const bool isInspection = candidates == 1 || (names.size() == 2 && std::ranges::all_of(names, isClassCode));
-    return {
-        DataWarning::Kind::labels,
-        isInspection,
-        {GOSSIP_TEXT("No class is recognized as the good one, so missed defects and false alarms are not measured. If "
-                     "one class is free of defects, name it, for example with %1"),
-         {importSetOption("dataset.import.good_class", isInspection && largest != nullptr ? largest->name : "NAME")}}};
+    if (!isInspection || largest == nullptr) {
+        return {DataWarning::Kind::labels,
+                isInspection,
+                {GOSSIP_TEXT(
+                     "No class is recognized as the good one, so missed defects and false alarms are not measured. If "
+                     "one class is free of defects, rename it to OK or name it in dataset.import.good_class"),
+                 {}}};
+    }
+    return withAnswers(
+        {DataWarning::Kind::labels,
+         true,
+         {GOSSIP_TEXT("No class is recognized as the good one, so missed defects and false alarms are not measured. If "
+                      "one class is free of defects, name it, for example with %1"),
+          {}}},
+        {answerThatNamesGoodClass(largest->name)});
 }
 
 std::optional<DataWarning> findGoodClassProblem(const ImportReport& report, const ImportSpec& options)
@@ -174,11 +191,13 @@ std::optional<DataWarning> findGoodClassProblem(const ImportReport& report, cons
     if (good.size() < 2) {
         return good.empty() ? std::optional(unknownGoodClassWarning(report)) : std::nullopt;
     }
-    return DataWarning{DataWarning::Kind::labels,
-                       options.goodClass.empty(),
-                       {GOSSIP_TEXT("Several classes look like the good one: %1. Only one can be, and the others count "
-                                    "as defects. To merge them, use %2"),
-                        {formatNameList(good), optionsForOneGoodClass(report, good)}}};
+    return withAnswers(
+        {DataWarning::Kind::labels,
+         options.goodClass.empty(),
+         {GOSSIP_TEXT("Several classes look like the good one: %1. Only one can be, and the others count "
+                      "as defects. To merge them, use %2"),
+          {formatNameList(good)}}},
+        {answerThatMerges(report, good)});
 }
 
 }  // namespace
@@ -249,10 +268,9 @@ std::optional<DataWarning> findBlankLabels(const ImportReport& report)
     }
     warning.text.text = GOSSIP_TEXT("Samples that have no class are left out: %1 of %2. Their label is blank, or a "
                                     "marker such as NA or -. If that means no defect, use %3");
-    warning.text.arguments.emplace_back(report.goodClass.empty()
-                                            ? importSetOption("dataset.import.good_class", kBlankClass)
-                                            : optionsForOneGoodClass(report, {report.goodClass, kBlankClass}));
-    return warning;
+    return withAnswers(std::move(warning),
+                       {report.goodClass.empty() ? answerThatNamesGoodClass(kBlankClass)
+                                                 : answerThatMerges(report, {report.goodClass, kBlankClass})});
 }
 
 std::vector<DataWarning> findLabelProblems(const ImportReport& report, const ImportSpec& options)
@@ -282,11 +300,6 @@ std::vector<DataWarning> findLabelProblems(const ImportReport& report, const Imp
         add(findCombinedClasses(report.classNames));
     }
     return warnings;
-}
-
-std::string importSetOption(const std::string& key, const std::string& value)
-{
-    return "--set " + shellQuoted(key + "=" + value);
 }
 
 }  // namespace gossip::datasets

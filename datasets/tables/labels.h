@@ -34,7 +34,4 @@ std::optional<DataWarning> findBlankLabels(const ImportReport& report);
 /// one. The classes of \p report must be final.
 std::vector<DataWarning> findLabelProblems(const ImportReport& report, const ImportSpec& options);
 
-/// Returns "--set key=value", quoted for a shell.
-std::string importSetOption(const std::string& key, const std::string& value);
-
 }  // namespace gossip::datasets

@@ -91,6 +91,14 @@ Table::Row metricRow(LocalizedText what, LocalizedText value, LocalizedText how 
     return {{std::move(what), std::move(value), std::move(how)}};
 }
 
+LocalizedText compareWithAllReduce(double trafficRatio)
+{
+    const std::string ratio = formatRatio(trafficRatio);
+    return {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce (calculated)")
+                                    : GOSSIP_TEXT("%1 × all-reduce (calculated)"),
+            {ratio}};
+}
+
 LocalizedText finalScoreLabel(Metric metric)
 {
     return {GOSSIP_TEXT("%1 (final)"), {translatable(metricTitle(metric))}};
@@ -249,7 +257,7 @@ std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
     facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
                      verbatim(formatBytes(sent)),
                      other > 0.0 && sent > 0.0
-                         ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (calculated)"), {formatRatio(sent / other)}}
+                         ? compareWithAllReduce(sent / other)
                          : run.extraTransferNote().value_or(LocalizedText{
                                GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}})});
     if (run.inspection) {

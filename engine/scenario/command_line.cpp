@@ -83,11 +83,8 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
     if (!repeated || toEffectiveJson(*repeated) != toEffectiveJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }
-    std::string line = "gossiplab-cli " + command + " " + shellQuoted(name);
-    for (const std::string& setting : settings) {
-        line += " --set " + shellQuoted(setting);
-    }
-    return line;
+    return "gossiplab-cli " + command + " " + shellQuoted(name) + (settings.empty() ? "" : " ") +
+           formatSetOptions(settings);
 }
 
 /// Removes the line breaks and indentation from \p json. This is safe because JSON strings contain no raw line feeds.
@@ -117,6 +114,15 @@ std::string shellQuoted(const std::string& text)
         quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
     }
     return quoted + "'";
+}
+
+std::string formatSetOptions(const std::vector<std::string>& settings)
+{
+    std::string options;
+    for (const std::string& setting : settings) {
+        options += (options.empty() ? "--set " : " --set ") + shellQuoted(setting);
+    }
+    return options;
 }
 
 std::string startSubcommand(const Scenario& scenario)

@@ -2782,10 +2782,6 @@
         <translation>複数のファイルに当てはまるため除外するリストの行：%1行（%2など）。リストにフォルダーと拡張子も書いてください</translation>
     </message>
     <message>
-        <source>Images whose folder contradicts the list: %1, such as %2. The list takes precedence; to take the classes from the folders, use --set dataset.import.kind=folders</source>
-        <translation>フォルダーとリストでクラスが食い違う画像：%1枚（%2など）。リストを優先します。フォルダーからクラスを取るには、--set dataset.import.kind=foldersを指定してください</translation>
-    </message>
-    <message>
         <source>%1: there is no column &quot;%2&quot;; the columns are %3</source>
         <translation>%1：「%2」という列はありません。使える列は%3です</translation>
     </message>
@@ -7297,6 +7293,54 @@
         <source>A frozen network that turns each image into features: resnet18, or the path of a safetensors file with a ResNet-18. The workers then train and exchange only the model on top of it, the head.</source>
         <translation>画像を特徴量に変換する、学習済みの固定ネットワークです。resnet18、またはResNet-18のsafetensorsファイルのパスを指定します。各PCは、その後段のモデル（ヘッド）のみを学習して交換します。</translation>
     </message>
+    <message>
+        <source>Use %1</source>
+        <translation>%1を使う</translation>
+    </message>
+    <message>
+        <source>Use the folders</source>
+        <translation>フォルダーを使う</translation>
+    </message>
+    <message>
+        <source>Use the file names</source>
+        <translation>ファイル名を使う</translation>
+    </message>
+    <message>
+        <source>It is a class</source>
+        <translation>クラスとして使う</translation>
+    </message>
+    <message>
+        <source>Images whose folder contradicts the list: %1, such as %2. The list takes precedence; to take the classes from the folders, use %3</source>
+        <translation>フォルダーとリストでクラスが食い違う画像：%1枚（%2など）。リストを優先します。フォルダーからクラスを取るには、%3を指定してください</translation>
+    </message>
+    <message>
+        <source>Do not group</source>
+        <translation>まとめない</translation>
+    </message>
+    <message>
+        <source>Ignore the files</source>
+        <translation>ファイルを無視</translation>
+    </message>
+    <message>
+        <source>Merge into %1</source>
+        <translation>%1にまとめる</translation>
+    </message>
+    <message>
+        <source>%1 is good</source>
+        <translation>%1を良品にする</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>除外</translation>
+    </message>
+    <message>
+        <source>No class is recognized as the good one, so missed defects and false alarms are not measured. If one class is free of defects, rename it to OK or name it in dataset.import.good_class</source>
+        <translation>良品のクラスが分からないため、見逃しと過検出は測定されません。良品のクラスがある場合は、名前をOKに変えるか、dataset.import.good_classで指定してください</translation>
+    </message>
+    <message>
+        <source>%1 × all-reduce (calculated)</source>
+        <translation>All-reduceの%1倍（計算値）</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -11140,6 +11184,15 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>%1.</source>
         <comment>ends a sentence</comment>
         <translation>%1。</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>names a button</comment>
+        <translation>「%1」</translation>
+    </message>
+    <message>
+        <source>Changes how the data is read, as the warning describes. You can undo it.</source>
+        <translation>警告の説明のとおりに、データの読み方を変更します。元に戻すこともできます。</translation>
     </message>
 </context>
 <context>

@@ -28,6 +28,7 @@
 #include <QLabel>
 #include <QLocale>
 #include <QMenu>
+#include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScopedValueRollback>
@@ -230,6 +231,13 @@ void ImportPage::connectSignals()
     });
     connect(m_warnings, &ImportWarnings::excludeRequested, this,
             [this](const auto& samples) { setExcluded(samples, true); });
+    connect(m_warnings, &ImportWarnings::answered, this, [this](const gossip::datasets::WarningAnswer& answer) {
+        if (const auto changed = gossip::parseScenario(gossip::toJson(m_session->requested()), answer.settings)) {
+            m_session->setDatasetSpec(changed->dataset, engineText(answer.label));
+        } else {
+            QMessageBox::warning(this, engineText(answer.label), engineText(changed.error()));
+        }
+    });
     connect(m_warnings, &ImportWarnings::imageSizeRequested, this, [this](const QSize& size) {
         gossip::DatasetSpec dataset = m_session->requested().dataset;
         if (size != QSize(dataset.import.width, dataset.import.height)) {

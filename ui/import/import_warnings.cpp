@@ -33,12 +33,25 @@ using gossip::datasets::DataWarning;
 
 constexpr Px kWarningIconSide(16);
 constexpr Px kMaxWarningListHeight(132);  // Longer lists scroll.
+constexpr Px kMaxAnswerWidth(160);        // The name of a file or a column can be long.
 constexpr int kExampleStretch = 3;        // Relative to the stretch factors of the other panels of the page.
 
 /// Even a partial shortcut, such as lighting that differs by class, casts doubt on every result.
 bool needsAttention(const DataWarning& warning)
 {
     return warning.serious || warning.kind == DataWarning::Kind::shortcut;
+}
+
+/// Returns the text of \p warning, which names the buttons of its answers instead of their command-line options.
+QString textWithButtonNames(const DataWarning& warning)
+{
+    gossip::LocalizedText text = warning.text;
+    text.arguments.resize(text.arguments.size() - warning.answers.size());
+    for (const gossip::datasets::WarningAnswer& answer : warning.answers) {
+        text.arguments.emplace_back(
+            ImportWarnings::tr("“%1”", "names a button").arg(engineText(answer.label)).toStdString());
+    }
+    return engineText(text);
 }
 
 /// Shows "!" in a triangle for a serious warning, like the mark of a diverged worker, and a dot otherwise.
@@ -178,9 +191,19 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
     QLabel* text = makeRoleLabel(needsAttention(warning) ? QStringLiteral("warning") : QString(), line);
     text->setTextFormat(Qt::PlainText);
     // The engine's warnings have no final period.
-    text->setText(tr("%1.", "ends a sentence").arg(engineText(warning.text)));
+    text->setText(tr("%1.", "ends a sentence").arg(textWithButtonNames(warning)));
     text->setAccessibleName(warning.serious ? tr("Serious: %1").arg(text->text()) : text->text());
     row->addWidget(text, 1);
+    for (const gossip::datasets::WarningAnswer& answer : warning.answers) {
+        const QString label = engineText(answer.label);
+        QString shown = fontMetrics().elidedText(label, Qt::ElideMiddle, kMaxAnswerWidth.rounded());
+        auto* button = new QPushButton(shown.replace(u'&', QStringLiteral("&&")), line);
+        button->setObjectName(QStringLiteral("importAnswer"));
+        button->setAccessibleName(label);
+        button->setWhatsThis(tr("Changes how the data is read, as the warning describes. You can undo it."));
+        connect(button, &QPushButton::clicked, this, [this, answer] { Q_EMIT answered(answer); });
+        row->addWidget(button);
+    }
     if (warning.kind == DataWarning::Kind::unreadable && !warning.samples.empty()) {
         auto* leave = new QPushButton(tr("Exclude these files"), line);
         leave->setObjectName(QStringLiteral("importLeaveUnreadable"));

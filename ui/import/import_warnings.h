@@ -27,6 +27,7 @@ Q_SIGNALS:
     void showRequested(std::size_t warningIndex);  ///< Index into ImportReport::concerns.
     void nearDuplicatesRequested();
     void excludeRequested(const std::vector<std::size_t>& samples);
+    void answered(const gossip::datasets::WarningAnswer& answer);
     void imageSizeRequested(const QSize& size);  ///< The user has accepted the offered sample size.
 
 protected:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/lists/label_list.h"
 
+#include "datasets/common/warning_answers.h"
 #include "datasets/images/lists/json_list.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
@@ -249,12 +250,13 @@ void detectOtherColumns(const CsvTable& table, const SplitSpec& split, ListColum
         columns.detectedLot = detectLotColumn(table, taken, *columns.label);
     }
     if (columns.detectedLot) {
-        list.warnings.push_back(
+        list.warnings.push_back(withAnswers(
             {DataWarning::Kind::assumed,
              false,
              {GOSSIP_TEXT("The column \"%1\" is taken to name parts or lots: images with the same value stay in one "
                           "split. To turn this off, use %2"),
-              {table.columns[*columns.detectedLot], "--set dataset.split.keep_similar_together=false"}}});
+              {table.columns[*columns.detectedLot]}}},
+            {{{GOSSIP_TEXT("Do not group"), {}}, {"dataset.split.keep_similar_together=false"}}}));
         taken[*columns.detectedLot] = true;  // It is no rival of the label column.
         choice = choice ? detectLabelColumns(table, taken, SourceKind::list) : std::nullopt;
     }
@@ -363,14 +365,14 @@ void warnAboutUnusedColumns(const ListColumns& columns, const ImportSpec& option
         }
     }
     if (!unused.empty()) {
-        list.warnings.push_back(
+        list.warnings.push_back(withAnswers(
             {DataWarning::Kind::ignoredData,
              options.labelColumn.empty(),
              {GOSSIP_TEXT("These columns of %1 are not used: %2. If one gives the class, the site, the split or the "
                           "part, name it in dataset.import.label_column, group_column or split_column, or in "
                           "dataset.split.pattern. Otherwise confirm with %3"),
-              {list.name, formatNameList(unused),
-               importSetOption("dataset.import.label_column", labelColumnsName(list.columns))}}});
+              {list.name, formatNameList(unused)}}},
+            {answerThatUses("dataset.import.label_column", labelColumnsName(list.columns))}));
     }
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/lists/list_search.h"
 
+#include "datasets/common/warning_answers.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
-#include "datasets/tables/labels.h"
 
 #include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
@@ -182,15 +182,16 @@ void chooseAmongLists(std::vector<LabelList> lists, ChosenLists& chosen)
             }
             chosen.lists.push_back(std::move(list));
         } else {
-            chosen.warnings.push_back(
+            chosen.warnings.push_back(withAnswers(
                 {DataWarning::Kind::ambiguous,
                  differs,
                  {differs ? GOSSIP_TEXT("The list %1 is used, and not %2, which labels the images differently. Confirm "
                                         "this with %3, or choose the other with %4")
                           : GOSSIP_TEXT("The list %1 is used, and not %2, which gives the same labels. Confirm this "
                                         "with %3, or choose the other with %4"),
-                  {first->name, list.name, importSetOption("dataset.import.list", first->name),
-                   importSetOption("dataset.import.list", list.name)}}});
+                  {first->name, list.name}}},
+                {answerThatUses("dataset.import.list", first->name),
+                 answerThatUses("dataset.import.list", list.name)}));
         }
     }
 }
@@ -259,22 +260,24 @@ Result<ChosenLists> findLabelLists(const SourceTree& source, const DatasetSpec& 
             unused.push_back(
                 {DataWarning::Kind::ignoredData, spec.import.kind == ImportKind::automatic, std::move(list.problem)});
         } else if (namesFew && !needsList) {
-            unused.push_back({DataWarning::Kind::ambiguous,
-                              true,
-                              {GOSSIP_TEXT("The list %1 is not used, because it names few of the images. To take the "
-                                           "classes from it, use %2; to confirm the folders, use %3"),
-                               {list.name, importSetOption("dataset.import.list", list.name),
-                                importSetOption("dataset.import.kind", "folders")}}});
+            unused.push_back(
+                withAnswers({DataWarning::Kind::ambiguous,
+                             true,
+                             {GOSSIP_TEXT("The list %1 is not used, because it names few of the images. To take the "
+                                          "classes from it, use %2; to confirm the folders, use %3"),
+                              {list.name}}},
+                            {answerThatUses("dataset.import.list", list.name), answerThatUsesFolders()}));
         } else if (list.isEvident || needsList) {
             usable.push_back(std::move(list));
         } else {
             unused.push_back(
-                {DataWarning::Kind::ambiguous,
-                 true,
-                 {GOSSIP_TEXT("The list %1 is not used, because none of its columns is named like a label. "
-                              "To take the classes from it, use %2; to confirm the folders, use %3"),
-                  {list.name, importSetOption("dataset.import.label_column", labelColumnsName(list.columns)),
-                   importSetOption("dataset.import.kind", "folders")}}});
+                withAnswers({DataWarning::Kind::ambiguous,
+                             true,
+                             {GOSSIP_TEXT("The list %1 is not used, because none of its columns is named like a label. "
+                                          "To take the classes from it, use %2; to confirm the folders, use %3"),
+                              {list.name}}},
+                            {answerThatUses("dataset.import.label_column", labelColumnsName(list.columns)),
+                             answerThatUsesFolders()}));
         }
     }
     // A file of names alone, such as an ImageSets file, leaves open that the file names give the classes.

@@ -8,6 +8,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/core/utf8.h>
+#include <gossip/scenario/command_line.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>

@@ -302,13 +302,4 @@ std::vector<std::string> oneWorkerPerPc(const Scenario& scenario)
     return settings;
 }
 
-std::string formatSetOptions(const std::vector<std::string>& settings)
-{
-    std::string options;
-    for (const std::string& setting : settings) {
-        options += (options.empty() ? "--set " : " --set ") + shellQuoted(setting);
-    }
-    return options;
-}
-
 }  // namespace gossip::distributed

@@ -37,7 +37,5 @@ Result<void> checkSamples(const std::string& site, const SitePolicy& policy, con
 
 /// Returns the settings (KEY=VALUE) that give each PC of \p scenario one worker.
 std::vector<std::string> oneWorkerPerPc(const Scenario& scenario);
-/// Formats settings as options for a shell: "--set a=1 --set 'b=[]'".
-std::string formatSetOptions(const std::vector<std::string>& settings);
 
 }  // namespace gossip::distributed

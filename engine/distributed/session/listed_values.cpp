@@ -36,13 +36,13 @@ std::string listOptions(const DatasetSpec& from, const DatasetSpec& to)
     Scenario after;
     before.dataset = from;
     after.dataset = to;
-    std::string options;
+    std::vector<std::string> settings;
     for (const std::string key : {"dataset.classes", "dataset.import.columns", "dataset.import.categories"}) {
         if (const std::string value = fieldValue(after, key); value != fieldValue(before, key)) {
-            options += (options.empty() ? "--set " : " --set ") + shellQuoted(key + "=" + value);
+            settings.push_back(key + "=" + value);
         }
     }
-    return options;
+    return formatSetOptions(settings);
 }
 
 /// Returns the text columns for which \p to lists other categories than \p from.

@@ -259,7 +259,7 @@ void TestFolderLayouts::refusalsNameTheReason_data()
     QTest::newRow("too few roles") << "A/ok A/ng B/ok"
                                    << "levels=[class]"
                                    << "is 2 (A, B / ng, ok). Give each level one role, for example with --set "
-                                      "\"dataset.import.levels=[site,class]\"";
+                                      "'dataset.import.levels=[site,class]'";
     QTest::newRow("too many roles") << "ok ng"
                                     << "levels=[site,class]"
                                     << "the number of folder levels is 1";
@@ -290,7 +290,7 @@ void TestFolderLayouts::everyOfferedOptionEndsTheQuestion()
     write(QStringLiteral("north/u north/v south/w south/x"));
     const QString question = QString::fromStdString(open()->warnings.at(0).text.str());
     QStringList readings;
-    for (auto found = QRegularExpression("--set \"dataset.import.([^\"]+)\"").globalMatch(question); found.hasNext();) {
+    for (auto found = QRegularExpression("--set 'dataset.import.([^']+)'").globalMatch(question); found.hasNext();) {
         readings << summaryOf(*open(found.next().captured(1)));
     }
     QCOMPARE(readings, QStringList({"class,ignore | north=12 south=12 | 0", "site,class | u=6 v=6 w=6 x=6 | 0",

@@ -22,13 +22,17 @@ private Q_SLOTS:
     void rolesThatFailCanBeChangedWithTheKeyboard();
     void rolesAreOfferedIfTheFirstImportFails();
     void aPatternGivesTheClasses();
+    void aWarningIsAnsweredWithItsButton_data();
+    void aWarningIsAnsweredWithItsButton();
 
 private:
     /// Shows the page for a new folder that has twelve images in each of \p folders.
     void open(const QByteArrayList& folders, const std::vector<FolderRole>& levels = {})
     {
         Scenario asked;
-        asked.dataset.path = m_rig.folder.filePath(QLatin1String(QTest::currentTestFunction())).toStdString();
+        asked.dataset.path =
+            m_rig.folder.filePath(QLatin1String(QTest::currentTestFunction()) + QLatin1String(QTest::currentDataTag()))
+                .toStdString();
         asked.dataset.import.levels = levels;
         for (int i = 0; i < folders.size(); ++i) {
             user_files::write(QString::fromStdString(asked.dataset.path), user_files::images(folders[i], 12, i));
@@ -123,6 +127,36 @@ void TestImportLevels::aPatternGivesTheClasses()
     QTest::keyClick(shown<QLineEdit>("importClassPattern"), Qt::Key_Return);
     QCOMPARE(classCount(), 3);
     QCOMPARE(documentImport().classPattern, std::string("^([123])"));
+}
+
+void TestImportLevels::aWarningIsAnsweredWithItsButton_data()
+{
+    QTest::addColumn<QByteArrayList>("folders");
+    QTest::addColumn<QString>("button");
+    QTest::addColumn<int>("classesAfterwards");
+    QTest::newRow("two good classes") << QByteArrayList{"good", "ok", "scratch"} << "Merge into good" << 2;
+    QTest::newRow("undecided") << QByteArrayList{"ok", "ng", "tbd"} << "Leave out" << 2;
+    QTest::newRow("class named test") << QByteArrayList{"ok", "ng", "test"} << "It is a class" << 3;
+}
+
+void TestImportLevels::aWarningIsAnsweredWithItsButton()
+{
+    QFETCH(QByteArrayList, folders);
+    QFETCH(QString, button);
+    QFETCH(int, classesAfterwards);
+    open(folders);
+    QCOMPARE(classCount(), 3);
+    QTRY_VERIFY(shown("importAnswer"));
+    QCOMPARE(shown("importAnswer")->text(), button);
+    const QString warning = shown("importAnswer")->parentWidget()->findChild<QLabel*>()->text();
+    QVERIFY2(warning.contains(button) && !warning.contains(QStringLiteral("--set")), qPrintable(warning));
+    shown("importAnswer")->click();
+    QCOMPARE(classCount(), classesAfterwards);
+    QVERIFY(std::ranges::all_of(m_rig.session->found()->report.concerns,
+                                [](const auto& each) { return each.answers.empty(); }));
+    m_rig.session->history()->undo();
+    QCOMPARE(classCount(), 3);
+    QTRY_VERIFY(shown("importAnswer"));
 }
 
 QTEST_MAIN(TestImportLevels)

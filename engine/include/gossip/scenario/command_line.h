@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 /// Builds POSIX shell commands that reproduce a run. A command that uses --set is verified by parsing the scenario it
 /// describes and comparing the result with the original.
@@ -12,6 +13,9 @@ namespace gossip {
 
 /// Quotes \p text, if necessary, so that a shell treats it as a single word.
 std::string shellQuoted(const std::string& text);
+
+/// Formats settings (KEY=VALUE) as options for a shell: "--set a=1 --set 'b=[]'".
+std::string formatSetOptions(const std::vector<std::string>& settings);
 
 /// Returns the gossiplab-cli command that reproduces \p scenario from the bundled scenario of the same name, with the
 /// differences passed as --set options.
