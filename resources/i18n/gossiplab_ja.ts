@@ -7341,6 +7341,10 @@
         <source>%1 × all-reduce (calculated)</source>
         <translation>All-reduceの%1倍（計算値）</translation>
     </message>
+    <message>
+        <source>Every method started from an already trained model (model.init), which makes their differences smaller. If that model has seen any of the test samples, all results are too good.</source>
+        <translation>どの方式も学習済みのモデル（model.init）から開始したため、方式間の差は小さく出ます。そのモデルがテストデータの一部を学習していた場合、結果はすべて実際より良く出ます。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -7897,16 +7901,16 @@
         <translation>実験の条件と、数式の記号の意味を表示します。自由課題を実行した後は、解答例も表示します。</translation>
     </message>
     <message>
-        <source>Stops comparing the models and keeps the one that is shown.</source>
-        <translation>モデルの比較を中止し、表示中のモデルを使います。</translation>
-    </message>
-    <message>
         <source>Shows the size, source and license of the pretrained model before you download it. Your images stay on this PC.</source>
         <translation>事前学習済みモデルのサイズ、入手元、ライセンスを確認してからダウンロードできます。画像がこのPCの外に出ることはありません。</translation>
     </message>
     <message>
         <source>Selects the run folder or model file whose weights the workers start with. It is only read.</source>
         <translation>学習の開始時に使う重みを、結果フォルダーかモデルファイルから選びます。選んだファイルは変更されません。</translation>
+    </message>
+    <message>
+        <source>Stops comparing the models and keeps the one that is shown. You can still change it afterwards.</source>
+        <translation>モデルの比較を中止し、表示中のモデルを使います。モデルは後から変更できます。</translation>
     </message>
 </context>
 <context>
@@ -12550,10 +12554,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>良否</translation>
     </message>
     <message>
-        <source>Answer</source>
-        <translation>選択肢</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>ファイル</translation>
     </message>
@@ -12568,6 +12568,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Confidence</source>
         <translation>確信度</translation>
+    </message>
+    <message>
+        <source>Predicted class</source>
+        <translation>判定したクラス</translation>
     </message>
 </context>
 <context>

@@ -338,7 +338,8 @@ const QHash<QString, const char*> kImportHelpTexts = {
      QT_TRANSLATE_NOOP("explain", "The size in pixels to which every image is resized. Small images train faster; "
                                   "large ones preserve fine defects.")},
     {QStringLiteral("importSkipComparison"),
-     QT_TRANSLATE_NOOP("explain", "Stops comparing the models and keeps the one that is shown.")},
+     QT_TRANSLATE_NOOP(
+         "explain", "Stops comparing the models and keeps the one that is shown. You can still change it afterwards.")},
     {QStringLiteral("importGetBackbone"),
      QT_TRANSLATE_NOOP("explain", "Shows the size, source and license of the pretrained model before you download it. "
                                   "Your images stay on this PC.")},

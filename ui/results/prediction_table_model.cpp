@@ -128,7 +128,8 @@ QVariant PredictionTableModel::headerData(int section, Qt::Orientation orientati
         return int((section == Confidence ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
-        const QString titles[ColumnCount] = {tr("Verdict"), tr("Answer"), tr("Confidence"), tr("File"), tr("Note")};
+        const QString titles[ColumnCount] = {tr("Verdict"), tr("Predicted class"), tr("Confidence"), tr("File"),
+                                             tr("Note")};
         return titles[section];
     }
     return {};

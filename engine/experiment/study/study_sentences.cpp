@@ -3,6 +3,7 @@
 
 #include "experiment/study/measurement.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/core/format.h>
 #include <gossip/experiment/study_page.h>
 #include <gossip/metrics/cost_estimate.h>
@@ -451,6 +452,13 @@ std::vector<LocalizedText> study::warnings(const Study& study)
             {GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
+    if (!study.scenario.model.init.empty()) {
+        sentences.push_back(
+            {GOSSIP_TEXT(
+                 "Every method started from an already trained model (model.init), which makes their differences "
+                 "smaller. If that model has seen any of the test samples, all results are too good."),
+             {}});
+    }
     addArmWarnings(study, sentences);
     addDataWarnings(study, sentences);
     if (const std::uint64_t steps = trainingSteps(study);
@@ -488,6 +496,9 @@ std::vector<LocalizedText> study::notes(const Study& study)
         {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which were not used for training. "
                      "“Local only” is the mean over the sites."),
          {formatCount(totalOf(study.data.test))}}};
+    if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
+        sentences.insert(sentences.begin() + 1, {backbone->licenseNote, {}});
+    }
     if (hasEnoughSeeds(study)) {
         sentences.push_back(
             {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "

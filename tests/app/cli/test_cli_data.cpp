@@ -153,6 +153,17 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     const test::Ended study =
         run({"study", m_data, "-o", folder, "--seeds", "1", "--set", own, "--set", "stop.steps=40"});
     QVERIFY2(study.out.simplified().contains("Model: " + name), qPrintable(study.out + study.err));
+
+    const QString earlier = m_folder->filePath("earlier");
+    const QString scenario = m_folder->filePath("earlier.json");
+    QCOMPARE(run({"data", m_data, "--scenario", scenario, "--set", own, "--set", "stop.steps=40"}).code, 0);
+    QCOMPARE(run({"run", scenario, "-o", earlier}).code, 0);
+    const QString init = "model.init=" + earlier;
+    QVERIFY(run({"run", scenario, "-o", earlier + "2", "--set", init}).out.contains("Initial weights"));
+    const QString warning = "Every method started from an already trained model";
+    QVERIFY(!study.out.simplified().contains(warning));
+    QVERIFY(
+        run({"study", scenario, "-o", folder + "2", "--seeds", "1", "--set", init}).out.simplified().contains(warning));
     const QJsonObject json = test::jsonFile(folder + "/study.json");
     QCOMPARE(json["model"].toString(), name);
     // Centralized training uploads the files of the 160 images outside the test set, not their features.

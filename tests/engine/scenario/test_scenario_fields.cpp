@@ -63,7 +63,7 @@ void TestScenarioFields::theFieldTableCoversEverySimpleKey()
     written.erase("protocol_overrides");
     // These are omitted while they have their defaults.
     written.insert({"dataset.import.sheet", "dataset.import.class_pattern", "dataset.split.keep_similar_together",
-                    "dataset.split.time_column"});
+                    "dataset.split.time_column", "model.backbone", "model.init"});
     written.erase("workers.speed");  // may be a list
     std::set<std::string> fields;
     for (const FieldInfo& field : scenarioFields()) {
@@ -127,8 +127,9 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
         // Ten thousand workers are allowed only for a vector workload, here with one value each.
         const bool many = field.path == "workers.count" || field.path.starts_with("workload_options");
         const Scenario base =
-            scenarioFrom(field.path == "topology.id" ? R"({"workers": {"count": 6}, "topology": {"id": "edges",
+            scenarioFrom(field.path == "topology.id"      ? R"({"workers": {"count": 6}, "topology": {"id": "edges",
                                                "edges": [[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 0]]}})"
+                         : field.path == "model.backbone" ? R"({"model": {"id": "softmax"}})"
                          : many ? R"({"workload": "averaging", "workload_options": {"dimension": 10}})"
                                 : R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
                                                "dataset": {"partition": {"classes": {"A": [1]}}}})");
