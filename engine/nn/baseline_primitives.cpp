@@ -232,8 +232,9 @@ private:
         const bool isMax = isMaxPooling(i);
         const auto forward = poolingOf(builder, i);
         const bool hasOrigins = isMax && isTraining();
-        PrimitiveArguments arguments{{DNNL_ARG_SRC, allocateRetained(builder, m_layout)},
-                                     {DNNL_ARG_DST, allocateRetained(builder, forward.dst_desc())}};
+        PrimitiveArguments arguments;
+        arguments.emplace_back(DNNL_ARG_SRC, allocateRetained(builder, m_layout));
+        arguments.emplace_back(DNNL_ARG_DST, allocateRetained(builder, forward.dst_desc()));
         Tensor origins;
         if (hasOrigins) {
             origins = allocateRetained(builder, forward.workspace_desc());
