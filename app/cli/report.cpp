@@ -275,10 +275,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
             ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     if (!resolved.model.init.empty()) {
-        text +=
-            summaryRow("Initial weights", resolved.model.init +
-                                              ". If that model has seen any of the test samples, the result is too "
-                                              "good. Its classes that are not in this data are no longer recognized.");
+        text += summaryRow("Initial weights", resolved.model.init);
     }
     text += summaryRow(
         "Time", formatElapsedSeconds(metrics.timeS) +

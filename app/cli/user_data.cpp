@@ -7,7 +7,9 @@
 
 #include <gossip/backbone/pretrained.h>
 #include <gossip/core/format.h>
+#include <gossip/model_io/provenance.h>
 #include <gossip/scenario/data_path.h>
+#include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
@@ -19,12 +21,37 @@
 namespace gossip::cli {
 namespace {
 
+constexpr const char* kEmptyScenario = R"({"schema_version": 1})";
+
 /// A split that the user has set explicitly takes precedence over the proposed one.
 datasets::ValidationPolicy splitModeFor(const std::vector<std::string>& settings)
 {
     const bool isExplicit = std::any_of(settings.begin(), settings.end(),
                                         [](const std::string& each) { return each.starts_with("dataset.split"); });
     return isExplicit ? datasets::ValidationPolicy::fromScenario : datasets::ValidationPolicy::proposed;
+}
+
+/// Returns \p settings, preceded by those that the model of `model.init` needs if Gossip Lab trained it.
+Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<std::string>& settings)
+{
+    const Result<Scenario> asked = parseScenario(kEmptyScenario, settings);
+    GOSSIP_TRY(asked);
+    if (asked->model.init.empty()) {
+        return settings;
+    }
+    std::vector<std::string> all;
+    if (const Result<Provenance> earlier = provenanceOf(absolutePath(asked->model.init, "."))) {
+        const std::string layersKey = earlier->scenario.model.layers.empty() ? "model.id" : "model.layers";
+        all.push_back(layersKey + "=" + fieldValue(earlier->scenario, layersKey));
+        for (const std::string key :
+             {"model.backbone", "dataset.import.size", "dataset.import.colour", "dataset.import.fit"}) {
+            if (const std::string value = fieldValue(earlier->scenario, key); value != fieldValue(Scenario(), key)) {
+                all.push_back(key + "=" + value);
+            }
+        }
+    }
+    all.insert(all.end(), settings.begin(), settings.end());
+    return all;
 }
 
 /// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
@@ -89,14 +116,16 @@ std::string decisionText(const datasets::ModelDecision& decision)
 
 Result<UserData> inspectUserData(const std::string& path, const std::vector<std::string>& settings, bool quiet)
 {
-    Result<Scenario> scenario = parseScenario(R"({"schema_version": 1})", settings);
+    const Result<std::vector<std::string>> allSettings = withSettingsOfInitialModel(settings);
+    GOSSIP_TRY(allSettings);
+    Result<Scenario> scenario = parseScenario(kEmptyScenario, *allSettings);
     GOSSIP_TRY(scenario);
     scenario->dataset.path = path;
     makePathsAbsolute(*scenario, ".");
     Result<datasets::ImportResult> import = inspectWithProgress(*scenario, splitModeFor(settings), quiet);
     GOSSIP_TRY(import);
     std::vector<std::string> ofModel;
-    std::ranges::copy_if(settings, std::back_inserter(ofModel), isModelSetting);
+    std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);
     const Result<datasets::ModelDecision> decision =
         ofModel.empty() ? decideWithProgress(*import, quiet) : datasets::ModelDecision();
     GOSSIP_TRY(decision);

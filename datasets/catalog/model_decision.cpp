@@ -110,8 +110,8 @@ Result<ModelDecision> decideWithoutValidation(const std::string& backbone)
 {
     GOSSIP_TRY(loadBackbone(backbone));
     return ModelDecision{backbone,
-                         {GOSSIP_TEXT("There is no validation data to compare models on. %1 is proposed, because a "
-                                      "pretrained model needs far fewer images."),
+                         {GOSSIP_TEXT("Pretrained %1 is proposed, because it needs far fewer images. Without "
+                                      "validation data, it was not compared with training from scratch."),
                           {backboneLabel(backbone)}}};
 }
 

@@ -81,7 +81,7 @@ private:
     SourceSamples m_input;
     const DatasetSpec& m_spec;
     std::unordered_set<std::string> m_excluded;
-    std::unordered_set<std::string> m_frozenTestNames;  ///< Samples on which earlier runs were evaluated.
+    FrozenTestSet m_frozen;
     ImportReport m_report;
     std::optional<SampleGroups> m_groups;  ///< Set by assignSplits().
 };
@@ -167,7 +167,7 @@ Result<void> DatasetBuilder::assignSplits()
     for (const SampleReport& sample : samples()) {
         names.insert(sample.name);
     }
-    m_frozenTestNames = loadFrozenTestSet(m_spec, names);
+    m_frozen = loadFrozenTestSet(m_spec, names);
     const bool byGroups = m_spec.split.kind == SplitKind::group;
     std::vector<std::size_t> which;
     std::vector<SplitCandidate> all;
@@ -178,8 +178,8 @@ Result<void> DatasetBuilder::assignSplits()
             const SampleOrigin& origin = m_input.origins[i];
             which.push_back(i);
             all.push_back({sample.name, sample.foundClass, m_groups->nameOf(i), origin.contentHash, origin.givenSplit,
-                           m_frozenTestNames.contains(sample.name), origin.group,
-                           m_input.rowOrder ? m_input.rowOrder->ranks[i] : 0});
+                           m_frozen.tested.contains(sample.name), origin.group,
+                           m_input.rowOrder ? m_input.rowOrder->ranks[i] : 0, m_frozen.trained.contains(sample.name)});
             grouped = grouped || origin.lot != m_input.origins[which.front()].lot;
         }
     }
@@ -232,13 +232,13 @@ Result<void> DatasetBuilder::assignSplits()
             {}, true);
     }
     const auto thawed = std::ranges::count_if(samples(), [&](const SampleReport& sample) {
-        return isUsed(sample) && sample.part != Split::test && m_frozenTestNames.contains(sample.name);
+        return isUsed(sample) && sample.part != Split::test && m_frozen.tested.contains(sample.name);
     });
     if (thawed > 0) {
         reportAssumption(GOSSIP_TEXT("Samples that earlier runs were tested on and that are no longer in the test set: "
                                      "%1. The results cannot be compared with those runs"),
                          {std::to_string(thawed)});
-    } else if (!m_frozenTestNames.empty()) {
+    } else if (!m_frozen.tested.empty()) {
         reportAssumption(GOSSIP_TEXT("The test set keeps the samples that earlier runs were tested on"));
     }
     return {};
@@ -369,7 +369,7 @@ void DatasetBuilder::applyLimit(Split part, int limit)
         const SampleReport& sample = samples()[i];
         if (sample.part == part && sample.label >= 0) {
             classes[sample.label].push_back(
-                {!m_frozenTestNames.contains(sample.name), 0.0, samplingRank(sample.name, m_spec.split.seed), i});
+                {!m_frozen.tested.contains(sample.name), 0.0, samplingRank(sample.name, m_spec.split.seed), i});
         }
     }
     for (auto& [label, members] : classes) {

@@ -58,15 +58,27 @@ fs::path frozenTestFolder()
     return dataFolders().front() / "gossiplab" / "tested";
 }
 
-/// One recorded test set.
-struct FrozenTestSet {
+/// The contents of one file.
+struct TestSetRecord {
     SortedJson subject;
-    std::vector<std::string> names;
+    std::vector<std::string> names;    ///< The whole test set.
+    std::vector<std::string> trained;  ///< Only the samples that no earlier record lists.
 };
 
-std::vector<FrozenTestSet> readFrozenTestSets()
+std::vector<std::string> recordedNames(const SortedJson& record, const char* key)
 {
-    std::vector<FrozenTestSet> sets;
+    std::vector<std::string> names;
+    for (const SortedJson& name : record.value(key, SortedJson::array())) {
+        if (name.is_string()) {
+            names.push_back(name.get<std::string>());
+        }
+    }
+    return names;
+}
+
+std::vector<TestSetRecord> readTestSetRecords()
+{
+    std::vector<TestSetRecord> sets;
     std::error_code none;
     for (fs::directory_iterator entry(frozenTestFolder(), none), end; !none && entry != end; entry.increment(none)) {
         const fs::path& path = entry->path();
@@ -79,14 +91,9 @@ std::vector<FrozenTestSet> readFrozenTestSets()
         if (!json.is_object() || !json.contains("subject") || !json["subject"].is_object()) {
             continue;
         }
-        FrozenTestSet kept{json["subject"], {}};
+        TestSetRecord kept{json["subject"], recordedNames(json, "names"), recordedNames(json, "trained")};
         if (SortedJson& split = kept.subject["split"]; split.is_array() && split.size() > kValidationSharePlace) {
             split[kValidationSharePlace] = 0.0;
-        }
-        for (const SortedJson& name : json.value("names", SortedJson::array())) {
-            if (name.is_string()) {
-                kept.names.push_back(name.get<std::string>());
-            }
         }
         sets.push_back(std::move(kept));
     }
@@ -95,7 +102,7 @@ std::vector<FrozenTestSet> readFrozenTestSets()
 
 /// Returns true if the recorded source was moved here: it has the same file name, no longer exists at its old path, and
 /// most of its test samples are present. Sample names such as "ok/1.png" are too common to suffice alone.
-bool isMoved(const FrozenTestSet& kept, const SortedJson& subject, const std::unordered_set<std::string_view>& present)
+bool isMoved(const TestSetRecord& kept, const SortedJson& subject, const std::unordered_set<std::string_view>& present)
 {
     const SortedJson source = kept.subject.value("source", SortedJson());
     if (canonicalJsonText(kept.subject.value("split", SortedJson())) != canonicalJsonText(subject["split"]) ||
@@ -115,25 +122,22 @@ bool isMoved(const FrozenTestSet& kept, const SortedJson& subject, const std::un
 
 }  // namespace
 
-std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
-                                                  const std::unordered_set<std::string_view>& present)
+FrozenTestSet loadFrozenTestSet(const DatasetSpec& spec, const std::unordered_set<std::string_view>& present)
 {
     const SortedJson subject = testSetKey(spec);
-    std::unordered_set<std::string> names;
-    const std::vector<FrozenTestSet> sets = readFrozenTestSets();
-    for (const FrozenTestSet& kept : sets) {
-        if (canonicalJsonText(kept.subject) == canonicalJsonText(subject)) {
-            names.insert(kept.names.begin(), kept.names.end());
+    const std::vector<TestSetRecord> records = readTestSetRecords();
+    const auto isOfSource = [&subject](const TestSetRecord& record) {
+        return canonicalJsonText(record.subject) == canonicalJsonText(subject);
+    };
+    const bool isKnown = std::ranges::any_of(records, isOfSource);
+    FrozenTestSet frozen;
+    for (const TestSetRecord& record : records) {
+        if (isKnown ? isOfSource(record) : isMoved(record, subject, present)) {
+            frozen.tested.insert(record.names.begin(), record.names.end());
+            frozen.trained.insert(record.trained.begin(), record.trained.end());
         }
     }
-    if (names.empty() && !present.empty()) {
-        for (const FrozenTestSet& kept : sets) {
-            if (isMoved(kept, subject, present)) {
-                names.insert(kept.names.begin(), kept.names.end());
-            }
-        }
-    }
-    return names;
+    return frozen;
 }
 
 Result<void> freezeTestSet(const DatasetSpec& spec, const Dataset& data)
@@ -142,17 +146,23 @@ Result<void> freezeTestSet(const DatasetSpec& spec, const Dataset& data)
     if (spec.path.empty()) {
         return {};
     }
-    const std::unordered_set<std::string> known = loadFrozenTestSet(spec);
-    if (std::all_of(tested.begin(), tested.end(), [&known](const std::string& name) { return known.contains(name); })) {
+    const FrozenTestSet known = loadFrozenTestSet(spec);
+    std::vector<std::string> trained;
+    for (const LabeledSamples* part : {&data.train, &data.validation}) {
+        std::ranges::copy_if(part->names, std::back_inserter(trained),
+                             [&known](const std::string& name) { return !known.trained.contains(name); });
+    }
+    if (trained.empty() &&
+        std::ranges::all_of(tested, [&known](const std::string& name) { return known.tested.contains(name); })) {
         return {};
     }
     // Each set has its own file, so concurrent processes cannot overwrite each other's sets.
     const SortedJson subject = testSetKey(spec);
-    const fs::path file = frozenTestFolder() / (jsonChecksum(subject) + '-' + jsonChecksum(tested) + ".json");
+    const SortedJson record{{"subject", subject}, {"names", tested}, {"trained", trained}};
+    const fs::path file = frozenTestFolder() / (jsonChecksum(subject) + '-' + jsonChecksum(record) + ".json");
     std::error_code refused;  // The write below reports any failure.
     fs::create_directories(file.parent_path(), refused);
-    const Result<void> written =
-        platform::writeFileAtomically(file.string(), canonicalJsonText({{"subject", subject}, {"names", tested}}));
+    const Result<void> written = platform::writeFileAtomically(file.string(), canonicalJsonText(record));
     return fs::exists(file, refused) ? Result<void>() : written;  // Another process may have written the same file.
 }
 

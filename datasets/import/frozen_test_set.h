@@ -9,16 +9,21 @@
 #include <string_view>
 #include <unordered_set>
 
-/// Records the samples of a user dataset on which runs have been evaluated.
+/// Records the samples of a user dataset on which runs have been evaluated, and those on which they have trained.
 /// If a user tunes a model on test results, adds images and splits again, the test set would change unnoticed. A later
-/// import of the same source with the same split settings therefore keeps the recorded samples in the test set. Each
-/// test set is one small file in the user's data folder.
+/// import of the same source with the same split settings therefore keeps the tested samples in the test set, and adds
+/// only new samples to it, which no earlier model has seen. Each record is one file in the user's data folder.
 namespace gossip::datasets {
 
-/// Returns the names of the frozen test samples. The set is empty if none were recorded or the file is damaged.
+/// The names of the samples that earlier runs have used.
+struct FrozenTestSet {
+    std::unordered_set<std::string> tested;
+    std::unordered_set<std::string> trained;  ///< Includes the validation samples.
+};
+
+/// Returns empty sets if nothing was recorded or the file is damaged.
 /// \param present  Names of all current samples. Together with its file name, they identify a source that was moved.
-std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
-                                                  const std::unordered_set<std::string_view>& present = {});
+FrozenTestSet loadFrozenTestSet(const DatasetSpec& spec, const std::unordered_set<std::string_view>& present = {});
 
 /// Records the test set. Call it when starting a run whose test results will be examined. Does nothing for datasets
 /// without sample names.

@@ -24,6 +24,7 @@ struct SplitUnit {
     std::vector<std::size_t> samples;
     ClassCountList classes;
     bool inFrozenTest = false;
+    bool wasTrainedOn = false;
 };
 
 /// Draws stratified splits from the training samples without separating a SplitUnit.
@@ -55,6 +56,9 @@ public:
     void draw(Split part, double share, const std::vector<bool>& free)
     {
         std::vector<SplitUnit> units = unitsOf(free);
+        if (part == Split::test) {
+            std::ranges::stable_sort(units, {}, &SplitUnit::wasTrainedOn);
+        }
         std::vector<int> left(m_total.size(), 0);  // Units per class that remain for training.
         for (const SplitUnit& unit : units) {
             for (const auto& [number, count] : unit.classes) {
@@ -124,12 +128,13 @@ private:
                                            ? copies.try_emplace(sample.contentHash, units.size()).first->second
                                            : lots.try_emplace(sample.lot, units.size()).first->second;
             if (number == units.size()) {
-                units.push_back({sample.lot.empty() ? sample.name : sample.lot, 0, {}, {}, false});
+                units.push_back({sample.lot.empty() ? sample.name : sample.lot, 0, {}, {}});
             }
             SplitUnit& unit = units[number];
             unit.name = sample.lot.empty() ? std::min(unit.name, sample.name) : unit.name;
             unit.samples.push_back(i);
             unit.inFrozenTest = unit.inFrozenTest || sample.inFrozenTest;
+            unit.wasTrainedOn = unit.wasTrainedOn || sample.wasTrainedOn;
             const auto known = std::find_if(unit.classes.begin(), unit.classes.end(),
                                             [&](const auto& each) { return each.first == m_classes[i]; });
             if (known == unit.classes.end()) {

@@ -26,6 +26,7 @@ struct SplitCandidate {
     bool inFrozenTest = false;        ///< True if an earlier run was evaluated on this sample.
     std::string_view site = {};       ///< For a split by time, like `timeRank`.
     std::size_t timeRank = 0;
+    bool wasTrainedOn = false;  ///< If an earlier run trained on it, it is the last choice for the test set.
 };
 
 /// The result of splitSamples().

@@ -45,9 +45,11 @@ public:
         const auto shapes = nn::extractorShapes(m_backbone.layers, {3, 224, 224});
         auto parameters = shapes ? nn::importWeights(m_renamed, m_backbone.layers, *shapes, source) : shapes.error();
         if (!parameters || !m_stored.tensors.empty()) {
-            return error(GOSSIP_TEXT("model.backbone: %1 does not hold a ResNet-18 with the tensor names of timm or "
-                                     "torchvision. Save the state_dict() of such a model as a safetensors file."),
-                         {source});
+            return error(
+                GOSSIP_TEXT(
+                    "model.backbone: %1 does not hold a ResNet-18 with finite weights and the tensor names of timm or "
+                    "torchvision. Save the state_dict() of such a model as a safetensors file."),
+                {source});
         }
         m_backbone.parameters = std::move(*parameters);
         return std::move(m_backbone);

@@ -201,7 +201,14 @@ Error connectionError(const HttpReply& reply)
     default:
         break;
     }
-    if (proxy.value.empty() || reply.code == CURLE_COULDNT_RESOLVE_HOST) {
+    const bool isDirect = proxy.value.empty() || reply.code == CURLE_COULDNT_RESOLVE_HOST;
+    if (isDirect && server == serverOf(firstSetting({"HF_ENDPOINT"}).value)) {
+        return error(
+            GOSSIP_TEXT("%1 could not be reached (%2). Check the environment variable HF_ENDPOINT, which names this "
+                        "server. If your network requires a proxy, set the environment variable HTTPS_PROXY."),
+            {server, reason});
+    }
+    if (isDirect) {
         return error(GOSSIP_TEXT("%1 could not be reached (%2). Check the internet connection. If your network "
                                  "requires a proxy, set the environment variable HTTPS_PROXY."),
                      {server, reason});

@@ -35,6 +35,18 @@ std::string fingerprintOfSplit(const LabeledSamples& images)
 
 }  // namespace
 
+std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images)
+{
+    const std::string_view pixels(reinterpret_cast<const char*>(images.pixels.data()), images.pixels.size());
+    std::vector<std::uint64_t> sums(pixels.empty() ? 0 : images.count());
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+        const std::size_t size = pixels.size() / sums.size();
+        const std::string_view image = pixels.substr(i * size, size);
+        sums[i] = std::uint64_t{checksum(image.substr(0, size / 2))} << 32U | checksum(image.substr(size / 2));
+    }
+    return sums;
+}
+
 DatasetFingerprint::DatasetFingerprint(const Dataset& dataset)
 {
     const ImageShape& shape = dataset.shape;

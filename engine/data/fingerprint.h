@@ -4,11 +4,15 @@
 #include <gossip/core/archive.h>
 #include <gossip/data/dataset.h>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace gossip::data {
+
+/// Returns a 64-bit checksum of the pixels of each image, in the order of \p images. It is the same on every processor.
+std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images);
 
 /// Identifies a dataset by its contents, regardless of its location: sizes, class names and a CRC-32 of all samples and
 /// labels.

@@ -2,6 +2,7 @@
 #include <gossip/metrics/learning_check.h>
 
 #include <gossip/core/format.h>
+#include <gossip/core/string_utils.h>
 
 #include <algorithm>
 #include <cmath>
@@ -135,6 +136,14 @@ LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, cons
     switch (warning) {
     case RunWarning::notLearned:
         return describeNotLearned(scenario, summary);
+    case RunWarning::seenTestImages:
+        return {GOSSIP_TEXT("The test result is too good, because the initial weights were trained on %1 of the test "
+                            "images. Test on other images, or keep the earlier data folder and its split settings."),
+                {formatCount(summary.seenTestImages)}};
+    case RunWarning::droppedClasses:
+        return {GOSSIP_TEXT("The model no longer recognizes these classes of the initial weights, because the data "
+                            "lacks them: %1. To keep them, add their samples to the data."),
+                {formatNameList(summary.droppedClasses)}};
     }
     return {};
 }

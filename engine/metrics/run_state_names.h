@@ -23,7 +23,10 @@ struct EnumNames<RunState> {
 
 template <>
 struct EnumNames<RunWarning> {
-    static constexpr std::array<std::pair<RunWarning, const char*>, 1> kAll{{{RunWarning::notLearned, "not-learned"}}};
+    static constexpr std::array<std::pair<RunWarning, const char*>, 3> kAll{
+        {{RunWarning::notLearned, "not-learned"},
+         {RunWarning::seenTestImages, "seen-test-images"},
+         {RunWarning::droppedClasses, "dropped-classes"}}};
 };
 
 }  // namespace gossip

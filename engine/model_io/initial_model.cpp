@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model_io/initial_model.h"
 
+#include "data/fingerprint.h"
 #include "model_io/onnx_metadata.h"
 #include "model_io/onnx_reader.h"
 #include "nn/shapes.h"
@@ -19,7 +20,9 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <iterator>
 #include <optional>
+#include <set>
 #include <span>
 #include <system_error>
 #include <utility>
@@ -55,7 +58,7 @@ Result<InitFile> readInitFile(std::string path)
     if (std::error_code unreadable; std::filesystem::is_directory(path, unreadable)) {
         if (!std::filesystem::exists(path + "/model.onnx", unreadable)) {
             return error(GOSSIP_TEXT("model.init: %1 has no model.onnx. Choose the folder of a finished run, an "
-                                     "exported model or a safetensors file."),
+                                     "exported model or a safetensors file. For a study, export its model first."),
                          {path});
         }
         path += "/model.onnx";
@@ -306,7 +309,33 @@ Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& d
     }
     Result<std::vector<float>> parameters = fittedParameters(*file, *layers, *input, dataset.classNames, path);
     GOSSIP_TRY(parameters);
-    return InitialModel{std::move(*parameters), std::move(*scaling)};
+    InitialModel initial{std::move(*parameters), std::move(*scaling)};
+    if (file->own) {
+        initial.trainedImages = file->own->trainedImages;
+        std::ranges::copy_if(file->own->classNames, std::back_inserter(initial.droppedClasses),
+                             [&dataset](const std::string& name) { return !findClassName(dataset.classNames, name); });
+    }
+    return initial;
+}
+
+std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Dataset& dataset)
+{
+    constexpr std::size_t kMaxImages = 100'000;  // They take 2 MB in a model file.
+    std::set<std::uint64_t> all(initial.trainedImages.begin(), initial.trainedImages.end());
+    if (!dataset.train.names.empty()) {
+        std::ranges::copy(data::imageChecksums(dataset.train), std::inserter(all, all.end()));
+    }
+    return {all.begin(), std::next(all.begin(), std::ptrdiff_t(std::min(all.size(), kMaxImages)))};
+}
+
+std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& dataset)
+{
+    if (initial.trainedImages.empty()) {
+        return 0;
+    }
+    const std::set<std::uint64_t> seen(initial.trainedImages.begin(), initial.trainedImages.end());
+    return std::size_t(std::ranges::count_if(data::imageChecksums(dataset.test),
+                                             [&seen](std::uint64_t image) { return seen.contains(image); }));
 }
 
 }  // namespace gossip::io

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model_io/model_description.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/model_io/provenance.h>
 
@@ -161,6 +162,10 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
     }
     if (model.backbone) {
         description["backbone"] = {{"name", model.backbone->name}, {"checksum", model.backbone->checksum}};
+        if (const PretrainedBackbone* pretrained = findPretrainedBackbone(model.backbone->name)) {
+            description["backbone"]["source"] = pretrained->repository;
+            description["backbone"]["license"] = pretrained->licenseNote;
+        }
     }
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return description.dump(2, ' ', false, Description::error_handler_t::replace) + '\n';

@@ -162,6 +162,9 @@ Metadata metadataOf(const TrainedModel& model)
     if (!model.missingSites.empty()) {
         metadata["missing_sites"] = dumpCompactJson(model.missingSites);
     }
+    if (!model.trainedImages.empty()) {
+        metadata["trained_images"] = dumpCompactJson(model.trainedImages);
+    }
     if (model.backbone) {
         addBackboneMetadata(model, metadata);
     }
@@ -205,6 +208,11 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
     if (metadata.count("missing_sites") != 0 &&
         !(tryReadJson(metadataValue(metadata, "missing_sites"), readMissingSites) && hasValidMissingSites(model))) {
         return "missing_sites";
+    }
+    const auto readTrainedImages = [&](const SortedJson& json) { json.get_to(model.trainedImages); };
+    if (metadata.contains("trained_images") &&
+        !tryReadJson(metadataValue(metadata, "trained_images"), readTrainedImages)) {
+        return "trained_images";
     }
     return metadata.contains("backbone") ? applyBackboneMetadata(metadata, model, std::move(backboneParameters)) : "";
 }

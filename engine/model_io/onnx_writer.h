@@ -44,6 +44,8 @@ struct TrainedModel {
     std::string backboneSource;
     /// With a backbone: the statistics of the training images per channel. They reveal a change of lighting.
     data::Standardization pixelStatistics;
+    /// The result of trainedImages(), by which a run that continues this model recognizes test images that it has seen.
+    std::vector<std::uint64_t> trainedImages;
 };
 
 /// Returns true if the dimensions and the number of the model's parameters are those of \p expected.

@@ -245,8 +245,9 @@ private:
             builder.setLayerPass({int(i), true});
             const auto describe = isMax ? maxPoolingBackward : averagePoolingBackward;
             const auto backward = describe(builder.engine(), poolingSizes(i), forward);
-            PrimitiveArguments back{{DNNL_ARG_DIFF_DST, allocateRetained(builder, backward.diff_dst_desc())},
-                                    {DNNL_ARG_DIFF_SRC, allocateRetained(builder, backward.diff_src_desc())}};
+            PrimitiveArguments back;
+            back.emplace_back(DNNL_ARG_DIFF_DST, allocateRetained(builder, backward.diff_dst_desc()));
+            back.emplace_back(DNNL_ARG_DIFF_SRC, allocateRetained(builder, backward.diff_src_desc()));
             if (hasOrigins) {
                 back.emplace_back(DNNL_ARG_WORKSPACE, origins);
             }

@@ -280,6 +280,9 @@ std::vector<Remedy> remediesFor(RunWarning warning, const Scenario& scenario, co
     switch (warning) {
     case RunWarning::notLearned:
         return firstValidRemedies(notLearnedRemedies(scenario, summary), scenario);
+    case RunWarning::seenTestImages:
+    case RunWarning::droppedClasses:
+        break;  // These need other data, not other settings.
     }
     return {};
 }

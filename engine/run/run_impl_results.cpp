@@ -30,6 +30,22 @@
 
 namespace gossip {
 
+namespace {
+
+void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
+{
+    summary.seenTestImages = io::countSeenTestImages(setup.initial, *setup.data->dataset);
+    if (summary.seenTestImages > 0) {
+        summary.warnings.push_back(RunWarning::seenTestImages);
+    }
+    summary.droppedClasses = setup.initial.droppedClasses;
+    if (!summary.droppedClasses.empty()) {
+        summary.warnings.push_back(RunWarning::droppedClasses);
+    }
+}
+
+}  // namespace
+
 void Run::Impl::finalize(const Result<void>& recorded)
 {
     m_summary.final = m_recorder.finish();
@@ -106,6 +122,9 @@ void Run::Impl::finalize(const Result<void>& recorded)
             return hasLearned(model, *m_setup.data->dataset, goodClass());
         })) {
         m_summary.warnings.push_back(RunWarning::notLearned);
+    }
+    if (m_summary.score) {
+        addInitialModelWarnings(m_setup, m_summary);
     }
     logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
            : m_summary.outcome == RunState::stalled ? EventKind::stalled
@@ -484,6 +503,8 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     if (m_coordinator) {  // The model must be the same on all PCs, whatever their data are called.
         stored = m_coordinator->sharedScenario();
         stored.dataset.path = m_coordinator->share().usesLocalDataset ? "data" : "";
+    } else {
+        model.trainedImages = io::trainedImages(m_setup.initial, *m_setup.data->dataset);
     }
     if (const std::optional<ClusterResult> result = clusterResult(); result && choice.worker == ModelChoice::kOutput) {
         model.missingSites = result->missingSites();

@@ -445,6 +445,8 @@ const std::vector<SummaryKey>& summaryKeys()
         {"exchanges", [](Source s) { return exchangeTotals(s.summary.exchanges); }},
         listKey("bytes_by_node", &Summary::bytesByNode),
         listKey("busy_s_by_node", &Summary::busySByNode),
+        memberKey("seen_test_images", &Summary::seenTestImages),
+        listKey("dropped_classes", &Summary::droppedClasses),
         memberKey("rejected_messages", &Summary::rejectedMessages),
         memberKey("sum_weight_lost", &Summary::sumWeightLost),
         {"sum_weights", [](Source s) { return sumWeightsJson(s.summary.weights); }},

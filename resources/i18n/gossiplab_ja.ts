@@ -7030,10 +7030,6 @@
         <translation>実行中の時間の測り方です。liveはこのPCの実時間、distributedは複数のPCの実時間です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
     <message>
-        <source>There is no validation data to compare models on. %1 is proposed, because a pretrained model needs far fewer images.</source>
-        <translation>モデルの比較に使える検証データがありません。少ない画像でも学習できる、事前学習済みの%1を提案します。</translation>
-    </message>
-    <message>
         <source>Pretrained %1 is proposed: its %2 on validation data is %3.</source>
         <translation>事前学習済みの%1を提案します。検証データでの%2は%3です。</translation>
     </message>
@@ -7052,10 +7048,6 @@
     <message>
         <source>Training from scratch is proposed, because %1 could not be tried. %2</source>
         <translation>%1を試せなかったため、最初からの学習を提案します。%2</translation>
-    </message>
-    <message>
-        <source>model.backbone: %1 does not hold a ResNet-18 with the tensor names of timm or torchvision. Save the state_dict() of such a model as a safetensors file.</source>
-        <translation>model.backbone：%1は、timmまたはtorchvisionのテンソル名を持つResNet-18ではありません。該当するモデルのstate_dict()をsafetensors形式で保存してください。</translation>
     </message>
     <message>
         <source>model.backbone: cannot read %1. Use %2 or the path of a safetensors file.</source>
@@ -7170,10 +7162,6 @@
         <translation>モデル：%1（事前学習済み）＋%2。学習して交換するのはヘッドだけです。時間に特徴量の計算は含みません。</translation>
     </message>
     <message>
-        <source>model.init: %1 has no model.onnx. Choose the folder of a finished run, an exported model or a safetensors file.</source>
-        <translation>model.init：%1 に model.onnx がありません。完了した実行の結果フォルダー、エクスポートしたモデル、safetensorsファイルのいずれかを指定してください。</translation>
-    </message>
-    <message>
         <source>model.init: %1 was trained on data that was prepared differently. Set %2 to %3, or remove model.init.</source>
         <translation>model.init：%1 は、前処理の異なるデータで学習されています。%2 を %3 にするか、model.init を削除してください。</translation>
     </message>
@@ -7224,10 +7212,6 @@
     <message>
         <source>model.backbone: the model on top of a backbone reads features, not images. Set model.id to one of %1, or use only linear, relu and dropout layers.</source>
         <translation>model.backbone：バックボーンの後段のモデルは、画像ではなく特徴量を入力とします。model.idに%1のいずれかを指定するか、linear、relu、dropoutの層のみを使用してください。</translation>
-    </message>
-    <message>
-        <source>training.augment cannot be used with model.backbone, because the features of each image are computed only once. Remove one of them.</source>
-        <translation>特徴量は画像ごとに1回だけ計算するため、training.augmentとmodel.backboneは併用できません。どちらかを削除してください。</translation>
     </message>
     <message>
         <source>%1 is not a safetensors file, or it is damaged. In PyTorch, save the weights with safetensors.torch.save_file().</source>
@@ -7344,6 +7328,38 @@
     <message>
         <source>Every method started from an already trained model (model.init), which makes their differences smaller. If that model has seen any of the test samples, all results are too good.</source>
         <translation>どの方式も学習済みのモデル（model.init）から開始したため、方式間の差は小さく出ます。そのモデルがテストデータの一部を学習していた場合、結果はすべて実際より良く出ます。</translation>
+    </message>
+    <message>
+        <source>Pretrained %1 is proposed, because it needs far fewer images. Without validation data, it was not compared with training from scratch.</source>
+        <translation>少ない画像で学習できるため、事前学習済みの%1を提案します。検証データがないため、最初から学習した場合との比較は行っていません。</translation>
+    </message>
+    <message>
+        <source>model.backbone: %1 does not hold a ResNet-18 with finite weights and the tensor names of timm or torchvision. Save the state_dict() of such a model as a safetensors file.</source>
+        <translation>model.backbone：%1は、timmまたはtorchvisionのテンソル名を持つResNet-18ではないか、重みにNaNや無限大を含んでいます。該当するモデルのstate_dict()をsafetensors形式で保存してください。</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached (%2). Check the environment variable HF_ENDPOINT, which names this server. If your network requires a proxy, set the environment variable HTTPS_PROXY.</source>
+        <translation>%1に接続できません（%2）。このサーバーを指定している環境変数HF_ENDPOINTを確認してください。プロキシが必要なネットワークでは、環境変数HTTPS_PROXYを設定してください。</translation>
+    </message>
+    <message>
+        <source>With %1 test samples and %2 seeds, the study cannot rule out a large gain from gossip.</source>
+        <translation>テストデータ%1件、シード%2個では、ゴシップ学習に大きな効果がある可能性を否定できません。</translation>
+    </message>
+    <message>
+        <source>The test result is too good, because the initial weights were trained on %1 of the test images. Test on other images, or keep the earlier data folder and its split settings.</source>
+        <translation>テスト画像のうち%1枚が元のモデルの学習に使われているため、結果が実際より良く出ています。別の画像でテストするか、前回と同じフォルダーと分割の設定を使用してください。</translation>
+    </message>
+    <message>
+        <source>The model no longer recognizes these classes of the initial weights, because the data lacks them: %1. To keep them, add their samples to the data.</source>
+        <translation>元のモデルにあった次のクラスは、データに含まれていないため判定できなくなりました：%1。引き続き判定するには、これらのクラスのデータを追加してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 has no model.onnx. Choose the folder of a finished run, an exported model or a safetensors file. For a study, export its model first.</source>
+        <translation>model.init：%1 に model.onnx がありません。完了した実行の結果フォルダー、エクスポートしたモデル、safetensorsファイルのいずれかを指定してください。導入評価のモデルは、先にエクスポートしてください。</translation>
+    </message>
+    <message>
+        <source>training.augment cannot be used with model.backbone, because the features of each image are computed only once. Set training.augment to {}, or let gossiplab-cli data propose all settings for the backbone.</source>
+        <translation>特徴量は画像ごとに1回だけ計算するため、training.augmentとmodel.backboneは併用できません。training.augmentを{}にするか、gossiplab-cli dataが提案する設定を使用してください。</translation>
     </message>
 </context>
 <context>
@@ -8239,6 +8255,10 @@
     <message>
         <source>Source URL</source>
         <translation>入手元</translation>
+    </message>
+    <message>
+        <source>None of your data is sent. Without internet access, download the file on another PC and click “Use a file…”.</source>
+        <translation>お手持ちのデータは送信されません。インターネットに接続できない場合は、別のPCでダウンロードして「ファイルを指定…」をクリックしてください。</translation>
     </message>
 </context>
 <context>
@@ -9571,6 +9591,10 @@ Predicted for communication alone: %2</source>
     <message>
         <source>Run folder: %1</source>
         <translation>結果フォルダー：%1</translation>
+    </message>
+    <message>
+        <source>Check the data before you use this model</source>
+        <translation>このモデルを使う前にデータを確認してください</translation>
     </message>
 </context>
 <context>
@@ -12541,6 +12565,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Selects the class whose evidence is highlighted. The default is the predicted class.</source>
         <translation>根拠を表示するクラスを選択します。最初は、判定したクラスを表示します。</translation>
+    </message>
+    <message>
+        <source>Orange marks what influenced the model, which is not always the defect. Even an unrelated image gets one of the classes, often with high confidence.</source>
+        <translation>オレンジは判定に影響した部分で、不良の位置とは限りません。無関係な画像も、いずれかのクラスに高い確信度で判定されることがあります。</translation>
     </message>
 </context>
 <context>

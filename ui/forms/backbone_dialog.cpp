@@ -97,6 +97,9 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
                                               .arg(QString::fromStdString(m_backbone.label)),
                                           this));
     column->addLayout(facts);
+    column->addWidget(makeSelectableLabel(tr("None of your data is sent. Without internet access, download the file on "
+                                             "another PC and click “Use a file…”."),
+                                          this));
     column->addWidget(m_progress);
     column->addWidget(m_status);
     column->addLayout(buttons);

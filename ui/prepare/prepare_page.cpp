@@ -68,6 +68,8 @@ void PreparePage::setAdvanced(bool advanced)
         part->setVisible(advanced);
     }
     syncWithDocument();
+    m_pinnedSection.reset();  // The field that had the focus is now somewhere else.
+    highlightCurrentSection();
 }
 
 void PreparePage::connectWorkspace()

@@ -52,7 +52,9 @@ void FailurePanel::refresh()
     m_remedies.clear();
     if (failure) {
         m_remedies = failure->remedies;
-        m_title->setText(failure->isWarning()        ? tr("Do not use this model")
+        const bool hasNotLearned = failure->isWarning() && m_run->summary()->hasWarning(gossip::RunWarning::notLearned);
+        m_title->setText(hasNotLearned               ? tr("Do not use this model")
+                         : failure->isWarning()      ? tr("Check the data before you use this model")
                          : failure->folder.isEmpty() ? tr("The run could not start")
                                                      : tr("The run failed"));
         m_errorLabel->setText(engineText(failure->what));

@@ -97,6 +97,7 @@ PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* pa
       m_hint(makeRoleLabel(QStringLiteral("muted"), this)),
       m_table(new QTableView(this)),
       m_saliencyView(new SaliencyView(this)),
+      m_saliencyLegend(makeRoleLabel(QStringLiteral("muted"), this)),
       m_saliencyClassLabel(new QLabel(this)),
       m_saliencyClass(new QComboBox(this)),
       m_predictionLabel(makeRoleLabel(QString(), this))
@@ -184,6 +185,7 @@ QFrame* PredictionPanel::makeDetailPane()
     column->setContentsMargins(12, 8, 12, 8);
     column->addWidget(m_predictionLabel);
     column->addWidget(m_saliencyView, 1);
+    column->addWidget(m_saliencyLegend);
     column->addLayout(classRow);
     return frame;
 }
@@ -362,6 +364,7 @@ void PredictionPanel::refresh()
     m_stop->setVisible(m_job.isBusy());
     m_save->setEnabled(hasAnswers && !m_job.isBusy());
     m_saliencyClass->setEnabled(m_predictor && !m_predictor->model().isTabular());
+    m_saliencyLegend->setVisible(m_saliencyClass->isEnabled());
 }
 
 const SamplePrediction* PredictionPanel::selectedPrediction() const
@@ -374,6 +377,7 @@ void PredictionPanel::showSelected()
 {
     if (const SamplePrediction* prediction = selectedPrediction()) {
         m_predictionLabel->setText(predictionText(*prediction));
+        m_saliencyView->clear();  // The previous image must not appear under this prediction.
         updateSaliency();
     }
 }
@@ -418,6 +422,11 @@ void PredictionPanel::updateSaliency()
                          label]() -> BackgroundJob::Completion {
         const auto sample = predictor->samplesOf(file);
         const QImage image = sample ? sampleImage(*sample, predictor->model().shape(), 0) : QImage();
+        m_saliencyJob.post([this, predictor, image] {  // The map may take seconds, so show the image first.
+            if (!m_saliencyStale && predictor == m_predictor) {
+                m_saliencyView->setImage(image, {});
+            }
+        });
         const gossip::OcclusionMap map =
             sample && asked != kNoSaliencyItem ? predictor->model().explain(*sample, 0, label) : gossip::OcclusionMap();
         return [this, predictor, image, map] {
@@ -477,6 +486,8 @@ void PredictionPanel::retranslate()
     m_folder->setText(tr("Folder…"));
     m_save->setText(tr("Save as CSV…"));
     m_stop->setText(tr("Stop"));
+    m_saliencyLegend->setText(tr("Orange marks what influenced the model, which is not always the defect. Even an "
+                                 "unrelated image gets one of the classes, often with high confidence."));
     m_saliencyClassLabel->setText(tr("Show evidence for"));
     m_saliencyClass->setAccessibleName(m_saliencyClassLabel->text());
     m_table->setAccessibleName(tr("Predictions"));

@@ -97,6 +97,7 @@ private:
     QLabel* m_hint;
     QTableView* m_table;
     SaliencyView* m_saliencyView;
+    QLabel* m_saliencyLegend;
     QLabel* m_saliencyClassLabel;
     QComboBox* m_saliencyClass;
     QLabel* m_predictionLabel;

@@ -23,7 +23,7 @@ namespace {
 
 /// Arguments of the `models` command.
 struct ModelsArguments {
-    std::string action;  ///< "download", "install", or empty for the list.
+    std::string action = "list";  ///< Or "download" or "install".
     std::string backbone = kDefaultBackbone;
     std::string file;
     bool yes = false;
@@ -127,7 +127,7 @@ int installModel(const PretrainedBackbone& backbone, const std::string& file)
 /// Lists, downloads or installs pretrained backbones. Returns the exit code.
 int modelsCommand(const ModelsArguments& arguments)
 {
-    if (arguments.action.empty()) {
+    if (arguments.action == "list") {
         return listBackbones(arguments.json);
     }
     if (arguments.json) {
@@ -135,9 +135,10 @@ int modelsCommand(const ModelsArguments& arguments)
     }
     const PretrainedBackbone* backbone = findPretrainedBackbone(arguments.backbone);
     if (backbone == nullptr) {
-        return printDiagnostic("There is no pretrained backbone named \"" + arguments.backbone +
-                                   "\"; gossiplab-cli models lists them",
-                               kExitBadInput);
+        return printDiagnostic(
+            "There is no pretrained backbone named \"" + arguments.backbone +
+                "\"; name one that gossiplab-cli models lists, as in: gossiplab-cli models install resnet18 FILE",
+            kExitBadInput);
     }
     if (arguments.action == "download") {
         return arguments.file.empty() ? downloadModel(*backbone, arguments)
@@ -157,10 +158,9 @@ void addModelsCommand(CLI::App& app, int& exitCode)
     CLI::App* models = app.add_subcommand("models", "List, download or install pretrained backbones");
     models
         ->add_option("ACTION", arguments->action,
-                     "download, or install (from a file, for a PC without internet access); without it, the backbones "
-                     "are listed")
+                     "list (the default), download, or install (from a file, for a PC without internet access)")
         ->type_name("")
-        ->check(CLI::IsMember({"download", "install"}).description(""));
+        ->check(CLI::IsMember({"list", "download", "install"}).description(""));
     models->add_option("BACKBONE", arguments->backbone, "The backbone's name (default: " + arguments->backbone + ")");
     models->add_option("FILE", arguments->file, "install: the file that was downloaded on another PC");
     models->add_flag("-y,--yes", arguments->yes, "Download without asking, as when there is no terminal");

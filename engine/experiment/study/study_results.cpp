@@ -7,6 +7,7 @@
 #include "run_store/summary_json.h"
 
 #include <gossip/experiment/study.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/protocols/protocol.h>
 #include <gossip/run_store/predictions.h>
 #include <gossip/run_store/prices_file.h>
@@ -22,6 +23,18 @@
 namespace gossip {
 
 namespace {
+
+/// These are the same for every run of a study, because all start from the same model and use the same data.
+std::vector<LocalizedText> initialModelWarnings(const Scenario& scenario, const Summary& summary)
+{
+    std::vector<LocalizedText> texts;
+    for (const RunWarning warning : {RunWarning::seenTestImages, RunWarning::droppedClasses}) {
+        if (summary.hasWarning(warning)) {
+            texts.push_back(describeWarning(warning, scenario, summary));
+        }
+    }
+    return texts;
+}
 
 using study::addScaled;
 using study::MeasurementsBySeed;
@@ -150,6 +163,7 @@ private:
                                          "the study."),
                              {folder});
             }
+            m_study.initialModelWarnings = initialModelWarnings(result.scenario, file->summary);
             notLearned += file->summary.hasWarning(RunWarning::notLearned) ? 1 : 0;
             result.seconds += file->summary.totalSeconds() / double(trials.size());
             result.bytesSent += double(file->summary.totalBytes()) / double(trials.size());

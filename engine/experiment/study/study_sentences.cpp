@@ -25,6 +25,7 @@ using StudyStatus = StudyArmResult::Status;
 /// Half of the least that an import proposes.
 constexpr std::uint64_t kShortTrainingStepsPerSite = 500;
 constexpr std::size_t kMaxPageDataWarnings = 2;
+constexpr double kWorthwhileGain = 0.05;  ///< In the score, which runs from 0 to 1.
 
 TextArgument studyMetricName(const Study& study)
 {
@@ -452,12 +453,18 @@ std::vector<LocalizedText> study::warnings(const Study& study)
             {GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
              {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
     }
+    std::ranges::copy(study.initialModelWarnings, std::back_inserter(sentences));
     if (!study.scenario.model.init.empty()) {
         sentences.push_back(
             {GOSSIP_TEXT(
                  "Every method started from an already trained model (model.init), which makes their differences "
                  "smaller. If that model has seen any of the test samples, all results are too good."),
              {}});
+    }
+    if (study.recommendation == StudyRecommendation::local && study.gossipOverLocal.interval->high >= kWorthwhileGain) {
+        sentences.push_back(
+            {GOSSIP_TEXT("With %1 test samples and %2 seeds, the study cannot rule out a large gain from gossip."),
+             {formatCount(totalOf(study.data.test)), std::to_string(study.seeds.size())}});
     }
     addArmWarnings(study, sentences);
     addDataWarnings(study, sentences);

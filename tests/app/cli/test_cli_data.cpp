@@ -162,8 +162,12 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     QVERIFY(run({"run", scenario, "-o", earlier + "2", "--set", init}).out.contains("Initial weights"));
     const QString warning = "Every method started from an already trained model";
     QVERIFY(!study.out.simplified().contains(warning));
-    QVERIFY(
-        run({"study", scenario, "-o", folder + "2", "--seeds", "1", "--set", init}).out.simplified().contains(warning));
+    // The backbone comes from the earlier run, and another split puts some of its training images into the test set.
+    const test::Ended continued = run({"study", m_data, "-o", folder + "2", "--seeds", "1", "--set", init, "--set",
+                                       "stop.steps=40", "--set", "dataset.split.seed=2"});
+    for (const QString& expected : {warning, "Model: " + name, QString("the initial weights were trained on")}) {
+        QVERIFY2(continued.out.simplified().contains(expected), qPrintable(continued.out + continued.err));
+    }
     const QJsonObject json = test::jsonFile(folder + "/study.json");
     QCOMPARE(json["model"].toString(), name);
     // Centralized training uploads the files of the 160 images outside the test set, not their features.

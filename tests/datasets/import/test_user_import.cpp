@@ -478,21 +478,25 @@ void TestUserImport::aFrozenTestSetKeepsItsMembers()
     const Scenario asked = scenario();
     const auto first = load(asked.dataset);
     QVERIFY(first);
-    QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+    QVERIFY(loadFrozenTestSet(asked.dataset).tested.empty());
     QVERIFY(freezeTestSet(asked.dataset, **first));
-    write(user_files::images("a/new", 60, 5));
+    write(user_files::images("a/new", 60, 5) + user_files::images("b/new", 60, 6));
     const ImportResult later = inspected();
     const std::set<std::string> now = namesOf(later.data->test);
     for (const std::string& name : (*first)->test.names) {
         QVERIFY2(now.contains(name), name.c_str());
     }
     QVERIFY(now.size() > (*first)->test.count());
-    QVERIFY(loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).empty());  // A new seed has no frozen set.
+    for (const std::string& name : (*first)->train.names) {  // A model that is trained further has seen these.
+        QVERIFY2(!now.contains(name), name.c_str());
+    }
+    QVERIFY(
+        loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).tested.empty());  // A new seed has no frozen set.
     // A damaged file is treated as missing.
     const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
     QCOMPARE(kept.entryList(QDir::Files).size(), 1);
     idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
-    QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+    QVERIFY(loadFrozenTestSet(asked.dataset).tested.empty());
 }
 
 void TestUserImport::aLaterValidationShareKeepsTheFrozenTestSet()
@@ -514,7 +518,7 @@ void TestUserImport::aLaterValidationShareKeepsTheFrozenTestSet()
     QByteArray text = file.readAll();
     QVERIFY(text.contains(",0.2,0.0,") && file.remove());
     idxfiles::write(kept, QStringLiteral("old.json"), text.replace(",0.2,0.0,", ",0.2,0.15,"));
-    QCOMPARE(loadFrozenTestSet(validated).size(), first->test.count());
+    QCOMPARE(loadFrozenTestSet(validated).tested.size(), first->test.count());
 }
 
 void TestUserImport::aTinyDatasetHasNoValidationSet()
@@ -550,10 +554,10 @@ void TestUserImport::aMovedFolderKeepsItsTestSet()
     const std::unordered_set<std::string_view> present(judged.test.names.begin(), judged.test.names.end());
     const std::filesystem::path place = m_folder->filePath(QStringLiteral("elsewhere/data")).toStdString();
     asked.dataset.path = place.string();
-    QVERIFY(loadFrozenTestSet(asked.dataset, present).empty());  // The old folder exists, so this is other data.
+    QVERIFY(loadFrozenTestSet(asked.dataset, present).tested.empty());  // The old folder exists, so this is other data.
     std::filesystem::create_directory(place.parent_path());
     std::filesystem::rename(scenario().dataset.path, place);
-    QVERIFY(loadFrozenTestSet(asked.dataset, {"a/1.pgm", "b/other.pgm"}).empty());
+    QVERIFY(loadFrozenTestSet(asked.dataset, {"a/1.pgm", "b/other.pgm"}).tested.empty());
     const auto later = load(asked.dataset);
     QVERIFY(later);
     const std::set<std::string> now = namesOf((*later)->test);
@@ -579,7 +583,7 @@ void TestUserImport::concurrentFreezesLoseNoTestImages()
     for (std::thread& program : programs) {
         program.join();
     }
-    QCOMPARE(loadFrozenTestSet(spec).size(), std::size_t(kPrograms + 1));
+    QCOMPARE(loadFrozenTestSet(spec).tested.size(), std::size_t(kPrograms + 1));
 }
 
 void TestUserImport::filesMayChangeWhileTheyAreRead_data()

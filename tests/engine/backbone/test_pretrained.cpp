@@ -136,7 +136,7 @@ void TestPretrained::aFailureIsExplainedAndChangesNothing_data()
           std::pair("silent", "Timeout")}) {
         QTest::newRow(behavior) << m_server.endpoint(behavior) << reason;
     }
-    QTest::newRow("no network") << QByteArray("http://127.0.0.1:1") << "Check the internet connection";
+    QTest::newRow("no network") << QByteArray("http://127.0.0.1:1") << "Check the environment variable HF_ENDPOINT";
     QTest::newRow("not HTTP") << QByteArray("ftp://127.0.0.1:1") << "HF_ENDPOINT";
 }
 

@@ -158,6 +158,36 @@ private Q_SLOTS:
         }
     }
 
+    void lostClassesAreNamed()
+    {
+        const DatasetPtr renamed = changed(stripes(), [](Dataset& data) { data.classNames[2] = "renamed"; });
+        train("renamed", renamed, {"model.init=" + path("earlier")});
+        const Summary summary = *readRunFolder(path("renamed"))->summary;
+        QVERIFY(summary.hasWarning(RunWarning::droppedClasses));
+        QCOMPARE(summary.droppedClasses, std::vector{stripes()->classNames[2]});
+    }
+
+    void seenTestImagesAreCountedOverGenerations()
+    {
+        constexpr std::size_t kSeen = 7;
+        const DatasetPtr first = changed(stripes(), [](Dataset& data) { data.train.names.resize(data.train.count()); });
+        const DatasetPtr second = changed(darker(), [](Dataset& data) { data.train.names.resize(data.train.count()); });
+        const DatasetPtr leaky = changed(second, [&first](Dataset& data) {
+            std::copy_n(first->train.pixels.begin(), kSeen * data.shape.size(), data.test.pixels.begin());
+        });
+        train("first", first, {"stop.steps=2000"});
+        train("second", second, {"model.init=" + path("first")});
+        QVERIFY(readRunFolder(path("second"))->summary->warnings.empty());
+
+        QVERIFY(ModelFile::convert(path("second/model.onnx"), path("second.safetensors")));
+        const std::string init = "model.init=" + path("second.safetensors");
+        train("third", leaky, {init, "stop.steps=100"});
+        train("third", leaky, {init}, true);
+        const Summary summary = *readRunFolder(path("third"))->summary;
+        QCOMPARE(summary.warnings, std::vector{RunWarning::seenTestImages});
+        QCOMPARE(summary.seenTestImages, kSeen);
+    }
+
     void aForeignLastLayerIsKeptOnlyForAsManyClasses()
     {
         const auto probabilities = [&](const std::vector<float>& bias) {

@@ -165,7 +165,7 @@ void TestWorkspace::aRunOnUserImagesFreezesItsTestSet()
     QTRY_COMPARE_WITH_TIMEOUT(workspace.run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     const std::vector<std::string>& tested = workspace.run()->dataset()->test.names;
     QVERIFY(!tested.empty());
-    QCOMPARE(gossip::datasets::loadFrozenTestSet(scenario.dataset),
+    QCOMPARE(gossip::datasets::loadFrozenTestSet(scenario.dataset).tested,
              std::unordered_set<std::string>(tested.begin(), tested.end()));
 }
 

@@ -89,7 +89,8 @@ struct Study {
     bool hasMissRates = false;  ///< True if the test set has good pieces and defects.
     /// The miss rate of gossip minus that of the sites alone.
     std::optional<Difference> missRateChange;
-    bool usesCheapestThreshold = false;  ///< If false, miss rates are compared at equal false alarm rates.
+    bool usesCheapestThreshold = false;               ///< If false, miss rates are compared at equal false alarm rates.
+    std::vector<LocalizedText> initialModelWarnings;  ///< What the runs found out about `model.init`.
     StudyRecommendation recommendation = StudyRecommendation::inconclusive;
 
     [[nodiscard]] const StudyArmResult& arm(StudyArm which) const { return arms[std::size_t(which)]; }

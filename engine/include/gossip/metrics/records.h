@@ -224,7 +224,9 @@ struct PrecisionChoice {
 
 /// A reason not to trust the result of a run that did not fail. describeWarning() explains it.
 enum class RunWarning {
-    notLearned  ///< The final model is no better than guessing, or answers one class for nearly everything.
+    notLearned,      ///< The final model is no better than guessing, or answers one class for nearly everything.
+    seenTestImages,  ///< The model of `model.init` was trained on some of the test images.
+    droppedClasses   ///< The model of `model.init` has classes that the data lacks.
 };
 
 /// Communication that a scored model needs besides the protocol's own messages.
@@ -240,6 +242,8 @@ struct Summary {
     std::string stoppedBy;  ///< "epochs", "seconds", "steps", "target_accuracy", "user", "error", …
     FailureKind failure = FailureKind::other;  ///< Meaningful only if the run failed.
     std::vector<RunWarning> warnings;          ///< Each at most once. Empty if the run failed.
+    std::size_t seenTestImages = 0;            ///< The number behind the warning of this name.
+    std::vector<std::string> droppedClasses;   ///< The names behind the warning of this name.
     Record final;
     std::vector<ExchangeRow> exchanges;
     std::vector<std::uint64_t> bytesByNode;  ///< Bytes sent plus bytes received, per worker and then for the server.
