@@ -313,9 +313,9 @@ std::optional<std::size_t> findPartColumn(const CsvTable& table, const ColumnRol
     }
     // A lot contains its parts, so the column with the fewest values keeps both together.
     std::ranges::stable_sort(columns, {}, [&](std::size_t column) { return roles.stats[column].distinct; });
-    columns.resize(std::min(columns.size(), 2 * kMaxTriedColumns));
-    const auto found = std::ranges::find_if(columns, [&](std::size_t each) { return namesParts(table, roles, each); });
-    return found == columns.end() ? std::nullopt : std::optional(*found);
+    const auto tried = std::span(columns).first(std::min(columns.size(), 2 * kMaxTriedColumns));
+    const auto found = std::ranges::find_if(tried, [&](std::size_t each) { return namesParts(table, roles, each); });
+    return found == tried.end() ? std::nullopt : std::optional(*found);
 }
 
 std::optional<DataWarning> findPartsInIdentifiers(const CsvTable& table, const ColumnRoles& roles)

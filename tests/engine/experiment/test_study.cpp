@@ -199,6 +199,10 @@ void TestStudy::sitesWithEnoughOfTheSameDataGainNothing()
     const Study study = run({.signal = 3.0, .hasDefectsBySite = false, .samples = 1800});
     QVERIFY2(study.recommendation == StudyRecommendation::local, studyJson(study).c_str());
     QVERIFY(mentions(studyPage(study).headline.str(), "no clear gain"));
+    QVERIFY(!mentions(joined(studyPage(study).warnings), "cannot rule out"));
+    Study uncertain = study;
+    uncertain.gossipOverLocal.interval->high = 0.22;
+    QVERIFY(mentions(joined(studyPage(uncertain).warnings), "cannot rule out a large gain"));
 }
 
 void TestStudy::centralizedIsRecommendedWhereGossipFallsShort()

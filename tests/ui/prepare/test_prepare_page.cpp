@@ -830,6 +830,12 @@ void TestPreparePage::theMarkedSectionFollowsScrollingAndFocus()
     m_page->revealFirstError();
     QTRY_COMPARE(marked(), QStringLiteral("Model and training"));
     QTRY_VERIFY(!m_page->editor("training.batch")->visibleRegion().isEmpty());
+
+    m_page->setAdvanced(false);
+    m_page->editor("stop.epochs")->editor()->setFocus();
+    processPendingEvents();
+    m_page->setAdvanced(true);
+    QTRY_COMPARE(marked(), jumps.first()->text());
 }
 
 QTEST_MAIN(TestPreparePage)
