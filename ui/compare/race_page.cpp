@@ -323,8 +323,9 @@ QString RacePage::command() const
     for (const std::string& id : plan != nullptr ? plan->protocols : selectedProtocols()) {
         protocols << QString::fromStdString(id);
     }
+    const std::vector<std::uint64_t> chosenSeeds = seedsFrom(shown.seed);
     QStringList seeds;
-    for (const std::uint64_t seed : plan != nullptr ? plan->seeds : seedsFrom(shown.seed)) {
+    for (const std::uint64_t seed : plan != nullptr ? plan->seeds : chosenSeeds) {
         seeds << QString::number(seed);
     }
     const bool tunes = plan != nullptr ? !plan->learningRates.empty() : m_tune->isChecked();
