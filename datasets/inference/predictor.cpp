@@ -204,7 +204,7 @@ void Predictor::addTestImage(DatasetPtr data, std::size_t number, const std::str
 {
     auto source = std::make_unique<Source>();
     source->data = std::move(data);
-    source->wanted.push_back(number);
+    source->wanted.front() = number;
     m_files.push_back({m_sources.size(), number, name});
     m_sources.push_back(std::move(source));
 }

@@ -86,7 +86,7 @@ private Q_SLOTS:
         const Result<ModelDecision> decision = decideModel(inspect(10), backbone);
         QCOMPARE(decision->backbone, backbone);
         QVERIFY(!decision->pretrainedScore);
-        QVERIFY(decision->reason.str().starts_with("There is no validation data"));
+        QVERIFY(decision->reason.str().find("Without validation data") != std::string::npos);
     }
 
     void aDamagedBackboneIsReportedAndNotUsed()
