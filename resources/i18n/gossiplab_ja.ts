@@ -3662,8 +3662,8 @@
         <translation>各拠点のみで学習</translation>
     </message>
     <message>
-        <source>Every model was tested on the same %1 samples from all sites, which were not used for training. “Local only” is the mean over the sites.</source>
-        <translation>どのモデルも、学習に使用していない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
+        <source>Every model was tested on the same %1 samples from all sites, which the study did not train on. “Local only” is the mean over the sites.</source>
+        <translation>どのモデルも、今回の学習に使用していない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
     </message>
     <message>
         <source>No winner is named: the settings differ in “%1”, so their results are not comparable.</source>

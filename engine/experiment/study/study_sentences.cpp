@@ -500,7 +500,7 @@ std::vector<LocalizedText> study::notes(const Study& study)
 {
     std::vector<LocalizedText> sentences{
         modelNote(study.scenario.model),
-        {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which were not used for training. "
+        {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which the study did not train on. "
                      "“Local only” is the mean over the sites."),
          {formatCount(totalOf(study.data.test))}}};
     if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
