@@ -275,7 +275,9 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
             ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     if (!resolved.model.init.empty()) {
-        text += summaryRow("Initial weights", resolved.model.init);
+        text += summaryRow("Initial weights",
+                           resolved.model.init +
+                               ". If that model has seen any of the test samples, the result is too good.");
     }
     text += summaryRow(
         "Time", formatElapsedSeconds(metrics.timeS) +
