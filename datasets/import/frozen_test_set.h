@@ -11,8 +11,8 @@
 
 /// Records the samples of a user dataset on which runs have been evaluated, and those on which they have trained.
 /// If a user tunes a model on test results, adds images and splits again, the test set would change unnoticed. A later
-/// import of the same source with the same split settings therefore keeps the tested samples in the test set, and adds
-/// only new samples to it, which no earlier model has seen. Each record is one file in the user's data folder.
+/// import of the same source with the same split settings therefore keeps the tested samples in the test set, and fills
+/// it with new samples first, which no earlier model has seen. Each record is one file in the user's data folder.
 namespace gossip::datasets {
 
 /// The names of the samples that earlier runs have used.
