@@ -215,7 +215,7 @@ Result<ModelDecision> decideModel(const ImportResult& found, const std::string& 
     if (!decision) {
         return ModelDecision{
             .reason = {GOSSIP_TEXT("Training from scratch is proposed, because %1 could not be tried. %2"),
-                       {backboneLabel(backbone), translatable(decision.error().str())}}};
+                       {backboneLabel(backbone), decision.error().message}}};
     }
     return decision;
 }

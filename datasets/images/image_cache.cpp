@@ -98,7 +98,7 @@ std::string serializeCacheJson(const DecodedImages& images)
         if (const LocalizedText& refusal = images.metadata[i].rejection; !refusal.text.empty()) {
             nlohmann::json arguments = nlohmann::json::array();
             for (const TextArgument& argument : refusal.arguments) {
-                arguments.push_back(nlohmann::json::array({argument.text, argument.isTranslatable}));
+                arguments.push_back(nlohmann::json::array({argument.str(), argument.isTranslatable}));
             }
             refusals.push_back({i, refusal.text, arguments});
         }

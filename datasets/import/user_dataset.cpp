@@ -105,7 +105,7 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
     }
     if (!which.empty() && which.size() == all) {
         return error(GOSSIP_TEXT("None of the %1 images in %2 could be read; the first one: %3"),
-                     {std::to_string(all), spec.path, translatable(decoded.metadata[which.front()].rejection.str())});
+                     {std::to_string(all), spec.path, decoded.metadata[which.front()].rejection});
     }
     const auto isLost = [](const auto& each) { return each.second.first == each.second.second; };
     if (const auto lost = std::ranges::find_if(counts, isLost);
@@ -114,7 +114,7 @@ Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, cons
             std::ranges::find(which, lost->first, [&files](std::size_t i) { return files[i].foundClass; });
         return error(GOSSIP_TEXT("None of the %1 images in %2 could be read; the first one: %3"),
                      {std::to_string(lost->second.second), '"' + std::string(lost->first) + '"',
-                      translatable(decoded.metadata[*first].rejection.str())});
+                      decoded.metadata[*first].rejection});
     }
     if (!which.empty()) {
         const bool thinsAClass =
@@ -243,7 +243,7 @@ Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherw
     }
     const Result<std::vector<std::uint8_t>> bytes = readTreeFile(**tree, last);
     Result<CsvTable> table = bytes ? readCsv(*bytes, tables.front(), spec.import.text)
-                                   : error(GOSSIP_TEXT("%1: %2"), {tables.front(), translatable(bytes.error().str())});
+                                   : error(GOSSIP_TEXT("%1: %2"), {tables.front(), bytes.error().message});
     GOSSIP_TRY(table);
     if (std::optional<DataWarning> unused =
             findUnusedFiles((*tree)->listing(), {tables.front()}, ImportKind::table, spec.import)) {

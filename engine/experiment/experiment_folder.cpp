@@ -140,8 +140,7 @@ Result<ExperimentPlan> sweep::readPlan(const std::string& folder)
     }
     Result<Json> document = scenario::parseStrictJson(*text);
     if (!document) {
-        return error(GOSSIP_TEXT("%1 is damaged: %2"),
-                     {(fs::path(folder) / file).string(), translatable(document.error().str())});
+        return error(GOSSIP_TEXT("%1 is damaged: %2"), {(fs::path(folder) / file).string(), document.error().message});
     }
     if (kindOfPlan(document) != ExperimentKind::sweep) {
         return readComparison(std::move(*document), folder);

@@ -181,7 +181,7 @@ Result<void> checkRuns(ExperimentPlan& plan, sweep::SweepRules rules)
         if (!checked) {
             const std::string setting = sweepSettingText(plan, run);
             return setting.empty() ? checked.error()
-                                   : error(GOSSIP_TEXT("With %1: %2"), {setting, translatable(checked.error().str())});
+                                   : error(GOSSIP_TEXT("With %1: %2"), {setting, checked.error().message});
         }
         run.protocol = protocol = scenario->protocol.id;
         const Json document = scenario::documentOf(*scenario);
@@ -299,7 +299,7 @@ Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
     own.seed = run.seed;
     Result<Scenario> checked = checkScenario(own);
     if (!checked) {
-        return error(GOSSIP_TEXT("For %1: %2"), {protocol, translatable(checked.error().str())});
+        return error(GOSSIP_TEXT("For %1: %2"), {protocol, checked.error().message});
     }
     if (plan.equalizesSamples) {
         checked->stop.steps = stepsWithEqualSamples(*checked);

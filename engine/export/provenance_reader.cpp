@@ -121,7 +121,7 @@ Result<Provenance> provenanceOf(const std::string& path)
     }
     if (document) {
         Result<Provenance> found = readProvenance(*document, folder);
-        return found ? found : error(GOSSIP_TEXT("%1: %2"), {path, translatable(found.error().str())});
+        return found ? found : error(GOSSIP_TEXT("%1: %2"), {path, found.error().message});
     }
     if (fs::path(path).extension() == ".csv" && fs::exists(fs::path(folder) / "scenario.json", unknown)) {
         return provenanceOfFolder(folder);  // CSV has no metadata, so use the scenario of its directory.

@@ -62,7 +62,7 @@ Result<std::string> readLessonFile(const fs::path& folder, const std::string& na
 
 Error errorInFile(const std::string& place, const Error& reason)
 {
-    return error(GOSSIP_TEXT("%1: %2"), {place, translatable(reason.str())});
+    return error(GOSSIP_TEXT("%1: %2"), {place, reason.message});
 }
 
 Result<std::vector<double>> readAscendingValues(const Json& json, const std::string& path, std::size_t maxValues)

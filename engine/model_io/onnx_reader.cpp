@@ -222,7 +222,7 @@ Result<void> embedBackbone(TrainedModel& model, const std::string& source)
     const Result<BackbonePtr> loaded = loadBackbone(model.backboneSource);
     if (!loaded) {
         return error(GOSSIP_TEXT("%1 holds only the head of a model and needs its backbone. %2"),
-                     {source, translatable(loaded.error().str())});
+                     {source, loaded.error().message});
     }
     const std::string path = std::exchange(model.backboneSource, {});
     if (std::exchange(model.backbone, *loaded)->checksum != (*loaded)->checksum || !hasConsistentInput(model)) {

@@ -129,10 +129,10 @@ Result<Provenance> readProvenance(std::string_view document, const std::string& 
     if (!scenario && isNewer) {
         return error(GOSSIP_TEXT("It was created by Gossip Lab %1, which is newer than this version (%2): %3"),
                      {truncateForDisplay(found.version, kMaxProvenanceStringLength), programVersion(),
-                      translatable(scenario.error().str())});
+                      scenario.error().message});
     }
     if (!scenario) {
-        return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {translatable(scenario.error().str())});
+        return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {scenario.error().message});
     }
     found.scenario = std::move(*scenario);
     makePathsAbsolute(found.scenario, folder);

@@ -346,7 +346,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
     addFurtherFindings(document, findings.caveats);
     addSection(document, measuresOf(view));
     if (view.run) {
-        const TextArgument name = translatable(view.nameOf(view.order.front()).str());
+        const TextArgument name = view.nameOf(view.order.front());
         addSectionForRun(document, errorsSection(*view.run, options), *view.run, name);
         addSectionForRun(document, costsSection({*view.run}, options), *view.run, name);
     }

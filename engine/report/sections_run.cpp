@@ -133,7 +133,7 @@ Table runMetricsTable(const RunReportData& run)
     const LocalizedText clock{scenario.clock == Clock::simulated
                                   ? GOSSIP_TEXT("simulated time; confirmed by the next evaluation; %1")
                                   : GOSSIP_TEXT("real time; confirmed by the next evaluation; %1"),
-                              {translatable(targetSplitNote(hasValidationScores(run.files.records)).str())}};
+                              {targetSplitNote(hasValidationScores(run.files.records))}};
     std::vector<Table::Row> rows;
     if (run.targetAccuracy() > 0.0) {
         rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},

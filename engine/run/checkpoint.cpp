@@ -204,7 +204,7 @@ Result<void> Checkpoint::finishReading()
     const Result<void> end = m_archive.end();
     if (!end) {
         return error(GOSSIP_TEXT("The run in %1 cannot be resumed from its checkpoint: %2"),
-                     {m_folder, translatable(end.error().str())});
+                     {m_folder, end.error().message});
     }
     return {};
 }

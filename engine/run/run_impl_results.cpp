@@ -226,7 +226,7 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
     if (const int diverged = countDivergedWorkers(); diverged > 0) {
         m_summary.reason = {
             GOSSIP_TEXT("%1 However, the training of %2 of %3 workers diverged under the Byzantine fault."),
-            {translatable(m_summary.reason.str()), std::to_string(diverged), std::to_string(m_cluster.workers())}};
+            {m_summary.reason, std::to_string(diverged), std::to_string(m_cluster.workers())}};
     }
 }
 

@@ -36,7 +36,7 @@ Result<TopologyChange> readTopologyChange(Json json, const std::string& path, do
     }
     const Result<TopologySpec> topology = readTopology(json, id.get<std::string>());
     if (!topology) {
-        return error(GOSSIP_TEXT("%1: %2"), {path, translatable(topology.error().str())});
+        return error(GOSSIP_TEXT("%1: %2"), {path, topology.error().message});
     }
     return TopologyChange{*atS, *topology};
 }

@@ -202,7 +202,7 @@ Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::strin
 {
     const Result<Json> value = scenario::parseStrictJson(jsonValue);
     if (!value) {
-        return error(GOSSIP_TEXT("%1: %2"), {truncateForDisplay(path, 200), translatable(value.error().str())});
+        return error(GOSSIP_TEXT("%1: %2"), {truncateForDisplay(path, 200), value.error().message});
     }
     Scenario changed = scenario;
     GOSSIP_TRY(setKeyOrParameter(changed, path, *value));

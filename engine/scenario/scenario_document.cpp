@@ -230,8 +230,7 @@ Result<void> applyOverride(Json& document, const std::string& assignment)
     }
     const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
     if (!value) {
-        return error(GOSSIP_TEXT("%1: invalid value: %2"),
-                     {truncateForDisplay(path, 200), translatable(value.error().str())});
+        return error(GOSSIP_TEXT("%1: invalid value: %2"), {truncateForDisplay(path, 200), value.error().message});
     }
     return overrideValue(document, path, *value);
 }

@@ -189,7 +189,7 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
     }
     for (std::size_t i = 0; i < s.topologyChanges.size(); ++i) {
         if (const auto topology = Topology::make(s.topologyChanges[i].topology, s.workers.count, s.seed); !topology) {
-            return error(GOSSIP_TEXT("%1: %2"), {pathTo("topology_changes", i), translatable(topology.error().str())});
+            return error(GOSSIP_TEXT("%1: %2"), {pathTo("topology_changes", i), topology.error().message});
         }
     }
     if (fieldValue(s, "protocol.adapt") == "\"tokens\"" && isReliable(s.network.delivery, s.protocol)) {

@@ -34,9 +34,11 @@ QString formatLocalizedText(const gossip::LocalizedText& message, const Translat
     for (const gossip::TextArgument& argument : message.arguments) {
         if (isSetting(argument)) {
             translated.arguments.emplace_back(settingText(names.at(argument.text), translate).toStdString());
+        } else if (argument.isTranslatable) {
+            const gossip::LocalizedText nested{argument.text, argument.arguments};
+            translated.arguments.emplace_back(formatLocalizedText(nested, translate, names).toStdString());
         } else {
-            translated.arguments.emplace_back(argument.isTranslatable ? translate(argument.text).toStdString()
-                                                                      : argument.text);
+            translated.arguments.push_back(argument);
         }
     }
     QString text = QString::fromStdString(translated.str());

@@ -126,9 +126,8 @@ Result<std::vector<LabelList>> readLabelLists(const FileTree& tree, const std::v
     const Result<void> visited =
         tree.visit(candidates, [&](std::size_t number, Result<std::vector<std::uint8_t>> bytes) {
             const std::string& name = tree.listing().files[number].name;
-            Result<std::optional<LabelList>> list =
-                bytes ? readLabelList(*bytes, name, finder, spec)
-                      : error(GOSSIP_TEXT("%1: %2"), {name, translatable(bytes.error().str())});
+            Result<std::optional<LabelList>> list = bytes ? readLabelList(*bytes, name, finder, spec)
+                                                          : error(GOSSIP_TEXT("%1: %2"), {name, bytes.error().message});
             // A plain text beside the images is seldom meant as their list.
             const bool isMeant = isNamed || (needsList && candidates.size() == 1 && !looksLikePlainText(name));
             if (list && *list) {

@@ -323,7 +323,7 @@ Result<std::vector<std::uint8_t>> WorkbookReader::takePart(const std::string& na
     m_ungrantedCellBytes -= granted;
     m_context.cellBytesLeft += granted;
     Result<std::vector<std::uint8_t>> content = m_archive.read(entry.mapped());
-    return content ? std::move(content) : error(GOSSIP_TEXT("%1: %2"), {m_source, translatable(content.error().str())});
+    return content ? std::move(content) : error(GOSSIP_TEXT("%1: %2"), {m_source, content.error().message});
 }
 
 Result<void> WorkbookReader::parsePart(const std::string& name, std::size_t maxBytes, const XmlHandlers& handlers)

@@ -164,7 +164,7 @@ Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const 
     const Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), 1, {},
                                               NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
     if (!setup) {
-        return error(GOSSIP_TEXT("%1: %2"), {name, translatable(setup.error().str())});
+        return error(GOSSIP_TEXT("%1: %2"), {name, setup.error().message});
     }
     profile.layout =
         host == Placement::kObserver ? manifest.data.layout : ModelCodec(setup->effective, setup->net).layout();

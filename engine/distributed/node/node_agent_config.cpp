@@ -82,7 +82,7 @@ Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node)
     }
     const Result<scenario::Json> json = scenario::parseStrictJson(*text);
     const Result<void> taken = json ? readNodeConfigKeys(*json, folder, agent, node) : json.error();
-    return taken ? taken : error(GOSSIP_TEXT("%1: %2"), {path, translatable(taken.error().str())});
+    return taken ? taken : error(GOSSIP_TEXT("%1: %2"), {path, taken.error().message});
 }
 
 }  // namespace gossip

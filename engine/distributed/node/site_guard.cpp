@@ -124,7 +124,7 @@ Result<void> SiteGuard::checkLoaded(const CommandLog& runLog, const DatasetPtr& 
     const Scenario& scenario = runLog.run.scenario;
     const Result<RunSetup> layout = layOutRun(scenario, m_name, runLog.run.usesUserDataset, dataset);
     if (!layout) {
-        const Error why = error(GOSSIP_TEXT("%1: %2"), {m_name, translatable(layout.error().str())});
+        const Error why = error(GOSSIP_TEXT("%1: %2"), {m_name, layout.error().message});
         return layout.error().kind == FailureKind::memory ? counted(kMemoryLimit, why) : why;
     }
     if (trainsOnOwnData(runLog)) {

@@ -226,7 +226,7 @@ Result<void> checkCommonClasses(const Answers& answers)
                 checkSameClasses((node++)->first, each, answers.nodes.begin()->first, answers.profiles.front());
             !same) {
             return error(GOSSIP_TEXT("%1 To learn the classes of all PCs as they are, add: --set %2"),
-                         {translatable(same.error().str()), shellQuoted(setting)});
+                         {same.error().message, shellQuoted(setting)});
         }
     }
     return {};

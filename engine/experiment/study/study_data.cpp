@@ -16,7 +16,7 @@ DataJson warningJson(const LocalizedText& warning)
 {
     DataJson arguments = DataJson::array();
     for (const TextArgument& argument : warning.arguments) {
-        arguments.push_back({{"text", argument.text}, {"translatable", argument.isTranslatable}});
+        arguments.push_back({{"text", argument.str()}, {"translatable", argument.isTranslatable}});
     }
     return {{"text", warning.text}, {"arguments", arguments}};
 }

@@ -24,16 +24,24 @@
 
 namespace gossip {
 
+struct LocalizedText;
+
 /// An argument of a LocalizedText. A string converts to a literal argument, which reads the same in every language, as
-/// numbers, paths and the user's names must. Use translatable() for the program's own texts.
+/// numbers, paths and the user's names must. A LocalizedText converts to an argument that is translated along with the
+/// message around it. Use translatable() for the program's own plain texts.
 struct TextArgument {
     TextArgument(std::string literal = {}) : text(std::move(literal)) {}
     TextArgument(const char* literal) : text(literal) {}
+    TextArgument(const LocalizedText& message);
 
     bool operator==(const TextArgument&) const = default;
 
+    /// Returns the English text, with the arguments of a nested message substituted.
+    [[nodiscard]] std::string str() const;
+
     std::string text;
     bool isTranslatable = false;
+    std::vector<TextArgument> arguments;  ///< The arguments of `text`, if it is the template of a nested message.
 };
 
 /// Returns an argument that is translated along with its message. \p text is an English text that is marked with
