@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests invitations and revocations with real processes, also from an old backup. Usage: test_members.py [Class[.test]]"""
 import json
-import pathlib
 import shutil
 import unittest
 
@@ -9,7 +8,6 @@ import lan
 from lan import Cluster, until
 
 VECTORS = {"workload": "averaging", "workers": {"count": 2, "step_ms": 50}, "stop": {"seconds": 600}}
-OLD_CLUSTER = pathlib.Path(__file__).parents[2] / "support/data/cluster-0.2.0"
 
 
 class Plant(Cluster):
@@ -100,15 +98,6 @@ class Members(unittest.TestCase):
             c.run_node("A")
             c.restore_backup()
             self.assertEqual(c.status()["A"]["state"], "idle")
-
-    def test_a_cluster_of_version_0_2_0_goes_on(self):
-        with Plant("") as c:
-            shutil.copytree(OLD_CLUSTER, c.folder, dirs_exist_ok=True)
-            c.carry("A", "B")  # The list in A's file is from before B was invited.
-            c.run_node("A")
-            c.run_node("B")
-            c.says("A", "B: ready")
-            self.assertIn('confirmed the new list of members: "A"', c.revoke("B"))
 
 
 if __name__ == "__main__":

@@ -55,7 +55,6 @@ private Q_SLOTS:
     void aPausedSweepStandsStill();
     void otherRunsAndSpecificationsAreRefused();
     void runsOnChangedDataAreRefused();
-    void foldersOfVersion020OpenAndResume();
     void anInvalidRunIsReportedAndTheOthersContinue();
     void halvingIsTheSameAfterAStop();
     void halvingFindsWhatTheWholeGridHas();
@@ -272,38 +271,6 @@ void TestSweepRuns::runsOnChangedDataAreRefused()
     const Result<ExperimentOutcome> merged = readExperimentFolder(at("before"));
     QVERIFY(!merged);
     QVERIFY(merged.error().str().find("2-gosgd-1 used different data") != std::string::npos);
-}
-
-void TestSweepRuns::foldersOfVersion020OpenAndResume()
-{
-    for (const auto& [name, kind] :
-         {std::pair("race-0.2.0", ExperimentKind::race), std::pair("sweep-0.2.0", ExperimentKind::sweep)}) {
-        std::filesystem::copy(std::string(GOSSIP_SOURCE_DIR "/tests/support/data/") + name, at(name),
-                              std::filesystem::copy_options::recursive);
-        QVERIFY(experimentKindOf(at(name)) == kind);
-        const Result<ExperimentOutcome> old = readExperimentFolder(at(name));
-        QVERIFY2(old, old ? "" : old.error().str().c_str());
-        QVERIFY(old->isComplete);
-        QCOMPARE(old->rows.size(), std::size_t(2));
-        // These are the values in the folder's own table.
-        const TrialResult& gossip = old->rows[kind == ExperimentKind::race ? 1 : 0];
-        QCOMPARE(gossip.protocol, std::string("gosgd"));
-        QCOMPARE(gossip.timeToTargetS, std::optional(0.4));
-        QCOMPARE(gossip.bytesSent, std::optional(74152.0));
-        QCOMPARE(gossip.score, std::optional(0.28));
-        QCOMPARE(gossip.curve.size(), std::size_t(kind == ExperimentKind::race ? 5 : 0));
-
-        for (const Trial& trial : old->plan.runs) {
-            std::filesystem::remove(trialFolder(at(name), trial) + "/summary.json");
-        }
-        const ExperimentOutcome resumed = run(readExperimentFolder(at(name))->plan, {.resume = true}, name);
-        QVERIFY(resumed.isComplete);
-        for (const TrialResult& row : resumed.rows) {
-            QCOMPARE(row.steps, std::uint64_t(160));  // Version 0.2.0 did not equalize the samples.
-        }
-        QVERIFY(readExperimentFolder(at(name))->isComplete);
-    }
-    QVERIFY(!experimentKindOf(at("whole/runs/01-gosgd-1")));
 }
 
 void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()

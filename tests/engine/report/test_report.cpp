@@ -131,7 +131,6 @@ private Q_SLOTS:
     void aRaceIsReadBack();
     void anInterruptedRaceGetsAWarning();
     void damagedRacesAreReadAsFarAsTheyGo();
-    void foldersOfVersion020AreReported();
     void aSweepComparesItsSettings();
     void anInterruptedSweepGetsAWarning();
     void theNumberOfSweptKeysDecidesTheChart_data();
@@ -293,16 +292,6 @@ void TestReport::damagedRacesAreReadAsFarAsTheyGo()
     QVERIFY(there);
     QCOMPARE(raceResult(there->plan, there->rows).standings.at(0).runs, 2);
     QVERIFY(!read(folder).answer.empty());
-}
-
-void TestReport::foldersOfVersion020AreReported()
-{
-    const std::string data = GOSSIP_SOURCE_DIR "/tests/support/data/";
-    QCOMPARE(read(data + "race-0.2.0").kind.str(), std::string("Comparison of 2 protocols"));
-    QCOMPARE(read(data + "sweep-0.2.0").kind.str(), std::string("Sweep of 2 settings"));
-    for (const char* name : {"race-0.2.0", "sweep-0.2.0"}) {
-        QVERIFY(read(data + name).answer.at(0).str().starts_with("Time to target (30 %): "));
-    }
 }
 
 void TestReport::aSweepComparesItsSettings()

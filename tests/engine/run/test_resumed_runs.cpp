@@ -68,7 +68,6 @@ private Q_SLOTS:
     void messagesMayCarryEmptyParts();
     void anObserverOfAResumedRunGetsTheWholeHistory();
     void aFinishedRunIsLeftAlone();
-    void aFolderOfAnEarlierReleaseGoesOn();
     void theDatasetMayMoveButNotChange();
     void aLimitThatShapesTheLearningRateCannotChange();
     void aChosenPrecisionStays();
@@ -218,34 +217,6 @@ void TestResumedRuns::aFinishedRunIsLeftAlone()
     }
     compare(filesIn(folder()), files);
     QCOMPARE(refusal(scenarioFrom(kTraining, {"stop.steps=204"})), std::string());  // Fewer extra steps than workers.
-}
-
-/// Release 0.2.0 wrote "stopped", a random walk that ends during a network partition, and continued it to "resumed".
-void TestResumedRuns::aFolderOfAnEarlierReleaseGoesOn()
-{
-    const std::string recorded = GOSSIP_TEST_DATA "/run-0.2.0";
-    std::filesystem::copy(recorded + "/stopped", folder(), std::filesystem::copy_options::recursive);
-    const Scenario scenario = scenarioFrom(contentOf(folder() + "/scenario.json").toStdString(), {"stop.seconds=3"});
-    startRun(scenario, {.folder = folder(), .threads = 1, .resume = true})->wait();
-
-    for (const char* name : {"/events.csv", "/exchanges.csv"}) {
-        QCOMPARE(contentOf(folder() + name), contentOf(recorded + "/resumed" + name));
-    }
-    const auto cellsOf = [](const std::string& run) {
-        return contentOf(run + "/metrics.csv").replace('\n', ',').split(',');
-    };
-    const QByteArrayList actual = cellsOf(folder());
-    const QByteArrayList expected = cellsOf(recorded + "/resumed");
-    QVERIFY(expected.size() > cellsOf(recorded + "/stopped").size());
-    QCOMPARE(actual.size(), expected.size());
-    for (qsizetype i = 0; i < expected.size(); ++i) {
-        const double number = expected[i].toDouble();
-        if (number == 0.0) {
-            QCOMPARE(actual[i], expected[i]);
-        } else {  // The last digits depend on the compiler and the processor.
-            QVERIFY2(std::abs(actual[i].toDouble() / number - 1.0) < 1e-4, actual[i].constData());
-        }
-    }
 }
 
 void TestResumedRuns::theDatasetMayMoveButNotChange()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/race_lanes.h"
+#include "tests/support/report_folders.h"
 #include "tests/support/sweeps.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
@@ -26,7 +27,6 @@
 #include <QTest>
 
 #include <algorithm>
-#include <filesystem>
 #include <memory>
 
 using namespace gossip::ui;
@@ -278,9 +278,8 @@ void TestRacePage::theScenariosOwnGossipIsSelectedUntilTheUserChooses()
 
 void TestRacePage::anIncompleteRaceIsReopenedAndResumed()
 {
-    const QString folder = m_folder.filePath(QStringLiteral("old"));
-    std::filesystem::copy(GOSSIP_SOURCE_DIR "/tests/support/data/race-0.2.0", folder.toStdString(),
-                          std::filesystem::copy_options::recursive);
+    const QTemporaryDir dir;
+    const QString folder = QString::fromStdString(gossip::test::raceIn(dir, {"easgd", "gosgd"}, {1}));
     QVERIFY(QDir(folder + QStringLiteral("/runs/gosgd-1")).removeRecursively());
     Workspace workspace;
     RacePage page(&workspace);
