@@ -34,8 +34,8 @@ static void serialize(Archive& a, NodeReport& v) { a(v.node, v.state, v.suspende
 static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes, v.refused); }
 static void serialize(Archive&, RestoreAll&) {}
-// Only the text of an argument is sent, so every argument that is received is literal.
-static void serialize(Archive& a, TextArgument& v) { a(v.text); }
+// Only the English text of an argument is sent, so every argument that is received is literal.
+static void serialize(Archive& a, TextArgument& v) { std::string english = v.str(); a(a.isLoading() ? v.text : english); }
 static void serialize(Archive& a, UndoCommand& v) { a(v.number); }
 static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
 

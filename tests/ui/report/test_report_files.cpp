@@ -352,6 +352,9 @@ void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
     const QString ring = japanese.text(LocalizedText{"%1", {translatable("ring")}});
     QCOMPARE(ring, QStringLiteral("リング"));
     QCOMPARE(japanese.text(LocalizedText{"%1", {"ring"}}), QStringLiteral("ring"));
+    const LocalizedText nested{"%1", {LocalizedText{"Cannot read %1: %2", {"ring", translatable("ring")}}}};
+    QCOMPARE(japanese.text(nested), QStringLiteral("ringを読み込めません：リング"));
+    QCOMPARE(nested.str(), std::string("Cannot read ring: ring"));
 
     const QString builtIn = japanesePage("built-in", stripes());
     QVERIFY(builtIn.contains(u'>' + japanese.text(LocalizedText{"rising", {}}) + u'<'));
