@@ -158,7 +158,7 @@ set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills t
 
 # These depend on real time on all cores: a node that is kept from the processor counts as silent, for example.
 set(command_tests
-    test_bench test_cli test_cli_conventions test_cli_cost test_cli_data test_cli_export test_cli_predict test_cli_process test_cli_race
+    test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process test_cli_race
     test_cli_reports test_cli_resume test_cli_study test_cli_sweep test_exported_script test_onnx_runtime)
 set_property(TEST ${command_tests} test_many_sweep_kills test_node_agent test_site_policy test_transport_limits
     PROPERTY RUN_SERIAL ON)

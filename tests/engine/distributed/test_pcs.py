@@ -146,8 +146,7 @@ class Failures(unittest.TestCase):
             summary = c.finish()
             self.assertEqual(summary["final"]["workers_alive"], 5)
             self.assertGreater(summary["sum_weights"]["vanished"], 0)
-            self.assertGreater(json.loads(c.call("cost", "seen", "--json"))["outage_seconds"], 0.5)
-            self.assertIn("one PC's part", c.call("cost", str(next((c.folder / "C").glob("untitled*"))), code=2))
+            self.assertIn("one PC's part", c.call("report", str(next((c.folder / "C").glob("untitled*"))), "r.pdf", code=2))
             c.says("seen", "Recording began")
             c.observe("afterwards")
             self.assertEqual(c.result("afterwards")["sum_weights"], summary["sum_weights"])
@@ -296,7 +295,6 @@ class Lines(unittest.TestCase):
             summary = c.finish()
             self.assertAlmostEqual(summary["sum_weights"]["living"], 1, 12)
             self.assertTrue(summary["mean_model_could_exist"])
-            self.assertGreater(json.loads(c.call("cost", "seen", "--json"))["outage_seconds"], 0)
             ledger = c.table("seen", "ledger")
             self.assertGreater(len(ledger), 2)
             for row in ledger:
