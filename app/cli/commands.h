@@ -21,7 +21,6 @@ void addDataCommand(CLI::App& app, int& exitCode);
 void addModelsCommand(CLI::App& app, int& exitCode);
 void addPredictCommand(CLI::App& app, int& exitCode);
 void addExportCommand(CLI::App& app, int& exitCode);
-void addShowCommand(CLI::App& app, int& exitCode);
 void addLessonCommand(CLI::App& app, int& exitCode);
 void addNetCommand(CLI::App& app, int& exitCode);
 void addNodeCommand(CLI::App& app, int& exitCode);

@@ -52,7 +52,6 @@ int dispatch(int argc, char** argv)
     addModelsCommand(app, exitCode);
     addPredictCommand(app, exitCode);
     addExportCommand(app, exitCode);
-    addShowCommand(app, exitCode);
     addLessonCommand(app, exitCode);
     addNetCommand(app, exitCode);
     addNodeCommand(app, exitCode);

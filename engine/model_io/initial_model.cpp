@@ -129,7 +129,7 @@ Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::ve
         return {};
     }
     return error(GOSSIP_TEXT("model.init: %1 has other layers than this scenario's model. Use the same model.id or "
-                             "model.layers; gossiplab-cli show prints those of a model or a run."),
+                             "model.layers; the scenario.json of the earlier run names them."),
                  {path});
 }
 

@@ -153,9 +153,9 @@ Section settingsSection(const ReproductionInfo& reproduction)
         Paragraph::Kind::plain,
         {{reproduction.sweptRows.empty()
               ? GOSSIP_TEXT("The command below reproduces the result. The scenario is embedded in this file; "
-                            "“gossiplab-cli show” prints it.")
+                            "drop the file on the window to open it.")
               : GOSSIP_TEXT("The command below reproduces the sweep from the plan file in its folder. The scenario of "
-                            "the best setting is embedded in this file; “gossiplab-cli show” prints it."),
+                            "the best setting is embedded in this file; drop the file on the window to open it."),
           {}}}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
     return section;

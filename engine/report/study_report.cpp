@@ -279,8 +279,7 @@ void addStudyAppendix(const Study& study, const StudyPage& page, std::vector<Sec
         {{GOSSIP_TEXT("Appendix: reproducing the study"), {}},
          {Paragraph{Paragraph::Kind::plain,
                     {{GOSSIP_TEXT(
-                          "The command below reproduces the study. If it names scenario.json, first save the output of "
-                          "“gossiplab-cli show” for this report under that name. Prices are in the study's folder."),
+                          "The command below reproduces the study. The files that it names are in the study's folder."),
                       {}}}},
           Paragraph{Paragraph::Kind::command, {verbatim(command)}}}});
     if (run) {

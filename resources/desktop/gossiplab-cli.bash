@@ -72,6 +72,6 @@ _gossiplab_cli()
         net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
         control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start resume stop fault status" -- "$cur")) || _filedir json ;;
         diagnostics) _filedir -d ;;
-        study | data | predict | report | export | show) _filedir ;;
+        study | data | predict | report | export) _filedir ;;
     esac
 } && complete -F _gossiplab_cli gossiplab-cli

@@ -4946,14 +4946,6 @@
         <translation>所要時間</translation>
     </message>
     <message>
-        <source>The command below reproduces the result. The scenario is embedded in this file; “gossiplab-cli show” prints it.</source>
-        <translation>次のコマンドで再現できます。シナリオは本ファイルに埋め込まれており、「gossiplab-cli show」で取り出せます。</translation>
-    </message>
-    <message>
-        <source>The command below reproduces the sweep from the plan file in its folder. The scenario of the best setting is embedded in this file; “gossiplab-cli show” prints it.</source>
-        <translation>結果フォルダー内の定義ファイルを使い、次のコマンドで再現できます。最良の設定のシナリオは本ファイルに埋め込まれており、「gossiplab-cli show」で取り出せます。</translation>
-    </message>
-    <message>
         <source>Limitations</source>
         <translation>留意事項</translation>
     </message>
@@ -5040,10 +5032,6 @@
     <message>
         <source>Appendix: reproducing the study</source>
         <translation>付録：再現手順</translation>
-    </message>
-    <message>
-        <source>The command below reproduces the study. If it names scenario.json, first save the output of “gossiplab-cli show” for this report under that name. Prices are in the study&apos;s folder.</source>
-        <translation>次のコマンドで再現できます。コマンドにscenario.jsonが含まれる場合は、本報告書に対する「gossiplab-cli show」の出力を、あらかじめその名前で保存してください。単価は導入評価の結果フォルダーにあります。</translation>
     </message>
     <message>
         <source>Study report (synthetic data): %1</source>
@@ -7174,10 +7162,6 @@
         <translation>model.init：%1 は、バックボーン %2 で学習されています。model.backbone に同じ重みを指定するか、model.init を削除してください。</translation>
     </message>
     <message>
-        <source>model.init: %1 has other layers than this scenario&apos;s model. Use the same model.id or model.layers; gossiplab-cli show prints those of a model or a run.</source>
-        <translation>model.init：%1 は、このシナリオのモデルと層の構成が異なります。model.id または model.layers を同じにしてください。元の設定は gossiplab-cli show で確認できます。</translation>
-    </message>
-    <message>
         <source>model.init: %1 was trained on numbers with another unit in the column %2. Write them as in the earlier table, or remove model.init.</source>
         <translation>model.init：列「%2」の単位や形式が、%1 の学習に使った表と異なります。元の表と同じ書き方にするか、model.init を削除してください。</translation>
     </message>
@@ -7360,6 +7344,22 @@
     <message>
         <source>training.augment cannot be used with model.backbone, because the features of each image are computed only once. Set training.augment to {}, or let gossiplab-cli data propose all settings for the backbone.</source>
         <translation>特徴量は画像ごとに1回だけ計算するため、training.augmentとmodel.backboneは併用できません。training.augmentを{}にするか、gossiplab-cli dataが提案する設定を使用してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 has other layers than this scenario&apos;s model. Use the same model.id or model.layers; the scenario.json of the earlier run names them.</source>
+        <translation>model.init：%1 は、このシナリオのモデルと層の構成が異なります。model.id または model.layers を同じにしてください。元の設定は、以前の実行の scenario.json で確認できます。</translation>
+    </message>
+    <message>
+        <source>The command below reproduces the result. The scenario is embedded in this file; drop the file on the window to open it.</source>
+        <translation>次のコマンドで再現できます。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
+    </message>
+    <message>
+        <source>The command below reproduces the sweep from the plan file in its folder. The scenario of the best setting is embedded in this file; drop the file on the window to open it.</source>
+        <translation>結果フォルダー内の定義ファイルを使い、次のコマンドで再現できます。最良の設定のシナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
+    </message>
+    <message>
+        <source>The command below reproduces the study. The files that it names are in the study&apos;s folder.</source>
+        <translation>次のコマンドで再現できます。コマンドに含まれるファイルは、導入評価の結果フォルダーにあります。</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,9 @@
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 
+#include <gossip/model_io/provenance.h>
+#include <gossip/scenario/effective_settings.h>
+
 #include <QDir>
 #include <QRegularExpression>
 #include <QStandardPaths>
@@ -139,7 +142,8 @@ void TestCliConventions::settingsWithoutEffectAreNotRecorded()
         " --set dataset.partition.alpha=3 --set dataset.surface.plants=2 --set protocol.p_min=0.01"
         " --set protocol_overrides.easgd.tau=7";
     QCOMPARE(command("run small.json -q -o a" + idle).code, 0);
-    for (const QByteArray& written : {contentOf("a/scenario.json"), command("show a/model.onnx").out.toUtf8()}) {
+    const std::string embedded = gossip::toEffectiveJson(gossip::provenanceOf("a/model.onnx")->scenario);
+    for (const QByteArray& written : {contentOf("a/scenario.json"), QByteArray::fromStdString(embedded)}) {
         QVERIFY(written.contains("adamw"));
         for (const char* key : {"momentum", "alpha", "surface", "p_min", "easgd", "workload_options", "test_share"}) {
             QVERIFY2(!written.contains(key), key);

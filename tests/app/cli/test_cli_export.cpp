@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/programs.h"
 
+#include <gossip/model_io/provenance.h>
+#include <gossip/scenario/effective_settings.h>
+
 #include <QJsonArray>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -214,12 +217,13 @@ void TestCliExport::everyFileEmbedsItsScenario()
     QFETCH(QString, ending);
     const QString file = at(QStringLiteral("told.") + ending);
     QCOMPARE(test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file}).code, 0);
-    const test::Ended shown = test::cli({QStringLiteral("show"), file});
-    QCOMPARE(shown.code, 0);
-    QCOMPARE(shown.err, QString());
-    QCOMPARE(shown.out.toUtf8(), test::contentOf(at(QStringLiteral("gossip/scenario.json"))));
+    const Result<Provenance> found = provenanceOf(file.toStdString());
+    QVERIFY(found);
+    QVERIFY(!provenanceWarning(*found));
+    const std::string scenario = test::contentOf(at(QStringLiteral("gossip/scenario.json"))).toStdString();
+    QCOMPARE(toEffectiveJson(found->scenario), scenario);
     if (ending == QLatin1String("onnx")) {
-        QCOMPARE(test::cli({QStringLiteral("show"), file + QStringLiteral(".json")}).out, shown.out);
+        QCOMPARE(toEffectiveJson(provenanceOf(file.toStdString() + ".json")->scenario), scenario);
     }
     if (ending == QLatin1String("xlsx")) {
         return;  // It is compressed, so any changed byte breaks it.
@@ -230,18 +234,19 @@ void TestCliExport::everyFileEmbedsItsScenario()
     QVERIFY(changed.open(QIODevice::WriteOnly));
     QVERIFY(changed.write(bytes) == bytes.size());
     changed.close();
-    const test::Ended tampered = test::cli({QStringLiteral("show"), file});
-    QCOMPARE(tampered.code, 1);
-    QVERIFY(tampered.out.contains(QStringLiteral("0.3")));
-    QVERIFY2(tampered.err.contains(QStringLiteral("was modified")), qPrintable(tampered.err));
+    const Result<Provenance> tampered = provenanceOf(file.toStdString());
+    QVERIFY(tampered);
+    QCOMPARE(tampered->scenario.network.loss, 0.3);
+    QVERIFY(tampered->state == Provenance::State::changed);
 }
 
 void TestCliExport::foldersAndTablesShowTheirScenario()
 {
     for (const char* path : {"gossip", "gossip/metrics.csv"}) {
-        const test::Ended shown = test::cli({QStringLiteral("show"), at(QLatin1String(path))});
-        QCOMPARE(shown.code, 0);
-        QCOMPARE(shown.out.toUtf8(), test::contentOf(at(QStringLiteral("gossip/scenario.json"))));
+        const Result<Provenance> found = provenanceOf(at(QLatin1String(path)).toStdString());
+        QVERIFY(found);
+        QCOMPARE(toEffectiveJson(found->scenario),
+                 test::contentOf(at(QStringLiteral("gossip/scenario.json"))).toStdString());
     }
 }
 
@@ -249,15 +254,10 @@ void TestCliExport::invalidRequestsGiveOneError_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QString>("says");
-    const QString show = QStringLiteral("show"), run = QStringLiteral("export"), folder = QStringLiteral("%1/gossip");
-    QTest::newRow("no scenario inside") << QStringList{show, QStringLiteral(GOSSIP_TEST_DATA "/../read_export.py")}
-                                        << QStringLiteral("no embedded scenario");
-    QTest::newRow("no file") << QStringList{show, QStringLiteral("%1/none.png")} << QStringLiteral("Cannot read");
+    const QString run = QStringLiteral("export"), folder = QStringLiteral("%1/gossip");
     QTest::newRow("no format") << QStringList{run, folder, QStringLiteral("%1/a.doc")} << QStringLiteral(".xlsx");
     QTest::newRow("PDF") << QStringList{run, folder, QStringLiteral("%1/a.pdf")}
                          << QStringLiteral(".svg or .png. For a PDF");
-    QTest::newRow("bundled") << QStringList{show, QStringLiteral("two-plants")}
-                             << QStringLiteral("two-plants --dry-run");
     QTest::newRow("no run") << QStringList{run, QStringLiteral("%1"), QStringLiteral("%1/a.xlsx")}
                             << QStringLiteral("no tables");
     QTest::newRow("no place") << QStringList{run, folder, QStringLiteral("/proc/nowhere/a.xlsx")}
