@@ -264,33 +264,6 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::SweepPage</name>
-    <message numerus="yes">
-        <source>%n runs</source>
-        <translation>
-            <numerusform>%n run</numerusform>
-            <numerusform>%n runs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n workers.</source>
-        <translation>
-            <numerusform>%1, %n worker.</numerusform>
-            <numerusform>%1, %n workers.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::SweepSetup</name>
-    <message numerus="yes">
-        <source>%n protocols</source>
-        <translation>
-            <numerusform>%n protocol</numerusform>
-            <numerusform>%n protocols</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::TimeChart</name>
     <message numerus="yes">
         <source>and %n more</source>

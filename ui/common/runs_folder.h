@@ -14,7 +14,7 @@ QString runsFolder();
 void setRunsFolder(const QString& folder);
 
 /// Returns an unused path under runsFolder() for the output of \p scenario. The folder is not created.
-/// \param prefix  Prepended to the scenario's name: "race-", "sweep-", or empty for a single run.
+/// \param prefix  Prepended to the scenario's name: "race-", "study-", or empty for a single run.
 QString uniqueRunFolder(gossip::Scenario scenario, const std::string& prefix = {});
 
 }  // namespace gossip::ui

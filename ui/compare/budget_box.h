@@ -7,7 +7,7 @@
 
 namespace gossip::ui {
 
-/// The field for how long each run of a race or sweep trains, in the unit of the scenario's own stop limit.
+/// The field for how long each run of a race trains, in the unit of the scenario's own stop limit.
 class BudgetBox : public QDoubleSpinBox {
     Q_OBJECT
 public:

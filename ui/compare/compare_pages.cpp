@@ -6,12 +6,11 @@
 
 namespace gossip::ui {
 
-ComparePages::ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWidget* parent) : QTabWidget(parent)
+ComparePages::ComparePages(QWidget* race, QWidget* finished, QWidget* parent) : QTabWidget(parent)
 {
     setObjectName(QStringLiteral("compareTabs"));
     setDocumentMode(true);
     addTab(race, QString());
-    addTab(sweep, QString());
     addTab(finished, QString());
     onLanguageChange(this, [this] { retranslate(); });
     retranslate();
@@ -20,11 +19,9 @@ ComparePages::ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWi
 void ComparePages::retranslate()
 {
     setTabText(0, tr("Protocol comparison"));
-    setTabText(1, tr("Parameter sweep"));
-    setTabText(2, tr("Finished runs"));
+    setTabText(1, tr("Finished runs"));
     explainControl(this, tr("What to compare"),
-                   tr("Switches between comparing protocols, sweeping parameters and viewing finished runs side by "
-                      "side. Only one comparison or sweep can run at a time."));
+                   tr("Switches between comparing protocols and viewing finished runs side by side."));
     setToolTip({});  // Otherwise the tooltip would appear over every page.
 }
 

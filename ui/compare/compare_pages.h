@@ -5,11 +5,11 @@
 
 namespace gossip::ui {
 
-/// The Compare page (比較), with tabs for a race of protocols, a parameter sweep and the comparison of finished runs.
+/// The Compare page (比較), with tabs for a race of protocols and the comparison of finished runs.
 class ComparePages : public QTabWidget {
     Q_OBJECT
 public:
-    ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWidget* parent = nullptr);
+    ComparePages(QWidget* race, QWidget* finished, QWidget* parent = nullptr);
 
 private:
     void retranslate();

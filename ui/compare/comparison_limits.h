@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-/// The ranges that the race and sweep pages offer.
+/// The ranges that the race page offers.
 namespace gossip::ui {
 
 inline constexpr int kMaxSeeds = 10;

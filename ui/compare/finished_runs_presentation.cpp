@@ -5,10 +5,10 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
-#include "ui/compare/sweep_presentation.h"
 #include "ui/forms/scenario_form.h"
 #include "ui/report/report_language.h"
 
+#include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
 
 #include <QCoreApplication>
@@ -64,22 +64,25 @@ bool keyApplies(const gossip::Scenario& scenario, const std::string& path)
     return (isOfImport && !scenario.dataset.path.empty()) || fieldApplies(scenario, path);
 }
 
-QString valueText(const gossip::Scenario& scenario, const SweepKey& key)
+QString valueText(const gossip::Scenario& scenario, const std::string& path)
 {
-    if (key.path == "faults") {
+    if (path == "faults") {
         return faultsText(scenario);
     }
-    const std::string json = keyApplies(scenario, key.path) ? formValue(scenario, key.path) : std::string();
+    const std::string json = keyApplies(scenario, path) ? formValue(scenario, path) : std::string();
     const QJsonValue value = parseJsonValue(json);
     if (value.isDouble()) {
-        if (const QString zero = zeroText(key.path); value.toDouble() == 0.0 && !zero.isEmpty()) {
+        if (const QString zero = zeroText(path); value.toDouble() == 0.0 && !zero.isEmpty()) {
             return zero;
         }
-        const double number = key.percent ? 100.0 * value.toDouble() : value.toDouble();
-        return QLocale().toString(number, 'g', kDigits) + (key.unit.isEmpty() ? QString() : u' ' + key.unit);
+        const gossip::FieldInfo key = gossip::describeKey(path);
+        const bool isPercent = gossip::isPercent(key.path);
+        const QString unit = isPercent ? QStringLiteral("%") : engineText(key.unit);
+        const double number = isPercent ? 100.0 * value.toDouble() : value.toDouble();
+        return QLocale().toString(number, 'g', kDigits) + (unit.isEmpty() ? QString() : u' ' + unit);
     }
-    const QString text = value.isBool()     ? choiceText(key.path, value.toBool() ? "yes" : "no")
-                         : value.isString() ? choiceText(key.path, value.toString().toStdString())
+    const QString text = value.isBool()     ? choiceText(path, value.toBool() ? "yes" : "no")
+                         : value.isString() ? choiceText(path, value.toString().toStdString())
                                             : QString::fromStdString(json);
     return text.isEmpty() || text == QLatin1String("[]") || text == QLatin1String("{}") ? kNone : text;
 }
@@ -107,10 +110,9 @@ std::vector<RunSetting> differingSettings(const std::vector<gossip::ComparedRun>
                    [](const gossip::ComparedRun& run) { return run.scenario; });
     std::vector<RunSetting> settings;
     for (const std::string& path : gossip::differingKeys(scenarios)) {
-        const SweepKey key = sweepKey(path);
-        RunSetting setting{path, key.name, {}};
+        RunSetting setting{path, engineText(gossip::keyLabel(path)), {}};
         for (const gossip::Scenario& scenario : scenarios) {
-            setting.values << valueText(scenario, key);
+            setting.values << valueText(scenario, path);
         }
         const qsizetype nothing = setting.values.count(kNone) + setting.values.count(choiceText(path, "none"));
         if (nothing < setting.values.size()) {

@@ -129,11 +129,11 @@ void PlotView::paintEvent(QPaintEvent*)
     draw(canvas);
 }
 
-QString captionPrefix(const Scenario& scenario, const std::vector<std::string>& variedKeys)
+QString captionPrefix(const Scenario& scenario)
 {
     const std::string dataset = choiceText("dataset.id", scenario.dataset.id).toStdString();
     QString prefix;
-    for (const LocalizedText& label : report::dataAndModelLabels(scenario, dataset, variedKeys)) {
+    for (const LocalizedText& label : report::dataAndModelLabels(scenario, dataset)) {
         prefix += figureText(label) + QStringLiteral(" · ");
     }
     return prefix;
@@ -254,9 +254,6 @@ void PlotView::hover(int item, int line)
     if (std::exchange(m_hoveredLine, line) != line || isOtherItem) {
         update();
     }
-    if (isOtherItem) {
-        Q_EMIT itemHighlighted(item);
-    }
 }
 
 void PlotView::mouseMoveEvent(QMouseEvent* event)
@@ -269,13 +266,6 @@ void PlotView::mouseMoveEvent(QMouseEvent* event)
 void PlotView::leaveEvent(QEvent*)
 {
     hover(-1, -1);
-}
-
-void PlotView::mouseReleaseEvent(QMouseEvent* event)
-{
-    if (const int item = itemAt(event->position()); item >= 0 && event->button() == Qt::LeftButton) {
-        Q_EMIT itemActivated(item);
-    }
 }
 
 /// Moves to the nearest item in a direction, preferring those in line with the current one.
@@ -295,7 +285,6 @@ void PlotView::moveCurrentItem(const QPointF& direction)
     }
     m_hoveredItem = -1;
     setCurrentItem(next);
-    Q_EMIT itemHighlighted(next);
 }
 
 void PlotView::keyPressEvent(QKeyEvent* event)
@@ -306,9 +295,6 @@ void PlotView::keyPressEvent(QKeyEvent* event)
         if (event->key() == key && !figureLayout().items.empty()) {
             return moveCurrentItem(direction);
         }
-    }
-    if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && !itemRect(m_currentItem).isEmpty()) {
-        return Q_EMIT itemActivated(m_currentItem);
     }
     QWidget::keyPressEvent(event);
 }

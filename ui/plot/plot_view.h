@@ -17,7 +17,7 @@ namespace gossip::ui {
 LocalizedText literalText(const QString& text);
 
 /// Shows a report::Figure in the window's theme. Pointing at a line highlights it and shows its value in a tooltip. The
-/// pointer or the arrow keys highlight an item, and a click or Enter activates it.
+/// pointer or the arrow keys highlight an item.
 class PlotView : public QWidget {
     Q_OBJECT
 public:
@@ -50,15 +50,10 @@ public:
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
-Q_SIGNALS:
-    void itemHighlighted(int item);  ///< \p item is -1 for none.
-    void itemActivated(int item);
-
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
-    void mouseReleaseEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
@@ -81,6 +76,6 @@ private:
 };
 
 /// Returns the dataset and the model as the start of an exported chart's caption; see report::dataAndModelLabels().
-QString captionPrefix(const Scenario& scenario, const std::vector<std::string>& variedKeys = {});
+QString captionPrefix(const Scenario& scenario);
 
 }  // namespace gossip::ui

@@ -96,8 +96,6 @@ public:
 
     FigureLayout draw()
     {
-        drawHeatLegend(m_figure.legend, m_rect, m_context);
-        m_rect.adjust(0.0, 0.0, 0.0, -rowFor(m_figure.legend.high));
         QRectF area =
             m_rect.adjusted(rowFor(m_figure.y.title), 4.0, -4.0, -rowFor(m_figure.x.title) - kFigureTextRow - 1.0);
         setPlot(area);
@@ -143,7 +141,7 @@ private:
         for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
             drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
         }
-        drawMarks(-1);
+        drawMarks();
         drawEndLabels();
         if (m_figure.targetLine) {  // Curves rise steeply on the left, which leaves room for the name there.
             const QPointF start(m_layout.plot.left() + 3.0, m_layout.y.position(m_figure.targetLine->at) - 5.5);
@@ -173,7 +171,6 @@ private:
                 drawPath(other, {QStringLiteral("border"), 0.5, {}, 0.45}, 3.0);
             }
             drawLine(m_labeled[i], false);
-            drawMarks(int(m_labeled[i]));
         }
         m_layout.plot = area;
     }
@@ -311,15 +308,12 @@ private:
         }
     }
 
-    /// \param line The line whose marks are drawn, or -1 for all marks.
-    void drawMarks(int line)
+    void drawMarks()
     {
         const double slot = m_layout.plot.width() / double(std::max<std::size_t>(1, m_figure.marks.size()));
         std::vector<std::pair<const report::Mark*, QRectF>> drawn;
         for (const report::Mark& mark : m_figure.marks) {
-            if (line < 0 || mark.line == line) {
-                drawn.emplace_back(&mark, drawMark(mark, std::min(0.7 * slot, 28.0)));
-            }
+            drawn.emplace_back(&mark, drawMark(mark, std::min(0.7 * slot, 28.0)));
         }
         // Later marks lie on top and choose the places of their labels first.
         std::vector<QRectF> taken;

@@ -43,7 +43,6 @@ struct ExperimentController::Impl {
     void poll();
     void finish();
     [[nodiscard]] gossip::DataLoader loader(const std::stop_token& stop);
-    void estimateNext();
 
     ExperimentController* controller;
     DatasetLoader& data;
@@ -56,11 +55,8 @@ struct ExperimentController::Impl {
     bool isComplete = false;
     QTimer timer;
     std::unique_ptr<gossip::Experiment> experiment;
-    std::optional<gossip::ExperimentPlan>
-        pendingEstimate;  ///< The latest estimate request that has not been started yet.
-    // The jobs are declared last, so that their tasks end before the other members are destroyed.
+    // The job is declared last, so that its task ends before the other members are destroyed.
     BackgroundJob preparation;
-    BackgroundJob estimation;
 };
 
 void ExperimentController::Impl::setPhase(Phase next)
@@ -107,7 +103,6 @@ void ExperimentController::Impl::prepare(std::function<PreparedExperiment(const 
 
 void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resumes)
 {
-    controller->cancelEstimate();
     const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(),
                                             .resume = resumes,
                                             .sideBySide = first.experiment == gossip::ExperimentKind::race};
@@ -125,9 +120,7 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 
 void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
 {
-    const char* prefix = first.experiment == gossip::ExperimentKind::race    ? "race-"
-                         : first.experiment == gossip::ExperimentKind::study ? "study-"
-                                                                             : "sweep-";
+    const char* prefix = first.experiment == gossip::ExperimentKind::race ? "race-" : "study-";
     folder = uniqueRunFolder(first.firstScenario, prefix);
     plan = std::make_shared<const gossip::ExperimentPlan>(first);
     rows.clear();
@@ -202,34 +195,6 @@ void ExperimentController::Impl::finish()
     }
 }
 
-/// Starts the pending estimate unless one is still running; estimates run one at a time.
-void ExperimentController::Impl::estimateNext()
-{
-    if (estimation.isBusy() || !pendingEstimate) {
-        return;
-    }
-    const auto work = [this, of = *std::exchange(pendingEstimate, std::nullopt)](const std::stop_token& stop) {
-        const std::size_t all = of.runs.size();
-        std::vector<std::size_t> sampledRuns = {0};
-        for (const std::size_t run : {all / 2, all - 1}) {
-            if (run != sampledRuns.back()) {
-                sampledRuns.push_back(run);
-            }
-        }
-        const auto shouldContinue = [&stop](double) { return !stop.stop_requested(); };
-        const auto estimate = gossip::estimateSweep(of, sampledRuns, loader(stop), {}, shouldContinue);
-        const bool isValid = estimate && !stop.stop_requested();
-        const double seconds = isValid ? estimate->seconds * double(all) / double(sampledRuns.size()) : 0.0;
-        return [this, isValid, seconds] {
-            if (isValid && !pendingEstimate) {
-                Q_EMIT controller->estimated(seconds);
-            }
-            estimateNext();
-        };
-    };
-    estimation.startCancelable(work);  // If the thread cannot be created, no estimate is emitted.
-}
-
 ExperimentController::ExperimentController(DatasetLoader& data, QObject* parent)
     : QObject(parent),
       m_impl(std::make_unique<Impl>(this, data))
@@ -272,19 +237,6 @@ bool ExperimentController::isComplete() const
 bool ExperimentController::canRunRemaining() const
 {
     return !isActive() && m_impl->hasFolder && !m_impl->isComplete;
-}
-
-void ExperimentController::estimate(const gossip::ExperimentPlan& plan)
-{
-    m_impl->estimation.requestStop();
-    m_impl->pendingEstimate = plan;
-    m_impl->estimateNext();
-}
-
-void ExperimentController::cancelEstimate()
-{
-    m_impl->pendingEstimate.reset();
-    m_impl->estimation.requestStop();
 }
 
 void ExperimentController::start(const gossip::ExperimentPlan& plan)

@@ -14,9 +14,9 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Starts, polls and stops a race, sweep or study for the GUI, or loads one from a folder. Each page has its own.
+/// Starts, polls and stops a race or study for the GUI, or loads one from a folder. Each page has its own.
 ///
-/// Threading: lives on the GUI thread. Loading and time estimates run on background threads.
+/// Threading: lives on the GUI thread. Planning and loading run on a background thread.
 /// Ownership: the destructor stops the experiment, which can be continued later, and joins all threads.
 class ExperimentController : public QObject {
     Q_OBJECT
@@ -40,11 +40,6 @@ public:
     /// Returns true if the experiment is idle and some of its runs are still missing.
     [[nodiscard]] bool canRunRemaining() const;
 
-    /// Estimates the total duration of \p plan by briefly timing its first, middle and last run, then emits
-    /// estimated(). A new request supersedes any earlier one.
-    void estimate(const gossip::ExperimentPlan& plan);
-    void cancelEstimate();
-
     /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.
     using Planner = std::function<gossip::Result<gossip::ExperimentPlan>(const std::function<bool(double)>& progress)>;
     /// Like start(), for a plan that depends on the data and therefore takes time to make.
@@ -65,7 +60,6 @@ Q_SIGNALS:
     /// Emitted several times a second while the experiment runs, at its end, and when a folder has been opened.
     void updated();
     void ended();  ///< Emitted after the last updated() of an experiment that ran, whether complete or stopped.
-    void estimated(double seconds);
     void failed(const QString& message);
 
 private:

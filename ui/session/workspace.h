@@ -35,7 +35,7 @@ public:
 
     /// A condition that prevents a run from starting:
     /// - invalidEntry: a form field is invalid. This also blocks races and saving.
-    /// - experiment: a race, sweep or study is in progress. This also blocks the others.
+    /// - experiment: a race or study is in progress. This also blocks the others.
     /// - data: the user dataset being shown is not ready for training.
     /// - guess: the student has not yet made the lesson's prediction.
     enum class Blocker { invalidEntry, experiment, data, guess };

@@ -11,7 +11,6 @@
 #include "ui/compare/compare_pages.h"
 #include "ui/compare/finished_runs_page.h"
 #include "ui/compare/race_page.h"
-#include "ui/compare/sweep_page.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/recovery.h"
 #include "ui/documents/scenario_files.h"
@@ -284,13 +283,11 @@ void MainWindow::makePages()
     m_results = new ResultsPage(m_history, m_workspace->document());
     m_runPage = new RunPage(m_workspace, m_history);
     m_race = new RacePage(m_workspace);
-    auto* sweepPage = new SweepPage(m_workspace);
     m_finished = new FinishedRunsPage;
-    m_compare = new ComparePages(scrollable(m_race), scrollable(sweepPage), scrollable(m_finished));
+    m_compare = new ComparePages(scrollable(m_race), scrollable(m_finished));
     m_work = new OngoingWork(m_workspace, this);
     m_files = new ScenarioFiles(m_workspace, m_work, this);
     m_files->addToRecentOnStart(&m_race->race());
-    m_files->addToRecentOnStart(&sweepPage->sweep());
     m_pages->addWidget(scrollable(makeStart(), m_pages));
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(m_form, m_prepare));
@@ -306,16 +303,14 @@ void MainWindow::makePages()
     });
     connect(m_results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
     connect(m_runPage, &RunPage::failed, m_messageBar, &MessageBar::showError);
-    connect(sweepPage, &SweepPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_finished, &FinishedRunsPage::failed, m_messageBar, &MessageBar::showError);
     const auto showRun = [this](const QString& folder) {
         m_files->openPath(folder, [this] { setPage(Page::results); });
     };
-    connect(sweepPage, &SweepPage::openRunRequested, m_files, showRun);
     connect(m_finished, &FinishedRunsPage::openRunRequested, m_files, showRun);
-    connect(m_files, &ScenarioFiles::sweepOpened, this, [this, sweepPage](const QString& folder) {
-        showComparison(Comparison::sweep);
-        sweepPage->sweep().open(folder);
+    connect(m_files, &ScenarioFiles::sweepOpened, this, [this](const QString& folder) {
+        showComparison(Comparison::finishedRuns);
+        m_finished->addFolders({folder});
     });
     connect(m_files, &ScenarioFiles::raceOpened, this, [this](const QString& folder) {
         showComparison(Comparison::race);
@@ -565,9 +560,6 @@ void MainWindow::showMode(bool advanced)
     m_runPage->setAdvanced(advanced);
     m_runBar->setAdvanced(advanced);
     m_race->setAdvanced(advanced);
-    // A running sweep keeps its tab, because it can only be stopped there.
-    m_compare->setTabVisible(int(Comparison::sweep),
-                             advanced || m_compare->findChild<SweepPage*>()->sweep().isActive());
     m_results->setAdvanced(advanced);
     m_status->setAdvanced(advanced);
 }
@@ -589,7 +581,6 @@ void MainWindow::setPage(Page page)
 void MainWindow::showComparison(Comparison what)
 {
     setPage(Page::compare);
-    m_compare->setTabVisible(int(what), true);  // A sweep can also be opened in Simple mode.
     m_compare->setCurrentIndex(int(what));
 }
 

@@ -91,7 +91,7 @@ private:
     QWidget* makeLearn();
     void showData();
     void showView();
-    enum class Comparison { race, sweep, finishedRuns };  ///< In the order of the tabs of ComparePages.
+    enum class Comparison { race, finishedRuns };  ///< In the order of the tabs of ComparePages.
     void showComparison(Comparison what);
     void showImport(bool inFront);  ///< Switches the Prepare page between the dataset import and the scenario form.
     void layOut();

@@ -9,7 +9,6 @@
 #include "ui/compare/finished_runs_page.h"
 #include "ui/compare/finished_runs_presentation.h"
 #include "ui/compare/race_page.h"
-#include "ui/compare/sweep_page.h"
 #include "ui/session/workspace.h"
 
 #include <gossip/experiment/experiment.h>
@@ -157,7 +156,7 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QVERIFY(QFile::copy(m_often + QStringLiteral("/scenario.json"), broken + QStringLiteral("/scenario.json")));
     drop({m_often, m_rarely, broken});
     QCOMPARE(m_rig.window->page(), Page::compare);
-    QCOMPARE(find<QTabWidget>("compareTabs")->currentIndex(), 2);
+    QCOMPARE(find<QTabWidget>("compareTabs")->currentIndex(), 1);
     QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     QVERIFY2(message().contains(broken), qPrintable(message()));
 
@@ -212,8 +211,7 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
     drop({search});
     QVERIFY(m_rig.window->page() == Page::compare);
     QVERIFY(tabs->currentIndex() == 1);
-    const ExperimentController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
-    QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kWaitTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     m_rig.window->setPage(Page::run);
     drop({race});
     QVERIFY(m_rig.window->page() == Page::compare);

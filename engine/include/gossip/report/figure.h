@@ -75,7 +75,6 @@ struct Mark {
     std::optional<double> heat = {};  ///< If set, the color is this position on the heat scale, from 0 to 1.
     LocalizedText label = {};         ///< Omitted where it would cover something.
     int item = -1;
-    int line = -1;  ///< Index of the line that it lies on, if any.
 };
 
 /// The time span of a fault, drawn as a shaded band.
@@ -109,7 +108,6 @@ struct LineFigure {
     std::vector<Mark> marks = {};
     std::optional<double> cursor = {};  ///< The x value of a vertical line.
     bool hasEqualScales = false;        ///< Widens one axis until a unit is equally long on both.
-    HeatLegend legend = {};
 };
 
 /// One bar of a bar chart.
