@@ -113,8 +113,7 @@ std::vector<std::size_t> runsToDo(const ExperimentPlan& plan, const std::vector<
 {
     std::vector<std::size_t> runs = runsOfShard(plan, arguments.options.shard, arguments.options.shards);
     std::erase_if(runs, [&](std::size_t run) {
-        return plan.kind != SweepKind::halving &&
-               std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
+        return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
     return runs;
 }

@@ -239,8 +239,11 @@ std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::ve
 
 bool sweep::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
+    if (plan.runs.size() == plan.totalRuns) {
+        return false;
+    }
     const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
-    if (plan.runs.size() == plan.totalRuns || !chosen.front().isTuned) {
+    if (!chosen.front().isTuned) {
         return false;
     }
     for (std::size_t i = 1; i < plan.seeds.size(); ++i) {

@@ -27,10 +27,6 @@ Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptio
         return error(GOSSIP_TEXT("workers: parallel runs on the live clock would distort each other's timing; run one "
                                  "at a time, or set clock to simulated"));
     }
-    if (plan.kind == SweepKind::halving && options.shards > 1) {
-        return error(GOSSIP_TEXT("Successive halving needs all results of a round before it starts the next, so it "
-                                 "cannot be divided into shards; use more parallel jobs instead"));
-    }
     // Each computer would measure other values.
     return options.shards > 1 ? sweep::requireNoMeasuredSettings(plan.firstScenario) : Result<void>();
 }

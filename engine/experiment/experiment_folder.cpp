@@ -3,7 +3,6 @@
 
 #include "core/files.h"
 #include "experiment/comparison.h"
-#include "experiment/halving.h"
 #include "experiment/specification.h"
 #include "experiment/study/study_results.h"
 #include "experiment/sweep_names.h"
@@ -171,7 +170,7 @@ Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
         GOSSIP_TRY(rows);
         outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
         first = outcome.plan.runs.size();
-    } while (outcome.rows.size() == first && sweep::addRound(outcome.plan, outcome.rows));
+    } while (outcome.rows.size() == first && sweep::addTunedRound(outcome.plan, outcome.rows));
     outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
     return outcome;
 }

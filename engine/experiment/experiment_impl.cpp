@@ -4,7 +4,6 @@
 #include "data/fingerprint.h"
 #include "experiment/comparison.h"
 #include "experiment/experiment_folder.h"
-#include "experiment/halving.h"
 #include "experiment/trial_directory.h"
 #include "experiment/trial_metrics.h"
 #include "run/run_setup.h"
@@ -27,12 +26,6 @@ using Steady = std::chrono::steady_clock;
 
 constexpr int kAuxiliaryThreadsPerRun = 6;  // The threads of a run that do not train.
 constexpr double kMinEstimateDelayS = 2.0;  // The first moments are a poor basis for an estimate.
-
-/// Returns the cost of a run as a fraction of a full-length run.
-double workOf(const ExperimentPlan& plan, const Trial& run)
-{
-    return plan.kind == SweepKind::halving ? sweep::roundFraction(run.round) : 1.0;
-}
 
 /// Returns how many runs like \p setup can execute in parallel, given all of its threads.
 int automaticWorkers(const RunSetup& setup, std::size_t runs)
@@ -86,7 +79,7 @@ Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
         }
         if (m_rows.contains(run)) {
             ++m_ended;
-            m_earlierWork += workOf(*all, all->runs[run]);
+            ++m_endedBeforeResume;
         } else {
             m_waiting.push_back(run);
         }
@@ -160,9 +153,6 @@ Result<void> Experiment::Impl::prepare()
         const Lock lock(m_mutex);
         m_shardRunCount =
             m_options.shards == 1 ? m_plan->totalRuns : runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
-        m_totalWork = m_plan->kind == SweepKind::halving
-                          ? sweep::workOfAllRounds(m_plan->runs.size(), m_plan->seeds.size())
-                          : double(m_shardRunCount);
     }
     GOSSIP_TRY(loadRowsAndQueueRuns(0));
     for (Result<bool> hasGrown = true; *hasGrown;) {  // Skips the rounds that ended before a resume.
@@ -228,7 +218,7 @@ Result<bool> Experiment::Impl::addRound()
 {
     ExperimentOutcome now = outcome();
     const std::size_t first = now.plan.runs.size();
-    if (m_isStopRequested || now.failure || now.rows.size() < first || !sweep::addRound(now.plan, now.rows)) {
+    if (m_isStopRequested || now.failure || now.rows.size() < first || !sweep::addTunedRound(now.plan, now.rows)) {
         return false;
     }
     {
@@ -236,7 +226,6 @@ Result<bool> Experiment::Impl::addRound()
         m_plan = std::make_shared<const ExperimentPlan>(std::move(now.plan));
         if (m_options.shards > 1) {
             m_shardRunCount = runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
-            m_totalWork = double(m_shardRunCount);
         }
     }
     GOSSIP_TRY(loadRowsAndQueueRuns(first));
@@ -357,7 +346,6 @@ void Experiment::Impl::recordResult(std::size_t run, const Summary& summary)
         const Lock lock(m_mutex);
         m_active.erase(run);
         m_rows[run] = **row;
-        m_workDone += workOf(*all, all->runs[run]);
         ++m_ended;
     }
     writeResults();
@@ -383,7 +371,7 @@ ExperimentOutcome Experiment::Impl::outcome() const
     ExperimentOutcome now;
     now.rows = rows();
     now.plan = *plan();  // Read second, so that it has every run of the rows.
-    now.isComplete = sweep::isComplete(now.plan, now.rows);
+    now.isComplete = now.rows.size() == now.plan.totalRuns;
     const Lock lock(m_mutex);
     now.problems = m_problems;
     now.failure = m_failure;
@@ -404,15 +392,17 @@ ExperimentProgress Experiment::Impl::progress() const
     ExperimentProgress now;
     now.ended = m_ended;
     now.total = m_shardRunCount;
-    double done = m_workDone;
+    auto done = double(m_ended);
     for (const auto& [run, active] : m_active) {
         now.active.push_back(active);
-        done += active.progress * workOf(*m_plan, m_plan->runs[run]);
+        done += active.progress;
     }
-    now.fraction = m_totalWork > 0.0 ? std::min(1.0, (m_earlierWork + done) / m_totalWork) : 1.0;
+    const auto total = double(m_shardRunCount);
+    now.fraction = total > 0.0 ? std::min(1.0, done / total) : 1.0;
+    const double doneSinceStart = done - double(m_endedBeforeResume);
     const std::chrono::duration<double> passed = (m_isPaused ? m_pausedAt : Steady::now()) - m_began;
-    if (passed.count() > kMinEstimateDelayS && done > 0.0) {
-        now.secondsLeft = passed.count() * std::max(0.0, m_totalWork - m_earlierWork - done) / done;
+    if (passed.count() > kMinEstimateDelayS && doneSinceStart > 0.0) {
+        now.secondsLeft = passed.count() * std::max(0.0, total - done) / doneSinceStart;
     }
     return now;
 }

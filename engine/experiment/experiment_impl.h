@@ -86,10 +86,8 @@ struct Experiment::Impl {
     std::vector<ExperimentProblem> m_problems GOSSIP_GUARDED_BY(m_mutex);
     std::optional<Error> m_failure GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_shardRunCount GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;     // Number of this shard's runs that have ended.
-    double m_workDone GOSSIP_GUARDED_BY(m_mutex) = 0.0;     // In full-length runs, since this process started.
-    double m_totalWork GOSSIP_GUARDED_BY(m_mutex) = 0.0;    // Includes later rounds.
-    double m_earlierWork GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // Of the runs that ended before a resume.
+    std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of this shard's runs that have ended.
+    std::size_t m_endedBeforeResume GOSSIP_GUARDED_BY(m_mutex) = 0;
     bool m_isPaused GOSSIP_GUARDED_BY(m_mutex) = false;
     std::chrono::steady_clock::time_point m_pausedAt GOSSIP_GUARDED_BY(m_mutex);
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;

@@ -2,7 +2,6 @@
 #include <gossip/experiment/experiment_plan.h>
 
 #include "experiment/comparison.h"
-#include "experiment/halving.h"
 #include "experiment/specification.h"
 #include "experiment/specification_paths.h"
 #include "experiment/sweep_names.h"
@@ -98,8 +97,6 @@ std::vector<Setting> allSettings(const Specification& read, std::size_t protocol
         return read.listed;
     case SweepKind::random:
         return sweep::sampleSettings(read.axes, budget / (protocolCount * seeds));
-    case SweepKind::halving:
-        return sweep::sampleSettings(read.axes, sweep::initialSettingCount(read.budgetRuns, seeds) / protocolCount);
     default:
         return sweep::gridSettings(read.axes);
     }
@@ -121,14 +118,11 @@ Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
 /// Adds the runs to the plan, leaving their names empty.
 void addRuns(ExperimentPlan& plan, const std::vector<Setting>& settings)
 {
-    const bool isHalving = plan.kind == SweepKind::halving;  // The early rounds of halving use only one seed.
     const std::vector<std::string> own{""};
     for (const std::string& protocol : plan.protocols.empty() ? own : plan.protocols) {
         for (const Setting& setting : settings) {
             for (const std::uint64_t seed : plan.seeds) {
-                if (!isHalving || seed == plan.seeds.front()) {
-                    plan.runs.push_back({"", protocol, seed, setting});
-                }
+                plan.runs.push_back({"", protocol, seed, setting});
             }
         }
     }
@@ -190,36 +184,12 @@ Result<void> checkRuns(ExperimentPlan& plan, sweep::SweepRules rules)
         }
         GOSSIP_TRY(rules == sweep::SweepRules::current ? requireSameYardstick(first, document) : Result<void>());
         if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {
-            plan.duplicateRuns += plan.kind == SweepKind::halving ? 1 : plan.seeds.size();
+            plan.duplicateRuns += plan.seeds.size();
         }
         if (&run == &plan.runs.front()) {
             plan.firstScenario = std::move(*scenario);
         }
     }
-    return {};
-}
-
-/// Adds the stop limits as swept keys, because each round of halving has its own.
-Result<void> addHalvingLimits(ExperimentPlan& plan)
-{
-    const StopSpec& stop = plan.firstScenario.stop;
-    const std::vector<std::string> limits = sweep::stopLimitKeys(stop);
-    if (limits.empty()) {
-        return error(
-            GOSSIP_TEXT("stop: this scenario has no stop condition; set stop.epochs, stop.seconds or stop.steps"));
-    }
-    for (const std::string& key : plan.keys) {
-        if (key.starts_with("stop.")) {
-            return error(GOSSIP_TEXT("%1: %2 already sets this for all runs; remove one of the two"),
-                         {"keys." + key, "kind"});
-        }
-    }
-    plan.keys.insert(plan.keys.end(), limits.begin(), limits.end());
-    for (Trial& run : plan.runs) {
-        const std::vector<std::string> own = sweep::stopLimitValues(stop, run.round);
-        run.values.insert(run.values.end(), own.begin(), own.end());
-    }
-    plan.totalRuns = sweep::runsOfAllRounds(plan.runs.size(), plan.seeds.size());
     return {};
 }
 
@@ -261,7 +231,6 @@ Result<ExperimentPlan> sweep::planSweep(Specification read, SweepRules rules)
         plan.specification = resolved.dump();
     }
     plan.totalRuns = plan.runs.size();
-    GOSSIP_TRY(plan.kind == SweepKind::halving ? addHalvingLimits(plan) : Result<void>());
     for (std::size_t i = 0; i < plan.runs.size(); ++i) {
         plan.runs[i].name = sweep::runName(i, plan.totalRuns, plan.runs[i]);
     }
@@ -370,8 +339,7 @@ bool keyAppliesTo(const ExperimentPlan& plan, const std::string& protocol, const
     if (key.starts_with(kOverridesPath)) {
         return key.starts_with(std::string(kOverridesPath) + protocol + ".");
     }
-    const bool isHalvingLimit = plan.kind == SweepKind::halving && key.starts_with("stop.");
-    return !isHalvingLimit && key != "protocol.id" && !belongsToOtherProtocol(plan, key, protocol);
+    return key != "protocol.id" && !belongsToOtherProtocol(plan, key, protocol);
 }
 
 }  // namespace sweep

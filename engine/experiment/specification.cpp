@@ -216,12 +216,10 @@ private:
 
     Result<void> readBudget()
     {
-        const bool isNeeded = m_result.kind == SweepKind::random || m_result.kind == SweepKind::halving;
         const Json* given = find("budget_runs");
-        if (!isNeeded) {
-            return given == nullptr
-                       ? Result<void>()
-                       : error(GOSSIP_TEXT("budget_runs: only the kinds random and halving have a budget"));
+        if (m_result.kind != SweepKind::random) {
+            return given == nullptr ? Result<void>()
+                                    : error(GOSSIP_TEXT("budget_runs: only the kind random has a budget"));
         }
         const Result<std::int64_t> budget =
             scenario::readInteger(given == nullptr ? Json() : *given, "budget_runs", 1, double(kMaxSweepRuns));

@@ -3,7 +3,6 @@
 
 #include "core/system_info.h"
 #include "experiment/dataset_cache.h"
-#include "experiment/halving.h"
 #include "experiment/trial_directory.h"
 
 #include <gossip/run/time_left.h>
@@ -59,7 +58,8 @@ Result<Cost> measureTrialCost(const Scenario& scenario, const DatasetPtr& data, 
         left.update(update.status, Steady::now());
         share = shareDone(scenario.stop, update.status);
         timeS = update.status.timeS;
-        const bool canEstimate = left.seconds() || sweep::stopLimitKeys(scenario.stop).empty();
+        const bool canEstimate =
+            left.seconds() || (scenario.stop.epochs <= 0.0 && scenario.stop.seconds <= 0.0 && scenario.stop.steps == 0);
         if (passedS() - beganS > (canEstimate ? kTrialDurationS : kMaxTrialDurationS)) {
             running.requestStop();
         }
@@ -134,12 +134,7 @@ Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vecto
         estimate.seconds += estimate.runs.back().seconds.value_or(0.0) / parallelRuns;
         estimate.bytes += estimate.runs.back().bytes;
     }
-    if (plan.kind == SweepKind::halving) {  // Only the first round is known; scale up for the longer later rounds.
-        const double initialSettings = double(plan.runs.size());
-        estimate.seconds *=
-            sweep::workOfAllRounds(plan.runs.size(), plan.seeds.size()) / (initialSettings * sweep::roundFraction(0));
-        estimate.bytes *= double(plan.totalRuns) / initialSettings;
-    } else if (!runs.empty()) {  // The runs that follow the tuning cost about as much as those that tune.
+    if (!runs.empty()) {  // The runs that follow the tuning cost about as much as those that tune.
         const double later = double(plan.totalRuns - plan.runs.size()) / options.shards;
         const double scale = 1.0 + later / double(runs.size());
         estimate.seconds *= scale;

@@ -84,13 +84,12 @@ SettingLabelMap sweepSettingLabels(const ExperimentPlan& plan, const std::vector
 std::vector<SweepDimension> sweepDimensions(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     const std::vector<ArmResult> settings = sweepSettings(plan, rows);
-    const int newest = settings.empty() ? 0 : plan.runs[settings.front().run].round;
     std::vector<SweepDimension> dimensions;
     const auto add = [&](const std::string& key, const std::function<std::string(const Trial&)>& valueOf) {
         SweepDimension dimension{key, {}};
         std::set<std::string> seen{""};  // An empty text means that the run does not set the key.
         for (const Trial& run : plan.runs) {
-            if (run.round == newest && seen.insert(valueOf(run)).second) {
+            if (seen.insert(valueOf(run)).second) {
                 dimension.values.push_back(valueOf(run));
             }
         }

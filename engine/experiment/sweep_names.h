@@ -16,10 +16,8 @@ struct EnumNames<ExperimentKind> {
 
 template <>
 struct EnumNames<SweepKind> {
-    static constexpr std::array<std::pair<SweepKind, const char*>, 4> kAll{{{SweepKind::grid, "grid"},
-                                                                            {SweepKind::list, "list"},
-                                                                            {SweepKind::random, "random"},
-                                                                            {SweepKind::halving, "halving"}}};
+    static constexpr std::array<std::pair<SweepKind, const char*>, 3> kAll{
+        {{SweepKind::grid, "grid"}, {SweepKind::list, "list"}, {SweepKind::random, "random"}}};
 };
 
 template <>

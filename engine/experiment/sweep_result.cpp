@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/sweep_result.h>
 
-#include "experiment/halving.h"
 #include "experiment/sweep_runs.h"
 #include "experiment/trial_metrics.h"
 #include "metrics/run_state_names.h"
@@ -38,11 +37,9 @@ std::string sweptValue(const ExperimentPlan& plan, const ArmResult& setting, con
     return found == plan.keys.end() ? "" : plan.runs[setting.run].values[std::size_t(found - plan.keys.begin())];
 }
 
-/// Returns true if a setting is within the goal's limits. In a shortened round of halving, the limit on bytes sent is
-/// scaled down accordingly.
+/// Returns true if a setting is within the goal's limits.
 bool isWithinLimits(const ExperimentPlan& plan, const ArmResult& setting)
 {
-    const double share = plan.kind == SweepKind::halving ? sweep::roundFraction(plan.runs[setting.run].round) : 1.0;
     return std::all_of(sweep::kMetricColumns.begin(), sweep::kMetricColumns.end(),
                        [&](const sweep::MetricColumn& column) {
                            const auto limit = plan.goal.atMost.find(column.name);
@@ -50,8 +47,7 @@ bool isWithinLimits(const ExperimentPlan& plan, const ArmResult& setting)
                                return true;
                            }
                            const std::optional<SeedStats>& cost = setting.*column.stats;
-                           const double most = limit->second * (column.stats == &ArmResult::bytesSent ? share : 1.0);
-                           return cost && cost->count == setting.runs && cost->maximum <= most;
+                           return cost && cost->count == setting.runs && cost->maximum <= limit->second;
                        });
 }
 
@@ -59,21 +55,15 @@ bool isWithinLimits(const ExperimentPlan& plan, const ArmResult& setting)
 
 std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
-    int newest = 0;
-    for (const TrialResult& row : rows) {
-        newest = std::max(newest, plan.runs[row.run].round);
-    }
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> places;
     std::vector<sweep::RowsBySeed> groups;
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
-        if (run.round == newest) {
-            const auto [index, isNew] = places.try_emplace({run.protocol, run.values}, groups.size());
-            if (isNew) {
-                groups.emplace_back();
-            }
-            groups[index->second][run.seed] = &row;
+        const auto [index, isNew] = places.try_emplace({run.protocol, run.values}, groups.size());
+        if (isNew) {
+            groups.emplace_back();
         }
+        groups[index->second][run.seed] = &row;
     }
     std::vector<ArmResult> settings;
     for (const sweep::RowsBySeed& group : groups) {

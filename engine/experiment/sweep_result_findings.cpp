@@ -184,11 +184,6 @@ SweepFindings sweepFindings(const ExperimentPlan& plan, const std::vector<TrialR
                                {translatable(describeKey(plan.keys[key]).label)}});
         }
     }
-    if (plan.kind == SweepKind::halving && rows.size() == plan.totalRuns) {
-        caveats.push_back(
-            {GOSSIP_TEXT("Of %1 settings, the best %2 ran to the end."),
-             {std::to_string(std::ranges::count(plan.runs, 0, &Trial::round)), std::to_string(settings.size())}});
-    }
     addSettingRemarks(caveats, ranking::describeWarnings(arms));
     addSettingRemarks(caveats, ranking::describeMisses(arms, scenario));
     if (scenario.effectiveTargetAccuracy() > 0.0 &&

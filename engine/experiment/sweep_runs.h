@@ -32,8 +32,7 @@ std::string formatKeyValue(const std::string& key, const std::string& json);
 /// Returns the name of a run's setting as used in findings, such as "gosgd (protocol.probability 0.02)".
 std::string settingName(const ExperimentPlan& plan, const Trial& run);
 
-/// Returns true if the swept \p key affects \p protocol. False also for `protocol.id` and for the stop limits that
-/// successive halving sets.
+/// Returns true if the swept \p key affects \p protocol. False also for `protocol.id`.
 bool keyAppliesTo(const ExperimentPlan& plan, const std::string& protocol, const std::string& key);
 
 /// The metric that is shown for a measure. `sign` is 1 if smaller values are better and -1 if larger ones are.

@@ -47,15 +47,6 @@ std::vector<std::string> seedTextsOf(const ExperimentPlan& plan)
     return seeds;
 }
 
-/// Returns all swept parameters and values. For successive halving, these are those of the first round.
-std::vector<SweepDimension> allDifferences(const SweepReportData& view)
-{
-    std::vector<TrialResult> first;
-    std::copy_if(view.sweep.rows.begin(), view.sweep.rows.end(), std::back_inserter(first),
-                 [&view](const TrialResult& row) { return view.plan().runs[row.run].round == 0; });
-    return sweepDimensions(view.plan(), first);
-}
-
 /// Returns the table row for a constraint of the sweep, identified by its column in sweep.csv.
 Table::Row limitRow(const std::string& column, double most)
 {
@@ -73,9 +64,8 @@ Table::Row limitRow(const std::string& column, double most)
 
 std::size_t SweepReportData::settingCount() const
 {
-    return std::size_t(std::count_if(plan().runs.begin(), plan().runs.end(), [this](const Trial& each) {
-        return each.round == 0 && each.seed == plan().seeds.front();
-    }));
+    return std::size_t(std::count_if(plan().runs.begin(), plan().runs.end(),
+                                     [this](const Trial& each) { return each.seed == plan().seeds.front(); }));
 }
 
 LocalizedText SweepReportData::nameOf(std::size_t settingIndex) const
@@ -236,7 +226,7 @@ std::vector<KeyMetric> factsOf(const SweepReportData& view)
 std::vector<Table::Row> sweptParameterRows(const SweepReportData& view)
 {
     std::vector<Table::Row> rows;
-    for (const SweepDimension& difference : allDifferences(view)) {
+    for (const SweepDimension& difference : view.differences) {
         rows.push_back(
             {{keyLabel(difference.key), formatValueList(difference.key, difference.values, !difference.numbers.empty()),
               verbatim(difference.key)}});

@@ -1294,10 +1294,6 @@
         <translation>%1は評価方法を決める設定のため、実行ごとには変更できません。シナリオで設定してください</translation>
     </message>
     <message>
-        <source>budget_runs: only the kinds random and halving have a budget</source>
-        <translation>budget_runs：kindがrandomまたはhalvingの場合のみ指定できます</translation>
-    </message>
-    <message>
         <source>%1 holds an experiment with other settings; choose another folder</source>
         <translation>%1には設定の異なる結果が保存されています。別のフォルダーを選択してください</translation>
     </message>
@@ -1312,10 +1308,6 @@
     <message>
         <source>With %1: %2</source>
         <translation>%1の場合：%2</translation>
-    </message>
-    <message>
-        <source>Of %1 settings, the best %2 ran to the end.</source>
-        <translation>%1通りの設定のうち、上位%2通りを最後まで実行しました。</translation>
     </message>
     <message>
         <source>Page %1 of %2</source>
@@ -3474,16 +3466,8 @@
         <translation>workers：実時間で並列実行すると、時間を正しく測定できません。1件ずつ実行するか、clockをsimulatedにしてください</translation>
     </message>
     <message>
-        <source>Successive halving needs all results of a round before it starts the next, so it cannot be divided into shards; use more parallel jobs instead</source>
-        <translation>逐次半減法は各ラウンドの全結果から次の候補を選ぶため、分割できません。並列実行数を増やしてください</translation>
-    </message>
-    <message>
         <source>%1 has no experiment.json; choose the folder of a comparison, a sweep or a study.</source>
         <translation>%1にexperiment.jsonがありません。比較、パラメータ探索、導入評価のいずれかの結果フォルダーを選択してください。</translation>
-    </message>
-    <message>
-        <source>stop: this scenario has no stop condition; set stop.epochs, stop.seconds or stop.steps</source>
-        <translation>stop：終了条件がありません。stop.epochs、stop.seconds、stop.stepsのいずれかを設定してください</translation>
     </message>
     <message>
         <source>%1: %2 already sets this for all runs; remove one of the two</source>
@@ -7361,6 +7345,10 @@
         <source>The command below reproduces the study. The files that it names are in the study&apos;s folder.</source>
         <translation>次のコマンドで再現できます。コマンドに含まれるファイルは、導入評価の結果フォルダーにあります。</translation>
     </message>
+    <message>
+        <source>budget_runs: only the kind random has a budget</source>
+        <translation>budget_runs：kindがrandomの場合のみ指定できます</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -8883,7 +8871,7 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     </message>
     <message>
         <source>Switches between comparing protocols and viewing finished runs side by side.</source>
-        <translation>方式の比較と、完了した実行の比較を切り替えます。</translation>
+        <translation>方式の比較と、終了した実行の比較を切り替えます。</translation>
     </message>
 </context>
 <context>

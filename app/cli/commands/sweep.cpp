@@ -91,7 +91,6 @@ Grid search and random search:
     "keys": {"protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}}}
 
 )"
-    "With \"halving\" instead of \"random\", only the best settings run to the end (successive halving). "
     "The objective is time_to_target (the default), bytes_to_target or accuracy, with optional limits:\n"
     "  \"goal\": {\"best\": \"accuracy\", \"at_most\": {\"bytes_sent\": 1e9}}\n"
     "Without a target accuracy, the most accurate setting wins. \"keep\": \"figures\" keeps only the summary of each "

@@ -16,7 +16,7 @@ const std::vector<std::string> kValid = {
        "goal": {"best": "accuracy", "at_most": {"bytes_sent": 1e9}}, "keep": "figures")",
     R"("kind": "list", "runs": [{"protocol.id": "gosgd", "protocol.probability": 0.01}, {"protocol.id": "easgd", "protocol.tau": 9}])",
     R"("kind": "random", "budget_runs": 9, "keys": {"protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}, "dataset.path": ["a", "b"]})",
-    R"("kind": "halving", "budget_runs": 9, "seeds": [3, 4], "keys": {"training.learning_rate": {"from": 0.01, "to": 1, "scale": "log"}})"};
+    R"("kind": "random", "budget_runs": 9, "seeds": [3, 4], "keys": {"training.learning_rate": {"from": 0.01, "to": 1, "scale": "log"}})"};
 
 /// Checks the invariants that hold for any input. Returns the violated one, or an empty string.
 std::string whatIsWrong(const Result<ExperimentPlan>& plan)

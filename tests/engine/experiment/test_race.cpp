@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/halving.h"
+#include "experiment/comparison.h"
 #include "tests/support/race_lanes.h"
 
 #include <gossip/core/format.h>
@@ -502,7 +502,7 @@ void TestRace::tuningChoosesOnValidationDataAndLosersDoNotCount()
 
     std::vector<TrialResult> rows;
     for (const double validationScore : {0.6, 0.9, 0.5, 0.8, 0.7, 0.5, 0.7, 0.7, 0.5}) {
-        QVERIFY(!sweep::addRound(plan, rows));
+        QVERIFY(!sweep::addTunedRound(plan, rows));
         QCOMPARE(chosenTrials(plan, rows)[0].runs, std::vector<std::size_t>{0});
         // The test score points the other way.
         rows.push_back(ended(plan.runs[rows.size()].protocol, 1, 0, 0, 1.0 - validationScore));
@@ -516,13 +516,13 @@ void TestRace::tuningChoosesOnValidationDataAndLosersDoNotCount()
     QCOMPARE(race.standings[0].accuracy->mean, 1.0 - 0.8);
     QCOMPARE(race.standings[0].settings.at(0).value, std::string("0.03"));
     QCOMPARE(race.standings[1].diverged, 0);
-    QVERIFY(sweep::addRound(plan, rows));
+    QVERIFY(sweep::addTunedRound(plan, rows));
     QCOMPARE(plan.runs.size(), plan.totalRuns);
     QCOMPARE(plan.runs[9].name, std::string("gosgd-2-lr0.03"));
     QCOMPARE(plan.runs[10].name, std::string("easgd-2-lr0.03"));
     QCOMPARE(plan.runs[14].name, std::string("isolated-3-lr0.1"));
     QCOMPARE(chosenTrials(plan, rows)[1].runs, (std::vector<std::size_t>{4, 10, 13}));
-    QVERIFY(!sweep::addRound(plan, rows));
+    QVERIFY(!sweep::addTunedRound(plan, rows));
 }
 
 void TestRace::anInterruptedRaceComparesEqualSeeds()

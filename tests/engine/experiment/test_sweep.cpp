@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-#include "experiment/halving.h"
 #include "experiment/sobol.h"
 #include "experiment/specification.h"
 #include "experiment/trial_directory.h"
@@ -88,7 +87,6 @@ private Q_SLOTS:
     void aBestValueAtTheEdgeOfTheRangeIsReported();
     void limitsLeaveOutWhatExceedsThem();
     void theParetoFrontHasTheUndominatedSettings();
-    void halvingPromotesTheBestThird();
     void withoutATargetTheMostAccurateSettingIsBest();
 };
 
@@ -230,8 +228,7 @@ void TestSweep::refusals_data()
     row("unknown scenario", R"({"scenario": "large"})", "There is no scenario large");
     row("bad scenario", R"({"scenario": {"stop": {"epochs": -1}}})", "stop.epochs: -1 is out of range");
     row("version", smallSweep(R"("schema_version": 2)"), "schema_version: 2 is not valid; it must be one of 1");
-    row("kind", smallSweep(R"("kind": "all")"),
-        "kind: \"all\" is not valid; it must be one of grid, list, random, halving");
+    row("kind", smallSweep(R"("kind": "all")"), "kind: \"all\" is not valid; it must be one of grid, list, random");
     row("protocol", smallSweep(R"("protocols": ["gosgd", "x"])"),
         "protocols[1]: \"x\" is not valid; it must be one of gosgd");
     row("protocol twice", smallSweep(R"("protocols": ["gosgd", "gosgd"])"), "protocols[1]: \"gosgd\" is listed twice");
@@ -271,7 +268,7 @@ void TestSweep::refusals_data()
     row("small budget",
         smallSweep(std::string(R"("kind": "random", "budget_runs": 2, "seeds": [1, 2, 3], )") + kProbabilityKeys),
         "budget_runs: 2 is too small for this many protocols and seeds");
-    row("budget of a grid", smallSweep(R"("budget_runs": 2)"), "budget_runs: only the kinds random and halving");
+    row("budget of a grid", smallSweep(R"("budget_runs": 2)"), "budget_runs: only the kind random");
     row("nothing to sweep", smallSweep(R"("kind": "random", "budget_runs": 2)"), "keys: there is nothing to sweep");
     row("goal", smallSweep(R"("goal": {"best": "price"})"),
         "goal.best: \"price\" is not valid; it must be one of time_to_target");
@@ -284,8 +281,6 @@ void TestSweep::refusals_data()
     row("other metrics", smallSweep(R"("keys": {"evaluation.metric": ["accuracy", "balanced_accuracy"]})"),
         "evaluation.metric decides");
     row("other test sets", smallSweep(R"("keys": {"dataset.split.seed": [1, 2]})"), "dataset.split decides");
-    row("rounds", smallSweep(R"("kind": "halving", "budget_runs": 9, "keys": {"stop.steps": [10, 20]})"),
-        "keys.stop.steps: kind already sets this for all runs");
 }
 
 void TestSweep::refusals()
@@ -478,16 +473,6 @@ void TestSweep::settingsAreChosenOnTheValidationSet()
     hasSentence(sentences(plan, rows),
                 "gosgd (protocol.probability 0.2), chosen on the validation set, scores 80 % ± 0 % on the test set.");
     QVERIFY(!mentions(sentences(plan, rows), "optimistic"));
-
-    ExperimentPlan halving = planOf(smallSweep(R"("kind": "halving", "budget_runs": 3, "keys": {
-        "protocol.probability": {"from": 0.01, "to": 1}})",
-                                               smallWithoutTarget()));
-    std::vector<TrialResult> firstRound;
-    for (std::size_t i = 0; i < halving.runs.size(); ++i) {
-        firstRound.emplace_back(rowOf(i, 0, 1, 0.01 * double(i))).validationScore = 0.9 - 0.01 * double(i);
-    }
-    QVERIFY(sweep::addRound(halving, firstRound));
-    QCOMPARE(halving.runs[firstRound.size()].values[0], halving.runs[0].values[0]);
 }
 
 void TestSweep::otherDataOrTargetsHaveNoWinner()
@@ -561,42 +546,6 @@ void TestSweep::theParetoFrontHasTheUndominatedSettings()
                                         rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // A tie is not dominated.
                                         rowOf(5, 0, 0, 0.9)};
     QCOMPARE(sweepParetoFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
-}
-
-void TestSweep::halvingPromotesTheBestThird()
-{
-    ExperimentPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 5, "seeds": [1, 2, 3], "keys": {
-        "protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}})"));
-    QCOMPARE(plan.runs.size(), std::size_t(9));  // The budget of 5 is 9/9 + 3/3 + 3 full runs.
-    QCOMPARE(plan.totalRuns, std::size_t(15));
-    QCOMPARE(plan.keys, (Texts{"protocol.probability", "stop.steps"}));
-    QCOMPARE(trialScenario(plan, plan.runs[0])->stop.steps, std::uint64_t(23));
-    std::vector<TrialResult> rows;
-    for (std::size_t i = 0; i < 9; ++i) {
-        rows.push_back(rowOf(i, i == 4 ? 1.0 : 0.0, 1, 0.01 * double(i)));
-    }
-    QVERIFY(sweep::addRound(plan, rows));
-    QCOMPARE(plan.runs.size(), std::size_t(12));  // Ranked by target, then accuracy.
-    QCOMPARE(plan.runs[9].values[0], plan.runs[4].values[0]);
-    QCOMPARE(plan.runs[10].values[0], plan.runs[7].values[0]);
-    QCOMPARE(plan.runs[11].values[0], plan.runs[8].values[0]);
-    QCOMPARE(plan.runs[9].name, std::string("10-gosgd-1"));
-    for (std::size_t i = 9; i < 12; ++i) {
-        rows.push_back(rowOf(i, double(20 - i), 1, 0.9));
-    }
-    QVERIFY(sweep::addRound(plan, rows));
-    QCOMPARE(plan.runs.size(), std::size_t(15));
-    QCOMPARE(plan.runs[14].values[0], plan.runs[8].values[0]);
-    QCOMPARE(plan.runs[14].seed, std::uint64_t(3));
-    QCOMPARE(trialScenario(plan, plan.runs[14])->stop.steps, std::uint64_t(200));
-    QVERIFY(!sweep::addRound(plan, rows));
-    QVERIFY(!mentions(sentences(plan, rows), "ran to the end"));
-    QVERIFY(sentences(plan, rows)[0].starts_with("Time to target (50 %): from 9.00 s for gosgd (protocol.probability " +
-                                                 plan.runs[8].values[0]));
-    for (std::size_t i = 12; i < 15; ++i) {
-        rows.push_back(rowOf(i, 9.0, 1, 0.9));
-    }
-    hasSentence(sentences(plan, rows), "Of 9 settings, the best 1 ran to the end.");
 }
 
 void TestSweep::withoutATargetTheMostAccurateSettingIsBest()

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/sweep_runs.h"
 #include "experiment/trial_directory.h"
 #include "tests/support/run_files.h"
 #include "tests/support/sweeps.h"
@@ -56,8 +55,6 @@ private Q_SLOTS:
     void otherRunsAndSpecificationsAreRefused();
     void runsOnChangedDataAreRefused();
     void anInvalidRunIsReportedAndTheOthersContinue();
-    void halvingIsTheSameAfterAStop();
-    void halvingFindsWhatTheWholeGridHas();
     void anEstimateNamesEveryRun();
 
 private:
@@ -283,53 +280,6 @@ void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()
     QCOMPARE(outcome.problems.front().name, std::string("2-gosgd-1"));
     QVERIFY(!outcome.isComplete);
     QVERIFY(!outcome.failure);
-}
-
-void TestSweepRuns::halvingIsTheSameAfterAStop()
-{
-    const ExperimentPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 4, "seeds": [1, 2],
-        "goal": {"best": "accuracy"}, "keys": {"training.learning_rate": {"from": 0.0001, "to": 0.1, "scale": "log"}})"));
-    const ExperimentOutcome whole = run(plan, {.workers = 2, .threads = 2}, "halved");
-    QVERIFY(whole.isComplete);
-    QCOMPARE(whole.rows.size(), plan.totalRuns);
-    for (bool isComplete = false; !isComplete;) {
-        // Reads the folder, because the sweep loads the rows of later rounds only after it has started. Counting those
-        // would stop it before it has done anything.
-        const Result<ExperimentOutcome> there = readExperimentFolder(at("again"));
-        const std::size_t before = there ? there->rows.size() : 0;
-        const Result<std::unique_ptr<Experiment>> sweep =
-            Experiment::start(plan, load, {.folder = at("again"), .resume = true});
-        QVERIFY(sweep);
-        QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before + 3);
-        (*sweep)->requestStop();
-        isComplete = (*sweep)->wait().isComplete;
-    }
-    QCOMPARE(table("again"), table("halved"));
-    QCOMPARE(readExperimentFolder(at("again"))->rows.size(), plan.totalRuns);
-}
-
-void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
-{
-    const std::string scenario = R"({"dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "workers": {"count": 4},
-        "protocol": {"probability": 0.2}, "training": {"batch": 8}, "stop": {"steps": 450},
-        "evaluation": {"every_s": 0.2, "samples": 200, "worker_samples": 20}})";
-    const std::string rates =
-        R"("keys": {"training.learning_rate": [0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 10]},
-        "seeds": [1, 2], "goal": {"best": "accuracy"})";
-    const ExperimentOutcome grid = run(planOf(smallSweep(rates, scenario)), {}, "grid");
-    const ExperimentOutcome halving =
-        run(planOf(smallSweep(rates + R"(, "kind": "halving", "budget_runs": 4)", scenario)), {}, "found");
-    QVERIFY(grid.isComplete);
-    QVERIFY(halving.isComplete);
-    const auto best = [](const ExperimentOutcome& outcome) {
-        const std::vector<ArmResult> settings = sweepSettings(outcome.plan, outcome.rows);
-        return settings[sweep::rankSettings(outcome.plan, settings, outcome.plan.goal.best).front()];
-    };
-    const ArmResult found = best(halving);
-    const ArmResult wanted = best(grid);
-    QVERIFY2(found.accuracy->maximum >= wanted.accuracy->minimum,
-             qPrintable(QStringLiteral("%1 instead of %2").arg(found.accuracy->mean).arg(wanted.accuracy->mean)));
-    QVERIFY(wanted.accuracy->mean > 0.6);  // The search space has a good setting.
 }
 
 void TestSweepRuns::anEstimateNamesEveryRun()

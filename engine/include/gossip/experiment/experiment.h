@@ -85,7 +85,7 @@ public:
     [[nodiscard]] ExperimentProgress progress() const;
     /// Returns the rows of the runs that have ended so far, in the order of the plan.
     [[nodiscard]] std::vector<TrialResult> rows() const;
-    /// Returns the current plan. With halving or tuning it grows with each round.
+    /// Returns the current plan. With tuning it grows with each round.
     [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const;
     [[nodiscard]] bool hasEnded() const;
     /// Blocks until the experiment has ended and all files are written.
@@ -129,7 +129,7 @@ struct SweepEstimate {
 };
 
 /// Estimates the cost of the given runs. Blocks for one or two seconds for each of up to twelve settings.
-/// \param runs  Indices into ExperimentPlan::runs. With successive halving, all runs of the first round.
+/// \param runs  Indices into ExperimentPlan::runs.
 /// \param progress  Receives the fraction of settings tried so far. Returning false skips the remaining trials.
 Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
                                     const DataLoader& load, const ExperimentOptions& options,

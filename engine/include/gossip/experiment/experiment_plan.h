@@ -25,10 +25,9 @@ enum class ExperimentKind { race, sweep, study };
 
 /// How a sweep chooses its settings.
 enum class SweepKind {
-    grid,    ///< Every combination of the keys' values.
-    list,    ///< Explicitly listed settings, so that related keys can change together.
-    random,  ///< Quasi-random points that cover the keys' ranges evenly.
-    halving  ///< Successive halving: many settings run briefly, the best third run longer, and so on.
+    grid,   ///< Every combination of the keys' values.
+    list,   ///< Explicitly listed settings, so that related keys can change together.
+    random  ///< Quasi-random points that cover the keys' ranges evenly.
 };
 
 /// The measure by which settings are ranked.
@@ -48,7 +47,7 @@ struct Trial {
     std::uint64_t seed = 0;
     /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
     std::vector<std::string> values;
-    int round = 0;  ///< Counted from 0. With halving or tuning, a round depends on the results of the one before.
+    int round = 0;  ///< Counted from 0. With tuning, the second round depends on the results of the first.
 };
 
 /// All runs of an experiment and what they have in common.

@@ -36,8 +36,7 @@ struct SweepDimension {
     /// For each entry of sweepSettings(), the index of its value in `values`, or -1 if it has none.
     std::vector<int> valueIndices = {};
 };
-/// Returns the dimensions in the order of the plan's keys, with the protocol last. With halving, only the round that
-/// sweepSettings() uses is considered.
+/// Returns the dimensions in the order of the plan's keys, with the protocol last.
 std::vector<SweepDimension> sweepDimensions(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip

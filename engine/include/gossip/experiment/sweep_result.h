@@ -14,8 +14,7 @@
 /// The conclusions that are drawn from a sweep's runs.
 namespace gossip {
 
-/// Aggregates the rows by setting, in the order of the plan. With halving, only the newest round is included, because
-/// earlier rounds ran for a shorter time.
+/// Aggregates the rows by setting, in the order of the plan.
 std::vector<ArmResult> sweepSettings(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// The conclusions of a sweep as sentences for users.
