@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/axes.h"
 
-#include "experiment/sobol.h"
 #include "scenario/scenario_document.h"
 #include "scenario/simple_values.h"
 
 #include <gossip/core/format.h>
+#include <gossip/core/philox.h>
 #include <gossip/core/utf8.h>
 #include <gossip/scenario/key_labels.h>
 
@@ -18,6 +18,7 @@ namespace gossip::sweep {
 
 namespace {
 
+constexpr std::size_t kMaxAxes = 12;
 constexpr std::size_t kMaxAxisValues = 1000;
 constexpr double kMaxAxisMagnitude = 1e15;
 
@@ -110,9 +111,8 @@ std::string Axis::at(double fraction) const
 Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path)
 {
     GOSSIP_TRY(scenario::requireObject(json, path));
-    if (json.size() > Sobol::kMaxDimensions) {
-        return error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"),
-                     {path, std::to_string(Sobol::kMaxDimensions)});
+    if (json.size() > kMaxAxes) {
+        return error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"), {path, std::to_string(kMaxAxes)});
     }
     std::vector<Axis> axes;
     for (const auto& [key, value] : json.items()) {
@@ -158,14 +158,14 @@ std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t c
         return gridSettings(axes);
     }
     constexpr std::size_t kTries = 20;  // Attempts per setting; narrow integer ranges yield duplicates.
-    Sobol points(axes.size());
+    // The seed is fixed, because the plan is made again whenever the sweep is resumed or read.
+    RandomStream random(0, RandomPurpose::search, 0);
     std::set<Setting> seen;
     std::vector<Setting> settings;
     for (std::size_t i = 0; i < kTries * count && settings.size() < count; ++i) {
-        const std::vector<double> point = points.next();
         Setting setting;
-        for (std::size_t d = 0; d < axes.size(); ++d) {
-            setting.push_back(axes[d].at(point[d]));
+        for (const Axis& axis : axes) {
+            setting.push_back(axis.at(random.uniform()));
         }
         if (seen.insert(setting).second) {
             settings.push_back(std::move(setting));

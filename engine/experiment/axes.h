@@ -48,8 +48,7 @@ Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path);
 std::optional<double> gridSize(const std::vector<Axis>& axes);
 /// Returns all settings of the grid. The last axis varies fastest.
 std::vector<Setting> gridSettings(const std::vector<Axis>& axes);
-/// Returns up to \p count distinct settings that cover the space evenly (Sobol sequence), or the whole grid if it has
-/// no more than \p count settings.
+/// Returns up to \p count distinct random settings, or the whole grid if it has no more than that.
 std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count);
 
 }  // namespace gossip::sweep

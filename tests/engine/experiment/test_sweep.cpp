@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-#include "experiment/sobol.h"
 #include "experiment/specification.h"
 #include "experiment/trial_directory.h"
 #include "tests/support/sweeps.h"
@@ -68,7 +67,6 @@ private Q_SLOTS:
     void tiedKeysChangeTogether();
     void aSweptKeyTakesPrecedenceOverProtocolOverrides();
     void rangesAreEvenAndKeepToWholeNumbers();
-    void sobolsFirstPointsAreTheKnownOnes();
     void randomSettingsDifferAndFillTheRange();
     void refusals_data();
     void refusals();
@@ -172,42 +170,20 @@ void TestSweep::rangesAreEvenAndKeepToWholeNumbers()
     QCOMPARE(values(R"("training.batch": {"from": 1, "to": 4, "count": 7})"), (Texts{"1", "2", "3", "4"}));
 }
 
-void TestSweep::sobolsFirstPointsAreTheKnownOnes()
-{
-    // The points after the origin that Joe and Kuo's reference program prints for three dimensions.
-    const std::vector<std::vector<double>> known{{0.5, 0.5, 0.5},       {0.75, 0.25, 0.25},      {0.25, 0.75, 0.75},
-                                                 {0.375, 0.375, 0.625}, {0.875, 0.875, 0.125},   {0.625, 0.125, 0.875},
-                                                 {0.125, 0.625, 0.375}, {0.1875, 0.3125, 0.9375}};
-    sweep::Sobol points(3);
-    for (const std::vector<double>& point : known) {
-        QCOMPARE(points.next(), point);
-    }
-    // In every dimension, each of 64 equal intervals holds exactly one of the first 64 points. The origin is skipped.
-    sweep::Sobol many(sweep::Sobol::kMaxDimensions);
-    std::vector<std::set<int>> places(sweep::Sobol::kMaxDimensions, {0});
-    for (int i = 1; i < 64; ++i) {
-        const std::vector<double> point = many.next();
-        for (std::size_t d = 0; d < point.size(); ++d) {
-            places[d].insert(int(64.0 * point[d]));
-        }
-    }
-    QVERIFY(std::all_of(places.begin(), places.end(), [](const auto& taken) { return taken.size() == 64; }));
-}
-
 void TestSweep::randomSettingsDifferAndFillTheRange()
 {
-    const ExperimentPlan plan = planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "seeds": [1, 2], "keys": {
+    const ExperimentPlan plan = planOf(smallSweep(R"("kind": "random", "budget_runs": 400, "seeds": [1, 2], "keys": {
         "protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}, "training.batch": [8, 16]})"));
-    QCOMPARE(plan.runs.size(), std::size_t(20));
+    QCOMPARE(plan.runs.size(), std::size_t(400));
     std::set<Texts> settings;
     int small = 0;
     for (const Trial& run : plan.runs) {
         settings.insert(run.values);
         small += std::stod(run.values[0]) < 0.0316 ? 1 : 0;
     }
-    QCOMPARE(settings.size(), std::size_t(10));
-    QVERIFY(small >= 8);
-    QVERIFY(small <= 12);  // About half lie below the logarithmic midpoint.
+    QCOMPARE(settings.size(), std::size_t(200));
+    QVERIFY(small >= 160);
+    QVERIFY(small <= 240);  // About half lie below the logarithmic midpoint.
     const ExperimentPlan few =
         planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "keys": {"training.batch": [8, 16]})"));
     QCOMPARE(few.runs.size(), std::size_t(2));  // Only two distinct settings exist.

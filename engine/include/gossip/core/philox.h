@@ -24,7 +24,8 @@ enum class RandomPurpose : std::uint32_t {
     topology,
     speed,
     matching,
-    fragments
+    fragments,
+    search
 };
 
 /// Counter-based generator Philox4x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC 2011).

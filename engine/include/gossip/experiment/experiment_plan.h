@@ -27,7 +27,7 @@ enum class ExperimentKind { race, sweep, study };
 enum class SweepKind {
     grid,   ///< Every combination of the keys' values.
     list,   ///< Explicitly listed settings, so that related keys can change together.
-    random  ///< Quasi-random points that cover the keys' ranges evenly.
+    random  ///< Random points in the keys' ranges.
 };
 
 /// The measure by which settings are ranked.
