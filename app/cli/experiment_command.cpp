@@ -107,38 +107,15 @@ void parseShard(const std::string& text, ExperimentOptions& options)
     options.shards = int(*shards);
 }
 
-/// Returns the indices of the runs that this invocation would execute.
-std::vector<std::size_t> runsToDo(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
-                                  const ExperimentArguments& arguments)
+/// Lists the runs that this invocation would execute. Returns the exit code.
+int printPlannedRuns(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
+                     const ExperimentArguments& arguments)
 {
     std::vector<std::size_t> runs = runsOfShard(plan, arguments.options.shard, arguments.options.shards);
     std::erase_if(runs, [&](std::size_t run) {
         return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
-    return runs;
-}
-
-int printEstimate(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
-                  const ExperimentArguments& arguments, const DataLoader& load)
-{
-    installSignalHandlers();  // Not earlier; see runCommand().
-    const std::vector<std::size_t> runs = runsToDo(plan, ended, arguments);
-    StatusLine status(isStderrTerminal());
-    const auto progress = [&](double share) {
-        if (!arguments.quiet && status.onTerminal()) {
-            status.show("Estimating: " + formatPercent(share));
-        }
-        return !stopRequested();
-    };
-    const Result<SweepEstimate> estimate = estimateSweep(plan, runs, load, arguments.options, progress);
-    status.clear();
-    if (!estimate) {
-        return printDiagnostic(estimate.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
-    }
-    if (stopRequested()) {  // The settings that were not tried would appear with a wrong cost.
-        return printDiagnostic("The dry run was stopped before the estimate was complete", kExitFailed);
-    }
-    return printOutput(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
+    return printOutput(arguments.json ? plannedRunsJson(plan, runs) : plannedRunsText(plan, runs));
 }
 
 }  // namespace
@@ -149,7 +126,7 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
     ExperimentOptions& options = arguments.options;
     addOutOption(command, options.folder,
                  "Output folder, new or empty (default: runs/<name>-" + command.get_name() + "-<time>)");
-    command.add_flag("--dry-run", arguments.dryRun, "List the runs with their estimated time and disk space, and exit");
+    command.add_flag("--dry-run", arguments.dryRun, "List the runs and exit");
     command.add_flag("--resume", options.resume,
                      "Keep the finished runs in the folder and resume the others from their checkpoints");
     addNumberOption(
@@ -218,7 +195,7 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
                   const OutcomePrinter& print)
 {
     if (arguments.dryRun) {
-        return printEstimate(plan, {}, arguments, load);
+        return printPlannedRuns(plan, {}, arguments);
     }
     ExperimentOptions options = arguments.options;
     if (options.resume && options.folder.empty()) {
@@ -269,7 +246,7 @@ int revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& argu
                       const OutcomePrinter& print)
 {
     if (arguments.dryRun) {
-        return printEstimate(outcome.plan, outcome.rows, arguments, load);
+        return printPlannedRuns(outcome.plan, outcome.rows, arguments);
     }
     return arguments.options.resume ? runExperiment(std::move(outcome.plan), arguments, load, print)
                                     : print(outcome, arguments.options.folder);

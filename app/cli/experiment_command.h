@@ -39,13 +39,13 @@ Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKi
 using OutcomePrinter = std::function<int(const ExperimentOutcome& outcome, const std::string& folder)>;
 
 /// Runs an experiment until it ends or the user presses Ctrl-C, shows its progress on stderr, and then calls \p print.
-/// A dry run only prints the runs and their estimated cost.
+/// A dry run only lists the runs.
 /// \return The exit code: kExitBadInput if it could not start, and kExitFailed if a run could not be executed, the
 /// results could not be written or all runs diverged. A single diverging run is a valid result.
 int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
                   const OutcomePrinter& print);
 
-/// Handles an experiment from openExperiment(): prints it, resumes it, or estimates its remaining runs, as \p arguments
+/// Handles an experiment from openExperiment(): prints it, resumes it, or lists its remaining runs, as \p arguments
 /// say. Returns the exit code.
 int revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,
                       const OutcomePrinter& print);

@@ -80,14 +80,6 @@ std::string sweepTable(const ExperimentOutcome& outcome)
     return text + (hasSpread ? "Mean over seeds ± 95 % confidence interval.\n" : "");
 }
 
-std::string timeText(const SweepEstimate::Cost& cost)
-{
-    if (!cost.seconds) {
-        return "until the target";
-    }
-    return *cost.seconds < 9.95 ? formatFixed(*cost.seconds, 1) + " s" : formatDuration(*cost.seconds);
-}
-
 }  // namespace
 
 std::string sweepText(const ExperimentOutcome& outcome, const std::string& folder)
@@ -108,40 +100,27 @@ std::string sweepText(const ExperimentOutcome& outcome, const std::string& folde
     return text + "Results in " + folder + "\n";
 }
 
-std::string estimateText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
-                         const SweepEstimate& estimate)
+std::string plannedRunsText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs)
 {
-    std::vector<TableRow> rows;
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        const Trial& run = plan.runs[runs[i]];
-        rows.push_back({run.name + "  " + sweepSettingText(plan, run), timeText(estimate.runs[i]),
-                        formatBytes(estimate.runs[i].bytes)});
+    std::string text;
+    for (const std::size_t run : runs) {
+        const std::string setting = sweepSettingText(plan, plan.runs[run]);
+        text += plan.runs[run].name + (setting.empty() ? "" : "  " + setting) + "\n";
     }
     const std::size_t later = plan.totalRuns - plan.runs.size();
-    return tableText(rows) + (later > 0 ? "and " + std::to_string(later) + " more runs with the best settings\n" : "") +
-           std::to_string(runs.size() + later) + " runs, about " + formatDuration(estimate.seconds) + " and " +
-           formatBytes(estimate.bytes) + ". Estimated from brief trials of " + std::to_string(estimate.tried) + " of " +
-           std::to_string(estimate.settings) + " settings on this PC.\n" +
-           (plan.firstScenario.effectiveTargetAccuracy() > 0.0 ? "Runs that reach the target accuracy may end sooner.\n"
-                                                               : "");
+    if (later > 0) {
+        text += "and " + std::to_string(later) + " more runs with the best settings\n";
+    }
+    return text + "Runs in total: " + std::to_string(runs.size() + later) + "\n";
 }
 
-std::string estimateJson(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
-                         const SweepEstimate& estimate)
+std::string plannedRunsJson(const ExperimentPlan& plan, const std::vector<std::size_t>& runs)
 {
     nlohmann::ordered_json document{{"runs", nlohmann::ordered_json::array()}};
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        const SweepEstimate::Cost& cost = estimate.runs[i];
-        document["runs"].push_back({{"run", plan.runs[runs[i]].name},
-                                    {"setting", sweepSettingText(plan, plan.runs[runs[i]])},
-                                    {"seconds", cost.seconds ? nlohmann::ordered_json(*cost.seconds) : nullptr},
-                                    {"bytes", cost.bytes}});
+    for (const std::size_t run : runs) {
+        document["runs"].push_back({{"run", plan.runs[run].name}, {"setting", sweepSettingText(plan, plan.runs[run])}});
     }
     document["all_runs"] = runs.size() + plan.totalRuns - plan.runs.size();
-    document["seconds"] = estimate.seconds;
-    document["bytes"] = estimate.bytes;
-    document["settings"] = estimate.settings;
-    document["settings_tried"] = estimate.tried;
     return document.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 

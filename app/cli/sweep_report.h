@@ -12,10 +12,8 @@ namespace gossip::cli {
 /// Formats the result of a sweep for the terminal: one row per setting, followed by the findings.
 std::string sweepText(const ExperimentOutcome& outcome, const std::string& folder);
 
-/// Formats the estimated time and disk space for the given runs, as text or as JSON.
-std::string estimateText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
-                         const SweepEstimate& estimate);
-std::string estimateJson(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
-                         const SweepEstimate& estimate);
+/// Lists the given runs for a dry run, as text or as JSON.
+std::string plannedRunsText(const ExperimentPlan& plan, const std::vector<std::size_t>& runs);
+std::string plannedRunsJson(const ExperimentPlan& plan, const std::vector<std::size_t>& runs);
 
 }  // namespace gossip::cli

@@ -232,7 +232,6 @@ ArmResult aggregateArm(const std::string& protocol, const RowsBySeed& rows)
             arm.*column.stats = statsOverSeeds(rows, column.of);
         }
     }
-    arm.trainLoss = statsOverSeeds(rows, &TrialResult::trainLoss);
     return arm;
 }
 

@@ -107,7 +107,7 @@ void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
 {
     // Each protocol tries three learning rates with the first seed, and then runs two more seeds.
     const Ended dry = command("race small.json --protocols gosgd,isolated --tune --dry-run -q");
-    QVERIFY2(dry.out.contains("\n10 runs, about "), qPrintable(dry.out + dry.err));
+    QVERIFY2(dry.out.contains("\nRuns in total: 10\n"), qPrintable(dry.out + dry.err));
     QVERIFY(!QFile::exists("runs"));
 }
 

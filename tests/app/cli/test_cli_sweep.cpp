@@ -21,14 +21,6 @@ namespace {
 const char* const kNineRunSweep =
     R"({"scenario": "small.json", "seeds": [1, 2, 3], "keys": {"protocol.probability": [0.1, 0.5, 1]}})";
 
-/// Returns true once \p process has installed a handler for Ctrl-C.
-bool handlesInterrupt(const QProcess& process)
-{
-    const QByteArray status = contentOf(QStringLiteral("/proc/%1/status").arg(process.processId()));
-    const QByteArray caught = status.mid(status.indexOf("SigCgt:\t") + 8, 16);  // A hexadecimal bit mask.
-    return (caught.toULongLong(nullptr, 16) & (1U << (SIGINT - 1))) != 0;
-}
-
 }  // namespace
 
 /// Tests the `gossiplab-cli sweep` command.
@@ -38,7 +30,6 @@ private Q_SLOTS:
     void init();
     void aSweepPrintsItsTableAndWritesItsFolder();
     void aDryRunListsTheRunsAndWritesNothing();
-    void anInterruptedDryRunFails();
     void jsonOutputContainsOnlyJson();
     void interruptPrintsTheResumeCommand();
     void aSweepWhoseRunsAllDivergeFails();
@@ -95,27 +86,10 @@ void TestCliSweep::aDryRunListsTheRunsAndWritesNothing()
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--dry-run", "--shard", "2/3", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
-    QVERIFY2(ended.out.contains(QStringLiteral("4-gosgd-1  protocol.probability 0.5 ")), qPrintable(ended.out));
-    QVERIFY2(ended.out.contains(QStringLiteral("\n3 runs, about ")), qPrintable(ended.out));
-    QVERIFY(ended.out.contains(QStringLiteral("Estimated from brief trials of ")));
+    QVERIFY2(ended.out.contains(QStringLiteral("4-gosgd-1  protocol.probability 0.5\n")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("\nRuns in total: 3\n")), qPrintable(ended.out));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot),
              (QStringList{"nine.json", "small.json"}));
-}
-
-void TestCliSweep::anInterruptedDryRunFails()
-{
-    write("long.json", R"({"scenario": "small.json",
-        "keys": {"stop.steps": [1000000000], "protocol.probability": {"from": 0.1, "to": 1, "count": 10}}})");
-    QProcess process;
-    process.start(program(), {"sweep", at("long.json"), "--dry-run", "--quiet"});
-    QVERIFY(process.waitForStarted(kProgramTimeoutMs));
-    QTRY_VERIFY_WITH_TIMEOUT(handlesInterrupt(process), kProgramTimeoutMs);
-    QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
-    QCOMPARE(process.exitStatus(), QProcess::NormalExit);
-    QCOMPARE(process.exitCode(), 1);
-    QCOMPARE(process.readAllStandardOutput(), QByteArray());
-    QVERIFY(!process.readAllStandardError().isEmpty());
 }
 
 void TestCliSweep::jsonOutputContainsOnlyJson()

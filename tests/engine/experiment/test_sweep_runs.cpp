@@ -55,7 +55,6 @@ private Q_SLOTS:
     void otherRunsAndSpecificationsAreRefused();
     void runsOnChangedDataAreRefused();
     void anInvalidRunIsReportedAndTheOthersContinue();
-    void anEstimateNamesEveryRun();
 
 private:
     [[nodiscard]] std::string at(const QString& name) const { return m_folder.filePath(name).toStdString(); }
@@ -280,28 +279,6 @@ void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()
     QCOMPARE(outcome.problems.front().name, std::string("2-gosgd-1"));
     QVERIFY(!outcome.isComplete);
     QVERIFY(!outcome.failure);
-}
-
-void TestSweepRuns::anEstimateNamesEveryRun()
-{
-    const std::vector<std::size_t> runs = runsOfShard(m_plan, 1, 2);
-    const Result<SweepEstimate> estimate = estimateSweep(m_plan, runs, load, {}, [](double) { return true; });
-    QVERIFY(estimate);
-    QCOMPARE(estimate->runs.size(), runs.size());
-    QVERIFY(estimate->tried == estimate->settings);
-    QVERIFY(estimate->settings > 1);
-    QVERIFY(estimate->seconds > 0.0);
-    QVERIFY(estimate->bytes > 0.0);
-    // The estimated disk usage is about right.
-    double real = 0.0;
-    const QDir one(QString::fromStdString(at("whole/runs/01-gosgd-1")));
-    for (const QFileInfo& file : one.entryInfoList(QDir::Files)) {
-        real += double(file.size());
-    }
-    QVERIFY2(estimate->runs[0].bytes > 0.5 * real,
-             qPrintable(QStringLiteral("%1 for %2").arg(estimate->runs[0].bytes).arg(real)));
-    QVERIFY2(estimate->runs[0].bytes < 2.0 * real,
-             qPrintable(QStringLiteral("%1 for %2").arg(estimate->runs[0].bytes).arg(real)));
 }
 
 QTEST_GUILESS_MAIN(TestSweepRuns)

@@ -51,7 +51,6 @@ struct ArmResult {
     std::optional<SeedStats> accuracy;         ///< The final test score in the scenario's `evaluation.metric`.
     std::optional<SeedStats> validationScore;  ///< The same on the validation set.
     std::optional<SeedStats> consensusDistance;
-    std::optional<SeedStats> trainLoss;
     std::optional<SeedStats> workerAccuracyMean;
     std::optional<SeedStats> workerAccuracyMin;
     std::optional<SeedStats> localScore;

@@ -114,25 +114,4 @@ Result<ExperimentOutcome> readExperimentFolder(const std::string& folder);
 /// experiment that is stopped early has tried every setting.
 std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards);
 
-/// The estimated time and disk space for some runs of a sweep, extrapolated from short trial runs.
-struct SweepEstimate {
-    struct Cost {
-        std::optional<double> seconds;  ///< Real time, or nullopt if only a target accuracy ends the run.
-        double bytes = 0.0;             ///< Disk space after the run has ended.
-    };
-    std::vector<Cost> runs;    ///< One per requested run.
-    std::size_t settings = 0;  ///< Number of distinct settings among these runs.
-    /// Number of settings that were tried. Each other setting is assumed to cost the same as the one before it.
-    std::size_t tried = 0;
-    double seconds = 0.0;  ///< Total real time, including later rounds and allowing for parallel runs.
-    double bytes = 0.0;
-};
-
-/// Estimates the cost of the given runs. Blocks for one or two seconds for each of up to twelve settings.
-/// \param runs  Indices into ExperimentPlan::runs.
-/// \param progress  Receives the fraction of settings tried so far. Returning false skips the remaining trials.
-Result<SweepEstimate> estimateSweep(const ExperimentPlan& plan, const std::vector<std::size_t>& runs,
-                                    const DataLoader& load, const ExperimentOptions& options,
-                                    const std::function<bool(double share)>& progress);
-
 }  // namespace gossip
