@@ -6,6 +6,7 @@
 #include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
 #include "scenario/scenario_validation.h"
+#include "scenario/worker_count.h"
 
 #include <gossip/core/utf8.h>
 #include <gossip/protocols/catalog.h>
@@ -48,56 +49,6 @@ auto findParameter(AnyScenario& scenario, std::string_view path)
                      : findIn(findTopology(scenario.topology.id), "topology.", scenario.topology.parameters);
 }
 
-/// Returns an unused name for a new worker, derived from its group or, without a group, from its index.
-std::string uniqueWorkerName(const WorkersSpec& workers, int worker, const std::string& group, std::size_t members)
-{
-    const auto isFree = [&](const std::string& name) {
-        return std::find(workers.names.begin(), workers.names.end(), name) == workers.names.end();
-    };
-    std::string name = group.empty() ? std::to_string(worker) : group + "-" + std::to_string(members);
-    while (!isFree(name)) {
-        name += "'";
-    }
-    return name;
-}
-
-void addWorker(WorkersSpec& workers, int worker)
-{
-    const auto smallest =
-        std::min_element(workers.groups.begin(), workers.groups.end(),
-                         [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); });
-    const bool grouped = smallest != workers.groups.end();
-    if (grouped) {
-        smallest->second.push_back(worker);
-    }
-    if (!workers.names.empty()) {
-        workers.names.push_back(
-            uniqueWorkerName(workers, worker, grouped ? smallest->first : "", grouped ? smallest->second.size() : 0));
-    }
-    if (!workers.speed.empty()) {
-        workers.speed.push_back(1.0);
-    }
-}
-
-/// Adapts names, groups and speeds to a changed number of workers. This is needed because a form changes only one key
-/// at a time.
-void resizeWorkerLists(WorkersSpec& workers, int before)
-{
-    for (int worker = before; worker < workers.count; ++worker) {
-        addWorker(workers, worker);
-    }
-    for (auto& [name, members] : workers.groups) {
-        std::erase_if(members, [&](int worker) { return worker >= workers.count; });
-    }
-    const auto count = std::size_t(workers.count);
-    if (workers.names.size() > count) {
-        workers.names.resize(count);
-    }
-    if (workers.speed.size() > count) {
-        workers.speed.resize(count);
-    }
-}
-
 /// Switches the step time to the default of the new \p clock, unless it was set to a custom value.
 void adaptStepTimeToClock(WorkersSpec& workers, Clock clock)
 {
@@ -112,16 +63,7 @@ void adaptStepTimeToClock(WorkersSpec& workers, Clock clock)
 void updateDependentKeys(Scenario& scenario, const Scenario& before, std::string_view path)
 {
     if (path == "workers.count") {
-        resizeWorkerLists(scenario.workers, before.workers.count);
-        for (auto& [label, workers] : scenario.dataset.partition.holders) {
-            std::erase_if(workers, [&](int worker) { return worker >= scenario.workers.count; });
-        }
-        std::erase_if(scenario.dataset.partition.holders, [](const auto& entry) { return entry.second.empty(); });
-        std::erase_if(scenario.dataset.labelNoiseByWorker,
-                      [&](const auto& share) { return share.first >= scenario.workers.count; });
-        if (!scenario.startValues.empty()) {
-            scenario.startValues.resize(std::size_t(scenario.workers.count));
-        }
+        scenario::adaptToWorkerCount(scenario, before.workers.count);
     } else if (path == "protocol.id") {
         scenario::dropUnsupportedParameters(scenario.protocol.parameters,
                                             findProtocol(scenario.protocol.id)->parameters);

@@ -17,6 +17,7 @@
 #include <gossip/run/run.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/effective_settings.h>
+#include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
@@ -37,10 +38,26 @@
 namespace gossip::cli {
 namespace {
 
+/// An option that sets one key as the window does, so that the keys that depend on it follow.
+struct KeyOption {
+    const char* names;
+    const char* key;
+    const char* typeName;
+    const char* help;
+};
+
+constexpr std::array kKeyOptions{
+    KeyOption{"--workers", "workers.count", "N", "Number of workers; sites and faults are adapted to it"},
+    KeyOption{"-p,--probability", "protocol.probability", "P", "Gossip probability per step, from 0 to 1"},
+    KeyOption{"--loss", "network.loss", "P", "Probability that a message is lost, from 0 to 1"},
+    KeyOption{"--latency", "network.latency_ms", "MS", "Latency of every link, in milliseconds"},
+    KeyOption{"--clock", "clock", "live|simulated", "Run in real time, or reproducibly on the simulated clock"}};
+
 /// Arguments of the `run` command.
 struct RunArguments {
     std::string scenario;
     std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    std::array<std::optional<std::string>, kKeyOptions.size()> keyValues;  ///< In the order of kKeyOptions.
     std::optional<std::int64_t> seed;
     std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
     bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
@@ -65,6 +82,31 @@ Result<RunArguments> resolveResumeArguments(RunArguments arguments)
     arguments.folder =
         std::exchange(arguments.scenario, (std::filesystem::path(arguments.scenario) / "scenario.json").string());
     return arguments;
+}
+
+Result<Scenario> scenarioToRun(const RunArguments& arguments)
+{
+    std::vector<std::string> settings = arguments.settings;
+    if (arguments.seed) {
+        settings.push_back("seed=" + std::to_string(*arguments.seed));
+    }
+    const Result<Scenario> read = readScenario(arguments.scenario, settings);
+    GOSSIP_TRY(read);
+    Result<Scenario> scenario = scenarioForSingleRun(*read, settings);
+    GOSSIP_TRY(scenario);
+    for (std::size_t i = 0; i < kKeyOptions.size(); ++i) {
+        const std::optional<std::string>& text = arguments.keyValues[i];
+        if (!text) {
+            continue;
+        }
+        const std::string_view key = kKeyOptions[i].key;
+        if (key == "protocol.probability" && !scenario->protocol.parameters.contains("probability")) {
+            return error("-p does not apply, because the protocol %1 has no gossip probability",
+                         {scenario->protocol.id});
+        }
+        GOSSIP_TRY(setFieldValue(*scenario, key, key == "clock" ? '"' + *text + '"' : *text));
+    }
+    return scenario;
 }
 
 void followRun(Run& run, std::optional<RunProgressPrinter>& progress)
@@ -94,12 +136,7 @@ int runCommand(const RunArguments& given)
         return printDiagnostic(complete.error().str(), kExitBadInput);
     }
     const RunArguments& arguments = *complete;
-    std::vector<std::string> settings = arguments.settings;
-    if (arguments.seed) {
-        settings.push_back("seed=" + std::to_string(*arguments.seed));
-    }
-    const Result<Scenario> read = readScenario(arguments.scenario, settings);
-    const Result<Scenario> scenario = read ? scenarioForSingleRun(*read, settings) : read;
+    const Result<Scenario> scenario = scenarioToRun(arguments);
     if (!scenario) {
         return printDiagnostic(scenario.error().str(), kExitBadInput);
     }
@@ -185,7 +222,11 @@ void addRunCommand(CLI::App& app, int& exitCode)
     const auto arguments = std::make_shared<RunArguments>();
     CLI::App* run = app.add_subcommand("run", "Run a scenario, save the results and print a summary");
     addScenarioArgument(*run, arguments->scenario);
-    addSetOption(*run, arguments->settings, "protocol.probability=0.05");
+    for (std::size_t i = 0; i < kKeyOptions.size(); ++i) {
+        const KeyOption& option = kKeyOptions[i];
+        run->add_option(option.names, arguments->keyValues[i], option.help)->type_name(option.typeName);
+    }
+    addSetOption(*run, arguments->settings, "training.batch=64");
     addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "Same as --set seed=N");
     addOutOption(*run, arguments->folder, "Output folder, new or empty (default: runs/<name>-<time>)");
     run->add_flag("--dry-run", arguments->dryRun,
@@ -205,7 +246,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "\n"
                 "Examples:\n"
                 "  gossiplab-cli run two-plants\n"
-                "  gossiplab-cli run two-plants --set protocol.probability=0.02 -o results/p002\n"
+                "  gossiplab-cli run two-plants --workers 4 -p 0.02 --loss 0.1 -o results/p002\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
                 "  gossiplab-cli run two-plants --dry-run > mine.json\n"
                 "  gossiplab-cli run - --json -q < mine.json > summary.json");

@@ -50,6 +50,7 @@ private Q_SLOTS:
     void helpIsWrappedAndHasItsOwnCommand();
     void scenariosAndKeysAreListed();
     void aDryRunPrintsTheScenarioFromStandardInput();
+    void theMainOptionsWorkOnEveryBundledScenario();
     void aDryRunOfAComparisonCountsItsRuns();
     void shortOptionsWorkAndTablesFit();
     void likelyMistakesAreExplained();
@@ -101,6 +102,27 @@ void TestCliConventions::aDryRunPrintsTheScenarioFromStandardInput()
     QCOMPARE(command("run small.json --dry-run --seed 7 | \"$0\" run - --dry-run").out, dry.out);
     QCOMPARE(command("run small.json --dry-run --set training.batch=0").code, 2);
     QVERIFY(!QFile::exists("runs"));
+}
+
+void TestCliConventions::theMainOptionsWorkOnEveryBundledScenario()
+{
+    const QFileInfoList files = QDir(GOSSIP_SOURCE_DIR "/resources/scenarios").entryInfoList({"*.json"});
+    QVERIFY(!files.isEmpty());
+    for (const QFileInfo& file : files) {
+        for (const auto& [workers, clock] : {std::pair(3, "simulated"), std::pair(16, "live")}) {
+            const Ended dry = command(QString("run %1 --dry-run --workers %2 --loss 0.25 --latency 30 --clock %3")
+                                          .arg(file.baseName(), QString::number(workers), clock));
+            QVERIFY2(dry.code == 0, qPrintable(file.baseName() + dry.err));
+            const QJsonDocument scenario = QJsonDocument::fromJson(dry.out.toUtf8());
+            QCOMPARE(scenario["workers"]["count"].toInt(), workers);
+            QCOMPARE(scenario["network"]["loss"].toDouble(), 0.25);
+            QCOMPARE(scenario["network"]["latency_ms"].toInt(), 30);
+            QCOMPARE(scenario["clock"].toString(), QString(clock));
+        }
+    }
+    QVERIFY(command("run two-plants --dry-run -p 0.375").out.contains("\"probability\": 0.375"));
+    QVERIFY(command("run isolated --dry-run -p 0.375").err.contains("isolated has no gossip probability"));
+    QCOMPARE(command("run two-plants --dry-run --loss 10").code, 2);
 }
 
 void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()

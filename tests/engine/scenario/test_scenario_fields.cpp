@@ -49,6 +49,7 @@ private Q_SLOTS:
     void fieldsReadAndSetEveryValueAtTheirBounds();
     void aFieldBeyondItsBoundsIsRefusedAndNothingChanges();
     void namesGroupsAndSpeedsFollowTheNumberOfWorkers();
+    void faultsSurviveFewerWorkers();
     void aNewWorkloadGetsItsOwnStop();
     void aNewClockGetsItsOwnStepTime();
 };
@@ -179,13 +180,23 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
     QCOMPARE(s.workerName(9), std::string("B-5"));
     QCOMPARE(s.workers.speed.size(), std::size_t(10));
     QVERIFY(setFieldValue(s, "workers.count", "5"));
-    QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2, 3}}, {"B", {4}}}));
-    QCOMPARE(s.workers.names.size(), std::size_t(5));
-    const Result<void> four = setFieldValue(s, "workers.count", "4");
-    QVERIFY(!four);
-    QCOMPARE(QString::fromStdString(four.error().str()),
+    QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2}}, {"B", {3, 4}}}));
+    QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2"}));
+    const Result<void> one = setFieldValue(s, "workers.count", "1");
+    QVERIFY(!one);
+    QCOMPARE(QString::fromStdString(one.error().str()),
              QStringLiteral("workers.groups.B: the list is empty; it must contain at least one number"));
     QCOMPARE(s.workers.count, 5);
+}
+
+void TestScenarioFields::faultsSurviveFewerWorkers()
+{
+    Scenario s = scenarioFrom("{}");
+    QVERIFY(setFieldValue(s, "faults", R"([{"at_s": 1, "kind": "crash", "workers": [2, 7]},
+                                           {"at_s": 2, "kind": "partition", "groups": [[0, 1, 2, 3]]}])"));
+    QVERIFY(setFieldValue(s, "workers.count", "4"));  // The workers 0, 2, 4 and 7 remain.
+    QCOMPARE(s.faults.at(0).workers, (std::vector{1, 3}));
+    QCOMPARE(s.faults.at(1).groups.at(0), (std::vector{0, 1}));
 }
 
 void TestScenarioFields::aNewWorkloadGetsItsOwnStop()
