@@ -34,6 +34,7 @@ using Json = nlohmann::ordered_json;
 /// Arguments of the `list` command.
 struct ListArguments {
     std::string kind;            ///< For example "protocols".
+    std::string id;              ///< If not empty, only this entry is printed.
     std::optional<int> workers;  ///< For topologies: also report how well each one mixes with this many workers.
     bool json = false;
 };
@@ -252,14 +253,38 @@ std::string listText(const Json& list)
     return text;
 }
 
+/// Formats one line per protocol, because their descriptions and parameters would fill many screens.
+std::string protocolNamesText(const Json& list)
+{
+    std::string text;
+    for (const Json& protocol : list) {
+        text += labeledText(protocol["id"].get<std::string>(), protocol["label"].get<std::string>(), 24);
+    }
+    return text;
+}
+
 /// Prints one of the catalogs. Returns the exit code.
 int listCommand(const ListArguments& arguments)
 {
     if (arguments.workers && arguments.kind != "topologies") {
         return printDiagnostic("--workers applies only to list topologies", kExitBadInput);
     }
-    const Json list = catalogJson(arguments.kind, arguments.workers);
-    return printOutput(arguments.json ? list.dump(2) + "\n" : listText(list));
+    Json list = Json::array();
+    for (const Json& entry : catalogJson(arguments.kind, arguments.workers)) {
+        if (arguments.id.empty() || entry["id"].get<std::string>() == arguments.id) {
+            list.push_back(entry);
+        }
+    }
+    if (list.empty() && !arguments.id.empty()) {
+        return printDiagnostic("\"" + arguments.id + "\" is not among the " + arguments.kind +
+                                   "; see gossiplab-cli list " + arguments.kind,
+                               kExitBadInput);
+    }
+    if (arguments.json) {
+        return printOutput(list.dump(2) + "\n");
+    }
+    return printOutput(arguments.kind == "protocols" && arguments.id.empty() ? protocolNamesText(list)
+                                                                             : listText(list));
 }
 
 constexpr OptionRange kListWorkersRange{1, 1000};  // Larger counts take minutes.
@@ -275,6 +300,7 @@ void addListCommand(CLI::App& app, int& exitCode)
         ->required()
         ->type_name("")
         ->check(CLI::IsMember({"scenarios", "keys", "protocols", "models", "topologies", "datasets"}).description(""));
+    list->add_option("ID", arguments->id, "Show only this entry; for a protocol, with its description and parameters");
     addNumberOption(*list, "--workers", arguments->workers, kListWorkersRange,
                     "For topologies: show the spectral gap with this number of workers");
     list->add_flag("--json", arguments->json, "Print JSON");
@@ -282,9 +308,12 @@ void addListCommand(CLI::App& app, int& exitCode)
         "list keys shows the keys that take a single value. The keys under protocol and topology are listed with their "
         "protocol or topology; lists such as faults, model.layers and workers.speed are described in the manual. "
         "list models shows the architectures for model.id; for pretrained backbones, see gossiplab-cli "
-        "models.\n\nExamples:\n  "
-        "gossiplab-cli list "
-        "scenarios\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
+        "models.\n"
+        "\n"
+        "Examples:\n"
+        "  gossiplab-cli list scenarios\n"
+        "  gossiplab-cli list protocols gosgd\n"
+        "  gossiplab-cli list topologies --workers 16");
     list->callback([arguments, &exitCode] { exitCode = listCommand(*arguments); });
 }
 

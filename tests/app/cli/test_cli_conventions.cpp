@@ -3,6 +3,7 @@
 #include "tests/support/programs.h"
 
 #include <gossip/model_io/provenance.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/scenario/effective_settings.h>
 
 #include <QDir>
@@ -86,6 +87,9 @@ void TestCliConventions::helpIsWrappedAndHasItsOwnCommand()
 void TestCliConventions::scenariosAndKeysAreListed()
 {
     QVERIFY(command("list scenarios").out.contains("\ntwo-plants "));
+    QCOMPARE(command("list protocols").out.count('\n'), qsizetype(gossip::protocols().size()));
+    QVERIFY(command("list protocols gosgd").out.contains("\n  probability "));
+    QCOMPARE(command("list protocols cats").code, 2);
     QVERIFY(command("list keys").out.contains("\ntraining.batch "));
     QVERIFY(command("list keys").out.contains(R"((auto, ".", ",";)"));
     QVERIFY(command("list keys").out.contains("(1 to 4096; default: 32)"));
