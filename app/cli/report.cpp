@@ -324,9 +324,6 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
                                      "Their updates since their last push are unknown.");
     }
     text += targetRow(resolved, summary);
-    if (const auto note = summary.precision ? precisionNote(*summary.precision) : std::nullopt) {
-        text += summaryRow("Precision", note->str());
-    }
     text += padded("Written to", kSummaryIndent) + folder + "\n";  // A path must not be wrapped.
     return summary.classes.empty() ? text : text + classTable(summary.classes);
 }

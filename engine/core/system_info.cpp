@@ -146,7 +146,7 @@ std::string instructionSets()
 {
     const std::string flags = " " + readSystemFileValue("/proc/cpuinfo", "flags", ": ") + " ";
     std::string found;
-    for (const char* each : {"sse4_2", "avx", "avx2", "fma", "avx512f", "avx512_vnni", "avx512_bf16", "amx_bf16"}) {
+    for (const char* each : {"sse4_2", "avx", "avx2", "fma", "avx512f", "avx512_vnni"}) {
         if (flags.find(" " + std::string(each) + " ") != std::string::npos) {
             found.append(found.empty() ? "" : ", ").append(each);
         }

@@ -184,19 +184,13 @@ Scenario comparisonScenario(const ExperimentPlan& plan)
 
 Result<ExperimentPlan> sweep::withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured)
 {
-    const Scenario& own = plan.firstScenario;
-    const bool measuresPrecision = own.training.precision == Precision::automatic;
-    if (!own.workers.measureStep && !measuresPrecision) {
+    if (!plan.firstScenario.workers.measureStep) {
         return plan;
     }
     Json document = Json::parse(plan.specification);
     const Json values = Json::parse(toJson(measured));
-    for (const auto& [key, isMeasured] :
-         {std::pair("workers.step_ms", own.workers.measureStep), std::pair("training.precision", measuresPrecision)}) {
-        if (isMeasured) {
-            scenario::setValueAtPath(document["scenario"], key, *scenario::findValue(values, key));
-        }
-    }
+    const char* key = "workers.step_ms";
+    scenario::setValueAtPath(document["scenario"], key, *scenario::findValue(values, key));
     Result<ExperimentPlan> resolved = readComparison(std::move(document), {});
     if (resolved) {
         resolved->runs = plan.runs;  // These may include a later round.

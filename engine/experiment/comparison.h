@@ -20,8 +20,7 @@ std::vector<std::uint64_t> defaultSeeds(std::uint64_t first);
 /// Reconstructs the plan of a race or study from the untrusted contents of experiment.json in \p folder.
 Result<ExperimentPlan> readComparison(scenario::Json document, const std::string& folder);
 
-/// Returns \p plan with the step time and precision of \p measured in place of "measure" and "auto", so that all its
-/// runs use the same ones.
+/// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
 Result<ExperimentPlan> withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured);
 
 /// Appends the other seeds at the chosen learning rates, once every rate has been tried. Returns false otherwise.

@@ -131,7 +131,6 @@ Result<void> Experiment::Impl::checkFirstRun()
     GOSSIP_TRY(setup);
     Result<ExperimentPlan> measured = sweep::withMeasuredSettings(*plan(), setup->scenario);
     GOSSIP_TRY(measured);
-    measured->precisionNote = setup->precision ? precisionNote(*setup->precision) : std::nullopt;
     const Lock lock(m_mutex);
     m_plan = std::make_shared<const ExperimentPlan>(std::move(*measured));
     m_workers = m_options.workers > 0  ? m_options.workers

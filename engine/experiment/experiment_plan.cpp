@@ -295,10 +295,6 @@ Result<void> requireNoMeasuredSettings(const Scenario& scenario)
     if (scenario.workers.measureStep) {
         return error(GOSSIP_TEXT("workers.step_ms: \"measure\" differs from run to run; for a sweep give a number"));
     }
-    if (scenario.training.precision == Precision::automatic) {
-        return error(
-            GOSSIP_TEXT("training.precision: \"auto\" may differ from run to run; for a sweep choose f32 or bf16"));
-    }
     return {};
 }
 

@@ -76,9 +76,6 @@ RaceResult raceResult(const ExperimentPlan& plan, const std::vector<TrialResult>
         result.verdict.summary.resize(std::min<std::size_t>(result.verdict.summary.size(), 1));
         result.verdict.summary.push_back(result.verdict.notes.back());
     }
-    if (plan.precisionNote) {
-        result.verdict.notes.push_back(*plan.precisionNote);
-    }
     std::vector<Scenario> arms;
     for (const ChosenTrials& arm : chosen) {
         arms.push_back(*trialScenario(plan, plan.runs[arm.runs.front()]));  // Planning has validated it.

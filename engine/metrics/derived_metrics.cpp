@@ -180,27 +180,6 @@ EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, 
     return {capped(evaluation.samples), capped(evaluation.workerSamples)};
 }
 
-std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
-{
-    if (found.wasAutomatic && found.bf16Ms == 0.0) {
-        return LocalizedText{GOSSIP_TEXT("Using f32, because this processor does not support bf16."), {}};
-    }
-    if (found.wasAutomatic && found.used == Precision::bf16) {
-        return LocalizedText{GOSSIP_TEXT("Using bf16: a step takes %1 ms, compared with %2 ms in f32."),
-                             {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
-    }
-    if (found.wasAutomatic) {
-        return LocalizedText{GOSSIP_TEXT("Using f32: a step takes %1 ms, compared with %2 ms in bf16."),
-                             {formatSeconds(found.f32Ms), formatSeconds(found.bf16Ms)}};
-    }
-    if (found.bf16Ms > found.f32Ms) {
-        return LocalizedText{GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 "
-                                         "ms. Set the numeric precision to f32 or auto."),
-                             {formatSeconds(found.bf16Ms), formatSeconds(found.f32Ms)}};
-    }
-    return std::nullopt;
-}
-
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
 {
     if (!summary.evaluatedWorker) {

@@ -11,9 +11,9 @@ namespace {
 /// Layouts for the three passes of a convolution or inner product that leave the choice to oneDNN.
 struct UnconstrainedLayouts {
     explicit UnconstrainedLayouts(const ProductShape& s)
-        : forward{anyLayout(s.src, s.type), anyLayout(s.weights, s.type), anyLayout(s.dst)},
-          weights{anyLayout(s.src, s.type), anyLayout(s.weights), anyLayout(s.dst, s.type)},
-          data{anyLayout(s.src), anyLayout(s.weights, s.type), anyLayout(s.dst, s.type)}
+        : forward{anyLayout(s.src), anyLayout(s.weights), anyLayout(s.dst)},
+          weights{anyLayout(s.src), anyLayout(s.weights), anyLayout(s.dst)},
+          data{anyLayout(s.src), anyLayout(s.weights), anyLayout(s.dst)}
     {}
     Layouts forward, weights, data;
 };
@@ -34,7 +34,7 @@ public:
     std::vector<Program> make()
     {
         for (std::size_t i = 0; i < m_specs.size(); ++i) {
-            ProgramBuilder builder(m_net.engine, m_pass, m_net.operandType, m_implementations);
+            ProgramBuilder builder(m_net.engine, m_pass, m_implementations);
             builder.setLayerPass({int(i), false});
             append(builder, i);
             m_programs.push_back(builder.finish({}));
@@ -124,8 +124,7 @@ private:
                                  {spec.filters},
                                  {m_batch, shape.out.channels, shape.out.height, shape.out.width},
                                  {spec.stride, spec.stride},
-                                 {spec.padding, spec.padding},
-                                 m_net.operandType};
+                                 {spec.padding, spec.padding}};
         const UnconstrainedLayouts free(sizes);
         const auto forward = convolutionForward(builder.engine(), sizes, m_pass, relu, {free.forward});
         forwardStep<dnnl::convolution_forward>(builder, forward, sizes);
@@ -145,8 +144,7 @@ private:
         const LayerShape& shape = m_shapes[i];
         const Dims::value_type inputs = Dims::value_type(shape.in.size());
         const ProductShape sizes{
-            {m_batch, inputs}, {m_specs[i].units, inputs}, {m_specs[i].units}, {m_batch, m_specs[i].units}, {}, {},
-            m_net.operandType};
+            {m_batch, inputs}, {m_specs[i].units, inputs}, {m_specs[i].units}, {m_batch, m_specs[i].units}, {}, {}};
         const UnconstrainedLayouts free(sizes);
         const auto forward = productForward(builder.engine(), sizes, m_pass, isRelu(i + 1), {free.forward});
         forwardStep<dnnl::inner_product_forward>(builder, forward, sizes);

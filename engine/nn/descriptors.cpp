@@ -81,26 +81,9 @@ dnnl::pooling_backward::primitive_desc poolingBackward(const dnnl::engine& engin
 
 }  // namespace
 
-Layout anyLayout(const Dims& dims, Type type)
+Layout anyLayout(const Dims& dims)
 {
-    return {dims, type, dnnl::memory::format_tag::any};
-}
-
-Layout withDataType(const Layout& layout, Type type)
-{
-    if (typeOf(layout) == type) {
-        return layout;
-    }
-    const Dims dims = dimsOf(layout);
-    return dims.size() == 4 ? Layout{dims, type, pixelOrder(layout).tag} : plainLayout(dims, type);
-}
-
-bool supportsDataType(const dnnl::engine& engine, Type type)
-{
-    const Dims dims{16, 16};
-    return bool(describe<dnnl::inner_product_forward>(engine, attributes(), prop_kind::forward_training,
-                                                      anyLayout(dims, type), anyLayout(dims, type), anyLayout({16}),
-                                                      anyLayout(dims)));
+    return {dims, Type::f32, dnnl::memory::format_tag::any};
 }
 
 Layout plainLayout(const Dims& dims, Type type)

@@ -26,7 +26,6 @@ struct ProductShape {
     Dims dst;
     Dims strides;
     Dims padding;
-    Type type = Type::f32;  ///< Data type of the multiplied operands. Sums and results are always f32.
 };
 
 /// Sizes of a oneDNN pooling primitive.
@@ -40,11 +39,7 @@ struct PoolingShape {
 enum class Pass { training, inference };
 
 /// Returns a layout that lets oneDNN choose the memory format.
-Layout anyLayout(const Dims& dims, Type type = Type::f32);
-/// Returns the f32 \p layout with its data type changed. A memory format that pixelOrder() does not know becomes plain.
-Layout withDataType(const Layout& layout, Type type);
-/// Returns true if oneDNN can multiply values of \p type on this processor.
-bool supportsDataType(const dnnl::engine& engine, Type type);
+Layout anyLayout(const Dims& dims);
 /// Returns the row-major layout.
 Layout plainLayout(const Dims& dims, Type type = Type::f32);
 

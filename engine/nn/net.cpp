@@ -162,11 +162,6 @@ private:
     Layers m_layers;
 };
 
-Type operandTypeOf(Precision precision)
-{
-    return precision == Precision::bf16 ? Type::bf16 : Type::f32;
-}
-
 Tensor inputTensor(int batch, const ImageShape& shape)
 {
     return {plainLayout({batch, shape.channels, shape.height, shape.width}), {MemoryRegion::input, 0}, nullptr};
@@ -184,7 +179,7 @@ Tensor forwardThrough(ProgramBuilder& builder, const Layers& layers, Tensor tens
 
 Program trainingProgram(CompiledNet& impl, const Layers& layers)
 {
-    ProgramBuilder builder(impl.engine, Pass::training, impl.operandType, impl.implementations);
+    ProgramBuilder builder(impl.engine, Pass::training, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
     if (impl.options.isFrozen) {
         return {};  // The forward pass was built only because it lays out the parameters.
@@ -202,7 +197,7 @@ Program trainingProgram(CompiledNet& impl, const Layers& layers)
 
 Program inferenceProgram(CompiledNet& impl, const Layers& layers)
 {
-    ProgramBuilder builder(impl.engine, Pass::inference, impl.operandType, impl.implementations);
+    ProgramBuilder builder(impl.engine, Pass::inference, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.inferenceBatch, impl.options.input));
     return builder.finish(logits.location);
 }
@@ -300,13 +295,8 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         auto impl = std::make_unique<Impl>();
         impl->options = options;
         impl->classes = int(shapes->back().out.size());
-        impl->operandType = operandTypeOf(options.precision);
-        if (!supportsPrecision(options.precision)) {
-            return error(GOSSIP_TEXT("training.precision: bf16 requires AVX-512, which this processor does not "
-                                     "support. Choose f32 or auto."));
-        }
         ParameterTable table;
-        const LayerSetting setting{FusedConvolution::isSupported(impl->operandType),
+        const LayerSetting setting{FusedConvolution::isSupported(),
                                    std::ranges::any_of(options.layers, allowsWinograd3x3), table};
         LayerFactory maker(options.layers, *shapes, setting);
         const Layers layers = maker.make();
@@ -390,11 +380,6 @@ std::uint32_t Net::layoutChecksum() const
     std::string signs(x.size(), '0');
     std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
     return checksum(signs);
-}
-
-bool supportsPrecision(Precision precision)
-{
-    return supportsDataType(dnnl::engine(dnnl::engine::kind::cpu, 0), operandTypeOf(precision));
 }
 
 void useOneThread()

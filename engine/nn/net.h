@@ -34,7 +34,6 @@ struct NetOptions {
     int batch = 32;  ///< Images per training step.
     /// Maximum number of images per inference call. The default keeps the activations in the L2 cache between layers.
     int inferenceBatch = 50;
-    Precision precision = Precision::f32;
     std::vector<float> classWeights = {};  ///< Training loss weight of each class. If empty, all weights are 1.
     double labelSmoothing = 0.0;           ///< See TrainingSpec.
     /// A frozen network is only used for inference. It may end with any layer, whose output ExecutionSlot::infer()
@@ -50,8 +49,7 @@ struct NetOptions {
 /// useOneThread() first.
 class Net {
 public:
-    /// Fails if the layers do not fit the input, or if bf16 is requested and oneDNN does not support it on this
-    /// processor.
+    /// Fails if the layers do not fit the input.
     static Result<std::shared_ptr<const Net>> compile(const NetOptions& options);
     ~Net();
 
@@ -124,9 +122,6 @@ private:
     struct Impl;
     std::unique_ptr<Impl> m_impl;
 };
-
-/// Returns true if oneDNN supports \p precision on this processor.
-bool supportsPrecision(Precision precision);
 
 /// Restricts oneDNN's OpenMP runtime to the calling thread. The setting is per thread, so call this on every thread
 /// that compiles a Net or uses an ExecutionSlot.

@@ -15,7 +15,6 @@ struct PaddingRange {
 struct CompiledNet {
     NetOptions options;
     int classes = 0;
-    Type operandType = Type::f32;
     dnnl::engine engine{dnnl::engine::kind::cpu, 0};
     std::vector<ParameterView> views;
     std::vector<Layout> layouts;       ///< Layouts of the parameter tensors.

@@ -23,11 +23,6 @@ inline Dims dimsOf(const Layout& layout)
     return layout.get_dims();
 }
 
-inline Type typeOf(const Layout& layout)
-{
-    return layout.get_data_type();
-}
-
 inline void appendRelu(dnnl::post_ops& operations)
 {
     operations.append_eltwise(dnnl::algorithm::eltwise_relu, 0.0F, 0.0F);
@@ -55,11 +50,6 @@ inline constexpr bool kPrefersVectors = false;
 inline Dims dimsOf(const Layout& layout)
 {
     return layout.dims();
-}
-
-inline Type typeOf(const Layout& layout)
-{
-    return layout.data_type();
 }
 
 inline void appendRelu(dnnl::post_ops& operations)

@@ -51,10 +51,9 @@ void ArenaPlan::release(std::size_t offset, std::size_t bytes)
     }
 }
 
-ProgramBuilder::ProgramBuilder(dnnl::engine engine, Pass pass, Type type, std::vector<std::string>& implementations)
+ProgramBuilder::ProgramBuilder(dnnl::engine engine, Pass pass, std::vector<std::string>& implementations)
     : m_engine(std::move(engine)),
       m_pass(pass),
-      m_operandType(type),
       m_implementations(implementations),
       m_arena(std::make_shared<ArenaPlan>())
 {}

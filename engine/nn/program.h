@@ -104,12 +104,10 @@ private:
 /// Collects the steps of one program in the order in which they run.
 class ProgramBuilder {
 public:
-    /// \param type  data type of the operands of convolutions and inner products
-    ProgramBuilder(dnnl::engine engine, Pass pass, Type type, std::vector<std::string>& implementations);
+    ProgramBuilder(dnnl::engine engine, Pass pass, std::vector<std::string>& implementations);
 
     [[nodiscard]] const dnnl::engine& engine() const { return m_engine; }
     [[nodiscard]] Pass pass() const { return m_pass; }
-    [[nodiscard]] Type operandType() const { return m_operandType; }
     [[nodiscard]] bool isTraining() const { return m_pass == Pass::training; }
 
     /// Sets the layer and direction to which subsequent steps are attributed.
@@ -129,7 +127,6 @@ public:
 private:
     dnnl::engine m_engine;
     Pass m_pass;
-    Type m_operandType;
     std::vector<std::string>& m_implementations;
     std::shared_ptr<ArenaPlan> m_arena;
     LayerPass m_layerPass;

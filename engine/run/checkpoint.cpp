@@ -51,12 +51,6 @@ void CheckpointHeader::serialize(Archive& archive)
 {
     archive.section("run");
     archive(scenario);
-    archive.optional(precision, [&](PrecisionChoice& choice) {
-        archive.enumeration(choice.used, Precision::bf16);
-        archive(choice.wasAutomatic);
-        archive.bounded(choice.f32Ms, 0.0, 1000.0 * kMaxTimeS);
-        archive.bounded(choice.bf16Ms, 0.0, 1000.0 * kMaxTimeS);
-    });
     archive(fingerprint, layout);
     serializeFileMarks(archive, marks);
     archive.seconds(wallSeconds);
@@ -93,8 +87,8 @@ std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
     m_last = Steady::now();
     Scenario stored = m_setup.scenario;
     stored.dataset.path.clear();  // The data is identified by its fingerprint.
-    CheckpointHeader header{toJson(stored),    m_setup.precision, m_setup.fingerprint, m_layout,
-                            m_folder->marks(), wallSeconds(),     m_setup.initial};
+    CheckpointHeader header{toJson(stored),    m_setup.fingerprint, m_layout,
+                            m_folder->marks(), wallSeconds(),       m_setup.initial};
     Archive archive = Archive::forSaving(m_expectedBytes);
     archive(header);
     save(archive);
@@ -155,9 +149,6 @@ Result<Scenario> Checkpoint::withSavedMeasurements(Scenario wanted) const
     if (saved && wanted.workers.measureStep) {
         wanted.workers.measureStep = false;
         wanted.workers.stepMs = saved->workers.stepMs;
-    }
-    if (saved && wanted.training.precision == Precision::automatic) {
-        wanted.training.precision = saved->training.precision;
     }
     return saved ? Result<Scenario>(std::move(wanted)) : saved;
 }

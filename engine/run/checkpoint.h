@@ -22,7 +22,6 @@ namespace gossip {
 /// The beginning of a checkpoint, which tells what run it belongs to.
 struct CheckpointHeader {
     std::string scenario;  ///< As JSON, without the location of the data.
-    std::optional<PrecisionChoice> precision;
     data::DatasetFingerprint fingerprint;
     std::uint32_t layout = 0;      ///< Checksum of the in-memory parameter layout, or 0 without a network.
     io::RunFolder::Marks marks{};  ///< How much of each record file had been written.
@@ -82,8 +81,6 @@ public:
     [[nodiscard]] Result<void> finishReading();
     [[nodiscard]] const io::RunFolder::Marks& marks() const { return m_header.marks; }
     [[nodiscard]] double wallSeconds() const { return m_header.wallSeconds; }
-    /// Returns the precision as it was determined when the run started.
-    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const { return m_header.precision; }
     [[nodiscard]] const io::InitialModel& initialModel() const { return m_header.initial; }
 
 private:

@@ -24,7 +24,7 @@ try {
         auto impl = Impl::resumeFromFolder(scenario, std::move(dataset), options);
         return impl ? Result<std::unique_ptr<Run>>(std::unique_ptr<Run>(new Run(std::move(*impl)))) : impl.error();
     }
-    Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, {}, Impl::localShareOf(options));
+    Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, Impl::localShareOf(options));
     GOSSIP_TRY(setup);
     std::unique_ptr<io::RunFolder> folder;
     if (!options.folder.empty()) {
@@ -150,11 +150,6 @@ bool Run::hasEnded() const
 const Scenario& Run::scenario() const
 {
     return m_impl->m_setup.scenario;
-}
-
-const std::optional<PrecisionChoice>& Run::precision() const
-{
-    return m_impl->m_setup.precision;
 }
 
 Scenario Run::recordedScenario() const

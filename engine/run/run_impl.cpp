@@ -58,8 +58,8 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::fromCheckpoint(Checkpoint& checkpo
 {
     const Result<Scenario> scenario = checkpoint.withSavedMeasurements(wanted);
     GOSSIP_TRY(scenario);
-    Result<RunSetup> setup = prepareRun(*scenario, std::move(dataset), options.threads, checkpoint.precision(),
-                                        localShareOf(options), checkpoint.initialModel());
+    Result<RunSetup> setup =
+        prepareRun(*scenario, std::move(dataset), options.threads, localShareOf(options), checkpoint.initialModel());
     GOSSIP_TRY(setup);
     GOSSIP_TRY(checkpoint.checkCompatible(*setup));
     auto impl = std::make_unique<Impl>(std::move(*setup), std::move(folder), options, &checkpoint);

@@ -92,7 +92,6 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.expectedMessages = step.messages * double(m_summary.final.metrics.steps);
     m_summary.expectedBytes = step.bytes * double(m_summary.final.metrics.steps);
     m_summary.groupLimit = singleSiteAccuracyLimit(m_setup.scenario, m_setup.data ? m_setup.data->dataset : nullptr);
-    m_summary.precision = m_setup.precision;
     m_summary.threads = m_setup.threads;
     m_summary.data = m_setup.fingerprint.str();
     setOutcome(outcome);

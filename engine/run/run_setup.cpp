@@ -4,7 +4,6 @@
 #include "core/system_info.h"
 #include "data/augment.h"
 #include "data/labels.h"
-#include "run/precision.h"
 
 #include <gossip/core/aligned.h>
 #include <gossip/core/philox.h>
@@ -159,8 +158,7 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
                          std::max(share.samples, dataset->train.count())});
 }
 
-Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data,
-                                                  Precision precision)
+Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data)
 {
     const ImageShape& input = data.gather.window();
     auto layers = resolveModel(scenario.model, input, int(data.dataset->classNames.size()));
@@ -171,7 +169,6 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
     return nn::Net::compile({.layers = std::move(*layers),
                              .input = input,
                              .batch = scenario.training.batch,
-                             .precision = precision,
                              .classWeights = std::move(*weights),
                              .labelSmoothing = scenario.training.labelSmoothing});
 }
@@ -195,8 +192,8 @@ Result<void> checkMemory(const RunSetup& setup, int workers)
 /// Times the steps of a throwaway worker on one thread.
 class StepBenchmark {
 public:
-    StepBenchmark(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net, int worker = 0)
-        : m_work(work.makeLocal(worker)),
+    StepBenchmark(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net)
+        : m_work(work.makeLocal(0)),
           m_slot(net ? std::make_unique<nn::ExecutionSlot>(net) : nullptr),
           m_x(work.flatSize())
     {
@@ -231,42 +228,10 @@ double measuredStepMs(const RunSetup& setup)
     return std::max(0.001, std::round(tookMs[kSteps / 2] * 1000.0) / 1000.0);
 }
 
-/// Returns the fastest of a few steps in each precision. The two alternate so that timing noise affects both.
-StepTimes compareSteps(const Scenario& running, const std::shared_ptr<const TrainingData>& data,
-                       const std::shared_ptr<const nn::Net>& f32, const std::shared_ptr<const nn::Net>& bf16)
-{
-    constexpr int kMinSteps = 3;
-    constexpr int kMaxTimedSteps = 20;
-    constexpr std::chrono::milliseconds kEnough{400};
-    nn::useOneThread();
-    const auto worker =
-        int(std::ranges::find_if(data->parts, [](const auto& part) { return !part.empty(); }) - data->parts.begin());
-    StepBenchmark inF32(*makeWorkFactory(running, f32, data), f32, worker);
-    StepBenchmark inBf16(*makeWorkFactory(running, bf16, data), bf16, worker);
-    StepTimes best{inF32.step(), inBf16.step()};
-    const auto began = Steady::now();
-    for (int i = 1; i < kMinSteps || (i < kMaxTimedSteps && Steady::now() - began < kEnough); ++i) {
-        best = {std::min(best.f32Ms, inF32.step()), std::min(best.bf16Ms, inBf16.step())};
-    }
-    return best;
-}
-
-/// Resolves the scenario's precision, benchmarking steps if there is a choice.
-std::optional<PrecisionChoice> precisionOf(Scenario& running, const std::shared_ptr<const TrainingData>& data)
-{
-    return resolvePrecision(running.training.precision, nn::supportsPrecision(Precision::bf16), [&] {
-        const auto f32 = compileNet(running, *data, Precision::f32);
-        const auto bf16 = compileNet(running, *data, Precision::bf16);
-        // A compilation error is reported later, when the network is compiled for the run.
-        return f32 && bf16 ? compareSteps(running, data, *f32, *bf16) : StepTimes();
-    });
-}
-
 }  // namespace
 
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionChoice>& precision, const std::optional<NodeShare>& share,
-                            const io::InitialModel& initial)
+                            const std::optional<NodeShare>& share, const io::InitialModel& initial)
 {
     Result<Scenario> checked = checkScenario(wanted);
     GOSSIP_TRY(checked);
@@ -300,9 +265,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         setup.initial = std::move(*loaded);
         auto data = prepareData(running, dataset, std::move(*labels), own, setup.initial);
         GOSSIP_TRY(data);
-        setup.precision = precision ? precision : precisionOf(setup.effective, *data);
-        setup.scenario.training.precision = running.training.precision;
-        auto net = compileNet(running, **data, running.training.precision);
+        auto net = compileNet(running, **data);
         GOSSIP_TRY(net);
         setup.fingerprint = data::DatasetFingerprint(*dataset);
         setup.data = std::move(*data);

@@ -26,8 +26,7 @@ struct RunSetup {
     std::shared_ptr<const nn::Net> net;        ///< Null for workloads without data.
     std::shared_ptr<const TrainingData> data;  ///< Null for workloads without data.
     std::shared_ptr<const WorkFactory> work;
-    std::optional<PrecisionChoice> precision;  ///< How the precision was chosen; nullopt if f32 was requested.
-    data::DatasetFingerprint fingerprint;      ///< Identifies the dataset.
+    data::DatasetFingerprint fingerprint;  ///< Identifies the dataset.
     io::InitialModel initial;
 };
 
@@ -46,12 +45,9 @@ double runMemoryBytes(const RunSetup& setup, int workers);
 
 /// Validates the scenario against the data, partitions the data and compiles the neural network.
 /// \param threads  0 means one per core.
-/// \param precision  When resuming, the precision found at the start of the run. If nullopt, step times are measured if
-/// necessary.
 /// \param share  Required for a run on the distributed clock.
 /// \param initial  When resuming, what the run took from `model.init` at its start.
 Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionChoice>& precision = {},
                             const std::optional<NodeShare>& share = {}, const io::InitialModel& initial = {});
 
 /// Returns those of \p faults that have a target in the scenario \p running (see

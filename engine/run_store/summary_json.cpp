@@ -209,36 +209,6 @@ void readConfusionMatrix(const SortedJson& rows, SummaryFile& file)
     }
 }
 
-constexpr const char* kPrecisionUsedKey = "used";
-constexpr const char* kWasAutomaticKey = "was_automatic";
-constexpr const char* kF32StepKey = "f32_step_ms";
-constexpr const char* kBf16StepKey = "bf16_step_ms";
-
-/// Describes how the precision was chosen. Returns null if f32 was requested.
-Json precisionSummaryJson(const std::optional<PrecisionChoice>& found)
-{
-    if (!found) {
-        return {};
-    }
-    const std::optional<LocalizedText> note = precisionNote(*found);
-    return Json{{kPrecisionUsedKey, nameOf(found->used)},
-                {kWasAutomaticKey, found->wasAutomatic},
-                {kF32StepKey, found->f32Ms},
-                {kBf16StepKey, found->bf16Ms},
-                {"note", note ? note->str() : ""}};
-}
-
-void readPrecisionChoice(const SortedJson& json, SummaryFile& file)
-{
-    PrecisionChoice choice;
-    readJsonValue(memberOrNull(json, kWasAutomaticKey), choice.wasAutomatic);
-    readJsonValue(memberOrNull(json, kF32StepKey), choice.f32Ms);
-    readJsonValue(memberOrNull(json, kBf16StepKey), choice.bf16Ms);
-    if (readJsonValue(memberOrNull(json, kPrecisionUsedKey), choice.used)) {
-        file.summary.precision = choice;
-    }
-}
-
 constexpr const char* kWarningIdKey = "id";
 
 Json warningsJson(const Scenario& scenario, const Summary& summary)
@@ -461,7 +431,6 @@ const std::vector<SummaryKey>& summaryKeys()
         memberKey("expected_messages", &Summary::expectedMessages),
         memberKey("expected_bytes", &Summary::expectedBytes),
         memberKey("group_limit", &Summary::groupLimit),
-        {"precision", [](Source s) { return precisionSummaryJson(s.summary.precision); }, readPrecisionChoice},
         memberKey("data", &Summary::data),
         {"threads", [](Source s) { return s.summary.threads; }},
         {"versions", [](Source) { return versions(); },

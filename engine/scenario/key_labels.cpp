@@ -91,7 +91,6 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"column", GOSSIP_TEXT("column")},
     {"folder", GOSSIP_TEXT("folder")},
     {"pattern", GOSSIP_TEXT("file name")},
-    {"f32", GOSSIP_TEXT("32-bit (f32)")},
     {"bf16", GOSSIP_TEXT("16-bit (bf16)")},
     {"int8", GOSSIP_TEXT("8-bit (int8)")},
     {"top-k", GOSSIP_TEXT("top-k sparsification")},
@@ -242,9 +241,6 @@ std::string choiceLabel(std::string_view path, const std::string& choice)
     }
     if (path == "model.backbone") {
         return choice.empty() ? GOSSIP_TEXT("none (from scratch)") : backboneLabel(choice);
-    }
-    if (path == "training.precision" && choice == "auto") {
-        return GOSSIP_TEXT("auto (fastest)");
     }
     return path == "dataset.partition.kind" ? lookUpLabel(kPartitionLabels, choice)
                                             : lookUpLabel(kChoiceLabels, choice);

@@ -210,13 +210,6 @@ void addTrainingKeys(Keys& keys)
                                                      "reduces overconfidence on small datasets. 0 turns this off.")},
         [](auto& s) -> auto& { return s.training.labelSmoothing; }));
     keys.push_back(enumKey(
-        "training.precision",
-        {GOSSIP_TEXT("Numeric precision"),
-         GOSSIP_TEXT("Number format of convolutions and matrix products; parameters and accumulators stay in f32. bf16 "
-                     "is faster on some processors and slower on others. auto times a few steps before the run and "
-                     "picks the faster format.")},
-        [](auto& s) -> auto& { return s.training.precision; }));
-    keys.push_back(enumKey(
         "training.sampling",
         {GOSSIP_TEXT("Sampling"), GOSSIP_TEXT("shuffle uses each of a worker's samples equally often. balanced "
                                               "oversamples rare classes, such as defects among many good parts.")},

@@ -118,12 +118,6 @@ struct EnumNames<Sampling> {
 };
 
 template <>
-struct EnumNames<Precision> {
-    static constexpr std::array<std::pair<Precision, const char*>, 3> kAll{
-        {{Precision::f32, "f32"}, {Precision::bf16, "bf16"}, {Precision::automatic, "auto"}}};
-};
-
-template <>
 struct EnumNames<CorruptMode> {
     static constexpr std::array<std::pair<CorruptMode, const char*>, 5> kAll{{{CorruptMode::nan, "nan"},
                                                                               {CorruptMode::noise, "noise"},

@@ -1302,10 +1302,6 @@
         <translation>workers.step_ms：&quot;measure&quot;は実行ごとに値が変わります。パラメータ探索では数値を指定してください</translation>
     </message>
     <message>
-        <source>training.precision: &quot;auto&quot; may differ from run to run; for a sweep choose f32 or bf16</source>
-        <translation>training.precision：&quot;auto&quot;は実行ごとに変わる場合があります。パラメータ探索ではf32かbf16を指定してください</translation>
-    </message>
-    <message>
         <source>With %1: %2</source>
         <translation>%1の場合：%2</translation>
     </message>
@@ -3778,22 +3774,6 @@
         <translation>%1シードの中央値は%2、範囲は%3～%4です。</translation>
     </message>
     <message>
-        <source>Using f32, because this processor does not support bf16.</source>
-        <translation>このCPUはbf16に対応していないため、f32を使用します。</translation>
-    </message>
-    <message>
-        <source>Using bf16: a step takes %1 ms, compared with %2 ms in f32.</source>
-        <translation>bf16を使用します。1ステップは%1 ms（f32では%2 ms）です。</translation>
-    </message>
-    <message>
-        <source>Using f32: a step takes %1 ms, compared with %2 ms in bf16.</source>
-        <translation>f32を使用します。1ステップは%1 ms（bf16では%2 ms）です。</translation>
-    </message>
-    <message>
-        <source>bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. Set the numeric precision to f32 or auto.</source>
-        <translation>このCPUではbf16のほうが低速で、1ステップに%1 ms（f32では%2 ms）かかります。演算の数値形式をf32またはautoにしてください。</translation>
-    </message>
-    <message>
         <source>Each worker trained alone, so the result is the mean over the local models. The misclassified samples, per-class results and exported model are those of worker %1.</source>
         <translation>各PCが単独で学習したため、結果は各PCのモデルの平均値です。誤判定、クラス別の結果、エクスポートするモデルはPC %1のものです。</translation>
     </message>
@@ -3984,10 +3964,6 @@
     <message>
         <source>A batch size of %1 is not possible with this model; it must be between 1 and %2 to fit in memory. Choose a smaller batch size or a smaller model.</source>
         <translation>このモデルではバッチサイズを%1にできません。メモリに収まるのは1～%2です。バッチサイズを小さくするか、小さいモデルを選択してください。</translation>
-    </message>
-    <message>
-        <source>training.precision: bf16 requires AVX-512, which this processor does not support. Choose f32 or auto.</source>
-        <translation>training.precision：このCPUはAVX-512に対応していないため、bf16を使用できません。f32またはautoを選択してください。</translation>
     </message>
     <message>
         <source>The model could not be initialized on this PC. oneDNN reported &quot;%1&quot;.</source>
@@ -5602,10 +5578,6 @@
         <translation>ファイル名</translation>
     </message>
     <message>
-        <source>32-bit (f32)</source>
-        <translation>32ビット（f32）</translation>
-    </message>
-    <message>
         <source>16-bit (bf16)</source>
         <translation>16ビット（bf16）</translation>
     </message>
@@ -5732,10 +5704,6 @@
     <message>
         <source>Scheduled faults</source>
         <translation>障害の予約</translation>
-    </message>
-    <message>
-        <source>auto (fastest)</source>
-        <translation>自動（最速）</translation>
     </message>
     <message>
         <source>name: %1 cannot be used as a folder name; it must not contain / or \ or begin with a dot</source>
@@ -6324,14 +6292,6 @@
     <message>
         <source>Spreads this fraction of each label over all classes, which reduces overconfidence on small datasets. 0 turns this off.</source>
         <translation>正解ラベルのうちこの割合を全クラスに均等に配分し、データが少ない場合の過信を抑えます。0で無効になります。</translation>
-    </message>
-    <message>
-        <source>Numeric precision</source>
-        <translation>演算の数値形式</translation>
-    </message>
-    <message>
-        <source>Number format of convolutions and matrix products; parameters and accumulators stay in f32. bf16 is faster on some processors and slower on others. auto times a few steps before the run and picks the faster format.</source>
-        <translation>畳み込みと行列積に使う数値形式です。パラメータと累積は常にf32です。bf16が速いかどうかはCPUによって異なります。「自動」では実行前に計測し、速いほうを使用します。</translation>
     </message>
     <message>
         <source>shuffle uses each of a worker&apos;s samples equally often. balanced oversamples rare classes, such as defects among many good parts.</source>

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Times a training step (forward, backward, SGD with momentum 0.9) of the lab's networks in PyTorch, as a rival to measure against.
 
-usage: pytorch_step.py MODEL BATCH [--threads N] [--bf16]     MODEL: easgd-cnn | lenet5 | compact-cnn | resnet20
+usage: pytorch_step.py MODEL BATCH [--threads N]     MODEL: easgd-cnn | lenet5 | compact-cnn | resnet20
 
 Both memory layouts are tried; the faster one counts. The best of seven rounds of ten steps is printed as one JSON line:
 seconds a step, pictures a second. The pictures are already in memory as floats: PyTorch is spared gathering them.
@@ -78,7 +78,7 @@ def resnet20():
 MODELS = {"easgd-cnn": easgd_cnn, "lenet5": lenet5, "compact-cnn": compact_cnn, "resnet20": resnet20}
 
 
-def best_step(model, batch, layout, bf16):
+def best_step(model, batch, layout):
     """Least seconds a step."""
     shape, net = MODELS[model]()
     net = net.to(memory_format=layout)
@@ -88,8 +88,7 @@ def best_step(model, batch, layout, bf16):
 
     def step():
         optimizer.zero_grad()
-        with torch.autocast("cpu", dtype=torch.bfloat16, enabled=bf16):
-            loss = functional.cross_entropy(net(pictures), labels)
+        loss = functional.cross_entropy(net(pictures), labels)
         loss.backward()
         optimizer.step()
 
@@ -110,13 +109,12 @@ def main():
     parser.add_argument("model", choices=MODELS)
     parser.add_argument("batch", type=int)
     parser.add_argument("--threads", type=int, default=1)
-    parser.add_argument("--bf16", action="store_true")
     arguments = parser.parse_args()
     torch.set_num_threads(arguments.threads)
-    times = {name: best_step(arguments.model, arguments.batch, layout, arguments.bf16) for name, layout in LAYOUTS.items()}
+    times = {name: best_step(arguments.model, arguments.batch, layout) for name, layout in LAYOUTS.items()}
     layout = min(times, key=times.get)
     print(json.dumps({"peer": "PyTorch " + torch.__version__, "model": arguments.model, "batch": arguments.batch, "threads": arguments.threads,
-                      "precision": "bf16" if arguments.bf16 else "f32", "layout": layout, "step_s": times[layout],
+                      "layout": layout, "step_s": times[layout],
                       "pictures_per_second": arguments.batch / times[layout]}))
 
 

@@ -47,7 +47,7 @@ printf '# Results\n\nTaken on %s by `tests/bench/run_all.sh`.\n\n' "$(date -u +%
 printf -- '- processor: %s, %s CPUs of %s threads a core%s\n' "$(cpu 'Model name')" "$(cpu 'CPU(s)')" "$(cpu 'Thread(s) per core')" \
     "$(lscpu | grep -q '^Hypervisor' && echo ', virtual')"
 printf -- '- caches: L1d %s, L2 %s, L3 %s\n' "$(cpu 'L1d cache')" "$(cpu 'L2 cache')" "$(cpu 'L3 cache')"
-printf -- '- vector instructions: %s\n' "$(cpu Flags | tr ' ' '\n' | grep -E '^(sse4_2|avx|avx2|fma|avx512f|avx512_bf16|amx_bf16)$' | tr '\n' ' ')"
+printf -- '- vector instructions: %s\n' "$(cpu Flags | tr ' ' '\n' | grep -E '^(sse4_2|avx|avx2|fma|avx512f)$' | tr '\n' ' ')"
 printf -- '- system: %s\n' "$(. /etc/os-release && echo "$PRETTY_NAME")"
 
 section 'Training, evaluation, exchange, scaling, memory' "$bin/gossiplab-bench"

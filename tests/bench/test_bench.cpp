@@ -40,7 +40,6 @@ void TestBench::interruptPrintsPartialResultsAsJson()
     QCOMPARE(json[QStringLiteral("threads")].toInt(), 1);
     QVERIFY(json[QStringLiteral("quiet")][QStringLiteral("seconds")].toDouble() > 0.0);
     QVERIFY(json[QStringLiteral("memory")].isNull());  // This measurement was interrupted.
-    QVERIFY(json[QStringLiteral("bf16")].isBool());
     QVERIFY(json[QStringLiteral("steps")].isArray());
     QCOMPARE(json[QStringLiteral("steps")].toArray().size(), 0);
 }

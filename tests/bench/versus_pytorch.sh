@@ -75,17 +75,15 @@ trap 'rm -f "$results"' EXIT
 for ((round = 1; round <= rounds; ++round)); do
     echo "turn $round of $rounds" >&2
     steps=$(env "${instructions[@]}" "$bench" --steps-only --json 2>/dev/null)
-    while read -r model batch precision; do
-        flags=()
-        [[ $precision == bf16 ]] && flags=(--bf16)
+    while read -r model batch; do
         for system in "${systems[@]}"; do
-            peer=$(pytorch "$system" pytorch_step.py "$model" "$batch" "${flags[@]}")
+            peer=$(pytorch "$system" pytorch_step.py "$model" "$batch")
             printf '%s\t%s\n' "$steps" "$peer" | tr -d '\n' >>"$results"
             echo >>"$results"
         done
     done < <(python3 -c 'import json, sys
 for step in json.load(sys.stdin)["steps"]:
-    print(step["model"], step["batch"], step["precision"])' <<<"$steps")
+    print(step["model"], step["batch"])' <<<"$steps")
 done
 
 python3 - "$results" <<'TABLE'
@@ -96,14 +94,14 @@ import sys
 turns = {}
 for line in open(sys.argv[1], encoding="utf-8"):
     engine, peer = (json.loads(part) for part in line.split("\t"))
-    own = next(s for s in engine["steps"] if (s["model"], s["precision"]) == (peer["model"], peer["precision"]))
-    turns.setdefault((peer["model"], peer["precision"], peer["batch"], peer["peer"]), []).append((own, peer))
+    own = next(s for s in engine["steps"] if s["model"] == peer["model"])
+    turns.setdefault((peer["model"], peer["batch"], peer["peer"]), []).append((own, peer))
 print(f"{'':24}{'':18}{'engine ms':>12}{'PyTorch ms':>12}{'layout':>15}{'ratio: min':>12}{'median':>9}{'of limit':>10}")
-for (model, precision, batch, rival), pairs in turns.items():
+for (model, batch, rival), pairs in turns.items():
     ratios = [peer["step_s"] / own["step_s"] for own, peer in pairs]
     best = min((peer for _, peer in pairs), key=lambda peer: peer["step_s"])
     own = min(own["step_s"] for own, _ in pairs)
     limit = statistics.median(own["ratio_to_limit"] for own, _ in pairs)
-    print(f"{model + ' ' + precision + ', ' + str(batch):24}{rival.split('+')[0]:18}{own * 1e3:12.2f}{best['step_s'] * 1e3:12.2f}{best['layout']:>15}"
+    print(f"{model + ', ' + str(batch):24}{rival.split('+')[0]:18}{own * 1e3:12.2f}{best['step_s'] * 1e3:12.2f}{best['layout']:>15}"
           f"{min(ratios):12.2f}{statistics.median(ratios):9.2f}{limit:10.3f}")
 TABLE

@@ -127,7 +127,6 @@ private:
         maybe(json, "learning_rate", real(0, 1));
         maybe(json, "nesterov", coin());
         maybe(json, "weight_decay", real(0, 0.1));
-        maybe(json, "precision", "f32");
         maybe(json, "class_weights", coin() ? Json("balanced") : Json{{"a class", real(0.01, 100)}});
         maybe(json, "clip_norm", real(0, 10));
         maybe(json, "label_smoothing", real(0, 0.9));

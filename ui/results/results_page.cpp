@@ -451,10 +451,6 @@ void ResultsPage::showConditions()
         parts.removeLast();  // The seed comes last.
     }
     parts << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
-    if (const auto note =
-            summary != nullptr && summary->precision ? gossip::precisionNote(*summary->precision) : std::nullopt) {
-        parts << engineText(*note);
-    }
     if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
         parts << engineText(*note);
     }

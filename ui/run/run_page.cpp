@@ -358,10 +358,6 @@ void RunPage::resetViews()
     if (m_workspace->run()->isActive()) {
         m_map->setFocus();  // The map's keyboard shortcuts apply from now on.
     }
-    const std::shared_ptr<gossip::Run>& live = m_workspace->run()->engineRun();
-    if (const auto note = live && live->precision() ? gossip::precisionNote(*live->precision()) : std::nullopt) {
-        showHint(engineText(*note));
-    }
 }
 
 /// Loads some of the sites' training images in the background, so that the map can show them before a run loads the

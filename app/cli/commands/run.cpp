@@ -164,10 +164,6 @@ int runCommand(const RunArguments& given)
         }
         return kExitBadInput;
     }
-    const std::optional<LocalizedText> note = (*run)->precision() ? precisionNote(*(*run)->precision()) : std::nullopt;
-    if (progress && note) {
-        progress->printNote(*note);
-    }
     if (progress && *data) {
         const Result<ClassMatrix> counts = classCounts((*run)->scenario(), **data);
         const std::optional<LocalizedText> unused =

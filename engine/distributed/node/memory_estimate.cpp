@@ -96,12 +96,12 @@ double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline)
            kActivationBytes * pixels * platform::coreCount();
 }
 
-Result<RunSetup> layOutRun(Scenario scenario, const std::string& site, bool usesUserDataset, const DatasetPtr& dataset)
+Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bool usesUserDataset,
+                           const DatasetPtr& dataset)
 {
     NodeShare share{nodesOfSite(scenario, site), usesUserDataset};
     std::erase(share.workers, kServerNode);
-    scenario.training.precision = Precision::f32;
-    return prepareRun(scenario, dataset, 1, {}, share);
+    return prepareRun(scenario, dataset, 1, share);
 }
 
 double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& site, int threads)
@@ -119,10 +119,9 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     }
     double bytes = copies * modelBytes + kPerLink * otherPcs * double(ReliableChannel::kWindowBytes);
     if (layout.net) {
-        // With bf16, a slot also holds converted operands. One more slot is used to time steps and to score models.
+        // One more slot is used to time steps and to score models.
         const double slots = (threads == 0 ? platform::coreCount() : threads) + 1;
-        const bool isF32 = scenario.training.precision == Precision::f32;
-        bytes += slots * (isF32 ? double(layout.net->slotBytes()) : 1.5 * double(layout.net->slotBytes()) + modelBytes);
+        bytes += slots * double(layout.net->slotBytes());
         const Dataset& dataset = *layout.data->dataset;
         const double classes = double(dataset.classNames.size());
         const double scored = double(dataset.test.count() + dataset.validation.count());

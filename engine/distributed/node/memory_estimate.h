@@ -16,9 +16,10 @@ double datasetBytes(const DatasetPtr& dataset);
 /// Returns the peak memory for loading the data of \p scenario and computing their features.
 double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline);
 
-/// Prepares the part of \p scenario that the PC \p site has, without allocating any model: the network is compiled in
-/// f32, which only lays it out, and no step is timed.
-Result<RunSetup> layOutRun(Scenario scenario, const std::string& site, bool usesUserDataset, const DatasetPtr& dataset);
+/// Prepares the part of \p scenario that the PC \p site has, without allocating any model. Compiling the network
+/// only lays it out.
+Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bool usesUserDataset,
+                           const DatasetPtr& dataset);
 
 /// Returns the peak memory of that part, not counting the dataset. Measured peaks were 30 to 70 % of it.
 /// Messages that a fault holds back are not included, because there is no bound on them.

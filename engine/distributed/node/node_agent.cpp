@@ -161,7 +161,7 @@ Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const 
     DatasetProfile profile = dataset && scenario.workload == Workload::training
                                  ? profileDataset(*dataset, scenario.dataset.import)
                                  : DatasetProfile();
-    const Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), 1, {},
+    const Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), 1,
                                               NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
     if (!setup) {
         return error(GOSSIP_TEXT("%1: %2"), {name, setup.error().message});

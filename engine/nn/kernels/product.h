@@ -13,13 +13,6 @@ struct ProductParameters {
     Tensor bias;
 };
 
-/// Returns the layout of the f32 master weights for a primitive that reads \p weights: the same layout for f32,
-/// otherwise the plain one.
-inline Layout masterLayout(const Layout& weights)
-{
-    return typeOf(weights) == Type::f32 ? weights : plainLayout(dimsOf(weights));
-}
-
 template <class Primitive>
 Tensor runForward(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor, const Tensor& src,
                   const ProductParameters& parameters)

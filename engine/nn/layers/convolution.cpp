@@ -21,7 +21,7 @@ public:
     [[nodiscard]] bool hasParameters() const override { return true; }
 
 private:
-    [[nodiscard]] ProductShape sizes(const ProgramBuilder& builder, const Tensor& src) const;
+    [[nodiscard]] ProductShape sizes(const Tensor& src) const;
     Tensor forwardTraining(ProgramBuilder& builder, const Tensor& src);
     void backwardWeights(ProgramBuilder& builder, const Tensor& diffDst);
 
@@ -37,7 +37,7 @@ private:
     Tensor m_src;                                         ///< The input in the layout that the forward pass used.
 };
 
-ProductShape Convolution::sizes(const ProgramBuilder& builder, const Tensor& src) const
+ProductShape Convolution::sizes(const Tensor& src) const
 {
     const Dims batch = dimsOf(src.layout);
     return {batch,
@@ -45,8 +45,7 @@ ProductShape Convolution::sizes(const ProgramBuilder& builder, const Tensor& src
             m_shape.parameters.size() > 1 ? Dims{m_spec.filters} : Dims{},
             {batch[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width},
             {m_spec.stride, m_spec.stride},
-            {m_spec.padding, m_spec.padding},
-            builder.operandType()};
+            {m_spec.padding, m_spec.padding}};
 }
 
 Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
@@ -54,13 +53,12 @@ Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
     if (builder.isTraining()) {
         return forwardTraining(builder, src);
     }
-    const ProductShape shape = sizes(builder, src);
+    const ProductShape shape = sizes(src);
     const Layout dst = anyLayout(shape.dst);
     // Keep the weight layout of the training pass unless it has no optimized implementation.
-    const auto descriptor =
-        convolutionForward(builder.engine(), shape, Pass::inference, m_relu,
-                           {{anyLayout(shape.src, shape.type), m_parameters.weights.layout, dst},
-                            {anyLayout(shape.src, shape.type), anyLayout(shape.weights, shape.type), dst}});
+    const auto descriptor = convolutionForward(builder.engine(), shape, Pass::inference, m_relu,
+                                               {{anyLayout(shape.src), m_parameters.weights.layout, dst},
+                                                {anyLayout(shape.src), anyLayout(shape.weights), dst}});
     builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
     return runForward<dnnl::convolution_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
                                                  m_parameters);
@@ -68,12 +66,11 @@ Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
 
 Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
 {
-    m_sizes = sizes(builder, src);
-    m_forward = convolutionForward(
-        builder.engine(), m_sizes, Pass::training, m_relu,
-        {{anyLayout(m_sizes.src, m_sizes.type), anyLayout(m_sizes.weights, m_sizes.type), anyLayout(m_sizes.dst)}});
+    m_sizes = sizes(src);
+    m_forward = convolutionForward(builder.engine(), m_sizes, Pass::training, m_relu,
+                                   {{anyLayout(m_sizes.src), anyLayout(m_sizes.weights), anyLayout(m_sizes.dst)}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
-    m_parameters.weights = m_table.add(m_shape.parameters[0], masterLayout(m_forward.weights_desc()));
+    m_parameters.weights = m_table.add(m_shape.parameters[0], m_forward.weights_desc());
     if (!m_sizes.bias.empty()) {
         m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
     }
@@ -88,27 +85,25 @@ void Convolution::backwardWeights(ProgramBuilder& builder, const Tensor& diffDst
     const Layout anyWeights = anyLayout(m_sizes.weights);
     const auto descriptor = convolutionBackwardWeights(
         builder.engine(), m_sizes, m_forward,
-        {{m_src.layout, anyWeights, diffDst.layout},
-         {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
+        {{m_src.layout, anyWeights, diffDst.layout}, {anyLayout(m_sizes.src), anyWeights, anyLayout(m_sizes.dst)}});
     builder.recordImplementation(what, descriptor.impl_info_str());
     runBackwardWeights<dnnl::convolution_backward_weights>(builder, descriptor, m_src, diffDst, m_parameters);
 }
 
-Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsDiffSrc)
+Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
 {
-    const Tensor diffDst = builder.reordered(sums, withDataType(sums.layout, m_sizes.type));
     backwardWeights(builder, diffDst);
     m_src = {};
     if (!wantsDiffSrc) {
         return {};
     }
     const std::string what = m_name + " backward data";
-    const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
+    const Layout anyWeights = anyLayout(m_sizes.weights);
     const Layout anySrc = anyLayout(m_sizes.src);
     const auto dataPass = convolutionBackwardData(builder.engine(), m_sizes, m_forward,
                                                   {{m_srcLayout, anyWeights, diffDst.layout},
                                                    {anySrc, anyWeights, diffDst.layout},
-                                                   {anySrc, anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
+                                                   {anySrc, anyWeights, anyLayout(m_sizes.dst)}});
     builder.recordImplementation(what, dataPass.impl_info_str());
     return runBackwardData<dnnl::convolution_backward_data>(builder, dataPass, diffDst, m_parameters);
 }

@@ -24,10 +24,7 @@ public:
         bool allowsWinograd3x3 = false;  ///< Whether Winograd's algorithm may also be used for 3 × 3 filters.
     };
 
-    static bool isSupported(Type operandType)
-    {
-        return operandType == Type::f32 && activeSimdLevel() != SimdLevel::baseline;
-    }
+    static bool isSupported() { return activeSimdLevel() != SimdLevel::baseline; }
 
     /// \param name  names the layer in Net::implementations()
     FusedConvolution(std::string name, const FusedLayers& parts, ParameterTable& table);

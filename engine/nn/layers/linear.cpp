@@ -37,7 +37,7 @@ public:
     [[nodiscard]] bool hasParameters() const override { return true; }
 
 private:
-    [[nodiscard]] ProductShape sizes(const ProgramBuilder& builder, const Tensor& src) const;
+    [[nodiscard]] ProductShape sizes(const Tensor& src) const;
     Tensor forwardTraining(ProgramBuilder& builder, const Tensor& src);
 
     std::string m_name;
@@ -52,12 +52,12 @@ private:
     Tensor m_src;                                           ///< The input in the layout that the forward pass used.
 };
 
-ProductShape Linear::sizes(const ProgramBuilder& builder, const Tensor& src) const
+ProductShape Linear::sizes(const Tensor& src) const
 {
     const Dims dims = dimsOf(src.layout);
     Dims weights = dims;
     weights[0] = m_spec.units;
-    return {dims, weights, {m_spec.units}, {dims[0], m_spec.units}, {}, {}, builder.operandType()};
+    return {dims, weights, {m_spec.units}, {dims[0], m_spec.units}, {}, {}};
 }
 
 Tensor Linear::forward(ProgramBuilder& builder, const Tensor& given)
@@ -66,16 +66,15 @@ Tensor Linear::forward(ProgramBuilder& builder, const Tensor& given)
     if (builder.isTraining()) {
         return forwardTraining(builder, src);
     }
-    const ProductShape shape = sizes(builder, src);
+    const ProductShape shape = sizes(src);
     const Layout& weights = m_parameters.weights.layout;
-    const Layout asIs = withDataType(src.layout, shape.type);
-    const Layout anyWeights = anyLayout(shape.weights, shape.type);
-    const Layout anySrc = anyLayout(shape.src, shape.type);
+    const Layout anyWeights = anyLayout(shape.weights);
+    const Layout anySrc = anyLayout(shape.src);
     const Layout dst = anyLayout(shape.dst);
     // Keep the weight layout of the training pass unless it has no optimized implementation.
     const auto descriptor = productForward(
         builder.engine(), shape, Pass::inference, m_relu,
-        {{asIs, weights, dst}, {anySrc, weights, dst}, {asIs, anyWeights, dst}, {anySrc, anyWeights, dst}});
+        {{src.layout, weights, dst}, {anySrc, weights, dst}, {src.layout, anyWeights, dst}, {anySrc, anyWeights, dst}});
     builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
     return runForward<dnnl::inner_product_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
                                                    m_parameters);
@@ -83,31 +82,28 @@ Tensor Linear::forward(ProgramBuilder& builder, const Tensor& given)
 
 Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
 {
-    m_sizes = sizes(builder, src);
-    const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
+    m_sizes = sizes(src);
+    const Layout anyWeights = anyLayout(m_sizes.weights);
     const Layout anyDst = anyLayout(m_sizes.dst);
     m_forward = productForward(builder.engine(), m_sizes, Pass::training, m_relu,
-                               {{withDataType(src.layout, m_sizes.type), anyWeights, anyDst},
-                                {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyDst}});
+                               {{src.layout, anyWeights, anyDst}, {anyLayout(m_sizes.src), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
-    m_parameters.weights = m_table.add(m_shape.parameters[0], masterLayout(m_forward.weights_desc()));
+    m_parameters.weights = m_table.add(m_shape.parameters[0], m_forward.weights_desc());
     m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());
     return runForward<dnnl::inner_product_forward>(builder, m_forward, m_src, m_parameters);
 }
 
-Tensor Linear::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsDiffSrc)
+Tensor Linear::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
 {
-    const Tensor diffDst = builder.reordered(sums, withDataType(sums.layout, m_sizes.type));
     const Layout& weights = m_parameters.weights.layout;
-    const Layout anyDst = anyLayout(m_sizes.dst, m_sizes.type);
-    const Layout anyGradient = anyLayout(m_sizes.weights);
-    const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
+    const Layout anyDst = anyLayout(m_sizes.dst);
+    const Layout anyWeights = anyLayout(m_sizes.weights);
     const auto weightsPass = productBackwardWeights(builder.engine(), m_sizes, m_forward,
                                                     {{m_src.layout, weights, diffDst.layout},
-                                                     {m_src.layout, anyGradient, diffDst.layout},
-                                                     {anyLayout(m_sizes.src, m_sizes.type), anyGradient, anyDst}});
+                                                     {m_src.layout, anyWeights, diffDst.layout},
+                                                     {anyLayout(m_sizes.src), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " backward weights", weightsPass.impl_info_str());
     runBackwardWeights<dnnl::inner_product_backward_weights>(builder, weightsPass, m_src, diffDst, m_parameters);
     m_src = {};

@@ -45,10 +45,9 @@ std::string stepTable(const BenchReport& report)
                        benchCell("of limit") + benchCell("physical") + benchCell("of physical") +
                        benchCell("gather ms") + benchCell("update ms") + "\n";
     for (const bench::StepTime& step : report.steps) {
-        text += padded(step.model + " " + step.precision + ", " + std::to_string(step.batch), 24) +
-                millisecondsCell(step.stepS) + benchCell(formatCount(std::uint64_t(step.batch / step.stepS))) +
-                millisecondsCell(step.limitS) + ratioCell(step.limitS / step.stepS) +
-                millisecondsOrDashCell(step.physicalLimitS) +
+        text += padded(step.model + ", " + std::to_string(step.batch), 24) + millisecondsCell(step.stepS) +
+                benchCell(formatCount(std::uint64_t(step.batch / step.stepS))) + millisecondsCell(step.limitS) +
+                ratioCell(step.limitS / step.stepS) + millisecondsOrDashCell(step.physicalLimitS) +
                 (step.physicalLimitS > 0.0 ? ratioCell(step.physicalLimitS / step.stepS) : benchCell("-")) +
                 millisecondsCell(step.gatherS) + millisecondsCell(step.updateS) + "\n";
     }
@@ -60,14 +59,13 @@ std::string stepTable(const BenchReport& report)
     if (!report.multiplyAdds.empty()) {
         text += padded("", 26) + "of doing them all; a step leaves out most of those with zero, and may be sooner\n";
     }
-    return report.hasBf16 ? text : text + padded("bf16", 24) + "  this CPU has none (oneDNN needs AVX-512)\n";
+    return text;
 }
 
 std::string layerTable(const bench::StepTime& step)
 {
-    std::string text = "\nLayers of " + step.model + " " + step.precision + " [ms]\n" + padded("", 26) +
-                       benchCell("forward") + benchCell("limit") + benchCell("backward") + benchCell("limit") +
-                       "  limit set by\n";
+    std::string text = "\nLayers of " + step.model + " [ms]\n" + padded("", 26) + benchCell("forward") +
+                       benchCell("limit") + benchCell("backward") + benchCell("limit") + "  limit set by\n";
     for (const bench::LayerTime& layer : step.layers) {
         text += padded(layer.name, 26) + millisecondsOrDashCell(layer.forwardS) +
                 millisecondsOrDashCell(layer.forwardLimitS) + millisecondsOrDashCell(layer.backwardS) +
@@ -87,8 +85,7 @@ std::string evaluationTable(const BenchReport& report)
                        benchCell("pictures") + benchCell("ms") + benchCell("pictures/s") + benchCell("limit ms") +
                        benchCell("of limit") + "\n";
     for (const bench::EvaluationTime& time : report.evaluations) {
-        text += padded(time.model + " " + time.precision, 24) + benchCell(formatCount(time.images)) +
-                millisecondsCell(time.seconds) +
+        text += padded(time.model, 24) + benchCell(formatCount(time.images)) + millisecondsCell(time.seconds) +
                 benchCell(formatCount(std::uint64_t(double(time.images) / time.seconds))) +
                 millisecondsCell(time.limitS) + ratioCell(time.limitS / time.seconds) + "\n";
     }

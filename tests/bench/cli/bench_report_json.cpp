@@ -21,7 +21,6 @@ Json stepJson(const bench::StepTime& step)
                           {"backward_limit_by", layer.backwardBy}});
     }
     return {{"model", step.model},
-            {"precision", step.precision},
             {"batch", step.batch},
             {"step_s", step.stepS},
             {"pictures_per_second", step.batch / step.stepS},
@@ -35,8 +34,11 @@ Json stepJson(const bench::StepTime& step)
 
 Json evaluationJson(const bench::EvaluationTime& time)
 {
-    return {{"model", time.model},     {"precision", time.precision}, {"pictures", time.images},
-            {"seconds", time.seconds}, {"limit_s", time.limitS},      {"ratio_to_limit", time.limitS / time.seconds}};
+    return {{"model", time.model},
+            {"pictures", time.images},
+            {"seconds", time.seconds},
+            {"limit_s", time.limitS},
+            {"ratio_to_limit", time.limitS / time.seconds}};
 }
 
 Json exchangeJson(const bench::ExchangeThroughput& time)
@@ -117,7 +119,6 @@ std::string benchJson(const bench::BenchReport& report)
               {"machine", report.machine},
               {"threads", report.threads},
               {"versions", report.versions}};
-    json["bf16"] = report.hasBf16;
     json["multiply_adds_per_second"] = Json::object();
     for (const bench::MultiplyAddRate& rate : report.multiplyAdds) {
         json["multiply_adds_per_second"][rate.vectors] = rate.perSecond;

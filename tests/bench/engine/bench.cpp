@@ -18,8 +18,7 @@ constexpr std::size_t kLargeModel = 64'000'000;  // In bytes; larger than any ca
 Result<void> measureModel(BenchSession& session, BenchReport& report, const BenchCase& subject, double seconds,
                           bool stepsOnly)
 {
-    const std::string precision = subject.precision == Precision::bf16 ? " in bf16" : "";
-    if (!session.begin("training step of " + subject.model + precision)) {
+    if (!session.begin("training step of " + subject.model)) {
         return {};
     }
     const Result<RunSetup> setup = prepareBenchRun(subject);
@@ -27,11 +26,11 @@ Result<void> measureModel(BenchSession& session, BenchReport& report, const Benc
     const Result<StepTime> step = measureStep(session, *setup, seconds);
     GOSSIP_TRY(step);
     report.steps.push_back(*step);
-    if (subject.precision == Precision::f32 && !report.multiplyAdds.empty()) {
+    if (!report.multiplyAdds.empty()) {
         report.steps.back().physicalLimitS =
             multiplyAddsOfStep(setup->net->options()) / report.multiplyAdds.back().perSecond;
     }
-    if (!stepsOnly && session.begin("evaluation of " + subject.model + precision)) {
+    if (!stepsOnly && session.begin("evaluation of " + subject.model)) {
         report.evaluations.push_back(measureEvaluation(session, *setup, seconds / 3.0));
     }
     return {};
@@ -77,7 +76,6 @@ Result<void> measureAll(BenchSession& session, BenchReport& report, bool stepsOn
     done = done ? measureModel(session, report, kLenet5, 3.0, stepsOnly) : done;
     done = done ? measureModel(session, report, kCompactCnn, 4.0, stepsOnly) : done;
     done = done ? measureModel(session, report, kResnet20, 6.0, stepsOnly) : done;
-    done = done && report.hasBf16 ? measureModel(session, report, kEasgdCnnBf16, 6.0, stepsOnly) : done;
     if (!done || stepsOnly) {
         return done;
     }
@@ -118,7 +116,6 @@ Result<BenchReport> runBenchmarks(const BenchOptions& options, const BenchProgre
     GOSSIP_TRY(checkThreadsAvailable(report.threads));
     report.machine = platform::cpuDescription();
     report.versions = versions();
-    report.hasBf16 = nn::supportsPrecision(Precision::bf16);
     BenchSession session(progress, options.stepsOnly ? kExpectedSecondsStepsOnly : kExpectedSecondsFull);
     GOSSIP_TRY(measureAll(session, report, options.stepsOnly));
     report.isComplete = session.shouldContinue();

@@ -38,15 +38,13 @@ struct MultiplyAddRate {
 /// update.
 struct StepTime {
     std::string model;
-    std::string precision;
     int batch = 0;
     double stepS = 0.0;
     double gatherS = 0.0;  ///< Included in stepS, as is updateS.
     double updateS = 0.0;
     double limitS = 0.0;  ///< sum of the layers' limits
     /// Time that the step's multiply-adds would take at peak throughput with the widest enabled vectors. No program
-    /// that performs all of them can be faster, but the engine skips most multiplications by zero. 0 if unknown, as for
-    /// bf16.
+    /// that performs all of them can be faster, but the engine skips most multiplications by zero. 0 if unknown.
     double physicalLimitS = 0.0;
     std::vector<LayerTime> layers;
 };
@@ -55,7 +53,6 @@ struct StepTime {
 /// pass alone. Extrapolated from the best of many calls with the largest inference batch.
 struct EvaluationTime {
     std::string model;
-    std::string precision;
     std::size_t images = 0;
     double seconds = 0.0;
     double limitS = 0.0;
@@ -132,7 +129,6 @@ struct BenchReport {
     int threads = 0;
     std::string machine;
     std::string versions;
-    bool hasBf16 = false;  ///< True if oneDNN supports bf16 on this processor; otherwise no bf16 step is measured.
     std::vector<MultiplyAddRate> multiplyAdds;  ///< Ordered by vector width; empty if unknown for this processor.
     std::vector<StepTime> steps;
     std::vector<EvaluationTime> evaluations;

@@ -7,17 +7,15 @@
 
 namespace gossip::bench {
 
-/// A benchmark case: a model with the batch size and precision to measure it with.
+/// A benchmark case: a model with the batch size to measure it with.
 struct BenchCase {
     std::string model;
     int batch = 0;
-    Precision precision = Precision::f32;
 };
 inline const BenchCase kEasgdCnn{"easgd-cnn", 64};
 inline const BenchCase kLenet5{"lenet5", 32};
 inline const BenchCase kCompactCnn{"compact-cnn", 16};
 inline const BenchCase kResnet20{"resnet20", 32};
-inline const BenchCase kEasgdCnnBf16{"easgd-cnn", 64, Precision::bf16};
 
 /// Creates a dataset of random pixels: 1 × 28 × 28 for lenet5, 1 × 64 × 64 for compact-cnn, and 3 × 32 × 32 for
 /// resnet20 and easgd-cnn. The latter trains on randomly flipped random crops of 28 × 28.

@@ -45,11 +45,6 @@ std::string nameOf(const LayerSpec& layer)
     return "flatten";
 }
 
-std::string nameOf(Precision precision)
-{
-    return precision == Precision::bf16 ? "bf16" : "f32";
-}
-
 std::string nameOf(nn::FastestKernel fastest)
 {
     switch (fastest) {
@@ -115,7 +110,6 @@ Result<StepTime> measureStep(BenchSession& session, const RunSetup& setup, doubl
     });
     StepTime time;
     time.model = setup.scenario.model.id;
-    time.precision = nameOf(options.precision);
     time.batch = options.batch;
     time.stepS = step.seconds();
     time.gatherS = gather.seconds();
@@ -143,7 +137,6 @@ EvaluationTime measureEvaluation(BenchSession& session, const RunSetup& setup, d
     });
     EvaluationTime time;
     time.model = setup.scenario.model.id;
-    time.precision = nameOf(setup.net->options().precision);
     time.images = setup.data->dataset->test.count();
     const double chunks = double(time.images) / perChunk;
     time.seconds = chunk.seconds() * chunks;

@@ -418,8 +418,7 @@ private Q_SLOTS:
     void aScenarioMayFixTheScaling()
     {
         const auto prepared = [](const std::string& scaling) {
-            return prepareRun(endless({"workload=training", "dataset.scaling=" + scaling}), images(200, 256), 1, {},
-                              {});
+            return prepareRun(endless({"workload=training", "dataset.scaling=" + scaling}), images(200, 256), 1);
         };
         QCOMPARE(prepared("[[100, 50]]")->data->scaling.mean, std::vector{100.0F});
         QCOMPARE(prepared("[[100, 50]]")->data->scaling.deviation, std::vector{50.0F});

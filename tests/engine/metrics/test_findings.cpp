@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/precision.h"
-
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/fields.h>
@@ -53,8 +51,6 @@ private Q_SLOTS:
     void aDisabledTargetIsNeverReached();
     void aFieldsRangeIsTheOneThatTheScenarioTakes();
     void accuraciesAreMeasuredOnSoManyImages();
-    void precisionIsChosenByTimingAndReported_data();
-    void precisionIsChosenByTimingAndReported();
 };
 
 void TestFindings::protocolsBelongToTheFamilyOfWhatTheyDo()
@@ -189,47 +185,6 @@ void TestFindings::accuraciesAreMeasuredOnSoManyImages()
     QCOMPARE(evaluationSampleCounts(evaluation, 10000).outputModel, 10000);
     QCOMPARE(evaluationSampleCounts(evaluation, 10000).localModels, 1000);
     QCOMPARE(evaluationSampleCounts(evaluation, 600).localModels, 600);
-}
-
-void TestFindings::precisionIsChosenByTimingAndReported_data()
-{
-    QTest::addColumn<Precision>("wanted");
-    QTest::addColumn<bool>("hasBf16");
-    QTest::addColumn<double>("bf16Ms");  // f32 takes 54 ms
-    QTest::addColumn<Precision>("used");
-    QTest::addColumn<QString>("note");
-    QTest::newRow("f32") << Precision::f32 << true << 1.0 << Precision::f32 << QString();
-    QTest::newRow("faster bf16") << Precision::bf16 << true << 31.0 << Precision::bf16 << QString();
-    QTest::newRow("slower bf16") << Precision::bf16 << true << 93.2 << Precision::bf16
-                                 << "bf16 is slower than f32 on this processor: a step takes 93.2 ms instead of 54.0 "
-                                    "ms. Set the numeric precision to f32 or auto.";
-    QTest::newRow("auto, bf16 faster") << Precision::automatic << true << 31.0 << Precision::bf16
-                                       << "Using bf16: a step takes 31.0 ms, compared with 54.0 ms in f32.";
-    QTest::newRow("auto, bf16 hardly faster") << Precision::automatic << true << 53.0 << Precision::f32
-                                              << "Using f32: a step takes 54.0 ms, compared with 53.0 ms in bf16.";
-    QTest::newRow("auto, bf16 slower") << Precision::automatic << true << 134.0 << Precision::f32
-                                       << "Using f32: a step takes 54.0 ms, compared with 134 ms in bf16.";
-    QTest::newRow("auto, no bf16") << Precision::automatic << false << 1.0 << Precision::f32
-                                   << "Using f32, because this processor does not support bf16.";
-}
-
-void TestFindings::precisionIsChosenByTimingAndReported()
-{
-    QFETCH(Precision, wanted);
-    QFETCH(bool, hasBf16);
-    QFETCH(double, bf16Ms);
-    QFETCH(QString, note);
-    const bool isComparable = wanted != Precision::f32 && hasBf16;
-    int measured = 0;
-    const auto found = resolvePrecision(wanted, hasBf16, [&] {
-        ++measured;
-        return StepTimes{54.0, bf16Ms};
-    });
-    QCOMPARE(measured, isComparable ? 1 : 0);
-    QTEST(wanted, "used");
-    QVERIFY(!found || found->used == wanted);
-    const std::optional<LocalizedText> reportedNote = found ? precisionNote(*found) : std::nullopt;
-    QCOMPARE(reportedNote ? QString::fromStdString(reportedNote->str()) : QString(), note);
 }
 
 QTEST_GUILESS_MAIN(TestFindings)

@@ -84,7 +84,7 @@ private:
 
 }  // namespace
 
-/// Tests nn::Net: parameter layout, initialization, inference, dropout and bf16.
+/// Tests nn::Net: parameter layout, initialization, inference and dropout.
 class TestNet : public QObject {
     Q_OBJECT
 
@@ -107,8 +107,6 @@ private Q_SLOTS:
     void dropoutIsDisabledInInference();
     void tooLargeBatchesAreRefused();
     void customConvolutionsAreUsedWithWideSimd();
-    void bf16FollowsF32OrIsRefused_data();
-    void bf16FollowsF32OrIsRefused();
 };
 
 void TestNet::plainValuesSurviveTheBlockedLayout()
@@ -335,62 +333,6 @@ void TestNet::customConvolutionsAreUsedWithWideSimd()
     const auto own =
         std::count_if(passes.begin(), passes.end(), [](const auto& pass) { return pass.ends_with(": own"); });
     QCOMPARE(own, nn::activeSimdLevel() == nn::SimdLevel::baseline ? 0 : 7);  // Only layer 2 has an input gradient.
-}
-
-void TestNet::bf16FollowsF32OrIsRefused_data()
-{
-    QTest::addColumn<std::vector<LayerSpec>>("layers");
-    QTest::addColumn<double>("bound");
-    QTest::newRow("smooth") << std::vector<LayerSpec>{convolution(16, 5, 1, 2), pooling(LayerKind::averagePool, 2),
-                                                      convolution(24, 3), linear(10)}
-                            << 0.01;
-    QTest::newRow("rectified") << std::vector<LayerSpec>{convolution(16, 5, 1, 2), layerOf(LayerKind::relu),
-                                                         pooling(LayerKind::maxPool, 2), convolution(24, 3), linear(10)}
-                               << 0.1;
-    QTest::newRow("compact-cnn") << randomCompactCnn({3, 12, 12}, 10) << 0.2;
-    QTest::newRow("resnet20") << *resolveModel({.id = "resnet20", .layers = {}}, {3, 12, 12}, 10) << 0.5;
-}
-
-/// bf16 has eight bits of mantissa, so each factor is off by up to 2⁻⁹ and a smooth gradient by a small multiple of
-/// that. Rounding can flip a ReLU or a maximum that is nearly tied; a fraction s of flips changes the gradient by about
-/// √s.
-void TestNet::bf16FollowsF32OrIsRefused()
-{
-    QFETCH(std::vector<LayerSpec>, layers);
-    QFETCH(double, bound);
-    nn::NetOptions options{layers, {3, 12, 12}, 8, 4};
-    const auto exact = *nn::Net::compile(options);
-    options.precision = Precision::bf16;
-    const auto net = nn::Net::compile(options);
-    if (!net) {
-        QVERIFY2(net.error().str().find("AVX-512") != std::string::npos, net.error().str().c_str());
-        QVERIFY(nn::activeSimdLevel() != nn::SimdLevel::avx512);
-        QSKIP("This processor does not compute in bf16; only the refusal was tested.");
-    }
-    std::vector<float> plain(exact->parameterCount());
-    const auto gradientOf = [&](const nn::Net& of, const std::shared_ptr<const nn::Net>& shared) {
-        Floats x(of.flatSize());
-        Floats gradient(of.flatSize());
-        of.initialize(7, x);
-        nn::ExecutionSlot slot(shared);
-        std::ranges::generate(slot.trainingInput(), [i = 0]() mutable { return std::sin(float(++i)); });
-        const std::vector<std::uint16_t> labels{0, 1, 2, 3, 4, 5, 6, 7};
-        const float loss = slot.gradient(x, gradient, labels, {});
-        of.exportPlain(gradient, plain);
-        return std::pair{loss, plain};
-    };
-    const auto [loss, gradient] = gradientOf(*exact, exact);
-    const auto [halfLoss, halfGradient] = gradientOf(**net, *net);
-    double error = 0.0;
-    double norm = 0.0;
-    for (std::size_t i = 0; i < gradient.size(); ++i) {
-        error += std::pow(double(halfGradient[i]) - double(gradient[i]), 2);
-        norm += std::pow(double(gradient[i]), 2);
-    }
-    const double difference = std::sqrt(error / norm);
-    QVERIFY2(difference < bound, qPrintable(QString::number(difference)));
-    QVERIFY2(difference > 1e-4, qPrintable(QString::number(difference)));  // it really computed in bf16
-    QVERIFY(std::abs(double(halfLoss) - double(loss)) < 0.01);
 }
 
 QTEST_GUILESS_MAIN(TestNet)

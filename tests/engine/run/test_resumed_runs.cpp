@@ -70,7 +70,6 @@ private Q_SLOTS:
     void aFinishedRunIsLeftAlone();
     void theDatasetMayMoveButNotChange();
     void aLimitThatShapesTheLearningRateCannotChange();
-    void aChosenPrecisionStays();
     void aFileSavedByAnotherProgramIsRefusedAndLeftIntact_data();
     void aFileSavedByAnotherProgramIsRefusedAndLeftIntact();
 
@@ -256,24 +255,6 @@ void TestResumedRuns::aLimitThatShapesTheLearningRateCannotChange()
     startRun(scenario("stop.epochs=1", "training.schedule.epochs=0"), {.folder = folder(), .threads = 1})->wait();
     const std::string reported = refusal(scenario("stop.epochs=2", "training.schedule.epochs=0"));
     QVERIFY2(reported.find("ends at stop.epochs") != std::string::npos, reported.c_str());
-}
-
-/// A resumed run keeps the precision that was chosen at its start, and the timings that justified it.
-void TestResumedRuns::aChosenPrecisionStays()
-{
-    const auto precisionAfter = [this](const char* limit, bool resume) {
-        const auto run = startRun(scenarioFrom(kTraining, {"training.precision=auto", limit}),
-                                  {.folder = folder(), .threads = 1, .resume = resume});
-        run->wait();
-        const std::string used = fieldValue(run->scenario(), "training.precision");
-        auto reported = nlohmann::json::parse(contentOf(folder() + "/summary.json").toStdString()).at("precision");
-        return std::pair(used, reported);
-    };
-    const auto first = precisionAfter("stop.steps=20", false);
-    QVERIFY(first.first == "\"f32\"" || first.first == "\"bf16\"");
-    QCOMPARE("\"" + first.second.at("used").get<std::string>() + "\"", first.first);
-    QVERIFY(precisionAfter("stop.steps=40", true) == first);
-    QVERIFY(readRunFolder(folder())->summary->precision->wasAutomatic);
 }
 
 void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact_data()

@@ -445,7 +445,6 @@ void TestRunFolder::summaryReadsBack()
     summary.bytesToTarget = 12345678901234567ULL;
     summary.meanModelAccuracy = 0.5;
     summary.modelParameters = 99;
-    summary.precision = PrecisionChoice{Precision::bf16, true, 2.0, 1.0};
     summary.evaluation = Evaluation{0.25, 0.75, {{2, 0}, {1, 1}}};
     summary.evaluation->balancedAccuracy = 0.625;
     const std::string text = summaryJson({}, summary, {"good", "bad"});
@@ -484,7 +483,6 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     summary.meanMoved = 0.125;
     summary.sumWeightWaiting = 0.125;
     summary.halfExchanges = 6;
-    summary.precision = PrecisionChoice{Precision::f32, true, 54.0, 93.5};
     summary.consensusContraction = 0.875;
     summary.modelParameters = 44426;
     summary.expectedMessages = 12.5;
@@ -518,11 +516,6 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     QCOMPARE(json.at("mean_moved"), Json(0.125));
     QCOMPARE(json.at("sum_weight_waiting"), Json(0.125));
     QCOMPARE(json.at("half_exchanges"), Json(6));
-    QCOMPARE(json.at("precision"), Json({{"used", "f32"},
-                                         {"was_automatic", true},
-                                         {"f32_step_ms", 54.0},
-                                         {"bf16_step_ms", 93.5},
-                                         {"note", "Using f32: a step takes 54.0 ms, compared with 93.5 ms in bf16."}}));
     Json topology = json.at("topology");
     QVERIFY(std::abs(topology.at("spectral_gap").get<double>() - (1.0 - std::exp(-9.0 / 28.0))) < 1e-12);
     topology.erase("spectral_gap");

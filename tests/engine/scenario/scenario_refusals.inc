@@ -81,7 +81,6 @@ row("too many pictures", R"({"training": {"batch": 4096}, "protocol": {"id": "po
 row("unknown clock", R"({"clock": "sundial"})", "clock: \"sundial\" is not valid; it must be one of live, simulated, distributed");
 row("steps without time", R"({"clock": "simulated", "workers": {"step_ms": 0}})",
     "workers.step_ms: 0 is too short for the simulated clock; it must be between 0.001 and 60000, or \"measure\"");
-row("precision", R"({"training": {"precision": "f16"}})", "training.precision: \"f16\" is not valid; it must be one of f32, bf16, auto");
 row("delivery", R"({"network": {"delivery": "sure"}})", "network.delivery: \"sure\" is not valid; it must be one of best-effort, reliable");
 row("measured step on the live clock", R"({"workers": {"step_ms": "measure"}})",
     "workers.step_ms: \"measure\" requires the simulated clock; on the live clock, it must be between 0 and 60000");

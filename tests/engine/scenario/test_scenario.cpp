@@ -80,7 +80,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                     "surface": {"count": 3000, "plants": 3, "noise": 0.05, "imbalance": 1}},
         "model": {"id": "lenet5"},
         "training": {"batch": 32, "learning_rate": 0.1, "optimizer": "sgd", "momentum": 0, "nesterov": false, "weight_decay": 0,
-                     "clip_norm": 0, "label_smoothing": 0, "precision": "f32", "sampling": "shuffle",
+                     "clip_norm": 0, "label_smoothing": 0, "sampling": "shuffle",
                      "class_weights": "none",
                      "augment": {"crop": 0, "flip": false, "flip_vertical": false, "quarter_turns": false, "shift": 0, "brightness": 0,
                                  "contrast": 0},
@@ -389,7 +389,7 @@ void TestScenario::overridesThatCannotBeAreRefused_data()
     row("training.batch.x=1", "training.batch.x: training.batch is not a section, so it has no keys");
     row("training.bach=1",
         "training.bach: unknown key; did you mean batch? Valid keys are batch, learning_rate, optimizer, momentum, "
-        "nesterov, weight_decay, clip_norm, label_smoothing, precision, sampling, class_weights, augment, schedule");
+        "nesterov, weight_decay, clip_norm, label_smoothing, sampling, class_weights, augment, schedule");
     row("seed=NaN", "seed: \"NaN\" is not a whole number; it must be between 0 and 9007199254740991");
     row("seed=1e999", "seed: \"1e999\" is not a whole number; it must be between 0 and 9007199254740991");
     row("network={\"loss\": 0, \"loss\": 1}", "network: invalid value: loss: this key appears twice");

@@ -90,7 +90,6 @@ void TestScenarioFields::keysAndValuesHaveReadableLabels()
 {
     const auto value = [](const char* path, const char* json) { return valueLabel(path, json).str(); };
     QCOMPARE(value("dataset.partition.kind", "\"iid\""), std::string("IID (uniform)"));
-    QCOMPARE(value("training.precision", "\"auto\""), std::string("auto (fastest)"));
     QCOMPARE(value("protocol.id", "\"allreduce\""), std::string("All-reduce SGD"));
     QCOMPARE(value("network.loss", "0.07"), std::string("7 %"));
     QCOMPARE(value("protocol_overrides.gosgd.probability", "0.0005"), std::string("0.05 %"));

@@ -68,8 +68,8 @@ struct ExperimentOutcome {
 class Experiment {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder is in use, is not
-    /// empty, or belongs to another plan or to other data. A step time or precision that is measured is measured once
-    /// for all runs.
+    /// empty, or belongs to another plan or to other data. With "measure", the step time is measured once for all
+    /// runs.
     /// \param plan  With `resume`, this may also be the plan from readExperimentFolder() or from an earlier Experiment.
     static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
                                                      const ExperimentOptions& options);

@@ -71,8 +71,6 @@ struct ExperimentPlan {
     std::size_t duplicateRuns = 0;
     /// If true, a protocol with a larger batch gets proportionally fewer of `stop.steps`. False for folders of 0.2.0.
     bool equalizesSamples = true;
-    /// Set by Experiment::start() if the choice of precision deserves a remark. It is not stored.
-    std::optional<LocalizedText> precisionNote;
     std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
 };
 

@@ -51,10 +51,6 @@ struct EvaluationSampleCounts {
 /// \param testImages  The number of test images in the dataset, after applying test_limit.
 EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages);
 
-/// Returns a note for the user that explains the automatic choice of precision or warns that another precision is
-/// faster. Returns nullopt if there is nothing to report.
-std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
-
 /// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
 

@@ -213,15 +213,6 @@ struct Evaluation {
 
 enum class RunState { running, paused, stopping, finished, stopped, stalled, failed };
 
-/// How training.precision was decided when the run was prepared. The times are for one step of one worker. They are 0
-/// if the processor does not support bf16, because nothing was measured then.
-struct PrecisionChoice {
-    Precision used = Precision::f32;
-    bool wasAutomatic = false;  ///< True if the scenario left the choice to the program.
-    double f32Ms = 0.0;
-    double bf16Ms = 0.0;
-};
-
 /// A reason not to trust the result of a run that did not fail. describeWarning() explains it.
 enum class RunWarning {
     notLearned,      ///< The final model is no better than guessing, or answers one class for nearly everything.
@@ -287,7 +278,6 @@ struct Summary {
     double expectedBytes = 0.0;
     /// Computed: singleSiteAccuracyLimit(), if the classes are partitioned by groups.
     std::optional<double> groupLimit;
-    std::optional<PrecisionChoice> precision;  ///< Unset if f32 was requested.
     /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
     std::string data;
     int threads = 0;

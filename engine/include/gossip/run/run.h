@@ -130,8 +130,6 @@ public:
     [[nodiscard]] bool hasEnded() const;
     /// The scenario with every default filled in.
     [[nodiscard]] const Scenario& scenario() const;
-    /// Returns how the training precision was determined, or nullopt if f32 was requested.
-    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const;
     /// Returns a scenario for replaying this run: its timeline holds the faults applied so far and those still
     /// scheduled. After an undo() or restoreAll(), faults that have ended have their actual duration in `for_s`.
     [[nodiscard]] Scenario recordedScenario() const;

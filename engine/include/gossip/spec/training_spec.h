@@ -94,10 +94,6 @@ struct AugmentSpec {
     double contrast = 0.0;    ///< Scales the contrast around the mid-level by a factor within 1 ± this value.
 };
 
-/// The number format of convolutions and matrix products. Parameters, momentum and losses are always f32.
-/// `automatic` times a few steps in each format and is replaced by the faster one in the resolved scenario.
-enum class Precision { f32, bf16, automatic };
-
 /// The optimizer and the other hyperparameters of training (`training`).
 struct TrainingSpec {
     int batch = 32;
@@ -113,7 +109,6 @@ struct TrainingSpec {
     /// With `shuffle`, a worker visits each of its samples once per epoch. With `balanced`, it draws rare classes more
     /// often.
     Sampling sampling = Sampling::shuffle;
-    Precision precision = Precision::f32;
     AugmentSpec augment;
     ScheduleSpec schedule;
     /// Per-class loss weights, normalized so that their mean over the samples is 1.
