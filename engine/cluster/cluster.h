@@ -37,8 +37,6 @@ public:
     /// Applies the update and lets the protocol send.
     /// \return False if the step was dropped because its worker crashed or diverged.
     bool finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox);
-    /// See Nodes::prefetch().
-    void prefetch(int node, bool isStep, PrefetchDistance nearness) const { m_nodes.prefetch(node, isStep, nearness); }
     /// False if the worker has crashed since the step started.
     [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;
     /// Returns true if the scenario has a trace of worker speeds, so that slowFactor() varies over time.

@@ -100,23 +100,6 @@ std::vector<int> EventCalendar::takeStepsDue()
     return workers;
 }
 
-void EventCalendar::prefetch(const Flight& flight, PrefetchDistance nearness) const
-{
-    const ModelMessage& message = flight.message;
-    switch (nearness) {
-    case PrefetchDistance::far:
-        gossip::prefetch(&flight, sizeof(flight));
-        break;
-    case PrefetchDistance::middle:
-        gossip::prefetch(message.parameters.get(), sizeof(FlatArray));
-        m_cluster.network().prefetch(message.from);  // Delivery updates the sender's counters.
-        break;
-    case PrefetchDistance::close:
-        gossip::prefetch(message.values().data(), 1);
-        break;
-    }
-}
-
 std::uint32_t EventCalendar::storeFlight(Flight&& flight)
 {
     if (m_freeFlights.empty()) {

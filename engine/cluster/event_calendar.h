@@ -3,7 +3,6 @@
 
 #include "cluster/cluster.h"
 #include "cluster/event_queue.h"
-#include "core/prefetch.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -64,25 +63,6 @@ public:
         return m_queue.isEmpty() || (m_queue.size() == 1 && EventType(m_queue.top().kind) == EventType::timeLimit);
     }
     SimEvent pop() { return m_queue.pop(); }
-    /// Removes and returns the next event.
-    /// \param onUpcoming  Prefetch hook, called for upcoming events with the affected node, whether the event ends a
-    /// step, and how near it is.
-    template <class ComesNear>
-    SimEvent pop(ComesNear onUpcoming)
-    {
-        return m_queue.pop([&](const SimEvent& entry, PrefetchDistance nearness) {
-            if (EventType(entry.kind) == EventType::stepEnd) {
-                onUpcoming(int(entry.subject), true, nearness);
-            } else if (carriesMessage(entry)) {
-                const Flight& flight = m_flights[entry.subject];
-                prefetch(flight, nearness);
-                // At the far stage the message is not cached yet, so its receiver is not read.
-                if (nearness != PrefetchDistance::far) {
-                    onUpcoming(flight.message.to, false, nearness);
-                }
-            }
-        });
-    }
     /// Returns the message of a popped message event. It stays valid until release().
     [[nodiscard]] const Flight& flight(const SimEvent& entry) const { return m_flights[entry.subject]; }
     ModelMessage release(const SimEvent& entry);
@@ -125,7 +105,6 @@ private:
         return EventType(entry.kind) == EventType::firstBit || EventType(entry.kind) == EventType::arrival ||
                EventType(entry.kind) == EventType::resend;
     }
-    void prefetch(const Flight& flight, PrefetchDistance nearness) const;
     std::uint32_t storeFlight(Flight&& flight);
     void addTimelineEntry(Ticks time, const Fault& fault);
     void serializeEntry(Archive& archive, SimEvent& entry, int nodes);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/prefetch.h"
-
 #include <algorithm>
 #include <array>
 #include <bit>
@@ -45,7 +43,7 @@ struct SimEvent {
 /// "Faster algorithms for the shortest path problem", 1990). Distant events are stored unsorted in buckets, selected by
 /// the position and value of the highest digit in which their time differs from the time reached. They move to lower
 /// buckets as time advances, which costs a few appends per event regardless of the queue's size. The next few hundred
-/// events are kept sorted, which allows prefetching. Events pushed into that range go into a four-way heap, and events
+/// events are kept sorted. Events pushed into that range go into a four-way heap, and events
 /// due immediately (more than half of all) go into plain FIFO queues.
 ///
 /// Threading: not thread-safe.
@@ -93,13 +91,6 @@ public:
     }
     SimEvent pop()
     {
-        return pop([](const SimEvent&, PrefetchDistance) {});
-    }
-    /// \param onUpcoming  Prefetch hook. If the queue is large, it is called for most events once per PrefetchDistance
-    /// stage.
-    template <class ComesNear>
-    SimEvent pop(ComesNear onUpcoming)
-    {
         const SimEvent* first = &top();
         const SimEvent taken = *first;
         --m_size;
@@ -110,7 +101,7 @@ public:
         } else if (!m_last.isEmpty() && first == &m_last.front()) {
             m_last.pop();
         } else {
-            popNear(onUpcoming);
+            popNear();
         }
         return taken;
     }
@@ -150,7 +141,6 @@ public:
 private:
     struct Fifo {
         [[nodiscard]] bool isEmpty() const { return next == events.size(); }
-        [[nodiscard]] std::size_t size() const { return events.size() - next; }
         [[nodiscard]] const SimEvent& front() const { return events[next]; }
         [[nodiscard]] std::vector<SimEvent>::const_iterator begin() const
         {
@@ -174,8 +164,6 @@ private:
     static constexpr std::size_t kDigits = 64 / kDigitBits + 1;
     static constexpr std::size_t kMaxRetainedCapacity = 4096;  ///< Capacity that an empty bucket may keep.
     static constexpr std::size_t kMaxSorted = 512;             ///< A larger bucket is split before sorting.
-    /// With fewer events, their data stays in the cache anyway.
-    static constexpr std::size_t kPrefetchThreshold = 256;
 
     static constexpr auto before = [](const SimEvent& a, const SimEvent& b) {
         return a.time != b.time ? a.time < b.time : a.order < b.order;
@@ -207,18 +195,10 @@ private:
         m_filled[bucket / kValues] |= std::uint64_t{1} << bucket % kValues;
         ++m_laterCount;
     }
-    template <class ComesNear>
-    void popNear(ComesNear onUpcoming)
+    void popNear()
     {
-        while (m_near.isEmpty() ||
-               (m_laterCount > kPrefetchThreshold && m_near.size() <= std::size_t(PrefetchDistance::far))) {
+        while (m_near.isEmpty()) {
             openLowestBucket();
-        }
-        if (m_near.size() > std::size_t(PrefetchDistance::far)) {
-            for (const PrefetchDistance nearness :
-                 {PrefetchDistance::far, PrefetchDistance::middle, PrefetchDistance::close}) {
-                onUpcoming(m_near.begin()[std::ptrdiff_t(nearness)], nearness);
-            }
         }
         m_near.pop();
         if (m_near.isEmpty() && m_laterCount > 0) {
@@ -232,14 +212,12 @@ private:
         std::vector<SimEvent>& moving = m_later[bucket];
         m_filled[bucket / kValues] &= ~(std::uint64_t{1} << bucket % kValues);
         m_laterCount -= moving.size();
-        m_near.events.erase(m_near.events.begin(), m_near.begin());
-        m_near.next = 0;
         const std::size_t lowerBits = bucket / kValues * kDigitBits;
         m_reached = moving.front().time >> lowerBits << lowerBits;
         if (moving.size() > kMaxSorted) {
             redistribute(moving);
         } else {
-            appendSorted(moving, lowerBits);
+            fillSorted(moving, lowerBits);
         }
         moving.clear();
         if (moving.capacity() > kMaxRetainedCapacity) {
@@ -249,7 +227,6 @@ private:
     }
     void redistribute(const std::vector<SimEvent>& events)
     {
-        const auto sorted = std::ptrdiff_t(m_near.size());
         for (const SimEvent& event : events) {
             if (event.time > m_reached) {
                 pushToBucket(event.time, event.order, event.kind, event.subject, event.detail);
@@ -257,11 +234,11 @@ private:
                 m_near.push(event);
             }
         }
-        std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
+        std::sort(m_near.events.begin(), m_near.events.end(), before);
     }
-    /// Appends events to the sorted queue; their times differ only in the \p lowerBits lowest bits. A counting sort on
-    /// the highest of these bits orders them roughly, and an insertion sort does the rest.
-    void appendSorted(const std::vector<SimEvent>& events, std::size_t lowerBits)
+    /// Fills the empty sorted queue with events whose times differ only in the \p lowerBits lowest bits. A counting
+    /// sort on the highest of these bits orders them roughly, and an insertion sort does the rest.
+    void fillSorted(const std::vector<SimEvent>& events, std::size_t lowerBits)
     {
         const std::size_t bits = std::min<std::size_t>(std::bit_width(events.size()), lowerBits);
         const auto groupOf = [&, begin = m_reached](const SimEvent& event) {
@@ -272,8 +249,8 @@ private:
             ++m_sortOffsets[groupOf(event) + 1];
         }
         std::partial_sum(m_sortOffsets.begin(), m_sortOffsets.end(), m_sortOffsets.begin());
-        m_near.events.resize(m_near.size() + events.size());
-        const std::span<SimEvent> row = std::span(m_near.events).last(events.size());
+        m_near.events.resize(events.size());
+        const std::span<SimEvent> row = m_near.events;
         for (const SimEvent& event : events) {
             row[m_sortOffsets[groupOf(event)]++] = event;
         }
@@ -333,7 +310,7 @@ private:
     std::array<std::uint64_t, kDigits> m_filled{};  ///< One bit per non-empty bucket.
     std::size_t m_laterCount = 0;
     SimEvent m_firstLater;  ///< Earliest event in the buckets; valid only while there is one and m_near is empty.
-    std::vector<std::uint32_t> m_sortOffsets;  ///< Scratch space for appendSorted().
+    std::vector<std::uint32_t> m_sortOffsets;  ///< Scratch space for fillSorted().
     Fifo m_due;
     Fifo m_last;
 };

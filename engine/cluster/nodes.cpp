@@ -74,9 +74,6 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
             add(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));
         }
     }
-    for (const auto& replica : replicas) {
-        m_prefetchTargets.push_back({replica.get(), replica->protocol.get(), replica->work.get(), replica->x.data()});
-    }
 }
 
 bool Nodes::returnWeight(Replica& node, const SumWeight& weight)
@@ -110,32 +107,6 @@ FlatArray Nodes::meanInitialParameters() const
     FlatArray mean(sum.size());
     std::transform(sum.begin(), sum.end(), mean.begin(), [this](double all) { return float(all / workers()); });
     return mean;
-}
-
-void Nodes::prefetch(int node, bool isStep, PrefetchDistance nearness) const
-{
-    constexpr std::size_t kReplicaHotBytes = 256;  // The frequently used fields come first.
-    constexpr std::size_t kProtocolHotBytes = 256;
-    const PrefetchTargets& parts = m_prefetchTargets[std::size_t(node)];
-    switch (nearness) {
-    case PrefetchDistance::far:
-        gossip::prefetch(&parts, sizeof(PrefetchTargets));
-        gossip::prefetch(&replicas[std::size_t(node)], 1);
-        gossip::prefetch(&stepsByNode[std::size_t(node)], 1);
-        break;
-    case PrefetchDistance::middle:
-        gossip::prefetch(parts.replica, kReplicaHotBytes);
-        gossip::prefetch(parts.protocol, kProtocolHotBytes);
-        network.prefetch(node);
-        if (isStep) {
-            gossip::prefetch(parts.work, 1);
-            gossip::prefetch(parts.x, 1);
-        }
-        break;
-    case PrefetchDistance::close:
-        parts.protocol->prefetch();
-        break;
-    }
 }
 
 double Nodes::epochsDone() const

@@ -5,7 +5,6 @@
 #include "cluster/replica.h"
 #include "cluster/step_counter.h"
 #include "cluster/transport.h"
-#include "core/prefetch.h"
 #include "network/network.h"
 
 #include <gossip/core/mutex.h>
@@ -70,9 +69,6 @@ struct Nodes {
     }
     /// Adds \p weight to a live node's sum-weight, on its current model. Returns false if its protocol declines.
     bool returnWeight(Replica& node, const SumWeight& weight) GOSSIP_REQUIRES(node.mutex);
-    /// Prefetches the data of a node that a step or a message will access. With many nodes, it is unlikely to be
-    /// cached.
-    void prefetch(int node, bool isStep, PrefetchDistance nearness) const;
 
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
     [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
@@ -106,14 +102,6 @@ private:
     [[nodiscard]] FlatArray initialParameters(int worker) const;
     [[nodiscard]] FlatArray meanInitialParameters() const;
 
-    /// The addresses of a replica and of the objects that it owns.
-    struct PrefetchTargets {
-        const void* replica;
-        const Protocol* protocol;
-        const void* work;
-        const void* x;
-    };
-    std::vector<PrefetchTargets> m_prefetchTargets;
     double m_maxSpeed;
     mutable Mutex m_activeFaultsMutex;  ///< No other lock is acquired while this one is held.
     std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_activeFaultsMutex);

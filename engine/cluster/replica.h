@@ -84,7 +84,7 @@ struct alignas(64) Replica {
     StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
     RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);
 
-    // Rarely used fields follow. The fields above are contiguous for Nodes::prefetch().
+    // Rarely used fields follow, so that the fields above share few cache lines.
     StepStatistics earlierTally GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
     /// One bit for each host from which this node's host receives nothing.
     std::atomic<std::uint64_t> unreachableHosts{0};

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/simulated_scheduler.h"
 
-#include "core/prefetch.h"
-
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -89,18 +87,8 @@ bool SimulatedScheduler::processNext(Ticks until)
             return false;
         }
     }
-    handleEvent(
-        m_calendar.pop([this](int node, bool isStep, PrefetchDistance nearness) { prefetch(node, isStep, nearness); }));
+    handleEvent(m_calendar.pop());
     return true;
-}
-
-/// With many workers, the data that an event accesses is unlikely to be cached, so it is prefetched a few events ahead.
-void SimulatedScheduler::prefetch(int node, bool isStep, PrefetchDistance nearness) const
-{
-    m_cluster.prefetch(node, isStep, nearness);
-    if (isStep && nearness == PrefetchDistance::middle) {
-        gossip::prefetch(&m_schedules[std::size_t(node)], sizeof(WorkerSchedule));
-    }
 }
 
 /// Returns true if the run ends at the current instant, all of whose events have been handled.

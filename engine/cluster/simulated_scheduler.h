@@ -93,7 +93,6 @@ private:
     [[nodiscard]] bool isMidInstant() const { return m_calendar.nextTime() <= m_now.load(std::memory_order_relaxed); }
     void drawJitter(WorkerSchedule& slot) const;
     void updateSlowFactors();
-    void prefetch(int node, bool isStep, PrefetchDistance nearness) const;
     [[nodiscard]] ClusterEnd currentEndReason() const;
     [[nodiscard]] bool cannotProgress() const;
     void pollRequests();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "network/network.h"
 
-#include "core/prefetch.h"
-
 #include <algorithm>
 #include <cmath>
 #include <iterator>
@@ -175,11 +173,6 @@ void Network::addBytes(int node, std::uint64_t bytes)
 {
     const Lock lock(m_mutex);
     m_nodes[std::size_t(node)].bytes += bytes;
-}
-
-void Network::prefetch(int node) const
-{
-    gossip::prefetch(&m_nodes[std::size_t(node)], sizeof(Node));
 }
 
 void Network::setActiveFaults(std::shared_ptr<const ActiveFaults> active)

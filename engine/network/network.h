@@ -70,8 +70,6 @@ public:
     void add(const ExchangeRow& more);
     void addBytes(int node, std::uint64_t bytes);  ///< Adds to bytesByNode().
 
-    /// Prefetches the data that the node's messages will access.
-    void prefetch(int node) const GOSSIP_THREAD_ANNOTATION(no_thread_safety_analysis);  // It reads no guarded data.
     /// Sets the faults that apply to links and partitions from now on. Initially only the constructor's base settings
     /// apply.
     void setActiveFaults(std::shared_ptr<const ActiveFaults> active);

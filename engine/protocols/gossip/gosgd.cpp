@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/gossip/gosgd.h"
 
-#include "core/prefetch.h"
 #include "core/vector_ops.h"
 
 #include <algorithm>
@@ -36,17 +35,8 @@ void GoSgd::mix(NodeContext& context)
     m_origins.clear();
 }
 
-void GoSgd::prefetch() const
-{
-    gossip::prefetch(m_inbox.get(), sizeof(FlatArray));
-    gossip::prefetch(m_origins.data(), 1);
-}
-
 void GoSgd::afterStep(NodeContext& context)
 {
-    if (m_inbox) {  // The next step starts by mixing the inbox.
-        gossip::prefetch(m_inbox->data(), 1);
-    }
     if (const std::optional<int> to = nextReceiver(context, m_adaptation.onStep(context))) {
         push(context, {.to = *to, .mergePolicy = MergePolicy::byWeight});
         m_adaptation.onPush(context);

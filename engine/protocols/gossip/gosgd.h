@@ -33,7 +33,6 @@ public:
     void visitPending(const WeightVisitor& visit) const override;
     [[nodiscard]] std::optional<double> probability() const override { return m_adaptation.probability(); }
     void serialize(Archive& archive) override;
-    void prefetch() const override;
 
 protected:
     /// Sends the parameters with half of the weight. \p outgoing supplies the receiver and the other fields.

@@ -50,7 +50,6 @@ private Q_SLOTS:
     void whatArrivesAtAnInstantIsThereWhenStepsStart();
     void eventsOfOneInstantKeepTheirOrder();
     void eventsComeInOrderWhateverIsPushedMeanwhile();
-    void eventsArePrefetchedBeforeTheirTurn();
     void aCrashDropsTheStepInFlightAtOnce();
     void twoWorkersThatAlwaysExchangeAgreeAtOnce();
     void randomWalkSpreadMatchesTheReference();
@@ -317,7 +316,7 @@ void TestSimulatedClock::eventsComeInOrderWhateverIsPushedMeanwhile()
         EventQueue queue;
         std::set<std::pair<Ticks, std::uint64_t>> expected;
         Ticks now = 0;
-        const std::size_t least = seed % 2 == 0 ? 0 : 10 * seed;  // A large queue prefetches.
+        const std::size_t least = seed % 2 == 0 ? 0 : 10 * seed;  // Small and large queues.
         for (std::uint64_t order = 0; order < 3000; ++order) {
             if (order == 2000) {
                 queue.remove([](const SimEvent& event) { return event.order % 7 == 0; });
@@ -339,25 +338,6 @@ void TestSimulatedClock::eventsComeInOrderWhateverIsPushedMeanwhile()
         }
         queue.visit([&](const SimEvent& event) { QCOMPARE(expected.erase({event.time, event.order}), 1U); });
         QVERIFY(expected.empty());
-    }
-}
-
-void TestSimulatedClock::eventsArePrefetchedBeforeTheirTurn()
-{
-    constexpr std::uint32_t kEvents = 5000;
-    EventQueue queue;
-    RandomStream random(3, RandomPurpose::noise, 0);
-    for (std::uint32_t i = 0; i < kEvents; ++i) {
-        queue.push({1 + random.below(1'000'000), i, 0, i, 0});
-    }
-    std::vector<std::vector<std::uint32_t>> predictedTurns(kEvents);
-    for (std::uint32_t turn = 0; turn < 4000; ++turn) {
-        const SimEvent event = queue.pop([&](const SimEvent& near, PrefetchDistance nearness) {
-            predictedTurns[near.subject].push_back(turn + std::uint32_t(nearness));
-        });
-        if (turn >= std::uint32_t(PrefetchDistance::far)) {
-            QCOMPARE(predictedTurns[event.subject], std::vector<std::uint32_t>(3, turn));
-        }
     }
 }
 

@@ -362,10 +362,6 @@ public:
     /// value that is used as an index. No gradient is being computed during the call, but on the simulated clock a step
     /// may be open (after mix() and before afterStep()).
     virtual void serialize(Archive&) {}
-
-    /// Optional performance hint that a step is about to end or a message to arrive. May prefetch memory that the
-    /// protocol will then access.
-    virtual void prefetch() const {}
 };
 
 /// Returns a uniformly random neighbor, or nullopt if the worker has none.
