@@ -62,23 +62,6 @@ auto firstOptimized(const std::vector<Layouts>& candidates, Describe describeWit
     return requireImplementation(fallback);
 }
 
-dnnl::pooling_forward::primitive_desc poolingForward(const dnnl::engine& engine, algorithm kind,
-                                                     const PoolingShape& shape, Pass pass, const Layout& src)
-{
-    return requireImplementation(describe<dnnl::pooling_forward>(engine, attributes(), forwardKind(pass), kind, src,
-                                                                 anyLayout(shape.dst), shape.strides, shape.kernel,
-                                                                 Dims{0, 0}, shape.padding, shape.padding));
-}
-
-dnnl::pooling_backward::primitive_desc poolingBackward(const dnnl::engine& engine, algorithm kind,
-                                                       const PoolingShape& shape,
-                                                       const dnnl::pooling_forward::primitive_desc& forward)
-{
-    return requireImplementation(describeBackward<dnnl::pooling_backward>(
-        engine, attributes(), forward, kind, forward.src_desc(), forward.dst_desc(), shape.strides, shape.kernel,
-        Dims{0, 0}, shape.padding, shape.padding));
-}
-
 }  // namespace
 
 Layout anyLayout(const Dims& dims)
@@ -184,25 +167,17 @@ productBackwardWeights(const dnnl::engine& engine, const ProductShape& shape,
 dnnl::pooling_forward::primitive_desc averagePoolingForward(const dnnl::engine& engine, const PoolingShape& shape,
                                                             Pass pass, const Layout& src)
 {
-    return poolingForward(engine, algorithm::pooling_avg_include_padding, shape, pass, src);
+    return requireImplementation(describe<dnnl::pooling_forward>(
+        engine, attributes(), forwardKind(pass), algorithm::pooling_avg_include_padding, src, anyLayout(shape.dst),
+        shape.strides, shape.kernel, Dims{0, 0}, shape.padding, shape.padding));
 }
 
 dnnl::pooling_backward::primitive_desc averagePoolingBackward(const dnnl::engine& engine, const PoolingShape& shape,
                                                               const dnnl::pooling_forward::primitive_desc& forward)
 {
-    return poolingBackward(engine, algorithm::pooling_avg_include_padding, shape, forward);
-}
-
-dnnl::pooling_forward::primitive_desc maxPoolingForward(const dnnl::engine& engine, const PoolingShape& shape,
-                                                        Pass pass, const Layout& src)
-{
-    return poolingForward(engine, algorithm::pooling_max, shape, pass, src);
-}
-
-dnnl::pooling_backward::primitive_desc maxPoolingBackward(const dnnl::engine& engine, const PoolingShape& shape,
-                                                          const dnnl::pooling_forward::primitive_desc& forward)
-{
-    return poolingBackward(engine, algorithm::pooling_max, shape, forward);
+    return requireImplementation(describeBackward<dnnl::pooling_backward>(
+        engine, attributes(), forward, algorithm::pooling_avg_include_padding, forward.src_desc(), forward.dst_desc(),
+        shape.strides, shape.kernel, Dims{0, 0}, shape.padding, shape.padding));
 }
 
 dnnl::eltwise_forward::primitive_desc reluForward(const dnnl::engine& engine, Pass pass, const Layout& layout)

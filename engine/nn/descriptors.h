@@ -90,11 +90,6 @@ dnnl::pooling_forward::primitive_desc averagePoolingForward(const dnnl::engine& 
                                                             Pass pass, const Layout& src);
 dnnl::pooling_backward::primitive_desc averagePoolingBackward(const dnnl::engine& engine, const PoolingShape& shape,
                                                               const dnnl::pooling_forward::primitive_desc& forward);
-// oneDNN's max pooling serves only as a profiling baseline. The network uses MaxPooling.
-dnnl::pooling_forward::primitive_desc maxPoolingForward(const dnnl::engine& engine, const PoolingShape& shape,
-                                                        Pass pass, const Layout& src);
-dnnl::pooling_backward::primitive_desc maxPoolingBackward(const dnnl::engine& engine, const PoolingShape& shape,
-                                                          const dnnl::pooling_forward::primitive_desc& forward);
 
 dnnl::eltwise_forward::primitive_desc reluForward(const dnnl::engine& engine, Pass pass, const Layout& layout);
 /// Computes the gradient from the output of the forward pass, so that the input need not be kept.

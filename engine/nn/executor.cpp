@@ -46,18 +46,13 @@ BoundProgram::BoundProgram(const Program& program, const dnnl::engine& engine, c
 
 void BoundProgram::run(Frame& frame, dnnl::stream& stream)
 {
-    bindArrays(frame);
+    for (ExternalTensor& external : m_externalTensors) {
+        external.memory.set_data_handle(frame.at(external.place));
+    }
     for (std::size_t i = 0; i < m_argumentRanges.size(); ++i) {
         runStep(i, frame, stream);
     }
     stream.wait();
-}
-
-void BoundProgram::bindArrays(Frame& frame)
-{
-    for (ExternalTensor& external : m_externalTensors) {
-        external.memory.set_data_handle(frame.at(external.place));
-    }
 }
 
 void BoundProgram::runStep(std::size_t i, Frame& frame, dnnl::stream& stream)

@@ -35,12 +35,9 @@ public:
 
     void run(Frame& frame, dnnl::stream& stream);
 
-    /// The two phases of run(), exposed for profiling. bindArrays() points the program at the frame's parameters and
-    /// gradient; runStep() executes one step.
-    void bindArrays(Frame& frame);
+private:
     void runStep(std::size_t step, Frame& frame, dnnl::stream& stream);
 
-private:
     struct ArgumentRange {
         std::size_t first = 0;
         std::size_t count = 0;

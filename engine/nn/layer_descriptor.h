@@ -81,9 +81,6 @@ enum class LayerInput {
     flat    ///< The layer treats an image as a flat vector, and its output is flat.
 };
 
-/// The oneDNN primitive whose time the profiler takes as the lower limit for a layer.
-enum class BaselinePrimitive { none, convolution, innerProduct, relu, maxPooling, averagePooling, residualBlock };
-
 /// An attribute of an ONNX node: the integer `value`, a fixed `list`, or a list that repeats `member` `repeats` times.
 struct OnnxAttribute {
     const char* name;
@@ -117,7 +114,6 @@ struct LayerDescriptor {
     /// Creates the forward and backward passes. Null if the layer computes nothing or consists of other layers.
     std::unique_ptr<Layer> (*make)(const LayerArguments&) = nullptr;
     bool canFuseRelu = false;  ///< True if the forward pass can also apply a ReLU that follows the layer.
-    BaselinePrimitive baseline = BaselinePrimitive::none;
     /// The last node gives the layer's output. The ONNX writer itself builds group normalization and residual blocks,
     /// whose nodes depend on the shapes.
     std::vector<OnnxOperator> onnx = {};

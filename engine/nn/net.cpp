@@ -25,12 +25,7 @@ namespace {
 
 constexpr std::size_t kMaxBatchActivations = 500'000'000;  // Floats per pass (2 GB).
 
-/// A layer and its index in NetOptions::layers.
-struct IndexedLayer {
-    int index = 0;
-    std::unique_ptr<Layer> layer;
-};
-using Layers = std::vector<IndexedLayer>;
+using Layers = std::vector<std::unique_ptr<Layer>>;
 
 /// Winograd's algorithm for 3 × 3 filters rounds differently. Networks that version 0.2.0 could train, none of which
 /// has one of these layers, must keep their results to the bit.
@@ -60,11 +55,8 @@ public:
         : m_specs(specs),
           m_shapes(shapes),
           m_setting(setting),
-          m_branch(std::move(branch)),
-          m_computedBy(specs.size())
-    {
-        std::iota(m_computedBy.begin(), m_computedBy.end(), 0);
-    }
+          m_branch(std::move(branch))
+    {}
 
     Layers make()
     {
@@ -73,8 +65,6 @@ public:
         }
         return std::move(m_layers);
     }
-    /// Returns, for each layer, the index of the layer that computes it after fusion.
-    [[nodiscard]] const std::vector<int>& computedBy() const { return m_computedBy; }
 
 private:
     [[nodiscard]] std::string nameAt(std::size_t i) const
@@ -93,8 +83,8 @@ private:
     void add(std::size_t i, bool isReluFused)
     {
         if (const auto create = descriptorOf(m_specs[i].kind).make) {
-            m_layers.push_back({int(i), create({nameAt(i), m_specs[i], m_shapes[i], isReluFused, m_setting.table,
-                                                m_setting.dropoutCounter})});
+            m_layers.push_back(
+                create({nameAt(i), m_specs[i], m_shapes[i], isReluFused, m_setting.table, m_setting.dropoutCounter}));
         }
     }
 
@@ -125,40 +115,31 @@ private:
         FusedConvolution::FusedLayers parts;
         parts.convolution = m_specs[first];
         parts.shape = m_shapes[first];
-        parts.isFirst = m_branch.empty() && std::ranges::none_of(m_layers, [](const IndexedLayer& placed) {
-                            return placed.layer->hasParameters();
-                        });
+        parts.isFirst = m_branch.empty() &&
+                        std::ranges::none_of(m_layers, [](const auto& layer) { return layer->hasParameters(); });
         parts.relu = takeNext(i, LayerKind::relu);
         if (takeNext(i, LayerKind::maxPool)) {
             parts.pooling = m_specs[i];
         }
         parts.out = m_shapes[i].out;
         parts.allowsWinograd3x3 = m_setting.allowsWinograd3x3;
-        std::fill(m_computedBy.begin() + std::ptrdiff_t(first), m_computedBy.begin() + std::ptrdiff_t(i + 1),
-                  int(first));
-        m_layers.push_back({int(first), std::make_unique<FusedConvolution>(nameAt(first), parts, m_setting.table)});
+        m_layers.push_back(std::make_unique<FusedConvolution>(nameAt(first), parts, m_setting.table));
     }
 
     void appendResidualBlock(std::size_t i)
     {
         const auto layersOf = [&](const ResidualBranch& branch, const char* name) {
-            std::vector<std::unique_ptr<Layer>> layers;
-            for (IndexedLayer& placed :
-                 LayerFactory(branch.layers, branch.shapes, m_setting, nameAt(i) + name).make()) {
-                layers.push_back(std::move(placed.layer));
-            }
-            return layers;
+            return LayerFactory(branch.layers, branch.shapes, m_setting, nameAt(i) + name).make();
         };
         const ResidualBranches branches = residualBranches(m_specs[i], m_shapes[i].in, nameAt(i));
         m_layers.push_back(
-            {int(i), makeResidualBlock(layersOf(branches.main, ".main"), layersOf(branches.shortcut, ".shortcut"))});
+            makeResidualBlock(layersOf(branches.main, ".main"), layersOf(branches.shortcut, ".shortcut")));
     }
 
     const std::vector<LayerSpec>& m_specs;
     const std::vector<LayerShape>& m_shapes;
     const LayerSetting& m_setting;
     std::string m_branch;
-    std::vector<int> m_computedBy;
     Layers m_layers;
 };
 
@@ -169,11 +150,9 @@ Tensor inputTensor(int batch, const ImageShape& shape)
 
 Tensor forwardThrough(ProgramBuilder& builder, const Layers& layers, Tensor tensor)
 {
-    for (const auto& [index, layer] : layers) {
-        builder.setLayerPass({index, false});
+    for (const auto& layer : layers) {
         tensor = layer->forward(builder, tensor);
     }
-    builder.setLayerPass({});
     return builder.reordered(tensor, plainLayout(dimsOf(tensor.layout)));
 }
 
@@ -185,12 +164,11 @@ Program trainingProgram(CompiledNet& impl, const Layers& layers)
         return {};  // The forward pass was built only because it lays out the parameters.
     }
     Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights, impl.options.labelSmoothing);
-    const auto first = std::find_if(layers.begin(), layers.end(),
-                                    [](const IndexedLayer& placed) { return placed.layer->hasParameters(); });
+    const auto first =
+        std::find_if(layers.begin(), layers.end(), [](const auto& layer) { return layer->hasParameters(); });
     for (auto it = layers.end(); it != first;) {
         --it;
-        builder.setLayerPass({it->index, true});
-        gradient = it->layer->backward(builder, gradient, it != first);
+        gradient = (*it)->backward(builder, gradient, it != first);
     }
     return builder.finish(logits.location);
 }
@@ -298,9 +276,7 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         ParameterTable table;
         const LayerSetting setting{FusedConvolution::isSupported(),
                                    std::ranges::any_of(options.layers, allowsWinograd3x3), table};
-        LayerFactory maker(options.layers, *shapes, setting);
-        const Layers layers = maker.make();
-        impl->computedBy = maker.computedBy();
+        const Layers layers = LayerFactory(options.layers, *shapes, setting).make();
         impl->training = trainingProgram(*impl, layers);
         impl->inference = inferenceProgram(*impl, layers);
         describeParameters(*impl, table);

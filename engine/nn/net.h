@@ -79,7 +79,6 @@ public:
 
 private:
     friend class ExecutionSlot;
-    friend class Profiler;
     struct Impl;
     explicit Net(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;

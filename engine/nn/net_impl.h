@@ -25,7 +25,6 @@ struct CompiledNet {
     Program training;
     Program inference;
     std::vector<std::string> implementations;
-    std::vector<int> computedBy;  ///< For each of options.layers, its own index or that of the layer it is fused into.
 };
 
 struct Net::Impl : CompiledNet {};

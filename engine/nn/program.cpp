@@ -87,7 +87,6 @@ void ProgramBuilder::addStep(const dnnl::primitive& primitive, const Layout& scr
 {
     Step step;
     step.primitive = primitive;
-    step.layerPass = m_layerPass;
     for (const auto& [role, tensor] : arguments) {
         if (!tensor.isEmpty()) {
             step.arguments.push_back({role, tensor.layout, tensor.location});
@@ -100,7 +99,7 @@ void ProgramBuilder::addStep(const dnnl::primitive& primitive, const Layout& scr
 
 void ProgramBuilder::addStep(std::shared_ptr<const Kernel> kernel)
 {
-    m_program.steps.push_back({{}, {}, std::move(kernel), m_layerPass});
+    m_program.steps.push_back({{}, {}, std::move(kernel)});
 }
 
 void ProgramBuilder::recordImplementation(const std::string& what, const char* implementation)

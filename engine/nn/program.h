@@ -59,18 +59,11 @@ struct Argument {
     MemoryLocation location;
 };
 
-/// Identifies the layer and direction that a step belongs to, for profiling.
-struct LayerPass {
-    int layer = -1;  ///< Index in NetOptions::layers, or -1 for work outside any layer, such as the loss.
-    bool isBackward = false;
-};
-
 /// One step of a program: either a oneDNN primitive with its arguments or a Kernel.
 struct Step {
     dnnl::primitive primitive;
     std::vector<Argument> arguments;
     std::shared_ptr<const Kernel> kernel;
-    LayerPass layerPass;
 };
 
 /// The steps of a training or inference pass and the memory that they need.
@@ -110,8 +103,6 @@ public:
     [[nodiscard]] Pass pass() const { return m_pass; }
     [[nodiscard]] bool isTraining() const { return m_pass == Pass::training; }
 
-    /// Sets the layer and direction to which subsequent steps are attributed.
-    void setLayerPass(const LayerPass& layerPass) { m_layerPass = layerPass; }
     Tensor allocate(const Layout& layout);
     /// Returns \p tensor in the given layout, appending a reorder step only if the layout differs.
     Tensor reordered(const Tensor& tensor, const Layout& layout);
@@ -129,7 +120,6 @@ private:
     Pass m_pass;
     std::vector<std::string>& m_implementations;
     std::shared_ptr<ArenaPlan> m_arena;
-    LayerPass m_layerPass;
     Program m_program;
 };
 

@@ -6,7 +6,6 @@
 #include "data/batches.h"
 #include "metrics/score_accumulator.h"
 #include "nn/net.h"
-#include "nn/profiler.h"
 #include "nn/sgd.h"
 
 #include <gossip/core/philox.h>
@@ -87,36 +86,6 @@ void resnet18(benchmark::State& state)
     net->initialize(1, x);
     for (auto turn : state) {
         benchmark::DoNotOptimize(slot.infer(x, 1).data());
-    }
-}
-
-/// Times one layer's pass within a training step and reports its limit as a counter. Both are the minimum over all
-/// rounds, in ms.
-void layer(benchmark::State& state, nn::Profiler& profile, std::size_t row)
-{
-    for (auto turn : state) {
-        profile.runRound();
-        state.SetIterationTime(profile.times()[row].chained);
-    }
-    state.counters["limit_ms"] = profile.times()[row].limit * 1e3;
-}
-
-void registerLayers(const Model& model)
-{
-    const auto profile = std::make_shared<nn::Profiler>(compile(model), true);
-    profile->runRound();
-    const std::vector<nn::PassTime> times = profile->times();
-    for (std::size_t row = 0; row < times.size(); ++row) {
-        if (times[row].chained > 0.0) {
-            const std::string name = std::string("layer/") + model.id + "/" +
-                                     (times[row].layer < 0 ? "loss" : std::to_string(times[row].layer)) +
-                                     (times[row].isBackward ? "/backward" : "/forward");
-            benchmark::RegisterBenchmark(name.c_str(),
-                                         [profile, row](benchmark::State& state) { layer(state, *profile, row); })
-                ->UseManualTime()
-                ->Iterations(20)
-                ->Unit(benchmark::kMillisecond);
-        }
     }
 }
 
@@ -225,7 +194,6 @@ int main(int argc, char** argv)
         add("gradient", gradient)->Unit(benchmark::kMillisecond);
         add("inference", inference)->Unit(benchmark::kMillisecond);
         add("gather", gather)->Unit(benchmark::kMicrosecond);
-        registerLayers(model);
     }
     benchmark::RegisterBenchmark("inference/resnet18", resnet18)->Unit(benchmark::kMillisecond);
     benchmark::RegisterBenchmark("scoring", scoring);

@@ -96,12 +96,11 @@ for line in open(sys.argv[1], encoding="utf-8"):
     engine, peer = (json.loads(part) for part in line.split("\t"))
     own = next(s for s in engine["steps"] if s["model"] == peer["model"])
     turns.setdefault((peer["model"], peer["batch"], peer["peer"]), []).append((own, peer))
-print(f"{'':24}{'':18}{'engine ms':>12}{'PyTorch ms':>12}{'layout':>15}{'ratio: min':>12}{'median':>9}{'of limit':>10}")
+print(f"{'':24}{'':18}{'engine ms':>12}{'PyTorch ms':>12}{'layout':>15}{'ratio: min':>12}{'median':>9}")
 for (model, batch, rival), pairs in turns.items():
     ratios = [peer["step_s"] / own["step_s"] for own, peer in pairs]
     best = min((peer for _, peer in pairs), key=lambda peer: peer["step_s"])
     own = min(own["step_s"] for own, _ in pairs)
-    limit = statistics.median(own["ratio_to_limit"] for own, _ in pairs)
     print(f"{model + ', ' + str(batch):24}{rival.split('+')[0]:18}{own * 1e3:12.2f}{best['step_s'] * 1e3:12.2f}{best['layout']:>15}"
-          f"{min(ratios):12.2f}{statistics.median(ratios):9.2f}{limit:10.3f}")
+          f"{min(ratios):12.2f}{statistics.median(ratios):9.2f}")
 TABLE

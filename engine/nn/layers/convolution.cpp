@@ -134,7 +134,6 @@ LayerDescriptor convolutionDescriptor()
             .shape = convolutionShape,
             .make = makeLayer<Convolution>,  // Where it is supported, the network uses FusedConvolution instead.
             .canFuseRelu = true,
-            .baseline = BaselinePrimitive::convolution,
             .onnx = {onnxWindowOperator("Conv")}};
 }
 

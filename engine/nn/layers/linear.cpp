@@ -138,7 +138,6 @@ LayerDescriptor linearDescriptor()
             .shape = linearShape,
             .make = makeLayer<Linear>,
             .canFuseRelu = true,
-            .baseline = BaselinePrimitive::innerProduct,
             .onnx = {{.type = "Gemm", .attributes = {{.name = "transB", .value = 1}}}}};
 }
 

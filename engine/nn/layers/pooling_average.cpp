@@ -69,7 +69,6 @@ LayerDescriptor averagePoolingDescriptor()
             .input = LayerInput::image,
             .shape = poolingShape,
             .make = makeLayer<AveragePooling>,
-            .baseline = BaselinePrimitive::averagePooling,
             .onnx = {onnxWindowOperator("AveragePool", {{.name = "count_include_pad", .value = 1}})}};
 }
 

@@ -313,7 +313,6 @@ LayerDescriptor maxPoolingDescriptor()
             .input = LayerInput::image,
             .shape = poolingShape,
             .make = makeLayer<MaxPooling>,
-            .baseline = BaselinePrimitive::maxPooling,
             .onnx = {onnxWindowOperator("MaxPool")}};
 }
 

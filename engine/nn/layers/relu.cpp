@@ -50,11 +50,7 @@ Tensor Relu::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wants
 
 LayerDescriptor reluDescriptor()
 {
-    return {.kind = LayerKind::relu,
-            .name = "relu",
-            .make = makeLayer<Relu>,
-            .baseline = BaselinePrimitive::relu,
-            .onnx = {{.type = "Relu"}}};
+    return {.kind = LayerKind::relu, .name = "relu", .make = makeLayer<Relu>, .onnx = {{.type = "Relu"}}};
 }
 
 }  // namespace gossip::nn

@@ -192,8 +192,7 @@ LayerDescriptor residualDescriptor()
                        {"groups", &LayerSpec::groups, 0, 4096}},
             .hasParameters = true,
             .input = LayerInput::image,
-            .shape = residualShape,
-            .baseline = BaselinePrimitive::residualBlock};
+            .shape = residualShape};
 }
 
 }  // namespace gossip::nn

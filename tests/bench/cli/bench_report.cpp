@@ -22,7 +22,7 @@ std::string millisecondsCell(double seconds)
     return benchCell(formatFixed(seconds * 1e3, seconds < 0.01 ? 3 : 2));
 }
 
-/// Shows "-" for a time of 0, which means that the operation was fused into another layer.
+/// Shows "-" for a time of 0, which means that it is unknown.
 std::string millisecondsOrDashCell(double seconds)
 {
     return seconds > 0.0 ? millisecondsCell(seconds) : benchCell("-");
@@ -41,13 +41,12 @@ std::string ratioCell(double value)
 std::string stepTable(const BenchReport& report)
 {
     std::string text = "Training step, one worker on one thread (gather, forward, backward, update)\n" +
-                       padded("", 24) + benchCell("ms") + benchCell("pictures/s") + benchCell("limit ms") +
-                       benchCell("of limit") + benchCell("physical") + benchCell("of physical") +
-                       benchCell("gather ms") + benchCell("update ms") + "\n";
+                       padded("", 24) + benchCell("ms") + benchCell("pictures/s") + benchCell("physical") +
+                       benchCell("of physical") + benchCell("gather ms") + benchCell("update ms") + "\n";
     for (const bench::StepTime& step : report.steps) {
         text += padded(step.model + ", " + std::to_string(step.batch), 24) + millisecondsCell(step.stepS) +
-                benchCell(formatCount(std::uint64_t(step.batch / step.stepS))) + millisecondsCell(step.limitS) +
-                ratioCell(step.limitS / step.stepS) + millisecondsOrDashCell(step.physicalLimitS) +
+                benchCell(formatCount(std::uint64_t(step.batch / step.stepS))) +
+                millisecondsOrDashCell(step.physicalLimitS) +
                 (step.physicalLimitS > 0.0 ? ratioCell(step.physicalLimitS / step.stepS) : benchCell("-")) +
                 millisecondsCell(step.gatherS) + millisecondsCell(step.updateS) + "\n";
     }
@@ -62,32 +61,13 @@ std::string stepTable(const BenchReport& report)
     return text;
 }
 
-std::string layerTable(const bench::StepTime& step)
-{
-    std::string text = "\nLayers of " + step.model + " [ms]\n" + padded("", 26) + benchCell("forward") +
-                       benchCell("limit") + benchCell("backward") + benchCell("limit") + "  limit set by\n";
-    for (const bench::LayerTime& layer : step.layers) {
-        text += padded(layer.name, 26) + millisecondsOrDashCell(layer.forwardS) +
-                millisecondsOrDashCell(layer.forwardLimitS) + millisecondsOrDashCell(layer.backwardS) +
-                millisecondsOrDashCell(layer.backwardLimitS);
-        if (!layer.forwardBy.empty() || !layer.backwardBy.empty()) {
-            text += "  " + (layer.forwardBy.empty() ? "-" : layer.forwardBy) + "; " +
-                    (layer.backwardBy.empty() ? "-" : layer.backwardBy);
-        }
-        text += "\n";
-    }
-    return text;
-}
-
 std::string evaluationTable(const BenchReport& report)
 {
     std::string text = "\nEvaluation on one thread (gather, forward, scoring)\n" + padded("", 24) +
-                       benchCell("pictures") + benchCell("ms") + benchCell("pictures/s") + benchCell("limit ms") +
-                       benchCell("of limit") + "\n";
+                       benchCell("pictures") + benchCell("ms") + benchCell("pictures/s") + "\n";
     for (const bench::EvaluationTime& time : report.evaluations) {
         text += padded(time.model, 24) + benchCell(formatCount(time.images)) + millisecondsCell(time.seconds) +
-                benchCell(formatCount(std::uint64_t(double(time.images) / time.seconds))) +
-                millisecondsCell(time.limitS) + ratioCell(time.limitS / time.seconds) + "\n";
+                benchCell(formatCount(std::uint64_t(double(time.images) / time.seconds))) + "\n";
     }
     return text;
 }
@@ -135,7 +115,7 @@ std::string scalingTable(const bench::ScalingReport& scaling)
                 ratioCell(row.imagesPerSecond / one) + benchCell(formatFixed(row.cores, 2)) +
                 benchCell(formatFixed(row.stepsEach, 1)) + ratioCell(row.fairness) + "\n";
     }
-    return text + padded("bare primitives, a copy on every thread", 48) + ratioCell(scaling.baselineSpeedup) + "\n";
+    return text + padded("bare passes, a copy on every thread", 48) + ratioCell(scaling.baselineSpeedup) + "\n";
 }
 
 std::string memoryTable(const bench::MemoryReport& memory)
@@ -165,9 +145,6 @@ std::string benchText(const BenchReport& report)
     std::string text = report.machine + ", " + std::to_string(report.threads) +
                        (report.threads == 1 ? " thread" : " threads") + "; " + report.versions + "\n\n";
     text += report.steps.empty() ? "" : stepTable(report);
-    for (const bench::StepTime& step : report.steps) {
-        text += layerTable(step);
-    }
     text += report.evaluations.empty() ? "" : evaluationTable(report);
     text += report.exchanges.empty() ? "" : exchangeTable(report);
     text += report.simulator ? simulatorTable(*report.simulator) : "";

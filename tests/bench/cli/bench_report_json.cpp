@@ -10,35 +10,18 @@ using Json = nlohmann::ordered_json;
 
 Json stepJson(const bench::StepTime& step)
 {
-    Json layers = Json::array();
-    for (const bench::LayerTime& layer : step.layers) {
-        layers.push_back({{"name", layer.name},
-                          {"forward_s", layer.forwardS},
-                          {"backward_s", layer.backwardS},
-                          {"forward_limit_s", layer.forwardLimitS},
-                          {"backward_limit_s", layer.backwardLimitS},
-                          {"forward_limit_by", layer.forwardBy},
-                          {"backward_limit_by", layer.backwardBy}});
-    }
     return {{"model", step.model},
             {"batch", step.batch},
             {"step_s", step.stepS},
             {"pictures_per_second", step.batch / step.stepS},
-            {"limit_s", step.limitS},
-            {"ratio_to_limit", step.limitS / step.stepS},
             {"physical_limit_s", step.physicalLimitS > 0.0 ? Json(step.physicalLimitS) : Json()},
             {"gather_s", step.gatherS},
-            {"update_s", step.updateS},
-            {"layers", std::move(layers)}};
+            {"update_s", step.updateS}};
 }
 
 Json evaluationJson(const bench::EvaluationTime& time)
 {
-    return {{"model", time.model},
-            {"pictures", time.images},
-            {"seconds", time.seconds},
-            {"limit_s", time.limitS},
-            {"ratio_to_limit", time.limitS / time.seconds}};
+    return {{"model", time.model}, {"pictures", time.images}, {"seconds", time.seconds}};
 }
 
 Json exchangeJson(const bench::ExchangeThroughput& time)

@@ -72,8 +72,7 @@ int main(int argc, char** argv)
     addThreadsOption(app, options.threads, "Threads of the live runs");
     app.add_flag("--steps-only", options.stepsOnly, "Only the training steps (a quarter of a minute)");
     app.add_flag("--json", json, "Print JSON: seconds, bytes, and rates per second");
-    app.footer("The limit of a step is the sum of the fastest bare primitives known here (convolutions, products, "
-               "pooling, ReLU); the physical one is that of a loop that multiplies and adds in registers.\n"
+    app.footer("The physical limit of a step is the time of a loop that multiplies and adds in registers.\n"
                "With ONEDNN_MAX_CPU_ISA=AVX2 in the environment, all is as on a processor without AVX-512.\n"
                "Ctrl-C prints what was measured so far.");
     try {

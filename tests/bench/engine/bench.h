@@ -15,19 +15,6 @@
 /// noise affects both.
 namespace gossip::bench {
 
-/// Timing of one layer in a training step, in seconds. The limit of a pass is the time of the fastest known standalone
-/// primitive with its data in the cache: oneDNN with the network's layouts, oneDNN with its preferred layouts, or a
-/// custom kernel.
-struct LayerTime {
-    std::string name;       ///< "0 convolution 5×5, 64"
-    double forwardS = 0.0;  ///< Time within the step, including reorders; 0 if fused into another layer.
-    double backwardS = 0.0;
-    double forwardLimitS = 0.0;
-    double backwardLimitS = 0.0;
-    std::string forwardBy;  ///< Source of the limit: "own", "oneDNN", "oneDNN, free layouts", or "" if not counted.
-    std::string backwardBy;
-};
-
 /// Peak f32 multiply-add throughput of one core, with all operands in registers.
 struct MultiplyAddRate {
     std::string vectors;     ///< "AVX2", "AVX-512"
@@ -42,20 +29,17 @@ struct StepTime {
     double stepS = 0.0;
     double gatherS = 0.0;  ///< Included in stepS, as is updateS.
     double updateS = 0.0;
-    double limitS = 0.0;  ///< sum of the layers' limits
     /// Time that the step's multiply-adds would take at peak throughput with the widest enabled vectors. No program
     /// that performs all of them can be faster, but the engine skips most multiplications by zero. 0 if unknown.
     double physicalLimitS = 0.0;
-    std::vector<LayerTime> layers;
 };
 
-/// Time to evaluate the test images on one thread (gathering, forward pass and counting), and the limit of the forward
-/// pass alone. Extrapolated from the best of many calls with the largest inference batch.
+/// Time to evaluate the test images on one thread (gathering, forward pass and counting). Extrapolated from
+/// the best of many calls with the largest inference batch.
 struct EvaluationTime {
     std::string model;
     std::size_t images = 0;
     double seconds = 0.0;
-    double limitS = 0.0;
 };
 
 /// Single-threaded throughput of operations on flat arrays, in bytes per second, counting both reads and writes.

@@ -2,11 +2,13 @@
 #include "tests/bench/engine/measurements.h"
 
 #include "core/system_info.h"
-#include "nn/profiler.h"
+#include "nn/net.h"
 
 #include <gossip/run/run.h>
 
+#include <algorithm>
 #include <array>
+#include <cmath>
 #include <thread>
 
 namespace gossip::bench {
@@ -69,11 +71,16 @@ double measureBaselinePasses(const std::shared_ptr<const nn::Net>& net, int thre
         workerThreads.emplace_back([&rate, &net, seconds] {
             nn::useOneThread();
             platform::lowerThreadPriority();
-            nn::Profiler profile(net, true);
+            nn::ExecutionSlot slot(net);
+            FlatArray x(net->flatSize());
+            FlatArray gradient(x.size());
+            net->initialize(1, x);
+            std::ranges::generate(slot.trainingInput(), [i = 0]() mutable { return std::sin(float(++i)); });
+            const std::vector<std::uint16_t> labels(std::size_t(net->options().batch), 0);
             const auto start = Clock::now();
             int rounds = 0;
             while (rounds == 0 || secondsSince(start) < seconds) {
-                profile.runRound();
+                slot.gradient(x, gradient, labels, {});
                 ++rounds;
             }
             rate = rounds / secondsSince(start);
