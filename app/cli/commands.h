@@ -22,10 +22,7 @@ void addModelsCommand(CLI::App& app, int& exitCode);
 void addPredictCommand(CLI::App& app, int& exitCode);
 void addExportCommand(CLI::App& app, int& exitCode);
 void addLessonCommand(CLI::App& app, int& exitCode);
-void addNetCommand(CLI::App& app, int& exitCode);
-void addNodeCommand(CLI::App& app, int& exitCode);
-void addObserveCommand(CLI::App& app, int& exitCode);
-void addControlCommand(CLI::App& app, int& exitCode);
+void addClusterCommand(CLI::App& app, int& exitCode);
 void addDiagnosticsCommand(CLI::App& app, int& exitCode);
 void addHelpCommand(CLI::App& app, int& exitCode);
 

@@ -53,10 +53,7 @@ int dispatch(int argc, char** argv)
     addPredictCommand(app, exitCode);
     addExportCommand(app, exitCode);
     addLessonCommand(app, exitCode);
-    addNetCommand(app, exitCode);
-    addNodeCommand(app, exitCode);
-    addObserveCommand(app, exitCode);
-    addControlCommand(app, exitCode);
+    addClusterCommand(app, exitCode);
     addDiagnosticsCommand(app, exitCode);
     addHelpCommand(app, exitCode);
     app.set_version_flag("-V,--version", versions())->description("Show the version and exit");

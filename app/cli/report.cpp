@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/report.h"
 
-#include "cli/cluster_support.h"
+#include "cli/cluster/cluster_support.h"
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 

@@ -127,7 +127,7 @@ std::string formatSetOptions(const std::vector<std::string>& settings)
 
 std::string startSubcommand(const Scenario& scenario)
 {
-    return scenario.clock == Clock::distributed ? "control --join NAME.member start" : "run";
+    return scenario.clock == Clock::distributed ? "cluster start --join NAME.member" : "run";
 }
 
 std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command)

@@ -49,6 +49,7 @@ _gossiplab_cli()
             ;;
     esac
     if [[ $cur == -* ]]; then
+        [[ $command == cluster && $cword -gt 2 ]] && command+=" ${words[2]}"
         local names='s/^  \(-., \|    \)\(--[a-z-]*\(, --[a-z-]*\)*\).*/\2/p'
         COMPREPLY=($(compgen -W "$("$1" $command --help 2>/dev/null | sed -n "/^Options:/,/^\$/$names" | tr -d ,)" -- "$cur"))
         return
@@ -69,8 +70,13 @@ _gossiplab_cli()
                 *) _filedir safetensors ;;
             esac
             ;;
-        net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
-        control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start resume stop fault status" -- "$cur")) || _filedir json ;;
+        cluster)
+            if [[ $cword -eq 2 ]]; then
+                COMPREPLY=($(compgen -W "init invite revoke node start resume stop fault status observe" -- "$cur"))
+            else
+                _filedir
+            fi
+            ;;
         diagnostics) _filedir -d ;;
         study | data | predict | report | export) _filedir ;;
     esac

@@ -2114,10 +2114,6 @@
         <translation>管理者と各PCのメンバー一覧が食い違っていました。バックアップから復元したためと考えられます。一覧を統合しました。両方の招待と取り消しは、すべて有効です。</translation>
     </message>
     <message>
-        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli control status with owner.member in the owner&apos;s folder.</source>
-        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにあるowner.memberでgossiplab-cli control statusを実行してください。</translation>
-    </message>
-    <message>
         <source>%1 was invited twice, and both member files are valid. Revoke it, which cancels both, and invite it again.</source>
         <translation>%1は2回招待されており、どちらの招待ファイルも有効です。招待を取り消して両方を無効にしてから、招待し直してください。</translation>
     </message>
@@ -3250,10 +3246,6 @@
         <translation>これらのPCで進行中の実行はありません。</translation>
     </message>
     <message>
-        <source>No node of %1 is responding. Check that gossiplab-cli node is running and port %2 is open. Outside the LAN, give the address of a node.</source>
-        <translation>%1のどのPCからも応答がありません。gossiplab-cli nodeが動いているか、ポート%2が開いているかを確認してください。LANをまたぐ場合は、1台のアドレスを指定します。</translation>
-    </message>
-    <message>
         <source>Not connected: %1. Start their nodes, change nodes.hosts, or set nodes.min_peers to let them join later.</source>
         <translation>%1が見つかりません。そのPCでnodeを起動するか、nodes.hostsを変えるか、nodes.min_peersで途中参加を許可してください。</translation>
     </message>
@@ -3270,16 +3262,8 @@
         <translation>%1を読み込めないか、サイズが大きすぎます。修正するか、別の場所に移動してください。</translation>
     </message>
     <message>
-        <source>The run is paused. Resume it in the window, or with gossiplab-cli control resume.</source>
-        <translation>一時停止中です。ウィンドウかgossiplab-cli control resumeで再開できます。</translation>
-    </message>
-    <message>
         <source>None of the responding PCs is still in the run. Start their nodes with --resume, or stop recording.</source>
         <translation>この実行を続けているPCから応答がありません。各PCのnodeを--resumeを付けて起動するか、記録を終了してください。</translation>
-    </message>
-    <message>
-        <source>%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run gossiplab-cli control status, and if that does not help, for a new invitation.</source>
-        <translation>%1は%2に接続を拒否されました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者にgossiplab-cli control statusを実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
     </message>
     <message>
         <source>The PC at %1 is not a member of %2: it was revoked, belongs to another cluster, or was invited after this PC. Check the address and the member file. If it was invited later, copy its members.json into the folder of this member file.</source>
@@ -3292,10 +3276,6 @@
     <message>
         <source>%1 uses message format %2, but %3 uses %4. Install the same version of Gossip Lab on all PCs.</source>
         <translation>%1の通信形式は%2、%3は%4です。すべてのPCに同じバージョンのGossip Labをインストールしてください。</translation>
-    </message>
-    <message>
-        <source>%1 stays out of the current run, because %2, which started it, is no longer a member. Stop that run with gossiplab-cli control stop, and start a new one.</source>
-        <translation>現在の実行を開始した%2がメンバーではなくなったため、%1は参加しません。gossiplab-cli control stopでその実行を終了し、新しい実行を開始してください。</translation>
     </message>
     <message>
         <source>No node has confirmed that %1 is revoked, so the nodes may still accept it. The revocation is saved in the owner&apos;s folder. Start a node or give the address of one, and revoke %1 again.</source>
@@ -3400,10 +3380,6 @@
     <message>
         <source>revoked</source>
         <translation>招待取り消し済み</translation>
-    </message>
-    <message>
-        <source>%1 holds only one PC&apos;s part of a run. Use the folder written by the window or by gossiplab-cli observe.</source>
-        <translation>%1には、PC 1台分の記録しかありません。ウィンドウかgossiplab-cli observeが保存したフォルダーを使ってください。</translation>
     </message>
     <message>
         <source>Recording began %1 s into the run: the target accuracy may have been reached earlier, and traffic from PCs that failed before then is not counted.</source>
@@ -7309,6 +7285,30 @@
         <source>budget_runs: only the kind random has a budget</source>
         <translation>budget_runs：kindがrandomの場合のみ指定できます</translation>
     </message>
+    <message>
+        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli cluster status with owner.member in the owner&apos;s folder.</source>
+        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにあるowner.memberでgossiplab-cli control statusを実行してください。</translation>
+    </message>
+    <message>
+        <source>No node of %1 is responding. Check that gossiplab-cli cluster node is running and port %2 is open. Outside the LAN, give the address of a node.</source>
+        <translation>%1のどのPCからも応答がありません。gossiplab-cli nodeが動いているか、ポート%2が開いているかを確認してください。LANをまたぐ場合は、1台のアドレスを指定します。</translation>
+    </message>
+    <message>
+        <source>The run is paused. Resume it in the window, or with gossiplab-cli cluster resume.</source>
+        <translation>一時停止中です。ウィンドウかgossiplab-cli control resumeで再開できます。</translation>
+    </message>
+    <message>
+        <source>%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run gossiplab-cli cluster status, and if that does not help, for a new invitation.</source>
+        <translation>%1は%2に接続を拒否されました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者にgossiplab-cli control statusを実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
+    </message>
+    <message>
+        <source>%1 stays out of the current run, because %2, which started it, is no longer a member. Stop that run with gossiplab-cli cluster stop, and start a new one.</source>
+        <translation>現在の実行を開始した%2がメンバーではなくなったため、%1は参加しません。gossiplab-cli control stopでその実行を終了し、新しい実行を開始してください。</translation>
+    </message>
+    <message>
+        <source>%1 holds only one PC&apos;s part of a run. Use the folder written by the window or by gossiplab-cli cluster observe.</source>
+        <translation>%1には、PC 1台分の記録しかありません。ウィンドウかgossiplab-cli observeが保存したフォルダーを使ってください。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -8570,12 +8570,6 @@
         <translation>PCグループを作成するか、受け取った招待ファイルを開いてください。</translation>
     </message>
     <message>
-        <source>Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add --data FOLDER):
-gossiplab-cli node --join %1.member</source>
-        <translation>%1.memberをそのPCにコピーし、次のコマンドを実行してください。ポート%2の開放が必要です。お手持ちの画像を使う場合は「--data フォルダー」を追加します。
-gossiplab-cli node --join %1.member</translation>
-    </message>
-    <message>
         <source>Invite each PC that will train, including this one if it takes part.</source>
         <translation>学習に使うPCを1台ずつ招待してください。このPCも使う場合は、招待が必要です。</translation>
     </message>
@@ -8598,6 +8592,12 @@ gossiplab-cli node --join %1.member</translation>
     <message>
         <source>In this run, each PC uses its own data. First drop the images for testing the model on this window.</source>
         <translation>この実行では、各PCがそれぞれのデータで学習しています。先に、モデルの評価に使うテスト画像をこのウィンドウにドロップしてください。</translation>
+    </message>
+    <message>
+        <source>Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add --data FOLDER):
+gossiplab-cli cluster node --join %1.member</source>
+        <translation>%1.memberをそのPCにコピーし、次のコマンドを実行してください。ポート%2の開放が必要です。お手持ちの画像を使う場合は「--data フォルダー」を追加します。
+gossiplab-cli cluster node --join %1.member</translation>
     </message>
 </context>
 <context>

@@ -223,7 +223,7 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
     }
     if (absent != status.pcs.end()) {
         return tr("Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add "
-                  "--data FOLDER):\ngossiplab-cli node --join %1.member")
+                  "--data FOLDER):\ngossiplab-cli cluster node --join %1.member")
             .arg(QString::fromStdString(absent->name), QString::number(gossip::kClusterPort));
     }
     if (status.pcs.empty()) {

@@ -13,7 +13,7 @@
 namespace gossip::cli {
 namespace {
 
-/// Prints the help of the command that \p names lead to, such as {"net", "invite"}. Returns the exit code.
+/// Prints the help of the command that \p names lead to, such as {"cluster", "invite"}. Returns the exit code.
 int helpCommand(const CLI::App& app, const std::vector<std::string>& names)
 {
     const CLI::App* command = &app;
@@ -33,7 +33,7 @@ void addHelpCommand(CLI::App& app, int& exitCode)
 {
     const auto names = std::make_shared<std::vector<std::string>>();
     CLI::App* help = app.add_subcommand("help", "Show the help for a command");
-    help->add_option("COMMAND", *names, "A command, such as run or net invite");
+    help->add_option("COMMAND", *names, "A command, such as run or cluster invite");
     help->callback([&app, names, &exitCode] { exitCode = helpCommand(app, *names); });
 }
 

@@ -59,8 +59,9 @@ Error noRunError()
 Error noNodesError(const ClusterStatus& status)
 {
     return status.problems.empty()
-               ? error(GOSSIP_TEXT("No node of %1 is responding. Check that gossiplab-cli node is running and port %2 "
-                                   "is open. Outside the LAN, give the address of a node."),
+               ? error(GOSSIP_TEXT(
+                           "No node of %1 is responding. Check that gossiplab-cli cluster node is running and port %2 "
+                           "is open. Outside the LAN, give the address of a node."),
                        {status.name, std::to_string(kClusterPort)})
                : Error{status.problems.front()};
 }

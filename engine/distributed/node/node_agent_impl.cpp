@@ -345,7 +345,7 @@ ClusterStatus NodeAgent::Impl::status() const
                        });
     if (status.isRunning && m_commandLog->isPaused()) {
         status.problems.push_back(
-            {GOSSIP_TEXT("The run is paused. Resume it in the window, or with gossiplab-cli control resume."), {}});
+            {GOSSIP_TEXT("The run is paused. Resume it in the window, or with gossiplab-cli cluster resume."), {}});
     }
     if (m_mesh->port() == 0 && !status.isRunning && m_session && m_session->phase() == SessionPhase::running) {
         status.problems.push_back(
@@ -363,7 +363,7 @@ ClusterStatus NodeAgent::Impl::status() const
         status.problems.push_back(
             {GOSSIP_TEXT(
                  "%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner "
-                 "to run gossiplab-cli control status, and if that does not help, for a new invitation."),
+                 "to run gossiplab-cli cluster status, and if that does not help, for a new invitation."),
              {m_self.name, formatNameList(m_rejectingAddresses.ofMembers)}});
     }
     if (!m_rejectingAddresses.ofOthers.empty()) {
@@ -387,7 +387,7 @@ ClusterStatus NodeAgent::Impl::status() const
     if (steadyS() < m_declinedIssuer.second) {
         status.problems.push_back(
             {GOSSIP_TEXT("%1 stays out of the current run, because %2, which started it, is no longer a member. Stop "
-                         "that run with gossiplab-cli control stop, and start a new one."),
+                         "that run with gossiplab-cli cluster stop, and start a new one."),
              {m_self.name, m_declinedIssuer.first}});
     }
     std::ranges::copy(membershipNotes(), std::back_inserter(status.problems));

@@ -105,7 +105,7 @@ std::vector<LocalizedText> NodeAgent::Impl::membershipNotes() const
     } else if (m_listFork == transport::ListFork::unresolved) {
         notes.push_back(
             {GOSSIP_TEXT("Two lists of members have diverged, probably because a backup was restored. To merge them, "
-                         "run gossiplab-cli control status with owner.member in the owner's folder."),
+                         "run gossiplab-cli cluster status with owner.member in the owner's folder."),
              {}});
     }
     std::map<std::string, int> counts;

@@ -73,7 +73,7 @@ void TestCliConventions::init()
 
 void TestCliConventions::helpIsWrappedAndHasItsOwnCommand()
 {
-    for (const QString name : {"", "run", "race", "sweep", "study", "net invite"}) {
+    for (const QString name : {"", "run", "race", "sweep", "study", "cluster invite"}) {
         const Ended help = command("help " + name);
         QVERIFY2(help.code == 0 && help.out.contains("Usage: gossiplab-cli " + name), qPrintable(help.out + help.err));
         QCOMPARE(help.out, command(name + " -h").out);

@@ -132,7 +132,7 @@ class Cluster:
             self.switch.start()
         elif HAS_NAMESPACES:
             subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-        self.call("net", "init", "plant.net", *names)
+        self.call("cluster", "init", "plant.net", *names)
         for name in names if nodes else []:
             self.node(name)
 
@@ -164,7 +164,7 @@ class Cluster:
         return done.stderr if code else done.stdout
 
     def control(self, *arguments, code=0, member="plant.net/owner"):
-        return self.call("control", f"--join={member}.member", *self.finding(), *arguments, code=code)
+        return self.call("cluster", *arguments, f"--join={member}.member", *self.finding(), code=code)
 
     def status(self):
         return json.loads(self.control("status", "--json"))
@@ -182,11 +182,11 @@ class Cluster:
                                          cwd=self.folder, stdout=log, stderr=log, env={**os.environ, **environment})
 
     def node(self, name, *arguments, member=None, finding=None, **environment):
-        self.launch(name, name, "node", f"--join={member or name}.member", "--port=0", *(finding or self.finding()), *arguments, **environment)
+        self.launch(name, name, "cluster", "node", f"--join={member or name}.member", "--port=0", *(finding or self.finding()), *arguments, **environment)
         self.ports[name] = int(self.says(name, "\n").split("\n")[0].split()[-1])
 
     def observe(self, name="seen", *arguments):
-        self.launch(name, "owner", "observe", "--join=plant.net/owner.member", "--last", *self.finding(), *arguments)
+        self.launch(name, "owner", "cluster", "observe", "--join=plant.net/owner.member", "--last", *self.finding(), *arguments)
 
     def says(self, name, words):
         return until(lambda: words in (log := (self.folder / f"{name}.log").read_text()) and log, f"{name} to say {words}")

@@ -33,12 +33,12 @@ class Plant(Cluster):
         self.node(name, *arguments, member=f"pc-{name}/own")
 
     def invite(self, name, *arguments, offline=False):
-        said = self.call("net", "invite", name, *arguments, *(["--no-beacon"] if offline else self.finding()))
+        said = self.call("cluster", "invite", name, *arguments, *(["--no-beacon"] if offline else self.finding()))
         self.carry(name)
         return said
 
     def revoke(self, name, code=0):
-        return self.call("net", "revoke", name, *self.finding(), code=code)
+        return self.call("cluster", "revoke", name, *self.finding(), code=code)
 
     def restore_backup(self):
         shutil.rmtree(self.folder / "plant.net")

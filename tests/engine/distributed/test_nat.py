@@ -40,7 +40,7 @@ class Nat(unittest.TestCase):
             c.alive("B", 2)
             c.kill("A")
             c.alive("B", 1)
-            c.launch("A", "A", "node", "--join=A.member", f"--port={c.ports['A']}", "--no-beacon")
+            c.launch("A", "A", "cluster", "node", "--join=A.member", f"--port={c.ports['A']}", "--no-beacon")
             c.observe()
             c.alive("B", 2)
             c.alive("seen", 2)

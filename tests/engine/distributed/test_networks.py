@@ -20,7 +20,7 @@ def ip(c, pc, *commands):
 
 def hosts(c, *options, prefix=()):
     """Returns the address of each node that the owner hears."""
-    done = subprocess.run([*prefix, *c.on("owner"), "control", "--join=plant.net/owner.member", *options, "status", "--json"],
+    done = subprocess.run([*prefix, *c.on("owner"), "cluster", "status", "--join=plant.net/owner.member", *options, "--json"],
                           cwd=c.folder, capture_output=True, text=True)
     return {name: pc["host"] for name, pc in json.loads(done.stdout or "{}").items() if pc["heard_ago_s"] is not None}
 
@@ -33,7 +33,7 @@ class Networks(unittest.TestCase):
             expected = {"A": "fd77:1::2", "B": "fd77:1::1234:5678:9abc:def0"}
             for pc, address in {**expected, "owner": "fd77:1::9"}.items():
                 ip(c, pc, "address flush dev lan0", f"address add {address}/64 dev lan0 nodad")
-            c.launch("A", "A", "node", "--join=A.member")  # It listens on the default port.
+            c.launch("A", "A", "cluster", "node", "--join=A.member")  # It listens on the default port.
             c.node("B", finding=["--no-beacon", "--peers=fd77:1::2"])
             (c.folder / "hosts").write_text("fd77:1::2 six.example\n")
             own_hosts = ["unshare", "-m", "sh", "-c", 'mount --bind hosts /etc/hosts && exec "$@"', "-"]
@@ -122,7 +122,7 @@ class Strangers(unittest.TestCase):
 
             before, proxies = descriptors(), [ReplayingProxy(c.ports["A"]) for _ in range(10)]
             peers = ",".join(f"127.0.0.1:{proxy.door.getsockname()[1]}" for proxy in proxies)
-            c.call("net", "invite", "B")
+            c.call("cluster", "invite", "B")
             c.node("B", finding=["--no-beacon", f"--peers={peers}"])
             until(lambda: c.status()["A"]["refused"].get("replayed", 0) >= 10, "the replays")
             c.kill("B")

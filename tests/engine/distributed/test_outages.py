@@ -37,7 +37,7 @@ def set_fault(c, fault, is_on):
     if fault.kind == "freeze":
         c.processes[fault.pc].send_signal(signal.SIGSTOP if is_on else signal.SIGCONT)
     elif fault.kind == "kill":
-        c.kill(fault.pc) if is_on else c.launch(fault.pc, fault.pc, "node", f"--join={fault.pc}.member", "--port=0", "--resume")
+        c.kill(fault.pc) if is_on else c.launch(fault.pc, fault.pc, "cluster", "node", f"--join={fault.pc}.member", "--port=0", "--resume")
     else:
         c.switch.cuts = c.switch.cuts | cuts if is_on else c.switch.cuts - cuts
 

@@ -225,19 +225,19 @@ class Attacks(unittest.TestCase):
     def test_strangers_doubles_and_the_revoked_stay_out(self):
         with Cluster("AB") as c:
             c.start(VECTORS)
-            c.call("net", "invite", "guest", "--roles=observer", *c.finding())
+            c.call("cluster", "invite", "guest", "--roles=observer", *c.finding())
             self.assertIn("role controller", c.control("stop", member="guest", code=2))
             c.node("double", member="B")
             c.says("double", "Two nodes use")
             c.kill("double")
-            self.assertIn("not a valid PC name", c.call("net", "init", "other.net", "X", "my pc", code=2))  # It must leave no file behind.
-            c.call("net", "init", "other.net", "X")
+            self.assertIn("not a valid PC name", c.call("cluster", "init", "other.net", "X", "my pc", code=2))  # It must leave no file behind.
+            c.call("cluster", "init", "other.net", "X")
             c.node("X")
             c.says("X", "is not a member of other")
             c.kill("X")
             until(lambda: self.refusals(c, "unreadable"), "the stranger to be counted")
             c.alive("A", 6)
-            c.call("net", "revoke", "B", "--net=plant.net", *c.finding())
+            c.call("cluster", "revoke", "B", "--net=plant.net", *c.finding())
             c.alive("A", 3)
             c.says("B", "was rejected by")
             until(lambda: self.refusals(c, "revoked"), "it to be counted")
@@ -246,7 +246,7 @@ class Attacks(unittest.TestCase):
     def test_who_calls_a_revoked_pc_is_not_told_that_it_was_revoked_itself(self):
         with Cluster("AB") as c:  # B was given A's address
             until(lambda: c.status()["B"]["state"] == "idle", "B")
-            c.call("net", "revoke", "A", "--net=plant.net", "--no-beacon", f"--peers=127.0.0.1:{c.ports['B']}")
+            c.call("cluster", "revoke", "A", "--net=plant.net", "--no-beacon", f"--peers=127.0.0.1:{c.ports['B']}")
             self.assertNotIn("B was rejected by", c.says("B", "is not a member of plant"))
 
     def test_what_is_altered_replayed_or_rubbish_is_counted_and_costs_nothing(self):

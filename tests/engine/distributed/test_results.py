@@ -34,7 +34,7 @@ def result_of(c, name):
 
 
 def fetch(c, out, member="plant.net/owner", code=0):
-    return c.call("observe", f"--join={member}.member", "--last", f"--out={out}", *c.finding(), code=code)
+    return c.call("cluster", "observe", f"--join={member}.member", "--last", f"--out={out}", *c.finding(), code=code)
 
 
 class Backbone(unittest.TestCase):

@@ -65,14 +65,14 @@ class Policy(unittest.TestCase):
             c.node("B")
             self.runs(c, OWN)
             self.assertIn("role controller", start(c, OWN, code=2, member="B"))
-            self.assertIn("role observer", c.call("observe", "--join=B.member", "--last", "--data=secret", "--out=loot", *c.finding(), code=2))
+            self.assertIn("role observer", c.call("cluster", "observe", "--join=B.member", "--last", "--data=secret", "--out=loot", *c.finding(), code=2))
             self.assertEqual(list(c.folder.glob("loot/*.onnx")), [])
             self.assertEqual([line["issuer"] for line in audit(c, request="start", outcome="accepted")], ["owner"])
             self.assertTrue(audit(c, sender="B", address="127.0.0.1"))
 
     def test_a_controller_cannot_single_out_an_image_and_is_on_record(self):
         with Cluster("A", nodes=False) as c:
-            c.call("net", "invite", "B", "--roles=observer,controller")
+            c.call("cluster", "invite", "B", "--roles=observer,controller")
             write_pictures(c.folder / "secret", ["OK", "dent"])
             c.node("A", "--data=secret")
             c.says("A", "min_batch 8; min_steps 20")
@@ -87,7 +87,7 @@ class Policy(unittest.TestCase):
             for key in "min_batch", "min_batch", "min_batch", "min_steps":
                 tricks += advice(self.refused(c, key, OWN, *tricks, member="B"))
             self.runs(c, OWN, *tricks, member="B")
-            c.call("observe", "--join=B.member", "--last", "--data=secret", "--out=seen", *c.finding())
+            c.call("cluster", "observe", "--join=B.member", "--last", "--data=secret", "--out=seen", *c.finding())
             self.assertEqual(c.status()["A"]["refused"]["site-policy"], 5)  # The controller itself has refused two.
             c.kill("A")
 

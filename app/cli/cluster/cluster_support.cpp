@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/cluster_support.h"
+#include "cli/cluster/cluster_support.h"
 
 #include "cli/common/output.h"
 #include "cli/common/signals.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
+#include "cli/cluster/subcommands.h"
 
-#include "cli/cluster_support.h"
+#include "cli/cluster/cluster_support.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -21,8 +21,8 @@
 namespace gossip::cli {
 namespace {
 
-/// Arguments of the `net` command and its subcommands.
-struct NetArguments {
+/// Arguments of the commands that manage the members.
+struct MemberArguments {
     NodeAgentOptions agent;
     std::string net;                 ///< The owner's folder. If empty, the only one in the current folder is used.
     std::vector<std::string> names;  ///< The members to invite.
@@ -32,7 +32,7 @@ struct NetArguments {
     std::string revoked;  ///< The member to revoke.
 };
 
-Result<std::string> netFolder(const NetArguments& arguments)
+Result<std::string> netFolder(const MemberArguments& arguments)
 {
     if (!arguments.net.empty()) {
         return arguments.net;
@@ -46,13 +46,13 @@ Result<std::string> netFolder(const NetArguments& arguments)
     }
     return found.size() == 1
                ? Result<std::string>(found.front())
-               : error("This folder contains %1 clusters; select one with --net, or create one with net init",
+               : error("This folder contains %1 clusters; select one with --net, or create one with cluster init",
                        {std::to_string(found.size())});
 }
 
 /// Opens the owner's agent, makes a change and prints the report. Returns the exit code.
 /// \param unconfirmedCode  The exit code if no node has confirmed the change.
-int changeMembers(const NetArguments& arguments, int unconfirmedCode,
+int changeMembers(const MemberArguments& arguments, int unconfirmedCode,
                   const std::function<Result<MemberChange>(NodeAgent&)>& makeChange)
 {
     const Result<std::string> folder = netFolder(arguments);
@@ -76,12 +76,13 @@ int changeMembers(const NetArguments& arguments, int unconfirmedCode,
 
 void printHowToJoin(const std::string& name, const Roles& roles)
 {
-    const char* const command = roles.worker ? "node" : roles.observer ? "observe" : "control";
+    const char* const command = roles.worker ? "node" : roles.observer ? "observe" : "status";
     const std::string file = defaultMemberFileName(name);
-    printOutput(LocalizedText{"Copy %1 to its PC and run: gossiplab-cli %2 --join %1\n", {file, command}}.str());
+    printOutput(
+        LocalizedText{"Copy %1 to its PC and run: gossiplab-cli cluster %2 --join %1\n", {file, command}}.str());
 }
 
-int netInviteCommand(const NetArguments& arguments)
+int inviteCommand(const MemberArguments& arguments)
 {
     return changeMembers(arguments, kExitDone, [&](NodeAgent& agent) -> Result<MemberChange> {
         const std::string& name = arguments.names.front();
@@ -97,7 +98,7 @@ int netInviteCommand(const NetArguments& arguments)
 }
 
 /// A new cluster has no node that could be asked or told.
-int netInitCommand(const NetArguments& arguments)
+int initCommand(const MemberArguments& arguments)
 {
     const Result<Roles> roles = parseRoles(arguments.roles);
     const Result<void> possible = roles ? checkInitialMembers(arguments.names) : roles.error();
@@ -115,7 +116,7 @@ int netInitCommand(const NetArguments& arguments)
     return kExitDone;
 }
 
-int netRevokeCommand(const NetArguments& arguments)
+int revokeCommand(const MemberArguments& arguments)
 {
     return changeMembers(arguments, kExitFailed,
                          [&](NodeAgent& agent) { return agent.revoke(arguments.revoked, notStopped); });
@@ -123,17 +124,16 @@ int netRevokeCommand(const NetArguments& arguments)
 
 }  // namespace
 
-void addNetCommand(CLI::App& app, int& exitCode)
+void addMemberCommands(CLI::App& cluster, int& exitCode)
 {
-    const auto arguments = std::make_shared<NetArguments>();
-    CLI::App& net =
-        *app.add_subcommand("net", "Create a cluster of several PCs and manage its members")->require_subcommand(1);
-    CLI::App& init = *net.add_subcommand("init", "Create the owner's key and the signed member list");
-    init.callback([arguments, &exitCode] { exitCode = netInitCommand(*arguments); });
+    const auto arguments = std::make_shared<MemberArguments>();
+    CLI::App& init = *cluster.add_subcommand("init", "Create the owner's key and the signed member list");
+    init.callback([arguments, &exitCode] { exitCode = initCommand(*arguments); });
     init.add_option("FOLDER", arguments->net, "A new folder for the cluster, such as sites.net")->required();
     init.add_option("NAMES", arguments->names, "PCs to invite right away");
-    CLI::App& invite = *net.add_subcommand("invite", "Write the invitation file NAME.member, to be copied to that PC");
-    invite.callback([arguments, &exitCode] { exitCode = netInviteCommand(*arguments); });
+    CLI::App& invite =
+        *cluster.add_subcommand("invite", "Write the invitation file NAME.member, to be copied to that PC");
+    invite.callback([arguments, &exitCode] { exitCode = inviteCommand(*arguments); });
     invite.add_option("NAME", arguments->names, "A name for the PC")->required()->expected(1);
     for (CLI::App* command : {&init, &invite}) {
         command
@@ -147,16 +147,14 @@ void addNetCommand(CLI::App& app, int& exitCode)
         ->type_name("HOST[:PORT]");
     addNumberOption(invite, "--days", arguments->days, {1, 36500},
                     "Days until the invitation expires (default: never)");
-    CLI::App& revoke = *net.add_subcommand("revoke", "Remove a member; fails unless a node confirms the change");
-    revoke.callback([arguments, &exitCode] { exitCode = netRevokeCommand(*arguments); });
+    CLI::App& revoke = *cluster.add_subcommand("revoke", "Remove a member; fails unless a node confirms the change");
+    revoke.callback([arguments, &exitCode] { exitCode = revokeCommand(*arguments); });
     revoke.add_option("NAME", arguments->revoked, "The member's name")->required();
     for (CLI::App* command : {&invite, &revoke}) {
         addDiscoveryOptions(*command, arguments->agent);
         command->add_option("--net", arguments->net, "The owner's folder (default: the only one in the current folder)")
             ->type_name("FOLDER");
     }
-    net.footer("Examples:\n  gossiplab-cli net init sites.net A B\n  gossiplab-cli net invite office --roles "
-               "observer,controller\n  gossiplab-cli net revoke B");
 }
 
 }  // namespace gossip::cli

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
+#include "cli/cluster/subcommands.h"
 
-#include "cli/cluster_support.h"
+#include "cli/cluster/cluster_support.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -167,10 +167,10 @@ int observeCommand(const ObserveArguments& arguments)
 
 }  // namespace
 
-void addObserveCommand(CLI::App& app, int& exitCode)
+void addObserveCommand(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<ObserveArguments>();
-    CLI::App& observe = *app.add_subcommand("observe", "Record a cluster's run in a run folder");
+    CLI::App& observe = *cluster.add_subcommand("observe", "Record a cluster's run in a run folder");
     observe.callback([arguments, &exitCode] { exitCode = observeCommand(*arguments); });
     addJoinOptions(observe, arguments->agent);
     observe
@@ -183,8 +183,9 @@ void addObserveCommand(CLI::App& app, int& exitCode)
     addThreadsOption(observe, arguments->threads, "Number of evaluation threads");
     observe.add_flag("--json", arguments->json, "Print the summary as JSON");
     addQuietFlag(observe, arguments->quiet);
-    observe.footer("Ctrl-C stops the recording; the run continues.\n\nExamples:\n  gossiplab-cli observe --join "
-                   "sites.net/owner.member");
+    observe.footer(
+        "Ctrl-C stops the recording; the run continues.\n\nExamples:\n  gossiplab-cli cluster observe --join "
+        "sites.net/owner.member");
 }
 
 }  // namespace gossip::cli

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
+#include "cli/cluster/subcommands.h"
 
-#include "cli/cluster_support.h"
+#include "cli/cluster/cluster_support.h"
 #include "cli/common/output.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
@@ -20,7 +20,7 @@
 namespace gossip::cli {
 namespace {
 
-/// Arguments of the `control` command and its subcommands.
+/// Arguments of the commands that control a run on several PCs.
 struct ControlArguments {
     NodeAgentOptions agent;
     std::string subject;  ///< The scenario to start or the fault to inject.
@@ -69,8 +69,8 @@ int controlStartCommand(const ControlArguments& arguments)
         for (const LocalizedText& note : startNotes(*scenario, agent.status())) {
             printDiagnostic(note.str(), kExitDone);
         }
-        return pcTable(agent.status()) + scenario->name + " has started. To record it: gossiplab-cli observe --join " +
-               arguments.agent.memberFile +
+        return pcTable(agent.status()) + scenario->name +
+               " has started. To record it: gossiplab-cli cluster observe --join " + arguments.agent.memberFile +
                (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";
     });
 }
@@ -105,34 +105,31 @@ int controlStatusCommand(const ControlArguments& arguments)
 
 }  // namespace
 
-void addControlCommand(CLI::App& app, int& exitCode)
+void addControlCommands(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<ControlArguments>();
-    CLI::App& control =
-        *app.add_subcommand("control", "Start and stop runs on a cluster, inject faults and show its status")
-             ->require_subcommand(1)
-             ->fallthrough();
-    addJoinOptions(control, arguments->agent);
-    CLI::App& start = *control.add_subcommand("start", "Run a scenario on the connected nodes");
+    CLI::App& start = *cluster.add_subcommand("start", "Run a scenario on the connected nodes");
     start.callback([arguments, &exitCode] { exitCode = controlStartCommand(*arguments); });
     addScenarioArgument(start, arguments->subject);
     addSetOption(start, arguments->settings, "stop.epochs=5");
     start.add_flag("--without-absent", arguments->withoutAbsent, "Start even if some invited PCs are not connected");
-    CLI::App& resume = *control.add_subcommand("resume", "Resume a run that was paused from the window");
+    CLI::App& resume = *cluster.add_subcommand("resume", "Resume a run that was paused from the window");
     resume.callback([arguments, &exitCode] { exitCode = controlResumeCommand(*arguments); });
-    CLI::App& stop = *control.add_subcommand("stop", "Stop the run on all PCs");
+    CLI::App& stop = *cluster.add_subcommand("stop", "Stop the run on all PCs");
     stop.callback([arguments, &exitCode] { exitCode = controlStopCommand(*arguments); });
-    CLI::App& fault = *control.add_subcommand("fault", "Inject a fault now");
+    CLI::App& fault = *cluster.add_subcommand("fault", "Inject a fault now");
     fault.callback([arguments, &exitCode] { exitCode = controlFaultCommand(*arguments); });
     fault.add_option("JSON", arguments->subject, "A fault, written like an entry of a scenario's faults")->required();
     CLI::App& status =
-        *control.add_subcommand("status", "Show each PC with its state, memory, traffic and refused messages");
+        *cluster.add_subcommand("status", "Show each PC with its state, memory, traffic and refused messages");
     status.callback([arguments, &exitCode] { exitCode = controlStatusCommand(*arguments); });
     status.add_flag("--json", arguments->json, "Print JSON");
-    control.footer("Examples:\n"
-                   "  gossiplab-cli control --join sites.net/owner.member start two-plants\n"
-                   "  gossiplab-cli control --join sites.net/owner.member \\\n"
-                   "    fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
+    fault.footer("Example:\n"
+                 "  gossiplab-cli cluster fault --join sites.net/owner.member \\\n"
+                 "    '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
+    for (CLI::App* command : {&start, &resume, &stop, &fault, &status}) {
+        addJoinOptions(*command, arguments->agent);
+    }
 }
 
 }  // namespace gossip::cli

@@ -8,7 +8,7 @@
 #include <functional>
 #include <string>
 
-/// What the commands for running on several PCs (`net`, `node`, `observe` and `control`) share.
+/// What the subcommands of `cluster` share.
 namespace gossip::cli {
 
 /// Returns true until the user presses Ctrl-C.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
+#include "cli/cluster/subcommands.h"
 
-#include "cli/cluster_support.h"
+#include "cli/cluster/cluster_support.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -61,11 +61,11 @@ int nodeCommand(const NodeArguments& arguments)
 
 }  // namespace
 
-void addNodeCommand(CLI::App& app, int& exitCode)
+void addNodeCommand(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<NodeArguments>();
     const std::string port = std::to_string(kClusterPort);
-    CLI::App& node = *app.add_subcommand("node", "Run this PC as a node of a cluster until Ctrl-C");
+    CLI::App& node = *cluster.add_subcommand("node", "Run this PC as a node of a cluster until Ctrl-C");
     node.callback([arguments, &exitCode] { exitCode = nodeCommand(*arguments); });
     addJoinOptions(node, arguments->agent);
     node.add_option("--data", arguments->data,
@@ -84,7 +84,8 @@ void addNodeCommand(CLI::App& app, int& exitCode)
         "label_columns and memory_mb.\n\nModel parameters are sent to other PCs and can reveal information about the "
         "data. There is "
         "no differential privacy.\n\nExamples:\n  "
-        "gossiplab-cli node --join A.member --data images\n  gossiplab-cli node --join B.member --peers "
+        "gossiplab-cli cluster node --join A.member --data images\n  gossiplab-cli cluster node --join B.member "
+        "--peers "
         "192.168.1.20");
 }
 
