@@ -52,6 +52,7 @@ private Q_SLOTS:
     void scenariosAndKeysAreListed();
     void aDryRunPrintsTheScenarioFromStandardInput();
     void theMainOptionsWorkOnEveryBundledScenario();
+    void thePapersRivalsCommunicateAsOftenAsGossip();
     void aDryRunOfAComparisonCountsItsRuns();
     void shortOptionsWorkAndTablesFit();
     void likelyMistakesAreExplained();
@@ -127,6 +128,17 @@ void TestCliConventions::theMainOptionsWorkOnEveryBundledScenario()
     QVERIFY(command("run two-plants --dry-run -p 0.375").out.contains("\"probability\": 0.375"));
     QVERIFY(command("run isolated --dry-run -p 0.375").err.contains("isolated has no gossip probability"));
     QCOMPARE(command("run two-plants --dry-run --loss 10").code, 2);
+}
+
+void TestCliConventions::thePapersRivalsCommunicateAsOftenAsGossip()
+{
+    const auto parameterOf = [](const QString& protocol, const char* key) {
+        const Ended dry = command("run paper-setting --dry-run --set protocol.id=" + protocol);
+        return QJsonDocument::fromJson(dry.out.toUtf8())["protocol"][key].toDouble();
+    };
+    for (const char* rival : {"easgd", "eamsgd", "downpour", "local-sgd"}) {
+        QCOMPARE(parameterOf(rival, "tau") * parameterOf("gosgd", "probability"), 1.0);
+    }
 }
 
 void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
