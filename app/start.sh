@@ -83,7 +83,7 @@ if [[ $headless == no ]]; then
 fi
 
 echo "No window: running the first scenario on the command line (Ctrl-C stops it cleanly)." >&2
-results="runs/two-plants-$(date -u +%Y%m%dT%H%M%SZ)"
+results="runs/two-plants-$(date -u +%Y%m%dT%H%M%SZ)-$$"
 status=0
 $build/bin/gossiplab-cli run two-plants --out "$results" || status=$?
 if [[ -e $results/summary.json ]]; then

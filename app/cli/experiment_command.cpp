@@ -203,8 +203,9 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
                                kExitBadInput);
     }
     installSignalHandlers();  // Not earlier; see runCommand().
+    FolderReservation reservation;
     if (options.folder.empty()) {
-        options.folder = defaultExperimentFolder(plan, options);
+        options.folder = reservation.reserve(defaultExperimentFolder(plan, options));
     }
     const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(std::move(plan), load, options);
     if (!experiment) {

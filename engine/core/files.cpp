@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <random>
 #include <system_error>
 #include <utility>
 
@@ -78,10 +79,15 @@ std::string readAt(std::istream& file, std::uint64_t offset, std::size_t size)
     return bytes;
 }
 
+std::string temporaryPathFor(const std::string& path)
+{
+    return path + "." + formatChecksum(std::random_device()()) + ".part";
+}
+
 Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, FileReaders readers)
 {
-    const std::string temporary = path + ".part";
-    const Handle handle = openNew(temporary, true, readers);
+    const std::string temporary = temporaryPathFor(path);
+    const Handle handle = openNew(temporary, false, readers);
     if (handle == kNoHandle) {
         return fileError(path, lastError());
     }

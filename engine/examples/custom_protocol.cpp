@@ -71,8 +71,9 @@ Result<void> raceAgainstGoSgd()
         planComparison({.scenario = *scenario, .protocols = {"exponential-push", "gosgd", "isolated"}});
     GOSSIP_TRY(plan);
     const auto load = [](const Scenario& run) { return datasets::loadForTraining(run); };
+    FolderReservation reservation;
     const Result<std::unique_ptr<Experiment>> race =
-        Experiment::start(*plan, load, {.folder = defaultRunFolder(*scenario)});
+        Experiment::start(*plan, load, {.folder = reservation.reserve(defaultRunFolder(*scenario))});
     GOSSIP_TRY(race);
 
     const ExperimentOutcome& outcome = (*race)->wait();

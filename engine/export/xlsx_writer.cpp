@@ -285,7 +285,7 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
     // This fails for a sweep, which has many scenarios.
     const Result<Scenario> scenario = study ? study->scenario : readFolderScenario(folder);
     const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
-    const std::string temporaryPath = path + ".part";
+    const std::string temporaryPath = platform::temporaryPathFor(path);
     // Check this first, because the library would print the error itself.
     GOSSIP_TRY(platform::writeFileAtomically(temporaryPath, {}));
     // The arms of a study differ in their settings, so one sheet of settings would mislead.

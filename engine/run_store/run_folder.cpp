@@ -38,6 +38,17 @@ platform::FileMark markAfterLastLine(const std::string& path)
     return {text.size(), checksum(text)};
 }
 
+/// Removes the temporary files of writes that were killed, which would otherwise pile up.
+void removeTemporaryFiles(const fs::path& folder)
+{
+    std::error_code gone;
+    for (fs::directory_iterator entry(folder, gone), end; !gone && entry != end; entry.increment(gone)) {
+        if (entry->path().extension() == ".part") {
+            fs::remove(entry->path(), gone);
+        }
+    }
+}
+
 }  // namespace
 
 Result<LockedFolder> createLockedFolder(const std::string& folder)
@@ -263,6 +274,8 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
                              "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
         fs::remove(m_impl->file(name), ignored);
     }
+    removeTemporaryFiles(path());
+    removeTemporaryFiles(m_impl->file("checkpoint"));
     const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), path());
     m_impl->log.emplace(path(), m_impl->logLevel, scenario);
     return writeFile("scenario.json", scenario);

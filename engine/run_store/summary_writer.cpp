@@ -63,13 +63,30 @@ std::string warningName(RunWarning warning)
 
 std::string defaultRunFolder(const Scenario& scenario)
 {
-    const std::string folder = "runs/" + sanitizedFileName(scenario.name) + "-" + utcStamp();
-    std::string unused = folder;
-    std::error_code ignored;
-    for (int i = 2; std::filesystem::exists(unused, ignored); ++i) {
-        unused = folder + "-" + std::to_string(i);
+    return "runs/" + sanitizedFileName(scenario.name) + "-" + utcStamp();
+}
+
+std::string FolderReservation::reserve(const std::string& wanted)
+{
+    release();
+    std::error_code failure;
+    std::filesystem::create_directories(std::filesystem::path(wanted).parent_path(), failure);
+    std::string folder = wanted;
+    for (int number = 2; !std::filesystem::create_directory(folder, failure); ++number) {
+        if (failure && failure != std::errc::file_exists) {
+            return folder;
+        }
+        folder = wanted + "-" + std::to_string(number);
     }
-    return unused;
+    m_created = folder;
+    return folder;
+}
+
+void FolderReservation::release()
+{
+    std::error_code notEmpty;
+    std::filesystem::remove(m_created, notEmpty);
+    m_created.clear();
 }
 
 }  // namespace gossip

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/run_store/summary_writer.h>
 #include <gossip/spec/scenario.h>
 
 #include <QString>
@@ -13,8 +14,9 @@ namespace gossip::ui {
 QString runsFolder();
 void setRunsFolder(const QString& folder);
 
-/// Returns an unused path under runsFolder() for the output of \p scenario. The folder is not created.
+/// Reserves a new folder under runsFolder() for the output of \p scenario and returns its path.
 /// \param prefix  Prepended to the scenario's name: "race-", "study-", or empty for a single run.
-QString uniqueRunFolder(gossip::Scenario scenario, const std::string& prefix = {});
+QString reserveRunFolder(gossip::FolderReservation& reservation, gossip::Scenario scenario,
+                         const std::string& prefix = {});
 
 }  // namespace gossip::ui

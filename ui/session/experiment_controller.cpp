@@ -51,6 +51,7 @@ struct ExperimentController::Impl {
     std::vector<gossip::TrialResult> rows;
     gossip::ExperimentProgress progress;
     QString folder;
+    gossip::FolderReservation reservation;
     bool hasFolder = false;  ///< An experiment cannot be continued until its folder exists.
     bool isComplete = false;
     QTimer timer;
@@ -121,7 +122,7 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
 {
     const char* prefix = first.experiment == gossip::ExperimentKind::race ? "race-" : "study-";
-    folder = uniqueRunFolder(first.firstScenario, prefix);
+    folder = reserveRunFolder(reservation, first.firstScenario, prefix);
     plan = std::make_shared<const gossip::ExperimentPlan>(first);
     rows.clear();
     progress = {};
@@ -133,6 +134,7 @@ void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& 
 void ExperimentController::Impl::onPrepared(PreparedExperiment prepared)
 {
     if (prepared.error) {
+        reservation.release();
         const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
         return wasStopped ? void() : Q_EMIT controller->failed(engineText(*prepared.error));

@@ -72,7 +72,7 @@ void RunSession::setPhase(Phase next)
 void RunSession::start(const gossip::Scenario& scenario, bool paused)
 {
     m_startsPaused = paused;
-    begin(scenario, uniqueRunFolder(scenario), false);
+    begin(scenario, reserveRunFolder(m_reservation, scenario), false);
 }
 
 void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
@@ -163,6 +163,7 @@ RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& option
 /// Restores the scenario and folder of the previous run after loading has failed or was canceled.
 void RunSession::restorePreviousRun()
 {
+    m_reservation.release();
     std::tie(m_scenario, m_folder) = std::exchange(m_previous, {});
 }
 

@@ -11,6 +11,7 @@
 #include <gossip/run/run.h>
 #include <gossip/run/time_left.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/run_store/summary_writer.h>
 #include <gossip/spec/scenario.h>
 
 #include <QObject>
@@ -171,6 +172,7 @@ private:
     QString m_folder;
     /// The scenario and folder of the run before the one being loaded.
     std::pair<gossip::Scenario, QString> m_previous;
+    gossip::FolderReservation m_reservation;
     double m_pace = 0.0;
     bool m_startsPaused = false;
     bool m_stopRequested = false;

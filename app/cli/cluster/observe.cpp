@@ -72,7 +72,9 @@ int fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
     }
     Scenario named;
     named.name = status.run ? status.run->scenario.name : status.name;
-    const std::string folder = arguments.folder.empty() ? defaultRunFolder(named) : arguments.folder;
+    FolderReservation reservation;
+    const std::string folder =
+        arguments.folder.empty() ? reservation.reserve(defaultRunFolder(named)) : arguments.folder;
     const Result<ClusterResult> result = agent.fetchResult(folder, notStopped);
     if (!result) {
         return printDiagnostic(result.error().str(), kExitFailed);
@@ -101,7 +103,9 @@ int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments
     Scenario& scenario = shared.scenario;
     scenario.dataset.path = shared.usesUserDataset ? std::filesystem::absolute(arguments.data).string() : "";
     const Result<DatasetPtr> data = loadData(scenario, arguments.quiet);
-    const std::string folder = arguments.folder.empty() ? defaultRunFolder(scenario) : arguments.folder;
+    FolderReservation reservation;
+    const std::string folder =
+        arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
     const auto run = data
                          ? agent.observe(*data, scenario.dataset.path, {.folder = folder, .threads = arguments.threads})
                          : data.error();

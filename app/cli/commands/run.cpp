@@ -153,7 +153,9 @@ int runCommand(const RunArguments& given)
     if (!data) {
         return printDiagnostic(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    const std::string folder = arguments.folder.empty() ? defaultRunFolder(*scenario) : arguments.folder;
+    FolderReservation reservation;
+    const std::string folder =
+        arguments.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : arguments.folder;
     const Result<std::unique_ptr<Run>> run = Run::start(
         *scenario, *data,
         {.folder = folder, .threads = arguments.threads, .resume = arguments.resume, .logLevel = arguments.logLevel});

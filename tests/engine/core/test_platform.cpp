@@ -12,8 +12,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <csignal>
 #include <thread>
+#include <vector>
 
 using namespace gossip;
 using gossip::test::FileSizeLimit;
@@ -36,6 +38,7 @@ private Q_SLOTS:
     void init() { QVERIFY(m_folder.isValid()); }
     void atomicWriteReplacesTheWholeContentAndLeavesNothingBeside();
     void failedAtomicWriteKeepsTheOldContent();
+    void parallelAtomicWritesAllSucceed();
     void unwritablePlaceIsNamedWithTheCause();
     void appendFileRefusesAnExistingFile();
     void fullDiskRollsBackAPartialAppend();
@@ -72,7 +75,7 @@ void TestPlatform::failedAtomicWriteKeepsTheOldContent()
         QVERIFY2(result.error().str().find("free up space") != std::string::npos, result.error().str().c_str());
     }
     QCOMPARE(content(QString::fromStdString(file)), QByteArray("old"));
-    QVERIFY(!QFile::exists(QString::fromStdString(file + ".part")));
+    QVERIFY(QDir(m_folder.path()).entryList({QStringLiteral("*.part")}).isEmpty());
 }
 
 void TestPlatform::unwritablePlaceIsNamedWithTheCause()
@@ -194,6 +197,24 @@ void TestPlatform::cpuDescriptionIncludesTheCoreCount()
     const QString name = QString::fromStdString(platform::cpuDescription());
     QVERIFY2(QRegularExpression(QStringLiteral("^\\S.*, %1 cores?$").arg(cores)).match(name).hasMatch(),
              qPrintable(name));
+}
+
+void TestPlatform::parallelAtomicWritesAllSucceed()
+{
+    constexpr int kBytes = 100000;
+    std::atomic<int> failures = 0;
+    std::vector<std::jthread> writers;
+    for (const char letter : {'a', 'b', 'c', 'd'}) {
+        writers.emplace_back([this, letter, &failures] {
+            for (int round = 0; round < 20; ++round) {
+                failures += platform::writeFileAtomically(path("shared"), std::string(kBytes, letter)) ? 0 : 1;
+            }
+        });
+    }
+    writers.clear();
+    QCOMPARE(int(failures), 0);
+    const QByteArray written = content(QString::fromStdString(path("shared")));
+    QVERIFY(written == QByteArray(kBytes, written.front()));
 }
 
 QTEST_GUILESS_MAIN(TestPlatform)

@@ -129,6 +129,7 @@ private Q_SLOTS:
     void summaryHoldsEveryMetricUnderItsName();
     void summaryOfADivergedRunIsStillJson();
     void onlyKnownWarningsAreRead();
+    void reservedFoldersDifferAndVanishIfUnused();
     void defaultFolderNamesAreFitForFileSystems();
 
 private:
@@ -564,6 +565,20 @@ void TestRunFolder::defaultFolderNamesAreFitForFileSystems()
     const QString cut = QString::fromStdString(defaultRunFolder(scenario));
     QCOMPARE(cut.count(QChar(0x5DE5)), 33);
     QVERIFY(!cut.contains(QChar::ReplacementCharacter));
+}
+
+void TestRunFolder::reservedFoldersDifferAndVanishIfUnused()
+{
+    const QTemporaryDir root;
+    const std::string wanted = root.path().toStdString() + "/runs/same";
+    {
+        FolderReservation used;
+        FolderReservation unused;
+        QCOMPARE(used.reserve(wanted), wanted);
+        QCOMPARE(unused.reserve(wanted), wanted + "-2");
+        QVERIFY(QDir(root.path()).mkdir("runs/same/checkpoint"));
+    }
+    QCOMPARE(QDir(root.filePath("runs")).entryList(QDir::Dirs | QDir::NoDotAndDotDot), QStringList{"same"});
 }
 
 QTEST_GUILESS_MAIN(TestRunFolder)

@@ -24,7 +24,25 @@ std::string outcomeName(RunState outcome);
 /// Returns the id of a warning in summary.json, such as "not-learned".
 std::string warningName(RunWarning warning);
 
-/// Returns the default run directory, runs/<name>-<UTC time>, with a numeric suffix if that already exists.
+/// Returns the default run directory, runs/<name>-<UTC time>. Pass it to FolderReservation::reserve().
 std::string defaultRunFolder(const Scenario& scenario);
+
+/// Claims an automatically named folder by creating it, so that runs that start together get different folders.
+class FolderReservation {
+public:
+    FolderReservation() = default;
+    ~FolderReservation() { release(); }
+    FolderReservation(const FolderReservation&) = delete;
+    FolderReservation& operator=(const FolderReservation&) = delete;
+
+    /// Creates \p wanted, with a numeric suffix if that exists, and returns its path. If it cannot be created, the run
+    /// that is started there reports why.
+    std::string reserve(const std::string& wanted);
+    /// Removes the folder if nothing has been written to it.
+    void release();
+
+private:
+    std::string m_created;
+};
 
 }  // namespace gossip
