@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/decode_pool.h"
 
-#include <algorithm>
+#include <gossip/core/process.h>
+
 #include <utility>
 
 namespace gossip::datasets {
@@ -29,7 +30,7 @@ void MemoryBudget::release(std::uint64_t bytes)
 
 DecodePool::DecodePool(Work work, std::size_t bytes) : m_work(std::move(work))
 {
-    const unsigned cores = std::max(1U, std::thread::hardware_concurrency());
+    const auto cores = unsigned(threadBudget());
     m_maxBytes = cores * bytes;
     for (unsigned i = 0; i < cores; ++i) {
         m_threads.emplace_back([this] { this->threadLoop(); });

@@ -48,8 +48,8 @@ private:
     std::uint64_t m_bytes = 0;
 };
 
-/// A thread pool that processes files on all cores while the calling thread reads them. The number of bytes in memory
-/// is bounded.
+/// A thread pool that processes files on threadBudget() threads while the calling thread reads them. The number of
+/// bytes in memory is bounded.
 class DecodePool {
 public:
     using Work = std::function<void(std::size_t number, const std::vector<std::uint8_t>& content)>;

@@ -7,6 +7,7 @@
 #include "datasets/io/fast_hash.h"
 
 #include <gossip/core/mutex.h>
+#include <gossip/core/process.h>
 
 #include <algorithm>
 #include <bit>
@@ -14,7 +15,6 @@
 #include <cmath>
 #include <map>
 #include <numeric>
-#include <thread>
 #include <utility>
 
 namespace gossip::datasets {
@@ -334,7 +334,7 @@ Result<double> estimateDecodingBytes(const ImageFiles& files, const ImportSpec& 
     const double channels = options.color == ImportColor::gray ? 1.0 : 3.0;
     const double stored = channels + std::max(channels * copied, options.color == ImportColor::automatic ? 1.0 : 0.0);
     const double pixels = double(size->height) * size->width;
-    const double cores = std::min<double>(std::max(1U, std::thread::hardware_concurrency()), double(count));
+    const double cores = std::min<double>(threadBudget(), double(count));
     return double(count) * pixels * (stored + waitingBytesPerPixel) + cores * pixels * kScalingBytesPerPixel +
            std::min(cores * decoderBytes, double(ImageDecoder::kMaxMemory)) +
            std::min(cores * kQueuedBytesPerCore, fileBytes);

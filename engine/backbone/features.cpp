@@ -2,11 +2,12 @@
 #include <gossip/backbone/backbone.h>
 
 #include "backbone/feature_cache.h"
-#include "core/system_info.h"
 
+#include <gossip/core/process.h>
 #include <gossip/nn/table_data.h>
 
 #include <tbb/parallel_for.h>
+#include <tbb/task_arena.h>
 
 #include <algorithm>
 #include <utility>
@@ -57,14 +58,17 @@ Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const Ba
     const FeatureCache cache(*backbone, dataset.shape);
     const std::vector<FeatureJob> jobs = readCachedFeatures(dataset, cache, table);
 
-    const std::size_t perReport = 8 * std::size_t(platform::coreCount());
+    tbb::task_arena arena(threadBudget());
+    const std::size_t perReport = 8 * std::size_t(threadBudget());
     for (std::size_t first = 0; first < jobs.size(); first += perReport) {
         if (progress && !progress(double(first) / double(jobs.size()))) {
             return error(GOSSIP_TEXT("Loading the dataset was canceled"));
         }
-        tbb::parallel_for(first, std::min(first + perReport, jobs.size()), [&](std::size_t i) {
-            (*extractor)->extract(jobs[i].image, jobs[i].features);
-            cache.write(jobs[i].image, jobs[i].features);
+        arena.execute([&] {
+            tbb::parallel_for(first, std::min(first + perReport, jobs.size()), [&](std::size_t i) {
+                (*extractor)->extract(jobs[i].image, jobs[i].features);
+                cache.write(jobs[i].image, jobs[i].features);
+            });
         });
     }
     if (!jobs.empty()) {

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/core/process.h>
 
+#include "core/system_info.h"
+
 #include <gossip/core/mutex.h>
 
+#include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <filesystem>
@@ -21,6 +25,8 @@
 namespace gossip {
 
 namespace {
+
+std::atomic<int> g_threadBudgetLimit = 0;
 
 std::filesystem::path executablePath()
 {
@@ -48,6 +54,17 @@ void prepareProcess()
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN);
 #endif
+}
+
+void limitThreadBudget(int threads)
+{
+    g_threadBudgetLimit = threads;
+}
+
+int threadBudget()
+{
+    const int limit = g_threadBudgetLimit;
+    return limit > 0 ? std::min(limit, platform::coreCount()) : platform::coreCount();
 }
 
 Result<void> checkThreadsAvailable(int count)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/model_io/model_file.h>
 
-#include "core/system_info.h"
 #include "data/batches.h"
 #include "metrics/score_accumulator.h"
 #include "model_io/model_export.h"
@@ -11,6 +10,7 @@
 
 #include <gossip/core/aligned.h>
 #include <gossip/core/mutex.h>
+#include <gossip/core/process.h>
 
 #include <algorithm>
 #include <array>
@@ -260,7 +260,7 @@ OcclusionMap ModelFile::explain(const LabeledSamples& samples, std::size_t index
         }
     }
     const float score = centeredLogit(m_impl->logitsOf(samples, index), label);
-    const auto threads = std::size_t(platform::coreCount());
+    const auto threads = std::size_t(threadBudget());
     const auto measureDrops = [&](std::size_t first) {
         for (std::size_t i = first; i < map.patches.size(); i += threads) {
             OcclusionMap::Patch& patch = map.patches[i];

@@ -46,6 +46,7 @@ int nodeCommand(const NodeArguments& arguments)
     if (std::error_code ignored; !node.dataPath.empty() && !std::filesystem::exists(node.dataPath, ignored)) {
         return printDiagnostic("This PC's data: there is no folder or file " + node.dataPath, kExitBadInput);
     }
+    limitThreadBudget(node.threads);  // The number may come from node.json.
     installSignalHandlers();
     options.port = options.port.value_or(kClusterPort);
     const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);

@@ -3,6 +3,8 @@
 
 #include "cli/common/numbers.h"
 
+#include <gossip/core/process.h>
+
 #include <CLI/CLI.hpp>
 
 #include <string>
@@ -24,9 +26,15 @@ void addNumberOption(CLI::App& command, const std::string& name, Value& target, 
     command.add_option_function<std::string>(name, setValue, help)->type_name(typeName);
 }
 
+/// Adds --threads, which also limits the threads that prepare the data.
 inline void addThreadsOption(CLI::App& command, int& threads, const std::string& help)
 {
-    addNumberOption(command, "--threads", threads, {1, 1024}, help + " (default: one per CPU core)");
+    static constexpr OptionRange kThreadsRange{1, 1024};
+    addNumberOption(command, "--threads", threads, kThreadsRange, help + " (default: one per CPU core)");
+    command.get_option("--threads")->each([](const std::string& text) {
+        const Result<double> number = readNumber(text, kThreadsRange);
+        limitThreadBudget(number ? int(*number) : 0);
+    });
 }
 
 }  // namespace gossip::cli

@@ -5,9 +5,12 @@
 #include "datasets/images/preprocessing.h"
 #include "tests/datasets/support/images.h"
 
+#include <gossip/core/process.h>
+
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <sched.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -39,6 +42,7 @@ private Q_SLOTS:
     void sizeIsProposedFromWhatIsThere();
     void colorIsProposedFromWhatIsThere();
     void concurrentDecodingUsesBoundedMemory();
+    void decodingUsesOnlyTheThreadsGrantedAndAskedFor();
     void cameraDataAreScaledByTheirOwnRange();
     void duplicatesAreDetectedByPixelHash();
     void brightnessAndSharpnessMatchKnownValues();
@@ -213,7 +217,7 @@ void TestImageStore::concurrentDecodingUsesBoundedMemory()
             --activeDecodes;
         },
         100);
-    const std::size_t bytes = 60 * std::max(1U, std::thread::hardware_concurrency());
+    const std::size_t bytes = 60 * std::size_t(threadBudget());
     for (std::size_t number = 0; number < 4; ++number) {
         decodePool.add(number, std::vector<std::uint8_t>(bytes));
     }
@@ -478,6 +482,30 @@ void TestImageStore::severalProgramsMayOpenTheSameSource()
     QCOMPARE(int(right), 40);
     QVERIFY(!cacheFilePath().isEmpty());
     QVERIFY(cache().entryList({QStringLiteral("*.part")}, QDir::Files).isEmpty());
+}
+
+void TestImageStore::decodingUsesOnlyTheThreadsGrantedAndAskedFor()
+{
+    const auto threadsOfAPool = [] {
+        const auto threads = [] { return QDir(QStringLiteral("/proc/self/task")).entryList(); };
+        const QStringList before = threads();
+        const datasets::DecodePool decodePool([](std::size_t, const std::vector<std::uint8_t>&) {});
+        return int(std::ranges::count_if(threads(), [&](const QString& id) { return !before.contains(id); }));
+    };
+    std::thread([] {}).join();  // ThreadSanitizer starts a thread of its own with the first one.
+    limitThreadBudget(1);
+    const int whenAsked = threadsOfAPool();
+    limitThreadBudget(0);
+    QCOMPARE(whenAsked, 1);
+
+    int whenGranted = 0;
+    std::thread([&] {
+        cpu_set_t one{};
+        CPU_SET(sched_getcpu(), &one);
+        sched_setaffinity(0, sizeof(one), &one);
+        whenGranted = threadsOfAPool();
+    }).join();
+    QCOMPARE(whenGranted, 1);
 }
 
 QTEST_GUILESS_MAIN(TestImageStore)

@@ -14,6 +14,13 @@ namespace gossip {
 /// returns an error instead of terminating the process.
 void prepareProcess();
 
+/// Limits threadBudget() for the whole process. Zero removes the limit.
+void limitThreadBudget(int threads);
+
+/// Returns the number of threads for parallel work other than training, such as decoding images: one per core that the
+/// process is granted, but no more than the limit.
+int threadBudget();
+
 /// Fails if the system does not allow this process to run \p count additional threads at once.
 Result<void> checkThreadsAvailable(int count);
 
