@@ -421,7 +421,8 @@ Result<std::optional<ImageSource>> FolderImport::read()
         }
         classes.insert(foundClass);
         source.lots.push_back(!lotsAreFolders ? "" : needsLots ? labels.otherFolders : labels.part);
-        builder.add(m_images[k], {file.name, foundClass, labels.site, labels.split, file.bytes, file.modifiedNs});
+        builder.add(m_images[k],
+                    {file.name, foundClass, labels.site, labels.split, file.bytes, file.modifiedNs, file.changedNs});
     }
     if (classes.empty()) {
         if (m_images.empty() || (m_roles.empty() && m_pattern.empty())) {

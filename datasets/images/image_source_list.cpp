@@ -261,7 +261,8 @@ Result<std::optional<ImageSource>> openImageList(const SourceTree& named, const 
             source.unlabeled.emplace_back(file.name, LocalizedText{problem, {}});
         } else {
             source.lots.push_back(byFolder ? lotFromPath(file.name, row->label.name) : row->lot);
-            builder.add(i, {file.name, row->label.name, row->group, listed[i].split, file.bytes, file.modifiedNs});
+            builder.add(i, {file.name, row->label.name, row->group, listed[i].split, file.bytes, file.modifiedNs,
+                            file.changedNs});
         }
     }
     source.files = builder.finish(named.tree);

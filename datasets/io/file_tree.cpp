@@ -13,6 +13,10 @@
 #include <system_error>
 #include <utility>
 
+#ifdef __linux__
+#include <sys/stat.h>
+#endif
+
 namespace gossip::datasets {
 namespace {
 
@@ -39,6 +43,16 @@ std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBacksla
 
 }  // namespace
 
+std::int64_t changeTimeNs([[maybe_unused]] const std::string& path)
+{
+#ifdef __linux__
+    if (struct stat status{}; ::stat(path.c_str(), &status) == 0) {
+        return std::int64_t(status.st_ctim.tv_sec) * 1'000'000'000 + status.st_ctim.tv_nsec;
+    }
+#endif
+    return 0;
+}
+
 Error fileTooLargeError()
 {
     return error(GOSSIP_TEXT("it is larger than %1 bytes"), {std::to_string(kMaxSourceFileBytes)});
@@ -55,9 +69,9 @@ Result<void> ListingBuilder::add(RawEntry found)
 }
 
 Result<void> ListingBuilder::addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs,
-                                     std::size_t entry)
+                                     std::size_t entry, std::int64_t changedNs)
 {
-    return add({place, false, {{}, bytes, modifiedNs, entry}});
+    return add({place, false, {{}, bytes, modifiedNs, entry, changedNs}});
 }
 
 Result<void> ListingBuilder::addFolder(const std::string& place)

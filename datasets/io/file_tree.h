@@ -20,6 +20,7 @@ struct TreeFile {
     std::uint64_t bytes = 0;
     std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
     std::size_t entry = 0;        ///< Index in the folder's or archive's own order.
+    std::int64_t changedNs = 0;   ///< See changeTimeNs(); 0 if a checksum tells the versions apart.
 };
 
 /// The files and folders of a source, without their content.
@@ -75,7 +76,8 @@ public:
     /// Adds a file. Fails if there are more than kMaxEntries entries.
     /// \param place  Raw path in the container, in any encoding.
     /// \param entry  See TreeFile::entry.
-    Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry);
+    Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry,
+                         std::int64_t changedNs = 0);
     Result<void> addFolder(const std::string& place);
     void countSkipped() { ++m_skippedCount; }
     void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
@@ -96,6 +98,10 @@ private:
     std::size_t m_skippedCount = 0;
     std::vector<LocalizedText> m_folderErrors;
 };
+
+/// Returns when a file was last written or replaced, in nanoseconds since 1970, or 0 if that is unknown. Unlike the
+/// modification time, this is not preserved by copying.
+std::int64_t changeTimeNs(const std::string& path);
 
 /// Reads a whole file. The error message does not include the file name.
 Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path);

@@ -81,12 +81,13 @@ private:
             return {};
         }
         const std::uint64_t bytes = entry.file_size(vanished);
-        const fs::file_time_type changed = entry.last_write_time(vanished);
+        const fs::file_time_type modified = entry.last_write_time(vanished);
         if (vanished) {
             return {};
         }
         filePaths.push_back(place.string());
-        return builder.addFile(filePaths.back(), bytes, nanosecondsSinceEpoch(changed), filePaths.size() - 1);
+        return builder.addFile(filePaths.back(), bytes, nanosecondsSinceEpoch(modified), filePaths.size() - 1,
+                               changeTimeNs(entry.path().string()));
     }
 
     fs::path m_root;

@@ -4,20 +4,14 @@
 #include "datasets/io/tar_reader.h"
 
 #include <algorithm>
-#include <chrono>
-#include <cstdlib>
 #include <cstring>
-#include <filesystem>
 #include <map>
-#include <system_error>
 #include <utility>
 
 namespace gossip::datasets {
 namespace {
 
 constexpr std::size_t kTarCancelCheckInterval = 256;  ///< Number of files between checks for cancellation.
-
-constexpr std::int64_t kTarSecondNs = 1'000'000'000;
 
 constexpr TarLimits kUserTarLimits{std::int64_t(kMaxEntries), std::int64_t(kMaxArchiveContentBytes)};
 
@@ -86,9 +80,8 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
 {
     const auto archive = TarReader::open(path, kUserTarLimits);
     GOSSIP_TRY(archive);
-    std::error_code unknown;
-    const auto written = std::filesystem::last_write_time(path, unknown).time_since_epoch();
-    const std::int64_t version = std::chrono::duration_cast<std::chrono::nanoseconds>(written).count() % kTarSecondNs;
+    // An entry has no checksum, so only the archive itself shows that the content has changed.
+    const std::int64_t changedNs = changeTimeNs(path);
     ListingBuilder builder;
     for (std::size_t entry = 0;; ++entry) {
         if (entry % kTarCancelCheckInterval == 0 && progress && !progress(0.0)) {
@@ -100,10 +93,9 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
             break;
         }
         const TarEntry& found = **next;
-        // Mix in the archive's own timestamp, because the content may have changed while the entry's metadata did not.
-        const std::int64_t changed = found.modifiedNs / kTarSecondNs * kTarSecondNs + std::abs(version);
-        const Result<void> added =
-            found.folder ? builder.addFolder(found.path) : builder.addFile(found.path, found.size, changed, entry);
+        const Result<void> added = found.folder
+                                       ? builder.addFolder(found.path)
+                                       : builder.addFile(found.path, found.size, found.modifiedNs, entry, changedNs);
         GOSSIP_TRY(added);
     }
     return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));

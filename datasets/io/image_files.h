@@ -20,9 +20,10 @@ struct ImageFile {
     std::string group;           ///< Group given by the source; empty if it gives none.
     std::optional<Split> split;  ///< Split given by the source, if any.
     std::uint64_t bytes = 0;
-    /// Modification time in nanoseconds since 1970. Archives store whole seconds, so there the fraction is used to
+    /// Modification time in nanoseconds since 1970. Zip archives store whole seconds, so there the fraction is used to
     /// distinguish versions.
     std::int64_t modifiedNs = 0;
+    std::int64_t changedNs = 0;  ///< See TreeFile::changedNs.
 };
 
 /// The images of a folder, list or archive, which are listed up front and read on demand.

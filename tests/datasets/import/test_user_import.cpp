@@ -101,6 +101,7 @@ private Q_SLOTS:
     void concurrentFreezesLoseNoTestImages();
     void filesMayChangeWhileTheyAreRead_data();
     void filesMayChangeWhileTheyAreRead();
+    void aReplacedFileWithTheOldSizeAndDateIsReadAgain();
     void shortcutFeaturesAreDetected_data();
     void shortcutFeaturesAreDetected();
     void proposalsAreScenariosThatStart();
@@ -728,6 +729,20 @@ void TestUserImport::theReportIsCsvAndJson()
     QCOMPARE(json["samples"].toArray().size(), 21);
     QCOMPARE(json["classes"].toArray()[1].toObject()["name"].toString(), QStringLiteral("b"));
     QVERIFY(parseScenario(QJsonDocument(json["proposal"].toObject()).toJson().toStdString()));
+}
+
+void TestUserImport::aReplacedFileWithTheOldSizeAndDateIsReadAgain()
+{
+    write(user_files::images("ng", 20, 1) + user_files::images("ok", 20, 2));
+    const ImportResult before = inspected();
+    const std::filesystem::path file = m_folder->filePath(QStringLiteral("data/ok/5.pgm")).toStdString();
+    const auto time = std::filesystem::last_write_time(file);
+    QTest::qSleep(20);  // File times advance in ticks of up to 10 ms.
+    std::fstream(file, std::ios::in | std::ios::out | std::ios::binary).seekp(-4, std::ios::end) << "edit";
+    std::filesystem::last_write_time(file, time);
+    const ImportResult after = inspected();
+    QVERIFY(after.data->train.pixels != before.data->train.pixels ||
+            after.data->test.pixels != before.data->test.pixels);
 }
 
 QTEST_GUILESS_MAIN(TestUserImport)
