@@ -209,7 +209,7 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
     }
     const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(std::move(plan), load, options);
     if (!experiment) {
-        return printDiagnostic(experiment.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(experiment.error().str(), signalExitCodeOr(kExitBadInput));
     }
     std::optional<ExperimentProgressPrinter> status;
     if (!arguments.quiet) {
@@ -229,7 +229,10 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
     if (outcome.failure) {
         return printDiagnostic(outcome.failure->str(), kExitFailed);
     }
-    if (!outcome.problems.empty() && !stopRequested()) {
+    if (stopRequested()) {
+        return signalExitCodeOr(printed);
+    }
+    if (!outcome.problems.empty()) {
         const ExperimentProblem& first = outcome.problems.front();
         return printDiagnostic(std::to_string(outcome.problems.size()) +
                                    " runs could not be completed. The first was " + first.name + ": " +

@@ -41,7 +41,8 @@ using OutcomePrinter = std::function<int(const ExperimentOutcome& outcome, const
 /// Runs an experiment until it ends or the user presses Ctrl-C, shows its progress on stderr, and then calls \p print.
 /// A dry run only lists the runs.
 /// \return The exit code: kExitBadInput if it could not start, and kExitFailed if a run could not be executed, the
-/// results could not be written or all runs diverged. A single diverging run is a valid result.
+/// results could not be written or all runs diverged. A single diverging run is a valid result. See also
+/// signalExitCodeOr().
 int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
                   const OutcomePrinter& print);
 

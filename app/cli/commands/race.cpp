@@ -86,7 +86,7 @@ void addRaceCommand(CLI::App& app, int& exitCode)
         "\n"
         "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
         "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or "
-        "input.\n"
+        "input, 128+N stopped by signal N.\n"
         "\n"
         "Examples:\n"
         "  gossiplab-cli race slow-network --protocols gosgd,easgd,allreduce --tune\n"

@@ -151,7 +151,7 @@ int runCommand(const RunArguments& given)
     }
     const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet, DataWarnings::print);
     if (!data) {
-        return printDiagnostic(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(data.error().str(), signalExitCodeOr(kExitBadInput));
     }
     FolderReservation reservation;
     const std::string folder =
@@ -190,7 +190,7 @@ int runCommand(const RunArguments& given)
         printOutput(arguments.json ? summaryJson(resolved, summary, classNames, readInspection(folder)) + "\n"
                                    : summaryText(resolved, summary, *data, folder));
     if (summary.outcome != RunState::failed) {
-        return printed;
+        return signalExitCodeOr(printed);
     }
     printDiagnostic(summary.reason.str(), kExitFailed);
     printRemedies(summary.failure, resolved, folder);
@@ -240,7 +240,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
     run->add_flag("--json", arguments->json, "Print the summary as JSON");
     addQuietFlag(*run, arguments->quiet);
     run->footer("Ctrl-C stops the run and saves everything. A second Ctrl-C exits immediately.\n"
-                "Exit status: 0 success, 1 the run failed, 2 invalid usage or input.\n"
+                "Exit status: 0 success, 1 the run failed, 2 invalid usage or input, 128+N stopped by signal N.\n"
                 "\n"
                 "Examples:\n"
                 "  gossiplab-cli run two-plants\n"

@@ -93,7 +93,7 @@ int studyCommand(StudyArguments arguments)
     if (!experimentKindOf(arguments.path)) {
         Result<ExperimentPlan> plan = planNewStudy(arguments);
         return plan ? runExperiment(std::move(*plan), arguments.common, load, print)
-                    : printDiagnostic(plan.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+                    : printDiagnostic(plan.error().str(), signalExitCodeOr(kExitBadInput));
     }
     if (!arguments.settings.empty() || !arguments.seeds.empty()) {
         return printDiagnostic("--set and --seeds cannot change an existing study; start a new one from the data",
@@ -109,7 +109,8 @@ constexpr const char* kStudyHelp =
     "keeps the best on validation data. With three seeds, that makes 15 runs. Data without sites is split into three "
     "sites.\n\n"
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
-    "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input.\n"
+    "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
+    "128+N stopped by signal N.\n"
     R"(
 Examples:
   gossiplab-cli study our-images -o results/study

@@ -97,7 +97,8 @@ Grid search and random search:
     "run. The default is three seeds. "
     "If the scenario has no validation data, 10 % is held out to choose the best setting.\n\n"
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
-    "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or input.\n"
+    "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or input, "
+    "128+N stopped by signal N.\n"
     R"(
 Examples:
   gossiplab-cli sweep rates.json --dry-run

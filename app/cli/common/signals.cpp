@@ -15,13 +15,16 @@ namespace gossip::cli {
 namespace {
 
 /// Atomic because the system may run the handler on any thread, as it does after SIGCONT.
-std::atomic<bool> g_isStopRequested = false;
-static_assert(std::atomic<bool>::is_always_lock_free, "all else is forbidden to a signal handler");
+std::atomic<int> g_stopSignal = 0;
+static_assert(std::atomic<int>::is_always_lock_free, "all else is forbidden to a signal handler");
 
-extern "C" void onSignal(int)
+constexpr int kSignalExitBase = 128;
+
+extern "C" void onSignal(int number)
 {
-    if (g_isStopRequested.exchange(true)) {
-        std::_Exit(130);
+    // Only Ctrl-C gives up saving, because programs such as timeout send their signal twice.
+    if (g_stopSignal.exchange(number) != 0 && number == SIGINT) {
+        std::_Exit(kSignalExitBase + SIGINT);
     }
 }
 
@@ -41,7 +44,12 @@ void installSignalHandlers()
 
 bool stopRequested()
 {
-    return g_isStopRequested;
+    return g_stopSignal != 0;
+}
+
+int signalExitCodeOr(int otherwise)
+{
+    return stopRequested() ? kSignalExitBase + g_stopSignal : otherwise;
 }
 
 bool isStderrTerminal()

@@ -3,12 +3,16 @@
 
 namespace gossip::cli {
 
-/// Installs signal handlers. The first Ctrl-C or termination request only sets the flag for stopRequested(); the second
-/// ends the process immediately with exit code 130.
+/// Installs signal handlers. The first Ctrl-C or termination request only sets the flag for stopRequested(); a further
+/// Ctrl-C ends the process immediately with exit code 130.
 void installSignalHandlers();
 
 /// Returns true if the user or the system has asked the process to stop.
 bool stopRequested();
+
+/// Returns 128 plus the number of the signal if stopRequested(), so that a script does not take stopped work for
+/// finished work.
+int signalExitCodeOr(int otherwise);
 
 /// Returns true if stderr is a terminal, where a progress line can be rewritten in place.
 bool isStderrTerminal();

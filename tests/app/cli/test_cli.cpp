@@ -598,7 +598,7 @@ void TestCli::interruptStopsCleanlyWithEverythingWritten()
     QCOMPARE(::kill(pid_t(process.processId()), signal), 0);
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
-    QCOMPARE(process.exitCode(), 0);
+    QCOMPARE(process.exitCode(), 128 + signal);
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("outcome")].toString(),
              QStringLiteral("stopped"));
     QVERIFY(QFile::exists(QStringLiteral("r/model.onnx")));

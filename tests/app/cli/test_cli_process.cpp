@@ -34,6 +34,7 @@ private Q_SLOTS:
     void closedStreamDescriptorsAreNotReused();
     void aBrokenPipeDoesNotEndTheRun();
     void aSuspendedProcessStopsItsClock();
+    void aStudySavesDespiteARepeatedSigterm();
     void sigtermWorksWhileReadingTheScenario();
     void refusedThreadsAreOneSentence_data();
     void refusedThreadsAreOneSentence();
@@ -307,6 +308,20 @@ void TestCliProcess::installedItFindsItsScenariosWithoutTheSources()
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY(QDir(QStringLiteral("elsewhere/share")).removeRecursively());
     QCOMPARE(runProgram(moved, {"run", "averaging"}).code, 2);
+}
+
+void TestCliProcess::aStudySavesDespiteARepeatedSigterm()
+{
+    QProcess process;
+    process.start(program(), {"study", "small.json", "--out", "r", "--quiet", "--set", "stop.steps=1000000000"});
+    QTRY_VERIFY_WITH_TIMEOUT(!QDir("r/runs").entryList(QDir::Dirs | QDir::NoDotAndDotDot).isEmpty(), kProgramTimeoutMs);
+    const auto pid = pid_t(process.processId());
+    ::kill(pid, SIGTERM);
+    QTest::qSleep(2);  // Signals that arrive together count as one.
+    ::kill(pid, SIGTERM);
+    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QCOMPARE(process.exitCode(), 128 + SIGTERM);
+    QVERIFY(process.readAllStandardOutput().contains("--resume"));
 }
 
 QTEST_GUILESS_MAIN(TestCliProcess)

@@ -186,7 +186,7 @@ void TestCliRace::interruptWritesPartialResults()
     QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/gosgd-1/metrics.csv")).count('\n') > 3, kPatienceMs);
     QCOMPARE(kill(pid_t(process.processId()), SIGINT), 0);
     QVERIFY(process.waitForFinished(kPatienceMs));
-    QCOMPARE(process.exitCode(), 0);
+    QCOMPARE(process.exitCode(), 128 + SIGINT);
     QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 1);
     QVERIFY(QFile::exists(at("out/runs/gosgd-1/checkpoint/state")));
     QVERIFY(!QJsonDocument::fromJson(contentOf(at("out/race.json"))).object()["is_complete"].toBool(true));

@@ -114,7 +114,7 @@ void TestCliSweep::interruptPrintsTheResumeCommand()
     QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
     QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
-    QCOMPARE(process.exitCode(), 0);
+    QCOMPARE(process.exitCode(), 128 + SIGINT);
     const QString out = QString::fromUtf8(process.readAllStandardOutput());
     QVERIFY2(
         out.contains(
