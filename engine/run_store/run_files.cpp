@@ -262,6 +262,39 @@ RunFolderState runFolderState(const std::string& folder)
     return has("checkpoint/state") ? RunFolderState::interrupted : RunFolderState::unsaved;
 }
 
+bool clearForNewRun(const std::string& folder)
+{
+    namespace fs = std::filesystem;
+    std::error_code failure;
+    if (!fs::exists(folder, failure) || fs::is_empty(folder, failure)) {
+        return true;
+    }
+    const fs::path lockFile = fs::path(folder) / platform::FolderLock::kLockFileName;
+    const bool wasKilled = fs::exists(lockFile, failure) || runFolderState(folder) == RunFolderState::unsaved;
+    const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
+    // Without checkpoints, the records may be those of many hours.
+    const Result<Scenario> earlier = readFolderScenario(folder);
+    if (!wasKilled || !lock || (earlier && earlier->checkpointEveryS == 0.0)) {
+        return false;
+    }
+    const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",     "workers.csv",
+                                        "events.csv",    "groups.csv", "instruments.csv", "layers.csv",
+                                        "timeline.csv",  "checkpoint"};
+    std::vector<fs::path> leftovers;
+    for (fs::recursive_directory_iterator entry(folder, failure), end; entry != end; entry.increment(failure)) {
+        const fs::path& path = entry->path();
+        if (firstFiles.contains(path.filename()) || path.extension() == ".part") {
+            leftovers.push_back(path);
+        } else if (path != lockFile) {
+            return false;
+        }
+    }
+    for (const fs::path& path : leftovers) {
+        fs::remove_all(path, failure);
+    }
+    return true;
+}
+
 Result<Scenario> readFolderScenario(const std::string& folder)
 {
     const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);

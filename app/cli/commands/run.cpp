@@ -15,6 +15,7 @@
 #include <gossip/metrics/records.h>
 #include <gossip/run/failure.h>
 #include <gossip/run/run.h>
+#include <gossip/run_store/run_files.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/fields.h>
@@ -156,9 +157,11 @@ int runCommand(const RunArguments& given)
     FolderReservation reservation;
     const std::string folder =
         arguments.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : arguments.folder;
-    const Result<std::unique_ptr<Run>> run = Run::start(
-        *scenario, *data,
-        {.folder = folder, .threads = arguments.threads, .resume = arguments.resume, .logLevel = arguments.logLevel});
+    // A batch job that is queued again repeats its command, whether or not it got as far as a checkpoint.
+    const bool resumes = arguments.resume && (given.folder.empty() || !clearForNewRun(folder));
+    const Result<std::unique_ptr<Run>> run =
+        Run::start(*scenario, *data,
+                   {.folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel});
     if (!run) {
         printDiagnostic(run.error().str(), kExitBadInput);
         if (run.error().kind == FailureKind::memory) {  // For other failures the error message is sufficient.
@@ -174,7 +177,7 @@ int runCommand(const RunArguments& given)
             progress->printNote(*unused);
         }
     }
-    if (progress && arguments.resume) {
+    if (progress && resumes) {
         RunUpdate past;
         (*run)->drain(past);
         progress->restoreHistory(past);
@@ -230,7 +233,8 @@ void addRunCommand(CLI::App& app, int& exitCode)
     run->add_flag("--dry-run", arguments->dryRun,
                   "Validate the scenario and print it with all defaults, without running it");
     run->add_flag("--resume", arguments->resume,
-                  "Resume a run from its latest checkpoint. Give its folder as SCENARIO or with --out. Only the stop "
+                  "Resume a run from its latest checkpoint. Give its folder as SCENARIO or with --out; with --out, the "
+                  "run starts if there is nothing to resume. Only the stop "
                   "conditions and, if the data has moved, dataset.path may change");
     addThreadsOption(*run, arguments->threads, "Number of training threads");
     run->add_option_function<std::string>(

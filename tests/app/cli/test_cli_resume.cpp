@@ -81,6 +81,7 @@ private Q_SLOTS:
     void aRunKilledInItsFirstSecondsResumes();
     void aRunKilledAgainAndAgainLosesAndRepeatsNothing();
     void aSimulatedRunEndsAsIfNeverInterrupted();
+    void oneCommandStartsOrContinues();
     void aStoppedRunResumes();
     void aFinishedRunResumesOnlyWithAHigherLimit();
     void aResumedRunKeepsItsMeasuredStepTime();
@@ -437,7 +438,7 @@ void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo_data()
                                  << QStringLiteral("needs the run folder");
     QTest::newRow("no run") << QStringList{QStringLiteral("empty"), resume} << QStringLiteral("scenario");
     QTest::newRow("no checkpoint") << QStringList{QStringLiteral("scenario.json"), resume, QStringLiteral("--out"),
-                                                  QStringLiteral("empty")}
+                                                  QStringLiteral("foreign")}
                                    << QStringLiteral("no checkpoint");
     QTest::newRow("other seed") << QStringList{QStringLiteral("run"), resume, QStringLiteral("--seed"),
                                                QStringLiteral("99")}
@@ -457,6 +458,8 @@ void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo()
     QFETCH(QStringList, arguments);
     QFETCH(QString, sentence);
     QDir().mkdir(at(QStringLiteral("empty")));
+    QDir().mkdir(at(QStringLiteral("foreign")));
+    write(at(QStringLiteral("foreign/metrics.csv")), "precious");
     runAndEnd({QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
                at(QStringLiteral("run")), QStringLiteral("--quiet")},
               100, SIGKILL);
@@ -487,6 +490,24 @@ void TestCliResume::aFailedResumeGivesOneErrorAndExitTwo()
     QVERIFY2(ended.code == 2, qPrintable(ended.err));
     QVERIFY2(ended.err.contains(sentence), qPrintable(ended.err));
     QCOMPARE(ended.err.count(QLatin1Char('\n')), 1);
+}
+
+void TestCliResume::oneCommandStartsOrContinues()
+{
+    const QStringList command{"run", at("scenario.json"), "--out", at("run"), "--resume", "--quiet"};
+    runAndEnd(command, 0, SIGKILL);
+    // Simulates a kill while the first checkpoint is being written.
+    QVERIFY(QFile::rename(at("run/checkpoint/state"), at("run/checkpoint/state.0.part")));
+    write(at("run/notes.txt"), "precious");
+    QCOMPARE(cli(command).code, 2);
+    QVERIFY(QFile::exists(at("run/metrics.csv")));
+    QVERIFY(QFile::remove(at("run/notes.txt")));
+    runAndEnd(command, 100, SIGKILL);
+    write(at("run/checkpoint/state.1.part"), "torn");
+    const Ended resumed = cli(command);
+    QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
+    checkFiles(kSteps);
+    QCOMPARE(QDir(at("run/checkpoint")).entryList(QDir::Files), QStringList{"state"});
 }
 
 QTEST_GUILESS_MAIN(TestCliResume)

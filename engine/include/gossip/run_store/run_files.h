@@ -41,10 +41,14 @@ enum class RunFolderState {
     beingWritten,  ///< A run is in progress, in this process or another.
     finished,      ///< Has a summary. It can be resumed only if the run was stopped or a stop limit is raised.
     interrupted,   ///< Ended abnormally. It can be resumed from its latest checkpoint.
-    unsaved  ///< Ended abnormally before the first checkpoint. It can be viewed, or restarted in another directory.
+    unsaved        ///< Ended abnormally before the first checkpoint. It can be viewed, or started again.
 };
 
 /// Returns the state of a run directory. This is fast, because it checks only the lock and which files exist.
 RunFolderState runFolderState(const std::string& folder);
+
+/// Returns true if a new run can start in \p folder because there is nothing to resume. The files of a run that was
+/// killed while its first checkpoint was pending are removed. A folder with any other file is left alone.
+bool clearForNewRun(const std::string& folder);
 
 }  // namespace gossip
