@@ -181,8 +181,20 @@ AppendFile::~AppendFile()
     }
 }
 
+/// This is the only protection on file systems without locks.
+Result<void> AppendFile::checkSoleWriter() const
+{
+    std::error_code missing;
+    if (std::filesystem::file_size(m_path, missing) != m_mark.size && !missing) {
+        return error(GOSSIP_TEXT("%1: another program is writing to this file; give each run its own folder"), {m_path},
+                     FailureKind::folder);
+    }
+    return {};
+}
+
 Result<void> AppendFile::append(std::string_view bytes)
 {
+    GOSSIP_TRY(checkSoleWriter());
     if (!writeAll(m_handle, bytes)) {
         const std::error_code failure = lastError();
         truncateTo(m_handle, m_mark.size);
@@ -199,6 +211,7 @@ Result<void> AppendFile::append(std::string_view bytes)
 
 Result<void> AppendFile::sync()
 {
+    GOSSIP_TRY(checkSoleWriter());
     return flush(m_handle) ? Result<void>() : Result<void>(fileError(m_path, lastError()));
 }
 

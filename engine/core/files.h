@@ -45,6 +45,7 @@ public:
     AppendFile(AppendFile&& other) noexcept;
     AppendFile& operator=(AppendFile&& other) noexcept;
 
+    /// Fails without writing if the file has a length that this object did not give it.
     Result<void> append(std::string_view bytes);
     /// Flushes everything appended so far to disk, so that it survives a power failure.
     Result<void> sync();
@@ -52,6 +53,8 @@ public:
 
 private:
     AppendFile(std::string path, std::intptr_t handle, const FileMark& mark = {});
+    [[nodiscard]] Result<void> checkSoleWriter() const;
+
     std::string m_path;
     std::intptr_t m_handle;  ///< Operating system file handle.
     FileMark m_mark;

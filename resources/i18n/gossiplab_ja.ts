@@ -7309,6 +7309,10 @@
         <source>%1 holds only one PC&apos;s part of a run. Use the folder written by the window or by gossiplab-cli cluster observe.</source>
         <translation>%1には、PC 1台分の記録しかありません。ウィンドウかgossiplab-cli observeが保存したフォルダーを使ってください。</translation>
     </message>
+    <message>
+        <source>%1: another program is writing to this file; give each run its own folder</source>
+        <translation>%1：別のプログラムがこのファイルに書き込んでいます。実行ごとに別のフォルダーを指定してください</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

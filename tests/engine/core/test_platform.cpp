@@ -41,6 +41,7 @@ private Q_SLOTS:
     void parallelAtomicWritesAllSucceed();
     void unwritablePlaceIsNamedWithTheCause();
     void appendFileRefusesAnExistingFile();
+    void aSecondWriterStopsTheFirst();
     void fullDiskRollsBackAPartialAppend();
     void aLockedFolderIsRefusedAndTheOwnerNamed();
     void aLockEndsWithItsProcessHoweverThatEnds();
@@ -215,6 +216,22 @@ void TestPlatform::parallelAtomicWritesAllSucceed()
     QCOMPARE(int(failures), 0);
     const QByteArray written = content(QString::fromStdString(path("shared")));
     QVERIFY(written == QByteArray(kBytes, written.front()));
+}
+
+void TestPlatform::aSecondWriterStopsTheFirst()
+{
+    auto first = platform::AppendFile::create(path("contested.csv"));
+    QVERIFY(first && first->append("header\n"));
+    const platform::FileMark checkpoint = first->mark();
+    QVERIFY(first->append("first\n"));
+    auto second = platform::AppendFile::resume(path("contested.csv"), checkpoint);
+    QVERIFY(second);
+    const Result<void> refused = first->append("late\n");
+    QVERIFY(!refused);
+    QVERIFY(refused.error().str().find("another program is writing") != std::string::npos);
+    QVERIFY(!first->sync());
+    QVERIFY(second->append("second\n"));
+    QCOMPARE(content(QString::fromStdString(path("contested.csv"))), QByteArray("header\nsecond\n"));
 }
 
 QTEST_GUILESS_MAIN(TestPlatform)
