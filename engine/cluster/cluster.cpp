@@ -47,7 +47,6 @@ std::optional<StepTicket> Cluster::beginStep(int id, double nowS, Outbox& outbox
             {worker.steps.load(), m_nodes.epochsDone(), worker.corruption == CorruptMode::labelFlip});
         worker.gradientPoint = worker.protocol->gradientPoint(worker.x);
         worker.stepping = true;
-        worker.stepBeganS = nowS;
     }
     view.flush();
     return StepTicket{id, worker.incarnation.load()};
@@ -81,7 +80,7 @@ bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outb
             worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
             m_nodes.steps.end();
             m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
-            m_nodes.listener.onLoss({nowS, worker.id, loss, worker.stepBeganS});
+            m_nodes.listener.onLoss({nowS, worker.id, loss});
             if (worker.isPrivate()) {
                 --worker.privateStepsLeft;
             } else {

@@ -17,8 +17,6 @@ public:
     virtual void onEvent(const Event& event) = 0;
     virtual void onMessage(const MessageTrace& trace) = 0;
     virtual void onLoss(const LossSample& sample) = 0;
-    /// Reports that a node was suspended, waiting for other nodes, from \p sinceS to \p untilS.
-    virtual void onWait(int node, double sinceS, double untilS) = 0;
 };
 
 /// A timer that a protocol has set.

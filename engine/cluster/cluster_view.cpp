@@ -29,16 +29,6 @@ bool ClusterView::anyWorkerCanStep() const
     });
 }
 
-void ClusterView::reportOpenWaits(double nowS) const
-{
-    for (const auto& worker : m_nodes.workerReplicas()) {
-        const Lock lock(worker->mutex);
-        if (worker->suspended) {
-            m_nodes.listener.onWait(worker->id, worker->suspendedSinceS, nowS);
-        }
-    }
-}
-
 RunStatus ClusterView::status(double nowS) const
 {
     const Lock unchanged(m_nodes.faultChangeMutex);

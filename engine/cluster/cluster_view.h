@@ -73,8 +73,6 @@ public:
     /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
     /// awaits retransmission.
     [[nodiscard]] std::uint64_t incompleteExchanges() const;
-    /// Reports the waits that are still in progress to the listener.
-    void reportOpenWaits(double nowS) const;
     /// Calls \p visit with every sum-weight that the nodes hold and its parameters: their models, inboxes and pending
     /// retransmissions (see Protocol::visitPending()). Used to check the weight invariant. \p visit runs under each
     /// node's lock.

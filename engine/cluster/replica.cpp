@@ -50,7 +50,6 @@ void Replica::serialize(Archive& archive, int nodes)
         state = plainState;
     }
     archive(incarnation, stepping);
-    archive.seconds(stepBeganS);
     archive(suspended);
     archive.seconds(suspendedSinceS, waitedS);
     archive.optional(pendingRestore, serializeMessage);

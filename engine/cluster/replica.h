@@ -79,7 +79,6 @@ struct alignas(64) Replica {
     /// must not be modified until the step has ended.
     std::span<const float> gradientPoint;
     std::optional<CorruptMode> corruption GOSSIP_GUARDED_BY(mutex);
-    double stepBeganS GOSSIP_GUARDED_BY(mutex) = 0.0;
     float newestLoss GOSSIP_GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
     StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
     RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);

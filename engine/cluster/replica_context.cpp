@@ -163,7 +163,6 @@ void ReplicaContext::endWait()
     m_replica.mutex.assertHeld();
     m_replica.suspended = false;
     m_replica.waitedS += m_nowS - m_replica.suspendedSinceS;
-    m_nodes.listener.onWait(m_replica.id, m_replica.suspendedSinceS, m_nowS);
 }
 
 void ReplicaContext::startTimer(double delayS, std::uint32_t token)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/export/run_export.h>
 
-#include "export/chrome_trace_writer.h"
 #include "export/tensorboard_writer.h"
 #include "export/xlsx_writer.h"
 #include "run_store/summary_json.h"
@@ -41,9 +40,6 @@ const std::vector<ExporterEntry>& exporterTable()
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
         {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},
-        {{".json", "Perfetto (ui.perfetto.dev): a timeline of computing, waiting and sending; needs a run with "
-                   "recording.timeline"},
-         writeUntranslated<io::writeChromeTrace>},
     };
     return all;
 }

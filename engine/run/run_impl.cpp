@@ -16,7 +16,6 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const 
     : m_coordinator(options.coordinator),
       m_setup(std::move(prepared)),
       m_folder(std::move(folder)),
-      m_updates(m_setup.scenario.recordTimeline && m_folder),
       m_scheduler(makeScheduler(
           {m_setup.effective, m_setup.work, m_updates, m_ledger,
            m_coordinator ? m_coordinator->placement() : Placement()},
@@ -151,7 +150,7 @@ Result<void> Run::Impl::writeEvents()
             written = m_folder->append(event);
         }
     }
-    return m_folder && written ? m_folder->append(m_updates.takeTimeline()) : written;
+    return written;
 }
 
 Result<void> Run::Impl::saveState()

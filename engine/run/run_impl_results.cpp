@@ -343,7 +343,6 @@ Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected,
     if (!m_folder) {
         return {};
     }
-    m_cluster.reportOpenWaits(m_summary.final.metrics.timeS);
     GOSSIP_TRY(writeEvents());
     GOSSIP_TRY(m_checkpointer.finish());
     GOSSIP_TRY(m_coordinator ? m_folder->writeFile("cluster.json", m_coordinator->statusJson()) : Result<void>());

@@ -10,19 +10,6 @@ namespace {
 constexpr std::size_t kLossCapacity = 16384;  // About 4 s of output on a fast computer.
 constexpr std::size_t kMessageCapacity = 4096;
 
-io::Activity activityOf(const MessageTrace& trace)
-{
-    using io::Activity;
-    switch (trace.status) {
-    case MessageStatus::lost:
-        return Activity::lost;
-    case MessageStatus::rejected:
-        return Activity::rejected;
-    default:
-        return trace.request ? Activity::request : Activity::model;
-    }
-}
-
 }  // namespace
 
 void UpdateQueue::onEvent(const Event& event)
@@ -36,9 +23,6 @@ void UpdateQueue::onEvent(const Event& event)
 void UpdateQueue::onMessage(const MessageTrace& trace)
 {
     const Lock lock(m_mutex);
-    if (m_keepsTimeline && trace.status != MessageStatus::inFlight) {
-        m_timeline.push_back({trace.sentS, trace.arrivesS, trace.from, activityOf(trace), trace.to});
-    }
     if (m_messages.size() < kMessageCapacity) {
         m_messages.push_back(trace);
     } else {
@@ -49,21 +33,10 @@ void UpdateQueue::onMessage(const MessageTrace& trace)
 void UpdateQueue::onLoss(const LossSample& sample)
 {
     const Lock lock(m_mutex);
-    if (m_keepsTimeline) {
-        m_timeline.push_back({sample.beganS, sample.timeS, sample.worker, io::Activity::step});
-    }
     if (m_losses.size() < kLossCapacity) {
         m_losses.push_back(sample);
     } else {
         ++m_lossesSkipped;
-    }
-}
-
-void UpdateQueue::onWait(int node, double sinceS, double untilS)
-{
-    if (m_keepsTimeline && untilS > sinceS) {
-        const Lock lock(m_mutex);
-        m_timeline.push_back({sinceS, untilS, node, io::Activity::wait});
     }
 }
 
@@ -99,12 +72,6 @@ std::vector<Event> UpdateQueue::takeUnwrittenEvents()
 {
     const Lock lock(m_mutex);
     return std::exchange(m_unwritten, {});
-}
-
-std::vector<io::TimelineSpan> UpdateQueue::takeTimeline()
-{
-    const Lock lock(m_mutex);
-    return std::exchange(m_timeline, {});
 }
 
 FaultHistory UpdateQueue::faultHistory() const

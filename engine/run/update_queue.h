@@ -3,7 +3,6 @@
 
 #include "cluster/cluster_host.h"
 #include "run/fault_history.h"
-#include "run_store/timeline_csv.h"
 
 #include <gossip/core/mutex.h>
 #include <gossip/metrics/run_status.h>
@@ -17,12 +16,9 @@ namespace gossip {
 /// Threading: thread-safe; no call waits for training.
 class UpdateQueue : public ClusterListener {
 public:
-    /// \param keepsTimeline  Whether to collect activity spans for the run folder; see takeTimeline().
-    explicit UpdateQueue(bool keepsTimeline) : m_keepsTimeline(keepsTimeline) {}
     void onEvent(const Event& event) override;
     void onMessage(const MessageTrace& trace) override;
     void onLoss(const LossSample& sample) override;
-    void onWait(int node, double sinceS, double untilS) override;
     void onRecord(const Record& record);
     /// Prepends the history of a resumed run for observers; it is not written to the folder again. Call it before any
     /// other member.
@@ -32,17 +28,13 @@ public:
     void drain(RunUpdate& update);
     /// Returns the events since the last call, to be written to the run folder.
     std::vector<Event> takeUnwrittenEvents();
-    /// Returns the nodes' activity spans (steps, waits, messages) since the last call.
-    std::vector<io::TimelineSpan> takeTimeline();
     [[nodiscard]] FaultHistory faultHistory() const;
     /// Saves or loads only the fault history; buffered output is not part of the state.
     /// \param nodes  Number of nodes, including the server.
     void serialize(Archive& archive, int nodes, bool hasServer);
 
 private:
-    const bool m_keepsTimeline;
     mutable Mutex m_mutex;
-    std::vector<io::TimelineSpan> m_timeline GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_events GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_unwritten GOSSIP_GUARDED_BY(m_mutex);

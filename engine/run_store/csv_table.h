@@ -3,7 +3,6 @@
 
 #include "run_store/csv_builder.h"
 #include "run_store/csv_reader.h"
-#include "spec/enum_names.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -33,19 +32,6 @@ struct CsvColumn {
                  std::string Row::*, CsvConversion<Row>>
         value;
 };
-
-/// Returns a column that holds the name of an enumerator (see EnumNames).
-template <class Row, class Enum>
-CsvColumn<Row> enumColumn(const char* name, Enum Row::*member)
-{
-    const auto write = [member](CsvBuilder& csv, const Row& row) { csv.field(nameOf(row.*member)); };
-    const auto read = [member](const std::string& field, Row& row) {
-        const std::optional<Enum> value = enumFromName<Enum>(field);
-        row.*member = value.value_or(row.*member);
-        return value.has_value();
-    };
-    return {name, CsvConversion<Row>{write, read}};
-}
 
 /// The format of one CSV file: the list of columns from which its header, its writing and its reading follow.
 ///

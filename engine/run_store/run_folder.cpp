@@ -81,11 +81,9 @@ struct RunFolder::Impl {
     std::optional<platform::FolderLock> lock;
     const LogLevel logLevel;
     std::optional<RunLog> log;  // Created after the other files.
-    std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, timeline, ledger;
+    std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, ledger;
     bool hasDiagnostics = false;  // True if the scenario records diagnostics.
-    bool hasTimeline = false;
     bool hasLedger = false;
-    int workerCount = 0;
     /// The number of columns in each resumed file's header. A file of an older version keeps its columns.
     std::map<std::string, std::size_t> resumedColumns;
     CsvBuilder csv;  // Reused to avoid an allocation per record.
@@ -122,9 +120,6 @@ struct RunFolder::Impl {
             all.emplace_back(diagnosticsTable(), instruments);
             all.emplace_back(layersTable(), layers);
         }
-        if (hasTimeline) {
-            all.emplace_back(timelineTable(), timeline);
-        }
         if (hasLedger) {
             all.emplace_back(ledgerTable(), ledger);
         }
@@ -142,9 +137,7 @@ struct RunFolder::Impl {
     void configure(const Scenario& resolved)
     {
         hasDiagnostics = resolved.recordInstruments;
-        hasTimeline = resolved.recordTimeline;
         hasLedger = resolved.clock == Clock::distributed;
-        workerCount = resolved.workers.count;
     }
 
     Result<void> createFiles(const Scenario& resolved)
@@ -325,26 +318,6 @@ Result<void> RunFolder::append(const Event& event)
     m_impl->csv.clear();
     eventsTable().append(m_impl->csv, {event.timeS, eventKindName(event), event.subject, event.detail});
     return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
-}
-
-Result<void> RunFolder::append(const std::vector<TimelineSpan>& spans)
-{
-    if (m_impl->failure) {
-        return *m_impl->failure;
-    }
-    if (!m_impl->hasTimeline || spans.empty()) {
-        return {};
-    }
-    CsvBuilder& csv = m_impl->csv;
-    csv.clear();
-    const std::size_t written = m_impl->timeline->mark().size;
-    for (const TimelineSpan& span : spans) {
-        if (written + csv.text().size() >= kMaxTimelineBytes) {
-            break;
-        }
-        appendTimelineRow(csv, span, m_impl->workerCount);
-    }
-    return m_impl->latchError(csv.text().empty() ? Result<void>() : m_impl->timeline->append(csv.text()));
 }
 
 Result<void> RunFolder::writeExchanges(const std::vector<ExchangeRow>& rows)

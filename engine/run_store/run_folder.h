@@ -3,7 +3,6 @@
 
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "run_store/timeline_csv.h"
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
@@ -45,7 +44,7 @@ public:
     ~RunFolder();
 
     /// The write positions of the append-only CSV files that the run writes, in this order: metrics.csv, workers.csv,
-    /// events.csv, groups.csv and, if enabled, instruments.csv, layers.csv, timeline.csv and ledger.csv.
+    /// events.csv, groups.csv and, if enabled, instruments.csv, layers.csv and ledger.csv.
     using Marks = std::vector<platform::FileMark>;
     [[nodiscard]] Marks marks() const;
     /// Flushes everything appended so far to disk, so that it survives a power failure.
@@ -60,8 +59,6 @@ public:
 
     Result<void> append(const Record& record);  ///< Appends to metrics.csv, workers.csv and groups.csv.
     Result<void> append(const Event& event);    ///< Appends to events.csv. The log is written even after an error.
-    /// Appends to timeline.csv until the file reaches its size limit.
-    Result<void> append(const std::vector<TimelineSpan>& spans);
     Result<void> writeExchanges(const std::vector<ExchangeRow>& rows);
     /// Writes summary.json. This is attempted even after an error, so that the directory records why the run failed.
     Result<void> writeSummary(const Scenario& resolved, const Summary& summary,

@@ -1,26 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/run_tables.h"
 
-#include "spec/enum_names.h"
-
 #include <algorithm>
 #include <array>
 #include <utility>
-
-namespace gossip {
-
-template <>
-struct EnumNames<io::Activity> {
-    using Activity = io::Activity;
-    static constexpr std::array<std::pair<Activity, const char*>, 6> kAll{{{Activity::step, "step"},
-                                                                           {Activity::wait, "wait"},
-                                                                           {Activity::model, "model"},
-                                                                           {Activity::request, "request"},
-                                                                           {Activity::lost, "lost"},
-                                                                           {Activity::rejected, "rejected"}}};
-};
-
-}  // namespace gossip
 
 namespace gossip::io {
 
@@ -205,17 +188,6 @@ const CsvTable<TrajectoryRow>& trajectoriesTable()
                                                            {"worker", &TrajectoryRow::worker},
                                                            {"x", &TrajectoryRow::x},
                                                            {"y", &TrajectoryRow::y}}};
-    return table;
-}
-
-const CsvTable<TimelineSpan>& timelineTable()
-{
-    static const CsvTable<TimelineSpan> table{.fileName = "timeline.csv",
-                                              .columns = {{"since_s", &TimelineSpan::sinceS},
-                                                          {"until_s", &TimelineSpan::untilS},
-                                                          nodeColumn("node", &TimelineSpan::node),
-                                                          enumColumn("activity", &TimelineSpan::activity),
-                                                          nodeColumn("peer", &TimelineSpan::peer)}};
     return table;
 }
 

@@ -3,7 +3,6 @@
 
 #include "run_store/csv_table.h"
 #include "run_store/diagnostics_csv.h"
-#include "run_store/timeline_csv.h"
 
 #include <gossip/metrics/records.h>
 #include <gossip/network/events.h>
@@ -37,7 +36,5 @@ const CsvTable<DiagnosticsRow>& diagnosticsTable();
 const CsvTable<LayerRow>& layersTable();
 const CsvTable<PairRow>& pairsTable();
 const CsvTable<TrajectoryRow>& trajectoriesTable();
-/// In the rows of this table, the server is kServerNode and a missing peer is kAllPeers, as in ExchangeRow.
-const CsvTable<TimelineSpan>& timelineTable();
 
 }  // namespace gossip::io

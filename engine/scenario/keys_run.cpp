@@ -167,12 +167,6 @@ void addEvaluationKeys(Keys& keys)
                      "trajectories to separate CSV files.")},
         [](auto& s) -> auto& { return s.recordInstruments; }));
     keys.push_back(valueKey(
-        "recording.timeline", {0, 1},
-        {GOSSIP_TEXT("Record timeline"),
-         GOSSIP_TEXT("Writes the timing of every step, wait and message to timeline.csv, so that the run can be "
-                     "exported as a Perfetto trace.")},
-        [](auto& s) -> auto& { return s.recordTimeline; }));
-    keys.push_back(valueKey(
         "evaluation.every_s", {0.01, 3600},
         {GOSSIP_TEXT("Evaluation interval"), GOSSIP_TEXT("Time between two evaluations of the models on the test set."),
          "s"},

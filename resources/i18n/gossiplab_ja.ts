@@ -3646,14 +3646,6 @@
         <translation>%1はそれまでの実行とデータが異なるため、比較できません</translation>
     </message>
     <message>
-        <source>The run in %1 has no timeline of computing, waiting and sending. Run it again with recording.timeline switched on.</source>
-        <translation>%1の実行には、計算・待機・送信のタイムラインが記録されていません。recording.timelineをオンにして再実行してください。</translation>
-    </message>
-    <message>
-        <source>The trace ends before the run did, because timeline.csv was full (8 MB).</source>
-        <translation>timeline.csvが上限の8 MBに達したため、トレースは実行の途中までです。</translation>
-    </message>
-    <message>
         <source>%1 has no embedded scenario.</source>
         <translation>%1にはシナリオが埋め込まれていません。</translation>
     </message>
@@ -6032,14 +6024,6 @@
     <message>
         <source>Writes per-layer and pairwise model distances, measured and expected mixing, and model trajectories to separate CSV files.</source>
         <translation>層別・PC間のモデルの距離、モデル交換の実測値と理論値、モデルの軌跡を、個別のCSVファイルに記録します。</translation>
-    </message>
-    <message>
-        <source>Record timeline</source>
-        <translation>タイムラインを記録</translation>
-    </message>
-    <message>
-        <source>Writes the timing of every step, wait and message to timeline.csv, so that the run can be exported as a Perfetto trace.</source>
-        <translation>すべてのステップ、待機、メッセージの時刻をtimeline.csvに記録します。Perfetto用のトレースとして出力できます。</translation>
     </message>
     <message>
         <source>Evaluation interval</source>
@@ -9504,10 +9488,6 @@ Predicted for communication alone: %2</source>
     <message>
         <source>Choose a folder for the charts</source>
         <translation>グラフの保存先を選択</translation>
-    </message>
-    <message>
-        <source>Timeline trace (Perfetto)…</source>
-        <translation>タイムライン（Perfetto）…</translation>
     </message>
     <message>
         <source>Evaluates the model on the full test set, even during a run</source>

@@ -27,7 +27,6 @@ public:
         traces.push_back(trace);
     }
     void onLoss(const LossSample&) override {}
-    void onWait(int, double, double) override {}
     std::size_t eventsSoFar()
     {
         const std::lock_guard lock(m_mutex);

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Prints the contents of an exported file as JSON, without using any of the program's code.
 
-usage: read_export.py FILE      The extension selects the format: .xlsx .safetensors .tfevents .json (a trace)
+usage: read_export.py FILE      The extension selects the format: .xlsx .safetensors .tfevents
 """
 import collections
 import json
@@ -108,39 +108,5 @@ def events(path):
     return told
 
 
-def trace(path):
-    document = json.load(open(path))
-    threads, told = {}, {"slices": collections.Counter(), "names": [], "flows": 0, "messages": 0, "marks": []}
-    free, latest = collections.defaultdict(int), 0
-    messages, flows = {}, {}
-    for event in document["traceEvents"]:
-        phase = event["ph"]
-        if phase == "M":
-            if event["name"] == "thread_name":
-                threads[event["tid"]] = event["args"]["name"]
-            continue
-        assert event["ts"] >= latest and event["tid"] in threads
-        latest = event["ts"]
-        if phase == "X":  # The slices of one thread must not overlap.
-            assert event["ts"] >= free[event["tid"]] and event["dur"] >= 0
-            free[event["tid"]] = event["ts"] + event["dur"]
-            told["slices"][threads[event["tid"]] + " " + event["name"]] += 1
-        elif phase in "be":
-            begins = phase == "b"
-            assert (event["id"] in messages) != begins
-            messages[event["id"]] = begins
-            told["messages"] += begins
-        elif phase in "sf":
-            assert (event["id"] in flows) != (phase == "s")
-            flows[event["id"]] = phase
-            told["flows"] += phase == "s"
-        else:
-            assert phase == "i"
-            told["marks"].append(event["name"])
-    assert not any(messages.values()) and "s" not in flows.values()  # Every message and flow has ended.
-    told["names"] = list(threads.values())
-    return told
-
-
-READERS = {"xlsx": workbook, "safetensors": safetensors, "tfevents": events, "json": trace}
+READERS = {"xlsx": workbook, "safetensors": safetensors, "tfevents": events}
 json.dump(READERS[sys.argv[1].rsplit(".", 1)[1]](sys.argv[1]), sys.stdout)

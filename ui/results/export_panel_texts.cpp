@@ -71,10 +71,8 @@ void ExportPanel::promptChartExport(const QString& suffix)
 void ExportPanel::makeMenus()
 {
     m_metricsMenu->clear();
-    const std::pair<QString, QString> kinds[] = {
-        {tr("Excel workbook…"), QStringLiteral("Excel (*.xlsx)")},
-        {tr("TensorBoard…"), QStringLiteral("TensorBoard (*.tfevents)")},
-        {tr("Timeline trace (Perfetto)…"), QStringLiteral("Perfetto (*.json)")}};
+    const std::pair<QString, QString> kinds[] = {{tr("Excel workbook…"), QStringLiteral("Excel (*.xlsx)")},
+                                                 {tr("TensorBoard…"), QStringLiteral("TensorBoard (*.tfevents)")}};
     for (const auto& [text, kind] : kinds) {
         m_metricsMenu->addAction(text, this, [this, filter = kind] { promptFileExport(filter); });
     }

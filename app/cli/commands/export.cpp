@@ -147,9 +147,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
                               "  gossiplab-cli export results/race curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"
-                              "  gossiplab-cli export results/p002 worker3.onnx --model 3\n"
-                              "  gossiplab-cli run two-plants --set recording.timeline=true -o traced\n"
-                              "  gossiplab-cli export traced timeline.json");
+                              "  gossiplab-cli export results/p002 worker3.onnx --model 3");
     command->callback([arguments, &exitCode] { exitCode = exportCommand(*arguments); });
 }
 

@@ -170,10 +170,7 @@ bool DistributedSession::isValid(int host, const ObserverDetails& details) const
                       return isWorkerEvent(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));
                   }) &&
            all_of(details.losses,
-                  [&](const LossSample& step) {
-                      return isItsWorker(step.worker) && isValidMessageTime(step.timeS) &&
-                             isValidMessageTime(step.beganS);
-                  }) &&
+                  [&](const LossSample& step) { return isItsWorker(step.worker) && isValidMessageTime(step.timeS); }) &&
            all_of(details.messages, [&](const MessageTrace& trace) {
                return isNode(trace.from) && isNode(trace.to) && isValidMessageTime(trace.sentS) &&
                       isValidMessageTime(trace.arrivesS);

@@ -25,7 +25,7 @@ static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.de
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
 static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.width); }
-static void serialize(Archive& a, LossSample& v) { a(v.timeS, v.worker, v.loss, v.beganS); }
+static void serialize(Archive& a, LossSample& v) { a(v.timeS, v.worker, v.loss); }
 static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request, v.ageSteps); }

@@ -19,8 +19,6 @@ private Q_SLOTS:
     void everyTableIsASheetWithNumbersAndCharts();
     void tensorBoardGetsEveryMetric();
     void tensorsHaveTheirNames();
-    void theTraceShowsWaitsBetweenWorkers_data();
-    void theTraceShowsWaitsBetweenWorkers();
     void aWorkersModelComesFromTheSavedState();
     void aRunWithAValidationSetHasABestModel();
     void everyFileEmbedsItsScenario_data();
@@ -76,15 +74,15 @@ void TestCliExport::initTestCase()
     QVERIFY(scenario.open(QIODevice::WriteOnly));
     QVERIFY(scenario.write(test::kSmallRun) > 0);
     scenario.close();
-    run(QStringLiteral("gossip"), {QStringLiteral("clock=simulated"), QStringLiteral("recording.timeline=true"),
-                                   QStringLiteral("network.latency_ms=3"), QStringLiteral("network.loss=0.2")});
+    run(QStringLiteral("gossip"), {QStringLiteral("clock=simulated"), QStringLiteral("network.latency_ms=3"),
+                                   QStringLiteral("network.loss=0.2")});
 }
 
 void TestCliExport::everyTableIsASheetWithNumbersAndCharts()
 {
     const QJsonObject book = exported(QStringLiteral("gossip"), QStringLiteral("a.xlsx"));
     const QJsonObject sheets = book[QStringLiteral("sheets")].toObject();
-    for (const char* name : {"charts", "metrics", "workers", "events", "exchanges", "groups", "timeline"}) {
+    for (const char* name : {"charts", "metrics", "workers", "events", "exchanges", "groups"}) {
         QVERIFY2(sheets.contains(QLatin1String(name)), name);
     }
     const QJsonArray rows = sheets[QStringLiteral("metrics")].toArray();
@@ -138,38 +136,6 @@ void TestCliExport::tensorsHaveTheirNames()
     QCOMPARE(test::contentOf(capitals), test::contentOf(at(QStringLiteral("a.safetensors"))));
 }
 
-void TestCliExport::theTraceShowsWaitsBetweenWorkers_data()
-{
-    QTest::addColumn<QString>("clock");
-    QTest::newRow("simulated time") << QStringLiteral("simulated");
-    QTest::newRow("real time") << QStringLiteral("live");
-}
-
-void TestCliExport::theTraceShowsWaitsBetweenWorkers()
-{
-    QFETCH(QString, clock);
-    // Worker 3 is a straggler for which all-reduce makes the others wait. Later, worker 1 crashes.
-    run(clock, {QStringLiteral("clock=") + clock, QStringLiteral("recording.timeline=true"),
-                QStringLiteral("protocol={\"id\": \"allreduce\"}"), QStringLiteral("workers.step_ms=5"),
-                QStringLiteral("workers.speed=[1, 1, 1, 0.2]"), QStringLiteral("stop.steps=80"),
-                QStringLiteral("protocol.timeout_s=0.5"),
-                QStringLiteral("faults=[{\"at_s\": 0.1, \"kind\": \"crash\", \"workers\": [1]}]")});
-    const QJsonObject trace = exported(clock, clock + QStringLiteral(".json"));
-    QCOMPARE(trace[QStringLiteral("names")].toArray().size(), 4);
-    const QJsonObject slices = trace[QStringLiteral("slices")].toObject();
-    const QByteArray all = QJsonDocument(slices).toJson();
-    QVERIFY2(slices[QStringLiteral("worker 0 computes")].toInt() > 2, all);
-    QVERIFY2(slices[QStringLiteral("worker 1 is down")].toInt() == 1, all);
-    QVERIFY2(all.contains("\"worker 0 waits"), all);
-    if (clock == QLatin1String("simulated")) {  // Waits are blamed on the straggler, not the neighbor.
-        QVERIFY2(slices[QStringLiteral("worker 1 waits for worker 3")].toInt() > 2, all);
-        QVERIFY2(slices[QStringLiteral("worker 2 waits for worker 3")].toInt() > 5, all);
-    }
-    QVERIFY(trace[QStringLiteral("flows")].toInt() > 10);
-    QVERIFY(trace[QStringLiteral("messages")].toInt() >= trace[QStringLiteral("flows")].toInt());
-    QVERIFY(trace[QStringLiteral("marks")].toArray().contains(QStringLiteral("crash 1")));
-}
-
 void TestCliExport::aWorkersModelComesFromTheSavedState()
 {
     const auto model = [this](const QString& which) {
@@ -207,7 +173,7 @@ void TestCliExport::aRunWithAValidationSetHasABestModel()
 void TestCliExport::everyFileEmbedsItsScenario_data()
 {
     QTest::addColumn<QString>("ending");
-    for (const char* ending : {"xlsx", "onnx", "safetensors", "tfevents", "json"}) {
+    for (const char* ending : {"xlsx", "onnx", "safetensors", "tfevents"}) {
         QTest::newRow(ending) << QString::fromLatin1(ending);
     }
 }

@@ -30,7 +30,6 @@ private:
         void onEvent(const Event&) override {}
         void onMessage(const MessageTrace&) override {}
         void onLoss(const LossSample&) override {}
-        void onWait(int, double, double) override {}
     };
     const Scenario m_scenario;
     const std::shared_ptr<const WorkFactory> m_work;

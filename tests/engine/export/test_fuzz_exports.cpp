@@ -7,18 +7,16 @@
 
 #include <QTemporaryDir>
 #include <QtTest>
-#include <nlohmann/json.hpp>
 
 using namespace gossip;
 
-/// Fuzzes reading exported files, and exporting run folders, with random damage. Both are untrusted input.
+/// Fuzzes reading exported files with random damage, because they are untrusted input.
 class TestFuzzExports : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
     void damagedFilesYieldAScenarioOrAreRefused_data();
     void damagedFilesYieldAScenarioOrAreRefused();
-    void damagedTimelinesGiveAWholeTraceOrNone();
 
 private:
     [[nodiscard]] std::string at(const char* name) const { return m_dir.filePath(QLatin1String(name)).toStdString(); }
@@ -55,7 +53,7 @@ void TestFuzzExports::initTestCase()
     const Scenario scenario = test::scenarioFrom(
         R"({"schema_version": 1, "dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "clock": "simulated",
         "workers": {"count": 3, "step_ms": 10}, "protocol": {"id": "gosgd", "probability": 0.5}, "stop": {"steps": 60},
-        "recording": {"timeline": true}, "faults": [{"at_s": 0.1, "kind": "crash", "workers": [2], "for_s": 0.05}]})");
+        "faults": [{"at_s": 0.1, "kind": "crash", "workers": [2], "for_s": 0.05}]})");
     test::startRun(scenario, {.folder = at("run")})->wait();
 }
 
@@ -85,20 +83,6 @@ void TestFuzzExports::damagedFilesYieldAScenarioOrAreRefused()
         refused += found ? 0 : 1;
     }
     QVERIFY(seeds.size() == 1 || (refused > seeds.size() / 20 && refused < seeds.size()));
-}
-
-void TestFuzzExports::damagedTimelinesGiveAWholeTraceOrNone()
-{
-    const std::string timeline = at("run/timeline.csv");
-    const QByteArray whole = test::contentOf(timeline);
-    QVERIFY(whole.size() > 1000);
-    for (const int seed : test::fuzzSeeds()) {
-        write(timeline, test::damaged(whole, styleFor(whole), seed));
-        const auto written = exportFolder(at("run"), at("a.json"));
-        const QByteArray trace = test::contentOf(at("a.json"));
-        QVERIFY2(!written || nlohmann::json::accept(trace.begin(), trace.end()),
-                 qPrintable(QStringLiteral("GOSSIP_FUZZ_SEED=%1").arg(seed)));
-    }
 }
 
 QTEST_GUILESS_MAIN(TestFuzzExports)

@@ -123,7 +123,7 @@ private Q_SLOTS:
     void aRemovedFileIsAFailure();
     void killedWriterLeavesWholeLinesButForTheLast();
     void tablesReadWhatTheyWriteAndOlderLines();
-    void aRunWithEightFilesResumes();
+    void aRunWithEveryFileResumes();
     void sevenMarksOfAnOldCheckpointAreRead();
     void summaryReadsBack();
     void summaryHoldsEveryMetricUnderItsName();
@@ -377,12 +377,11 @@ void TestRunFolder::tablesReadWhatTheyWriteAndOlderLines()
     QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy"}));
 }
 
-void TestRunFolder::aRunWithEightFilesResumes()
+void TestRunFolder::aRunWithEveryFileResumes()
 {
     Scenario scenario;
     scenario.clock = Clock::distributed;
     scenario.recordInstruments = true;
-    scenario.recordTimeline = true;
     const std::string path = file("").toStdString();
     Record record = someRecord();
     record.weights = WeightAccount{.living = 1.0};
@@ -398,7 +397,7 @@ void TestRunFolder::aRunWithEightFilesResumes()
     QVERIFY(loaded);
     QCOMPARE(loaded->number, 2.5);
     const RunFolder::Marks& marks = loaded->marks;
-    QCOMPARE(marks.size(), std::size_t(8));
+    QCOMPARE(marks.size(), std::size_t(7));
     const auto resume = [&](const RunFolder::Marks& from) {
         const auto reopened = RunFolder::reopen(path, LogLevel::off);
         return reopened && (*reopened)->resume(from, scenario);
@@ -411,7 +410,7 @@ void TestRunFolder::aRunWithEightFilesResumes()
     QVERIFY(torn.open(QIODevice::Append));
     torn.write("0.2,1");
     torn.close();
-    QVERIFY(resume({marks.begin(), marks.begin() + 7}));
+    QVERIFY(resume({marks.begin(), marks.end() - 1}));
     QCOMPARE(content("ledger.csv"), ledger);
 }
 

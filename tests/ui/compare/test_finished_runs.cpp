@@ -119,7 +119,7 @@ void TestFinishedRuns::settingsUseTheLabelsOfTheForm()
     const std::vector<RunSetting> settings = differingSettings(
         {runOf("/a", {"network.bandwidth_mbps=100", "seed=20261222", "dataset.partition.kind=dirichlet",
                       R"(faults=[{"at_s": 25, "kind": "crash", "workers": [2], "for_s": 5}])", "protocol.id=isolated"}),
-         runOf("/b", {"dataset.partition.alpha=3", "recording.timeline=true"})});
+         runOf("/b", {"dataset.partition.alpha=3", "recording.instruments=true"})});
     const auto of = [&settings](const char* path) {
         const auto found = std::find_if(settings.begin(), settings.end(),
                                         [path](const RunSetting& setting) { return setting.path == path; });
@@ -131,7 +131,7 @@ void TestFinishedRuns::settingsUseTheLabelsOfTheForm()
     QCOMPARE(of("faults"), QStringLiteral("Scheduled faults|0:25–0:30 2 down|–"));
     QVERIFY2(of("protocol.probability").startsWith(QStringLiteral("Gossip probability|–|")),
              qPrintable(of("protocol.probability")));
-    QCOMPARE(of("recording.timeline"), QStringLiteral("Record timeline|no|yes"));
+    QCOMPARE(of("recording.instruments"), QStringLiteral("Record diagnostics|no|yes"));
 }
 
 void TestFinishedRuns::seedsOfOneSettingShareACurve()

@@ -83,7 +83,6 @@ QMap<QString, QStringList> writtenFiles()
             {QStringLiteral("instruments.csv"), columnsOf(diagnosticsTable().header())},
             {QStringLiteral("layers.csv"), columnsOf(layersTable().header())},
             {QStringLiteral("pairs.csv"), columnsOf(pairsTable().header())},
-            {QStringLiteral("timeline.csv"), columnsOf(timelineTable().header())},
             {QStringLiteral("paths.csv"), columnsOf(trajectoriesTable().header())},
             {QStringLiteral("race.csv"), columnsOf(gossip::trialsCsv({}, {}))},
             {QStringLiteral("standings.csv"), columnsOfStandings()},

@@ -263,9 +263,9 @@ void TestResultsPage::metricsAreExportedForOtherPrograms()
     waitForExport();
     QVERIFY2(m_page->exports()->statusText().contains(path), qPrintable(m_page->exports()->statusText()));
     QVERIFY(bool(gossip::provenanceOf(path.toStdString())));
-    m_page->exports()->exportFile(m_folder->filePath(QStringLiteral("trace.json")));
+    m_page->exports()->exportFile(m_folder->filePath(QStringLiteral("figures.doc")));
     waitForExport();
-    QVERIFY(m_page->exports()->statusText().contains(QStringLiteral("recording.timeline")));
+    QVERIFY(m_page->exports()->statusText().contains(QStringLiteral(".tfevents")));
 }
 
 void TestResultsPage::runningModelIsEvaluatedOnDemand()

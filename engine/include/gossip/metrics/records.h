@@ -176,8 +176,7 @@ struct ServerStatus {
 struct LossSample {
     double timeS = 0.0;
     int worker = 0;
-    float loss = 0.0F;    ///< Mean cross-entropy of the mini-batch, in nats. May be NaN.
-    double beganS = 0.0;  ///< Start time of the step.
+    float loss = 0.0F;  ///< Mean cross-entropy of the mini-batch, in nats. May be NaN.
 };
 
 /// One-vs-rest precision, recall and error rates of one class.

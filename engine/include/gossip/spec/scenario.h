@@ -108,8 +108,6 @@ struct Scenario {
     double recordingEveryS = 0.5;
     /// Also write the diagnostics: instruments.csv, layers.csv, pairs.csv and paths.csv.
     bool recordInstruments = false;
-    /// Also write timeline.csv, which records when each worker computed, waited and sent.
-    bool recordTimeline = false;
     EvaluationSpec evaluation;
     double checkpointEveryS = 30.0;            ///< In real time; 0 writes a checkpoint only when the run ends.
     std::map<std::string, std::string> title;  ///< Display name, keyed by language ("en", "ja"). Defaults to `name`.
