@@ -30,7 +30,7 @@ std::string systemLanguage()
 int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make)
 {
     if (!ui::hasReportExtension(file)) {
-        return printDiagnostic("\"" + file + "\" must end in .pdf or .html", kExitBadInput);
+        return printDiagnostic("\"" + file + "\" must end in .pdf", kExitBadInput);
     }
     const std::string chosen = language.empty() ? systemLanguage() : language;
     const Result<report::Document> document = make(chosen);

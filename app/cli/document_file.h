@@ -11,7 +11,7 @@ namespace gossip::cli {
 
 using DocumentFactory = std::function<Result<report::Document>(const std::string& language)>;
 
-/// Creates a document with \p make and writes it as PDF or HTML. \p make is called only if this build supports reports
+/// Creates a document with \p make and writes it as PDF. \p make is called only if this build supports reports
 /// and \p file has a supported extension.
 /// \param language  "ja" or "en". If empty, the system language is used.
 /// \return The exit code.

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t kMaxProvenanceStringLength = 40;
 
-/// Converts \p json to one line of ASCII that needs no further escaping in JSON, XML or HTML.
+/// Converts \p json to one line of ASCII that needs no further escaping in JSON or XML.
 std::string toEmbeddableJson(const std::string& json)
 {
     const std::string line = nlohmann::ordered_json::parse(json).dump(-1, ' ', true);

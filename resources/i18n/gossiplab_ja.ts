@@ -13184,10 +13184,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>PDF (*.pdf)</translation>
     </message>
     <message>
-        <source>Web page (*.html)</source>
-        <translation>Webページ (*.html)</translation>
-    </message>
-    <message>
         <source>Make the report</source>
         <translation>報告書を作成</translation>
     </message>
@@ -13202,10 +13198,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>PDF, for printing and sharing</source>
         <translation>PDF（印刷・配布用）</translation>
-    </message>
-    <message>
-        <source>Web page, for reading on screen</source>
-        <translation>Webページ（画面での閲覧用）</translation>
     </message>
     <message>
         <source>Format</source>

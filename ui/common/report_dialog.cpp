@@ -111,7 +111,6 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
     m_format->addItem(tr("PDF, for printing and sharing"), QStringLiteral("pdf"));
-    m_format->addItem(tr("Web page, for reading on screen"), QStringLiteral("html"));
     setRole(m_privacyNote, "muted");
     connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
     m_progress->setRange(0, 0);
@@ -123,6 +122,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
 
     m_form->addRow(tr("Language"), m_language);
     m_form->addRow(tr("Format"), m_format);
+    m_form->setRowVisible(m_format, m_isStudy);  // Only a study has a second format.
     m_form->addRow(QString(), m_includeImages);
     m_form->addRow(QString(), m_privacyNote);
     if (m_isStudy) {
@@ -252,10 +252,8 @@ void ReportDialog::showStatus(const QString& text, bool succeeded)
 
 void ReportDialog::askForPathAndGenerate()
 {
-    const QString extension = m_format->currentData().toString();
-    const QString filter = extension == QLatin1String("pdf")    ? tr("PDF (*.pdf)")
-                           : extension == QLatin1String("xlsx") ? tr("Excel workbook (*.xlsx)")
-                                                                : tr("Web page (*.html)");
+    const bool isPdf = m_format->currentData().toString() == QLatin1String("pdf");
+    const QString filter = isPdf ? tr("PDF (*.pdf)") : tr("Excel workbook (*.xlsx)");
     const QString path = askWhereToSave(this, tr("Make the report"), proposedPath(), filter);
     if (!path.isEmpty()) {
         generate(path);

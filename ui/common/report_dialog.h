@@ -38,7 +38,7 @@ public:
     ReportDialog(ReportSource source, QWidget* parent);
 
     /// Starts writing the report.
-    /// \param path  The output file; must end in .pdf or .html, or for a study's workbook in .xlsx.
+    /// \param path  The output file; must end in .pdf, or for a study's workbook in .xlsx.
     void generate(const QString& path);
     [[nodiscard]] QString statusText() const;  ///< The success or error message of the last attempt.
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }

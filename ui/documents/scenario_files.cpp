@@ -32,7 +32,7 @@ constexpr std::size_t kMaxRecentMenuEntries = 16;
 /// Returns the extensions of exported files that can embed their scenario.
 QStringList exportedExtensions()
 {
-    return QStringLiteral("png svg pdf html xlsx onnx safetensors tfevents json").split(QLatin1Char(' '));
+    return QStringLiteral("png svg pdf xlsx onnx safetensors tfevents json").split(QLatin1Char(' '));
 }
 
 QString lastScenarioFolder()

@@ -43,22 +43,6 @@ QColor reportColor(const QString& name, bool isDark)
     return QColor(theme.value(name).toString());
 }
 
-QString cssColorVariables(bool isDark)
-{
-    QString css;
-    const QJsonObject theme = themeOf(isDark);
-    for (auto entry = theme.begin(); entry != theme.end(); ++entry) {
-        if (entry->isString()) {
-            css += QStringLiteral("--%1:%2;").arg(entry.key(), entry->toString());
-        }
-    }
-    const QJsonArray heat = theme.value(QLatin1String("heat")).toArray();
-    for (int i = 0; i < int(heat.size()); ++i) {
-        css += QStringLiteral("--heat%1:%2;").arg(i).arg(heat.at(i).toString());
-    }
-    return css;
-}
-
 QString colorName(ColorRole tone)
 {
     switch (tone) {

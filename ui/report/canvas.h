@@ -11,8 +11,8 @@
 
 #include <vector>
 
-/// The drawing interface for figures, implemented for QPainter and SVG. All lengths are in points (1/72 inch). Colors
-/// are names from theme.json, so that a page can be rendered in a light and a dark theme.
+/// The drawing interface for figures. All lengths are in points (1/72 inch). Colors are names from theme.json, so
+/// that a figure can be rendered in a light and a dark theme.
 namespace gossip::ui {
 
 /// The style of a line.
@@ -46,8 +46,6 @@ public:
 
 /// Returns the theme color with the given name, including the heat map colors "heat0" to "heat5".
 QColor reportColor(const QString& name, bool isDark = false);
-/// Returns all theme colors as CSS custom properties.
-QString cssColorVariables(bool isDark);
 
 QString colorName(gossip::report::ColorRole tone);
 /// Returns the stroke of a chart line.

@@ -3,6 +3,7 @@
 
 #include "ui/report/figures.h"
 
+#include <QImage>
 #include <QPainter>
 
 #include <algorithm>
@@ -18,8 +19,6 @@ constexpr double kCaptionSize = 7.0;
 // The lengths to which captions are shortened, in image widths, so that they do not run into each other.
 constexpr double kBoldRoom = 0.9;
 constexpr double kTwoLinesRoom = 2.0;
-
-}  // namespace
 
 QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number)
 {
@@ -38,6 +37,8 @@ QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number)
     }
     return image;
 }
+
+}  // namespace
 
 std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images, double width,
                                         const ReportLanguage& language)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/report_file.h"
 
-#include "ui/report/html_report.h"
 #include "ui/report/pdf_report.h"
 #include "ui/report/slide.h"
 
@@ -49,7 +48,7 @@ TextTranslator translatorFor(const std::string& language)
 
 bool hasReportExtension(const std::string& path)
 {
-    return endsWith(path, ".pdf") || endsWith(path, ".html") || endsWith(path, ".htm");
+    return endsWith(path, ".pdf");
 }
 
 Result<void> writeCharts(const report::Document& document, const std::string& path, const std::string& language)
@@ -83,8 +82,7 @@ Result<void> writeReport(const report::Document& document, const std::string& pa
     if (written) {
         const ReportLanguage reportLanguage(language, document.names);
         const std::string provenance = provenanceJson(document.scenario, QFileInfo(name).absolutePath().toStdString());
-        const QByteArray bytes = endsWith(path, ".pdf") ? renderPdf(document, reportLanguage, provenance)
-                                                        : renderHtml(document, reportLanguage, provenance);
+        const QByteArray bytes = renderPdf(document, reportLanguage, provenance);
         written = !bytes.isEmpty() && file.write(bytes) == bytes.size();
         written = written && file.commit();  // Without commit(), the old file is kept.
     }

@@ -53,9 +53,9 @@ public:
     [[nodiscard]] QString titleOf(const gossip::report::Document& document) const;
     /// Returns the document's conditions, followed by its date.
     [[nodiscard]] QString datedConditionsOf(const gossip::report::Document& document) const;
-    [[nodiscard]] QString sentenceSeparator() const;
 
 private:
+    [[nodiscard]] QString sentenceSeparator() const;
     [[nodiscard]] QString translated(const std::string& text) const;
 
     QString m_code;

@@ -4,7 +4,6 @@
 #include "ui/report/figures.h"
 #include "ui/report/painter_canvas.h"
 #include "ui/report/pdf_updates.h"
-#include "ui/report/svg_canvas.h"
 
 #include <gossip/model_io/provenance.h>
 
@@ -38,6 +37,14 @@ double drawSlideText(QPainter& painter, const QRectF& area, int flags, const QSt
     return taken.height() + kSlideTextGap;
 }
 
+/// Draws nothing, for when only the layout of a figure is needed.
+struct MeasuringCanvas : Canvas {
+    void drawPolyline(const std::vector<QPointF>&, const Stroke&) override {}
+    void fillPolygon(const std::vector<QPointF>&, const QString&, double) override {}
+    void fillRect(const QRectF&, const QString&, double) override {}
+    void drawText(const QPointF&, const QString&, const TextStyle&) override {}
+};
+
 /// Returns a width for each figure with which the plots of all line charts end at the same place, whatever room their
 /// labels take.
 std::vector<double> alignedWidths(const std::vector<report::Figure>& figures, const QSizeF& room, const TextOf& text)
@@ -47,7 +54,7 @@ std::vector<double> alignedWidths(const std::vector<report::Figure>& figures, co
     double firstEnd = room.width();
     for (std::size_t i = 0; i < figures.size(); ++i) {
         if (std::holds_alternative<report::LineFigure>(figures[i])) {
-            SvgCanvas scratch;
+            MeasuringCanvas scratch;
             plotEnds[i] = drawFigure(figures[i], {QPointF(), room}, {scratch, text}).plot.right();
             firstEnd = std::min(firstEnd, plotEnds[i]);
         }

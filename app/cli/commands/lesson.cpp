@@ -108,7 +108,7 @@ int printGuesses(const Lesson& lesson, const std::vector<std::string>& paths)
 int writeSheet(const Lesson& lesson, const LessonArguments& arguments)
 {
     if (arguments.paths.size() != 1) {
-        return printDiagnostic("Give one output file that ends in .pdf or .html", kExitBadInput);
+        return printDiagnostic("Give one output file that ends in .pdf", kExitBadInput);
     }
     return writeDocument(arguments.paths.front(), arguments.language,
                          [&](const std::string& language) -> Result<report::Document> {
@@ -161,9 +161,8 @@ void addLessonCommand(CLI::App& app, int& exitCode)
         ->type_name("")
         ->check(CLI::IsMember({"check", "answers", "typical", "worksheet", "guesses"}).description(""));
     lesson->add_option("LESSON", arguments->lesson, "A lesson's name, such as 06-gossip, or its folder")->required();
-    lesson->add_option(
-        "PATH", arguments->paths,
-        "worksheet, answers: the .pdf or .html file to write; guesses: the students' files or their folder");
+    lesson->add_option("PATH", arguments->paths,
+                       "worksheet, answers: the .pdf file to write; guesses: the students' files or their folder");
     addLanguageOption(*lesson, arguments->language);
     lesson->footer("Lessons in ~/.local/share/gossiplab/lessons appear on the Learn page.\n\n"
                    "Examples:\n  gossiplab-cli lesson check my-lesson\n"

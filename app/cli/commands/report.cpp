@@ -22,7 +22,7 @@ namespace {
 /// Arguments of the `report` command.
 struct ReportArguments {
     std::string folder;    ///< The folder of a run, race, sweep or study.
-    std::string file;      ///< Output file, ending in .pdf or .html.
+    std::string file;      ///< Output file, ending in .pdf.
     std::string language;  ///< "ja" or "en". If empty, the system language is used.
     bool images = false;   ///< Whether to include the misclassified test images.
     report::StudyReportOptions study;
@@ -39,7 +39,7 @@ Result<report::ImageGrid> imagesOf(const std::string& folder)
     return *data ? report::misclassifiedImages(folder, **data) : Result<report::ImageGrid>(report::ImageGrid());
 }
 
-/// Writes a PDF or HTML report. Returns the exit code.
+/// Writes a PDF report. Returns the exit code.
 int reportCommand(const ReportArguments& arguments)
 {
     return writeDocument(arguments.file, arguments.language, [&](const std::string&) -> Result<report::Document> {
@@ -60,10 +60,10 @@ int reportCommand(const ReportArguments& arguments)
 void addReportCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ReportArguments>();
-    CLI::App* report = app.add_subcommand("report", "Write a PDF or HTML report");
+    CLI::App* report = app.add_subcommand("report", "Write a PDF report");
     report->add_option("FOLDER", arguments->folder, "Folder of a study, run, comparison or sweep, finished or not")
         ->required();
-    report->add_option("FILE", arguments->file, "Output file (.pdf or .html)")->required();
+    report->add_option("FILE", arguments->file, "Output file (.pdf)")->required();
     addLanguageOption(*report, arguments->language);
     report->add_flag("--images,--pictures", arguments->images,
                      "Include misclassified test images; anyone who gets the report can see them");
@@ -79,7 +79,7 @@ void addReportCommand(CLI::App& app, int& exitCode)
                    "Examples:\n"
                    "  gossiplab-cli report results/study report.pdf --author \"A. Sato\"\n"
                    "  gossiplab-cli report results/p002 report.pdf --language ja\n"
-                   "  gossiplab-cli report results/slow comparison.html --machine-hour 50");
+                   "  gossiplab-cli report results/slow comparison.pdf --machine-hour 50");
     report->callback([arguments, &exitCode] { exitCode = reportCommand(*arguments); });
 }
 

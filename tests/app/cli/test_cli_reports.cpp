@@ -8,6 +8,7 @@
 #include <QDir>
 #include <QImage>
 #include <QRandomGenerator>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -24,6 +25,11 @@ QProcessEnvironment server(const char* language)
     }
     environment.insert(QStringLiteral("LC_ALL"), QLatin1String(language));
     return environment;
+}
+
+QString textOf(const QString& pdf)
+{
+    return runProgram("pdftotext", {"-raw", pdf, "-"}).out.simplified();
 }
 
 }  // namespace
@@ -45,40 +51,41 @@ private:
 
 void TestCliReports::initTestCase()
 {
+    if (QStandardPaths::findExecutable("pdftotext").isEmpty()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the reports are not read back");
+    }
     const Ended run = cli({QStringLiteral("run"), QStringLiteral("averaging"), QStringLiteral("--set"),
                            QStringLiteral("clock=simulated"), QStringLiteral("--set"), QStringLiteral("stop.steps=200"),
                            QStringLiteral("--out"), m_run, QStringLiteral("--quiet")});
     QVERIFY2(run.code == 0, qPrintable(run.err));
-    const Ended report = cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("first.html"))});
+    const Ended report = cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("first.pdf"))});
     QVERIFY2(report.code == 0, qPrintable(report.err));
 }
 
 void TestCliReports::aServerMakesReportsInBothLanguages()
 {
-    const QString page = m_folder.filePath(QStringLiteral("page.html"));
+    const QString pdf = m_folder.filePath(QStringLiteral("pdf.pdf"));
     const auto languageWith = [&](const QStringList& options, const char* system) {
-        const Ended made = cli(QStringList{QStringLiteral("report"), m_run, page} + options, server(system));
-        return made.code != 0 || !made.err.isEmpty()            ? made.err
-               : contentOf(page).contains("<html lang=\"ja\">") ? QStringLiteral("ja")
-                                                                : QStringLiteral("en");
+        const Ended made = cli(QStringList{QStringLiteral("report"), m_run, pdf} + options, server(system));
+        return made.code != 0 || !made.err.isEmpty()   ? made.err
+               : contentOf(pdf).contains("/Lang (ja)") ? QStringLiteral("ja")
+                                                       : QStringLiteral("en");
     };
     QCOMPARE(languageWith({}, "C"), QStringLiteral("en"));
     QCOMPARE(languageWith({}, "ja_JP.UTF-8"), QStringLiteral("ja"));
     QCOMPARE(languageWith({QStringLiteral("--language"), QStringLiteral("ja")}, "C"), QStringLiteral("ja"));
-    const QString pdf = m_folder.filePath(QStringLiteral("report.pdf"));
-    QCOMPARE(cli({QStringLiteral("report"), m_run, pdf}, server("C")).code, 0);
     QVERIFY(contentOf(pdf).startsWith("%PDF-"));
 }
 
 void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
 {
-    const QString page = m_folder.filePath(QStringLiteral("sheet.html"));
+    const QString pdf = m_folder.filePath(QStringLiteral("sheet.pdf"));
     for (const bool isTeachers : {false, true}) {
-        QCOMPARE(cli({"lesson", isTeachers ? "answers" : "worksheet", "03-push", page, "--language", "ja"}, server("C"))
-                     .code,
-                 0);
-        QVERIFY(contentOf(page).contains("問2"));
-        QCOMPARE(contentOf(page).contains("解答例"), isTeachers);
+        QCOMPARE(
+            cli({"lesson", isTeachers ? "answers" : "worksheet", "03-push", pdf, "--language", "ja"}, server("C")).code,
+            0);
+        QVERIFY(textOf(pdf).contains("問2"));
+        QCOMPARE(textOf(pdf).contains("解答例"), isTeachers);
     }
     const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
     QCOMPARE(cli(count).code, 2);
@@ -97,11 +104,11 @@ void TestCliReports::aSweepsFolderGivesAReport()
     const QString folder = m_folder.filePath(QStringLiteral("sweep"));
     const Ended sweep = cli({QStringLiteral("sweep"), specification.fileName(), QStringLiteral("--out"), folder});
     QVERIFY2(sweep.code == 0, qPrintable(sweep.err));
-    const QString page = m_folder.filePath(QStringLiteral("sweep.html"));
+    const QString pdf = m_folder.filePath(QStringLiteral("sweep.pdf"));
     const Ended report =
-        cli({QStringLiteral("report"), folder, page, QStringLiteral("--language"), QStringLiteral("en")});
+        cli({QStringLiteral("report"), folder, pdf, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
-    QVERIFY(contentOf(page).contains("Sweep of 2 settings"));
+    QVERIFY(textOf(pdf).contains("Sweep of 2 settings"));
 }
 
 void TestCliReports::aRunWithABackboneShowsItsMistakes()
@@ -116,15 +123,15 @@ void TestCliReports::aRunWithABackboneShowsItsMistakes()
     const std::string backbone = writeRandomBackbone(m_folder.filePath("random.safetensors").toStdString());
     const QString scenario = m_folder.filePath("noise.json");
     const QString run = m_folder.filePath("noise-run");
-    const QString page = m_folder.filePath("noise.html");
+    const QString pdf = m_folder.filePath("noise.pdf");
     QCOMPARE(cli({"data", m_folder.filePath("noise"), "--set", "model.backbone=" + QString::fromStdString(backbone),
                   "--scenario", scenario})
                  .code,
              0);
     QCOMPARE(cli({"run", scenario, "--set", "stop.steps=60", "--out", run}).code, 0);
-    const Ended report = cli({"report", run, page, "--images", "--language", "en"});
+    const Ended report = cli({"report", run, pdf, "--images", "--language", "en"});
     QVERIFY2(report.code == 0, qPrintable(report.err));
-    QVERIFY(contentOf(page).contains("Most confident errors"));
+    QVERIFY(textOf(pdf).contains("Most confident errors"));
 }
 
 void TestCliReports::invalidReportArgumentsAreRejected()

@@ -129,7 +129,7 @@ void TestProvenance::provenanceIsFoundAtAnyOffset()
     QFETCH(int, before);
     QFETCH(bool, quoted);
     const QTemporaryDir folder;
-    QFile file(folder.filePath(QStringLiteral("report.html")));
+    QFile file(folder.filePath(QStringLiteral("report.pdf")));
     QByteArray document = QByteArray::fromStdString(provenanceJson(someScenario(), folder.path().toStdString()));
     if (quoted) {
         document = '"' + document.replace('\\', "\\\\").replace('"', "\\\"") + '"';

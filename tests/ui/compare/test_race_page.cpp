@@ -234,9 +234,9 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(button->isVisible());
     button->click();
     auto* report = page.findChild<ReportDialog*>();
-    report->generate(m_folder.filePath(QStringLiteral("race.html")));
+    report->generate(m_folder.filePath(QStringLiteral("race-report.pdf")));
     QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kWaitTimeoutMs);
-    QVERIFY2(QFile::exists(m_folder.filePath(QStringLiteral("race.html"))), qPrintable(report->statusText()));
+    QVERIFY2(QFile::exists(m_folder.filePath(QStringLiteral("race-report.pdf"))), qPrintable(report->statusText()));
 
     // The same race from the command line gives bit-identical times.
     QProcess shell;

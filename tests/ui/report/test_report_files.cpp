@@ -19,7 +19,6 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QStandardPaths>
-#include <QXmlStreamReader>
 
 using namespace gossip;
 using namespace gossip::test;
@@ -75,7 +74,6 @@ private Q_SLOTS:
     void aPdfIsReadBackInBothLanguages();
     void theTextOfAPdfIsSearchable();
     void theExportCommandWritesCharts();
-    void aWebPageIsWholeAndLoadsNothing();
     void aSweepIsReadBackInBothLanguages();
     void sixtyFourWorkersHaveRoom();
     void anInterruptedRunIsReported();
@@ -155,41 +153,6 @@ void TestReportFiles::theExportCommandWritesCharts()
     QVERIFY(exported(race, "missing/race.png").contains("Cannot write"));
 }
 
-void TestReportFiles::aWebPageIsWholeAndLoadsNothing()
-{
-    const QTemporaryDir dir;
-    const std::string folder = raceIn(dir, {"gosgd", "allreduce"}, {1});
-    const QString page = QString::fromUtf8(contentOf(write(dir, folder, "page.html", "ja").toStdString()));
-    QVERIFY(page.contains(QStringLiteral("<html lang=\"ja\">")));
-    QVERIFY(page.contains(QString::fromUtf8("All-reduce SGD")));
-    static const QRegularExpression loads(QStringLiteral("<link|<iframe|url\\(|src=\"(?!data:)|href=|@import"));
-    QVERIFY2(!page.contains(loads), qPrintable(loads.match(page).captured()));
-
-    // The only script element holds the scenario as data, not code.
-    static const QRegularExpression script(QStringLiteral("<script([^>]*)>(.*?)</script>"),
-                                           QRegularExpression::DotMatchesEverythingOption);
-    QCOMPARE(page.count(QStringLiteral("<script")), qsizetype(1));
-    const QRegularExpressionMatch found = script.match(page);
-    QCOMPARE(found.captured(1), QStringLiteral(" type=\"application/json\" id=\"gossiplab\""));
-    const Result<Provenance> provenance = readProvenance(found.captured(2).toStdString(), dir.path().toStdString());
-    QVERIFY(provenance);
-    QVERIFY(provenance->state == Provenance::State::unchanged);
-    QCOMPARE(provenance->scenario.name, std::string("crashing"));
-
-    // Every figure is well-formed.
-    static const QRegularExpression figure(QStringLiteral("<svg.*?</svg>"),
-                                           QRegularExpression::DotMatchesEverythingOption);
-    int figures = 0;
-    for (auto each = figure.globalMatch(page); each.hasNext(); ++figures) {
-        QXmlStreamReader xml(each.next().captured());
-        while (!xml.atEnd()) {
-            xml.readNext();
-        }
-        QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
-    }
-    QVERIFY(figures >= 5);
-}
-
 void TestReportFiles::aSweepIsReadBackInBothLanguages()
 {
     const QTemporaryDir dir;
@@ -230,9 +193,11 @@ void TestReportFiles::anInterruptedRunIsReported()
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
     QVERIFY(QFile::remove(QString::fromStdString(folder + "/summary.json")));
-    const QString page = QString::fromUtf8(contentOf(write(dir, folder, "page.html", "ja").toStdString()));
-    QVERIFY(page.contains(QString::fromUtf8("この実行は中断された")));
     QVERIFY(QFileInfo(write(dir, folder, "broken.pdf", "en")).size() > 10000);
+    if (!hasPdfToText()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
+    }
+    QVERIFY(textOf(write(dir, folder, "ja.pdf", "ja")).contains(QString::fromUtf8("この実行は中断された")));
 }
 
 /// Only the header and the footer are drawn outside a page's text area.
@@ -294,7 +259,7 @@ void TestReportFiles::writeFailuresAreReported()
     QVERIFY(document);
     QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
     QVERIFY(hasReportExtension("a.PDF"));
-    QVERIFY(!hasReportExtension("a.doc"));
+    QVERIFY(!hasReportExtension("a.html"));
 }
 
 void TestReportFiles::theDialogGeneratesAReport()
@@ -309,11 +274,11 @@ void TestReportFiles::theDialogGeneratesAReport()
     dialog->show();
     const auto* open = dialog->findChild<QPushButton*>(QStringLiteral("reportOpen"));
     QVERIFY(!open->isVisible());
-    const QString path = dir.filePath(QStringLiteral("from the window.html"));
+    const QString path = dir.filePath(QStringLiteral("from the window.pdf"));
     dialog->generate(path);
     QTRY_VERIFY(!dialog->isBusy());
     QVERIFY2(open->isVisible(), qPrintable(dialog->statusText()));
-    QVERIFY(contentOf(path.toStdString()).contains("<html lang=\"ja\">"));
+    QVERIFY(contentOf(path.toStdString()).contains("/Lang (ja)"));
     dialog->generate(QStringLiteral("/nowhere/report.pdf"));
     QTRY_VERIFY(!dialog->isBusy());
     QVERIFY(!open->isVisible());
@@ -329,7 +294,7 @@ void TestReportFiles::aReportOfNumbersHasNoImages()
         "stop": {"steps": 400}})"));
     ReportDialog dialog(source, nullptr);
     dialog.findChild<QCheckBox*>(QStringLiteral("reportPictures"))->setChecked(true);
-    const QString path = dir.filePath(QStringLiteral("numbers.html"));
+    const QString path = dir.filePath(QStringLiteral("numbers.pdf"));
     dialog.generate(path);
     QTRY_VERIFY(!dialog.isBusy());
     QVERIFY2(QFile::exists(path), qPrintable(dialog.statusText()));
@@ -337,16 +302,19 @@ void TestReportFiles::aReportOfNumbersHasNoImages()
 
 void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
 {
+    if (!hasPdfToText()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
+    }
     const QTemporaryDir dir;
-    const auto japanesePage = [&dir](const std::string& name, const DatasetPtr& data) {
+    const auto japaneseText = [&dir](const std::string& name, const DatasetPtr& data) {
         const std::string folder = dir.path().toStdString() + "/" + name;
         Scenario scenario = crashing();
         scenario.stop.seconds = 0.1;
         (*Run::start(scenario, data, {.folder = folder, .threads = 2}))->wait();
         report::Options options;
         options.areBuiltInClasses = datasets::areBuiltInClasses;
-        const Result<void> written = writeReport(*report::buildReport(folder, options), folder + ".html", "ja");
-        return written ? QString::fromUtf8(contentOf(folder + ".html")) : QString();
+        const Result<void> written = writeReport(*report::buildReport(folder, options), folder + ".pdf", "ja");
+        return written ? textOf(QString::fromStdString(folder + ".pdf")) : QString();
     };
     const ReportLanguage japanese("ja");
     const QString ring = japanese.text(LocalizedText{"%1", {translatable("ring")}});
@@ -356,16 +324,16 @@ void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
     QCOMPARE(japanese.text(nested), QStringLiteral("ringを読み込めません：リング"));
     QCOMPARE(nested.str(), std::string("Cannot read ring: ring"));
 
-    const QString builtIn = japanesePage("built-in", stripes());
-    QVERIFY(builtIn.contains(u'>' + japanese.text(LocalizedText{"rising", {}}) + u'<'));
-    QVERIFY(!builtIn.contains(QStringLiteral(">rising<")));
+    const QString builtIn = japaneseText("built-in", stripes());
+    QVERIFY(builtIn.contains(japanese.text(LocalizedText{"rising", {}})));
+    QVERIFY(!builtIn.contains(QStringLiteral("rising")));
 
     // The user's class "ring" has the name of a topology, and "rising" that of a built-in class.
     Dataset own = *stripes();
     own.classNames[0] = "ring";
-    const QString page = japanesePage("own", std::make_shared<const Dataset>(std::move(own)));
-    QVERIFY(page.contains(QStringLiteral(">ring<")));
-    QVERIFY(page.contains(QStringLiteral(">rising<")));
+    const QString page = japaneseText("own", std::make_shared<const Dataset>(std::move(own)));
+    QVERIFY(page.contains(QRegularExpression(QStringLiteral(R"(\bring\b)"))));
+    QVERIFY(page.contains(QStringLiteral("rising")));
     QVERIFY(!page.contains(ring));
 }
 

@@ -105,7 +105,6 @@ private Q_SLOTS:
     void initTestCase();
     void pageOneIsTheStudyPageAndNothingElse();
     void fourPagesSufficeForAnyData();
-    void theWebPageEmphasizesTheRecommendedColumn();
     void theAppendixAndTheMistakesAreOptional();
     void givenPricesReplaceTheStoredOnes();
     void theDateIsLocal();
@@ -196,22 +195,6 @@ void TestStudyReport::fourPagesSufficeForAnyData()
         const LocalizedText synthetic{"The data are synthetic. The results say nothing about real products.", {}};
         QVERIFY(withoutSpaces(pages.join(QString())).contains(withoutSpaces(ReportLanguage(code).text(synthetic))));
     }
-}
-
-void TestStudyReport::theWebPageEmphasizesTheRecommendedColumn()
-{
-    report::Options options;
-    options.study.author = "<b>";
-    report::Document document = *report::buildReport(m_folder, options);
-    document.studyPage->recommended = StudyArm::centralized;
-    const ReportLanguage japanese("ja");
-    const QString html = QString::fromUtf8(contentOf(write(document, "report.html", "ja")));
-    for (const QString& text : textsOf(*document.studyPage, japanese)) {
-        QVERIFY2(html.contains(text.toHtmlEscaped()), qPrintable(text));
-    }
-    QVERIFY(html.contains("&lt;b&gt;"));
-    QVERIFY(html.contains("class=\"recommended\">" + japanese.text(document.studyPage->columns.back())));
-    QCOMPARE(html.count("class=\"recommended\""), qsizetype(1 + document.studyPage->rows.size()));
 }
 
 void TestStudyReport::theAppendixAndTheMistakesAreOptional()
@@ -338,7 +321,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     QCOMPARE(author->text(), QString("A. Sato"));
     QVERIFY(dialog.findChild<QLineEdit*>("reportTitle")->text().isEmpty());
     QVERIFY(author->isVisible());
-    dialog.findChild<QComboBox*>("reportKind")->setCurrentIndex(2);
+    dialog.findChild<QComboBox*>("reportKind")->setCurrentIndex(1);
     QVERIFY(!author->isVisible());
     QVERIFY(!dialog.findChild<QCheckBox*>("reportPictures")->isVisible());
     dialog.findChild<QPushButton*>("reportSave")->click();

@@ -351,7 +351,7 @@ void TestResultsPage::anEndedRunIsReported()
     button->click();
     auto* dialog = m_page->findChild<ReportDialog*>();
     QVERIFY(dialog != nullptr);
-    const QString path = m_folder->filePath(QStringLiteral("report.html"));
+    const QString path = m_folder->filePath(QStringLiteral("report.pdf"));
     dialog->generate(path);
     QTRY_VERIFY_WITH_TIMEOUT(!dialog->isBusy(), kRunMs);
     QVERIFY2(QFile::exists(path), qPrintable(dialog->statusText()));

@@ -17,8 +17,7 @@ inline constexpr const char* kProvenanceName = "gossiplab";
 
 /// Returns the provenance document for a file in \p folder (the current directory if empty). The folder determines how
 /// the path of a user dataset is written (see toPortableJson()). The result is one line of ASCII without < > &, so it
-/// can be embedded unescaped in PNG text, in SVG's <metadata id="gossiplab">, in HTML's <script type="application/json"
-/// id="gossiplab"> and in XMP.
+/// can be embedded unescaped in PNG text, in SVG's <metadata id="gossiplab"> and in XMP.
 std::string provenanceJson(const Scenario& resolved, const std::string& folder);
 
 /// Wraps a provenance document in an XMP packet for PDF files, as QPdfWriter::setDocumentXmpMetadata() expects it.
