@@ -30,12 +30,12 @@ jobs=$(nproc)
 
 heading() { printf '\n== %s (after %d s)\n' "$*" "$SECONDS"; }
 
-# Exported models are checked with onnxruntime, which shares no code with ours, and decoded images with Pillow and
-# tifffile. Without them those tests skip, except in CI.
+# Exported models are checked with onnxruntime and OpenCV, which share no code with ours, and decoded images with
+# Pillow and tifffile. Without them those tests skip, except in CI.
 install_onnxruntime() {
     heading "onnxruntime"
     if ! { /usr/bin/python3 -m venv build/venv && build/venv/bin/pip install --quiet -r tests/support/requirements.txt; }; then
-        echo "onnxruntime, Pillow and tifffile could not be installed from PyPI." >&2
+        echo "onnxruntime, OpenCV, Pillow and tifffile could not be installed from PyPI." >&2
         [[ -z ${CI:-} ]]
     fi
 }

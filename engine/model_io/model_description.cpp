@@ -154,7 +154,7 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
                                        "least threshold, and otherwise OK.")
                          : Description()},
         {"input", describeInput(model)},
-        {"outputs", Description::array({kProbabilitiesOutputName, kLogitsOutputName})},
+        {"outputs", Description::array({kProbabilitiesOutputName})},
         {"preprocessing", describePreprocessing(model)},
         {kProvenanceName, model.provenance}};
     if (!model.missingSites.empty()) {

@@ -116,6 +116,14 @@ void addAttribute(onnx::NodeProto& node, const char* name, const Dims& values)
     }
 }
 
+void addTextAttribute(onnx::NodeProto& node, const char* name, const char* text)
+{
+    onnx::AttributeProto& attribute = *node.add_attribute();
+    attribute.set_name(name);
+    attribute.set_type(onnx::AttributeProto::STRING);
+    attribute.set_s(text);
+}
+
 void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& attributes, const LayerSpec& layer)
 {
     for (const nn::OnnxAttribute& attribute : attributes) {
@@ -180,9 +188,8 @@ void GraphBuilder::addInputsAndOutputs()
     const ImageShape& shape = m_model.sampleShape;
     declareFloatTensor(*m_graph.add_input(), m_current.c_str(),
                        m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
-    for (const char* output : {kProbabilitiesOutputName, kLogitsOutputName}) {
-        declareFloatTensor(*m_graph.add_output(), output, {std::int64_t(m_model.classNames.size())});
-    }
+    // A second output would be a trap: OpenCV returns only one by default, and not necessarily the first.
+    declareFloatTensor(*m_graph.add_output(), kProbabilitiesOutputName, {std::int64_t(m_model.classNames.size())});
 }
 
 void GraphBuilder::addCenterCrop()
@@ -208,11 +215,10 @@ void GraphBuilder::addBackbone()
     addNormalization(kBackboneMean, kBackboneDeviation);  // Broadcasting turns a gray image into three channels.
     if (const auto factor = float(backboneEnlargement(m_model.sampleShape)); factor > 1.0F) {
         addInitializer("enlargement", {4}, std::array{1.0F, 1.0F, factor, factor});
-        // By default, Resize interpolates between pixel centers ("half_pixel").
-        onnx::AttributeProto& mode = *addNode("Resize", {"", "enlargement"}).add_attribute();
-        mode.set_name("mode");
-        mode.set_type(onnx::AttributeProto::STRING);
-        mode.set_s("linear");
+        onnx::NodeProto& resize = addNode("Resize", {"", "enlargement"});
+        addTextAttribute(resize, "mode", "linear");
+        // Interpolating between pixel centers is the default, but OpenCV refuses a node that does not say so.
+        addTextAttribute(resize, "coordinate_transformation_mode", "half_pixel");
     }
     const std::vector<nn::LayerShape> shapes = *backboneShapes(m_model);
     std::vector<std::string> pooled;
@@ -275,6 +281,16 @@ void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
 /// \param parameters  The names of the layer's initializers.
 void GraphBuilder::addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters)
 {
+    if (layer.kind == LayerKind::averagePool && layer.padding > 0) {
+        // OpenCV ignores count_include_pad, so the zeros are added by a node of their own.
+        const std::string pads = constantName();
+        addInitializer(pads, {0, 0, layer.padding, layer.padding, 0, 0, layer.padding, layer.padding});
+        addNode("Pad", {pads});
+        LayerSpec unpadded = layer;
+        unpadded.padding = 0;
+        addNodes(unpadded, in, parameters);
+        return;
+    }
     if (layer.kind == LayerKind::groupNorm) {
         addGroupNorm(layer.groups, in, parameters);
     } else if (layer.kind == LayerKind::residual) {
@@ -376,8 +392,8 @@ Result<void> GraphBuilder::build()
     for (std::size_t i = 0; i < shapes->size(); ++i) {
         addLayer(nn::withDefaults(m_model.layers[i]), (*shapes)[i]);
     }
-    m_graph.mutable_node()->rbegin()->set_output(0, kLogitsOutputName);
-    m_current = kLogitsOutputName;
+    m_graph.mutable_node()->rbegin()->set_output(0, kLogitsTensorName);
+    m_current = kLogitsTensorName;
     onnx::NodeProto& softmax = addNode("Softmax");
     addAttribute(softmax, "axis", 1);
     softmax.set_output(0, kProbabilitiesOutputName);

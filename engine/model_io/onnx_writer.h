@@ -17,7 +17,7 @@ namespace gossip::io {
 inline constexpr const char* kImageInputName = "pictures";
 inline constexpr const char* kTableInputName = "rows";
 inline constexpr const char* kProbabilitiesOutputName = "probabilities";
-inline constexpr const char* kLogitsOutputName = "logits";
+inline constexpr const char* kLogitsTensorName = "logits";  ///< The input of the softmax.
 inline constexpr const char* kBackboneTensorPrefix = "backbone.";
 
 /// A trained model with everything that is needed to use it outside Gossip Lab.
@@ -58,8 +58,8 @@ bool hasConsistentInput(const TrainedModel& model);
 data::Standardization sampleStatistics(const TrainedModel& model);
 
 /// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
-/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The outputs are
-/// "probabilities" and then "logits", both N×classes. The metadata hold the class names, the provenance and everything
+/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The only output
+/// is "probabilities", N×classes. The metadata hold the class names, the provenance and everything
 /// else that fromOnnx() needs. The result passes the ONNX checker.
 ///
 /// The backbone is part of the graph. With TrainedModel::backboneSource, an operator that no runtime knows stands in

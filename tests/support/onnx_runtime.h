@@ -7,7 +7,7 @@
 
 namespace gossip::test {
 
-/// Returns the Python interpreter of the virtual environment into which tests/run.sh installs onnxruntime and Pillow.
+/// Returns the Python interpreter of the virtual environment into which tests/run.sh installs the runtimes and Pillow.
 inline QString pythonWithOnnxRuntime()
 {
     return QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv/bin/python");
@@ -16,10 +16,10 @@ inline QString pythonWithOnnxRuntime()
 /// Skips the test, or fails it in CI, if that environment is missing. Call it last in initTestCase().
 inline void requireOnnxRuntime()
 {
-    if (QProcess::execute(pythonWithOnnxRuntime(), {QStringLiteral("-c"), QStringLiteral("import onnxruntime, PIL")}) !=
-        0) {
-        QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "onnxruntime and Pillow are required in CI");
-        QSKIP("onnxruntime or Pillow is not installed (tests/run.sh installs them): nothing was compared");
+    if (QProcess::execute(pythonWithOnnxRuntime(),
+                          {QStringLiteral("-c"), QStringLiteral("import cv2, onnxruntime, PIL")}) != 0) {
+        QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "onnxruntime, OpenCV and Pillow are required in CI");
+        QSKIP("onnxruntime, OpenCV or Pillow is not installed (tests/run.sh installs them): nothing was compared");
     }
 }
 

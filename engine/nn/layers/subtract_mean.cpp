@@ -74,9 +74,11 @@ LayerDescriptor subtractMeanDescriptor()
             .fields = {{"share", &LayerSpec::share, 0.0, 1.0}},
             .input = LayerInput::image,
             .make = makeLayer<SubtractMean>,
-            .onnx = {{.type = "ReduceMean", .attributes = {{.name = "axes", .list = {1, 2, 3}}}},
-                     {.type = "Mul", .inputs = {1}, .constant = &LayerSpec::share},
-                     {.type = "Sub", .inputs = {0, 2}}}};
+            // OpenCV computes a wrong result for one ReduceMean over all three axes.
+            .onnx = {{.type = "GlobalAveragePool"},
+                     {.type = "ReduceMean", .attributes = {{.name = "axes", .list = {1}}}, .inputs = {1}},
+                     {.type = "Mul", .inputs = {2}, .constant = &LayerSpec::share},
+                     {.type = "Sub", .inputs = {0, 3}}}};
 }
 
 }  // namespace gossip::nn

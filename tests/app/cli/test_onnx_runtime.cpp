@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Exported ONNX models compute the same outputs in onnxruntime, which shares no code with ours.
+// Exported ONNX models compute the same outputs in onnxruntime and OpenCV, which share no code with ours.
 #include "model_io/onnx_writer.h"
 #include "nn/net.h"
 #include "tests/support/backbone_model.h"

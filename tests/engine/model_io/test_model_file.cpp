@@ -112,7 +112,6 @@ private Q_SLOTS:
     void theDescriptionStatesTheContract();
     void aTablesDescriptionListsItsColumns();
     void unrelatedFilesAreNotReplaced();
-    void modelsWithLogitsFirstStillLoad();
     void foreignOrModifiedModelsAreRefused_data();
     void foreignOrModifiedModelsAreRefused();
     void filesThatCannotBeModelsAreNotRead();
@@ -262,7 +261,7 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
     QVERIFY(json["good_class"] == "good" && json["threshold"] == 0.1);
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"pictures","shape":["N",2,9,6],"type":"float32"})"));
-    QCOMPARE(json["outputs"].dump(), std::string(R"(["probabilities","logits"])"));
+    QCOMPARE(json["outputs"].dump(), std::string(R"(["probabilities"])"));
     QVERIFY(json["preprocessing"]["fit"] == "cut");
     QCOMPARE(json["preprocessing"]["range_16_bit"].dump(), std::string("[16,4095]"));
     // The script is the same for every model, so a class name can never become code.
@@ -318,18 +317,6 @@ void TestModelFile::unrelatedFilesAreNotReplaced()
     QVERIFY(bool(io::writeModel(linearModel(), stem + ".safetensors")));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files),
              (QStringList{"m.json", "m.onnx", "m.onnx.json", "m.onnx.py", "m.py", "m.safetensors"}));
-}
-
-void TestModelFile::modelsWithLogitsFirstStillLoad()
-{
-    const std::string current = bytesOf(linearModel());
-    const auto asInVersion020 = [](onnx::ModelProto& proto) {
-        proto.mutable_graph()->mutable_output()->SwapElements(0, 1);
-    };
-    write(file(), changed(current, asInVersion020, true));
-    QCOMPARE(read()->classNames(), linearModel().classNames);
-    QVERIFY(bool(ModelFile::convert(file(), file())));
-    QCOMPARE(contentOf(file()).toStdString(), current);
 }
 
 void TestModelFile::foreignOrModifiedModelsAreRefused_data()

@@ -161,9 +161,8 @@ void TestOnnx::inputLeavesTheNumberOfImagesFree()
     QCOMPARE(input.dim(1).dim_value(), 2);
     QCOMPARE(input.dim(2).dim_value(), 4);
     QCOMPARE(input.dim(3).dim_value(), 4);
-    QCOMPARE(proto.graph().output_size(), 2);
+    QCOMPARE(proto.graph().output_size(), 1);
     QCOMPARE(proto.graph().output(0).name(), std::string("probabilities"));
-    QCOMPARE(proto.graph().output(1).name(), std::string("logits"));
     for (const auto& output : proto.graph().output()) {
         QCOMPARE(output.type().tensor_type().shape().dim(0).dim_param(), std::string("N"));
         QCOMPARE(output.type().tensor_type().shape().dim(1).dim_value(), 3);
