@@ -130,6 +130,20 @@ Result<std::vector<TensorEntry>> tensorEntries(const nlohmann::json& header, std
     return entries;
 }
 
+/// Returns the length of what wrappers such as DataParallel ("module.") have put before all names. Each name keeps its
+/// last two parts, the layer and the tensor.
+std::size_t wrapperPrefixLength(const std::vector<TensorEntry>& entries)
+{
+    std::string_view shared = entries.empty() ? std::string_view() : std::string_view(entries.front().name);
+    for (const TensorEntry& entry : entries) {
+        const std::size_t lastDot = entry.name.rfind('.');
+        const std::string_view layer(entry.name.data(), lastDot == std::string::npos ? 0 : lastDot);
+        shared = shared.substr(0, std::size_t(std::ranges::mismatch(shared, layer).in1 - shared.begin()));
+    }
+    const std::size_t end = shared.rfind('.');
+    return end == std::string_view::npos ? 0 : end + 1;
+}
+
 std::string formatDims(const std::vector<int>& dims)
 {
     std::string text;
@@ -252,13 +266,14 @@ Result<StoredWeights> parseSafetensors(std::string_view bytes, const std::string
         header.erase("__metadata__");  // This throws unless the header is an object.
         const Result<std::vector<TensorEntry>> entries = tensorEntries(header, data.size(), source);
         GOSSIP_TRY(entries);
+        const std::size_t prefixLength = wrapperPrefixLength(*entries);
         for (const TensorEntry& entry : *entries) {
             const std::size_t width = entry.type.bytes;
             std::vector<float> values((entry.end - entry.begin) / width);
             for (std::size_t i = 0; i < values.size(); ++i) {
                 values[i] = entry.type.decode(fromLittleEndian(data, entry.begin + i * width, width));
             }
-            stored.tensors[entry.name] = {entry.dims, std::move(values)};
+            stored.tensors[entry.name.substr(prefixLength)] = {entry.dims, std::move(values)};
         }
         return stored;
     } catch (const nlohmann::json::exception&) {
@@ -289,7 +304,8 @@ Result<std::vector<float>> importWeights(const StoredWeights& stored, const std:
             const bool isBlockBias = blockNormalizations.contains(part);
             const bool isConvolutionBias = isBlockBias || (isConvolution && part == "bias");
             const std::size_t start = plain.size();
-            if (isConvolutionBias && !supply.has(prefixOf(i) + part)) {
+            const bool isOptional = isConvolutionBias || (layers[i].kind == LayerKind::linear && part == "bias");
+            if (isOptional && !supply.has(prefixOf(i) + part)) {
                 plain.resize(start + parameter.count());
             } else {
                 const Result<std::span<const float>> values = supply.take(prefixOf(i) + part, parameter.dims);

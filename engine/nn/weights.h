@@ -24,7 +24,8 @@ struct StoredWeights {
     std::map<std::string, std::string> metadata;
 };
 
-/// Parses the untrusted contents of a safetensors file and converts its floating-point tensors to f32.
+/// Parses the untrusted contents of a safetensors file and converts its floating-point tensors to f32. A prefix
+/// that all names have before their layer, such as "module." or "_orig_mod.", is dropped.
 /// \param source  The file name to use in error messages.
 Result<StoredWeights> parseSafetensors(std::string_view bytes, const std::string& source);
 
@@ -33,7 +34,7 @@ int storedOutputCount(const StoredWeights& stored, const std::vector<LayerSpec>&
 
 /// Returns the parameters of \p layers as row-major tensors in the order of parameterShapes(), each taken from the
 /// stored tensor of the same name. The names may all lack "layer", as in a torch.nn.Sequential ("3.weight"), and their
-/// indices need not count the flatten layer. A convolution whose bias is not stored gets zeros.
+/// indices need not count the flatten layer. A convolution or linear layer whose bias is not stored gets zeros.
 ///
 /// Frozen batch normalization, if it is stored, is folded into the convolution before it: with a = γ / √(σ² + ε), the
 /// weights become a · W and the bias β + a · (b − μ).

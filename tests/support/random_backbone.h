@@ -17,7 +17,7 @@ namespace gossip::test {
 inline constexpr int kRandomBackboneFeatures = 2 * (8 + 12 + 16);
 
 /// Writes a narrow ResNet-18 with random weights as timm would save it, and returns \p path.
-inline std::string writeRandomBackbone(const std::string& path, std::uint64_t seed = 1)
+inline std::string writeRandomBackbone(const std::string& path, std::uint64_t seed = 1, const std::string& prefix = "")
 {
     RandomStream random(seed, RandomPurpose::init, 0);
     nlohmann::json header;
@@ -31,7 +31,7 @@ inline std::string writeRandomBackbone(const std::string& path, std::uint64_t se
         while (values.size() < first + count) {
             values.push_back(float(center + spread * (2.0 * random.uniform() - 1.0)));
         }
-        header[name] = {{"dtype", "F32"}, {"shape", dims}, {"data_offsets", {4 * first, 4 * values.size()}}};
+        header[prefix + name] = {{"dtype", "F32"}, {"shape", dims}, {"data_offsets", {4 * first, 4 * values.size()}}};
     };
     const auto addConvolution = [&](const std::string& name, const std::string& norm, int out, int in, int kernel) {
         addTensor(name + ".weight", {out, in, kernel, kernel}, 0.0, std::sqrt(4.0 / (in * kernel * kernel)));

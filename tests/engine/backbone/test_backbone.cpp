@@ -87,6 +87,13 @@ private Q_SLOTS:
         m_images = **datasets::load(headScenario().dataset);
     }
 
+    void theNamesMayHaveTheSamePrefix()
+    {
+        const Result<BackbonePtr> wrapped = loadBackbone(writeRandomBackbone(path("wrapped"), 1, "_orig_mod."));
+        QVERIFY(wrapped);
+        QCOMPARE((*wrapped)->parameters, m_backbone->parameters);
+    }
+
     void featuresMatchTimm()
     {
         if (pretrainedWeights().empty()) {

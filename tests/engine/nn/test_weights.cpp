@@ -131,6 +131,37 @@ private Q_SLOTS:
         }
     }
 
+    void dropsOnlyAPrefixThatAllLayersShare()
+    {
+        const auto namesAfterParsing = [](const std::vector<std::string>& names) {
+            Tensors tensors;
+            for (const std::string& name : names) {
+                tensors[name] = {{1}, {1}};
+            }
+            const auto stored = nn::parseSafetensors(safetensorsFile(tensors), "w");
+            std::string parsed;
+            for (const auto& tensor : stored->tensors) {
+                parsed += tensor.first + " ";
+            }
+            return parsed;
+        };
+        QCOMPARE(namesAfterParsing({"module.1.bias", "module.1.weight"}), "1.bias 1.weight "s);
+        QCOMPARE(namesAfterParsing({"_orig_mod.module.1.weight", "_orig_mod.module.10.weight"}),
+                 "1.weight 10.weight "s);
+        QCOMPARE(namesAfterParsing({"1.bias", "1.weight"}), "1.bias 1.weight "s);
+        QCOMPARE(namesAfterParsing({"a.0.weight", "b.0.weight"}), "a.0.weight b.0.weight "s);
+        QCOMPARE(namesAfterParsing({"a.0.weight", "scale"}), "a.0.weight scale "s);
+    }
+
+    void aLinearLayerNeedsNoBias()
+    {
+        Tensors tensors = plainTensors();
+        tensors.erase("3.bias");
+        const Result<Floats> parameters = imported(tensors);
+        QVERIFY(parameters);
+        QCOMPARE(*parameters, (Floats{2, 0, 3, 4, 0, 0}));
+    }
+
     void foldsBatchNormalization()
     {
         // The scale is 6 / √4 = 3, so the weight becomes 3 · 2 and the bias 1 + 3 · (7 − 5).
@@ -150,7 +181,7 @@ private Q_SLOTS:
             const Result<Floats> result = imported(tensors);
             return QString::fromStdString(result ? "" : result.error().str());
         };
-        QVERIFY(refusal("3.bias", {}).contains("no tensor 3.bias, which the model needs with the shape [2]"));
+        QVERIFY(refusal("3.weight", {}).contains("no tensor 3.weight, which the model needs with the shape [2, 1]"));
         QVERIFY(refusal("1.running_var", {}).contains("no tensor 1.running_var"));
         QVERIFY(refusal("3.weight", {{{1, 2}, {1, 2}}})
                     .contains("3.weight has the shape [1, 2], but the model needs [2, 1]"));
