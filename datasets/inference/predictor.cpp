@@ -98,6 +98,18 @@ LocalizedText checkBrightness(const Bytes& pixels, const ModelFile& model)
     return {};
 }
 
+/// Returns a warning for an image of one color. It shows no defect, but it shows no part either.
+LocalizedText checkNotBlank(const Bytes& pixels, const ImageShape& shape)
+{
+    const std::size_t area = std::size_t(shape.height) * std::size_t(shape.width);
+    for (std::size_t i = 0; i < pixels.size(); ++i) {
+        if (pixels[i] != pixels[i - i % area]) {
+            return {};
+        }
+    }
+    return {GOSSIP_TEXT("The image is blank: all its pixels are the same; check the camera"), {}};
+}
+
 /// Buffers predictions from several threads and releases them in file order.
 class PredictionReorderBuffer {
 public:
@@ -232,6 +244,9 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
         GOSSIP_TRY(pixels);
         if (samples.warnings[0].text.empty()) {
             samples.warnings[0] = checkBrightness(*pixels, *m_model);
+        }
+        if (samples.warnings[0].text.empty()) {
+            samples.warnings[0] = checkNotBlank(*pixels, m_model->shape());
         }
         samples.images.pixels = std::move(*pixels);
         samples.images.labels = {0};

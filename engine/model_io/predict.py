@@ -133,7 +133,12 @@ def image_samples(path, settings):
         sample = np.floor(255 * (np.clip(sample, low, high) - low) / (high - low) + 0.5)
     usual, is_blank = settings["brightness"], sample.max() < 16 or sample.min() >= 240
     is_far = abs(sample.mean() - usual["mean"]) > (1 if is_blank else 6) * usual["deviation"]
-    yield "", sample, "The image is far darker or brighter than the training images; check the lighting" if is_far else ""
+    if is_far:
+        yield "", sample, "The image is far darker or brighter than the training images; check the lighting"
+    elif (sample == sample[:, :1, :1]).all():
+        yield "", sample, "The image is blank: all its pixels are the same; check the camera"
+    else:
+        yield "", sample, ""
 
 
 class RowError(ValueError):

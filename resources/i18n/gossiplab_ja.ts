@@ -7297,6 +7297,10 @@
         <source>%1: another program is writing to this file; give each run its own folder</source>
         <translation>%1：別のプログラムがこのファイルに書き込んでいます。実行ごとに別のフォルダーを指定してください</translation>
     </message>
+    <message>
+        <source>The image is blank: all its pixels are the same; check the camera</source>
+        <translation>すべての画素が同じ値で、何も写っていません。カメラを確認してください</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

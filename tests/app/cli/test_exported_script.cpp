@@ -121,6 +121,7 @@ private Q_SLOTS:
     void imagesGetTheAnswersOfPredict();
     void aModelWithABackboneIsSelfContained();
     void aModelOfABuiltInDatasetPadsImages();
+    void aBlankFrameIsNeverAPlainOk();
     void tableRowsGetTheAnswersOfPredict();
     void problemsAreReported();
 
@@ -230,6 +231,24 @@ void TestExportedScript::aModelOfABuiltInDatasetPadsImages()
     Answers answers;
     compareWithPredict("built-in/model.onnx", "few", 40 + kExtremeImages, answers);
     QCOMPARE(answers.value("few/good/row.png", {"", "missing", {}}).verdict, QString());
+}
+
+void TestExportedScript::aBlankFrameIsNeverAPlainOk()
+{
+    QCOMPARE(python({GOSSIP_SOURCE_DIR "/tests/support/make_images.py", "surfaces", "60", "4", "0.5"}).code, 0);
+    const Ended trained = train("blank", {"dataset.path=surfaces", "dataset.import.size=[16,16]",
+                                          "dataset.import.colour=rgb", "dataset.import.fit=pad"});
+    QVERIFY2(trained.code == 0, qPrintable(trained.err));
+    // Both frames are as bright as the training images, and the second one has their tint.
+    write("gray.pgm", "P5\n24 16\n255\n" + QByteArray(24 * 16, '\x7D'));
+    write("tinted.ppm", "P6\n24 16\n255\n" + QByteArray("\x94\x80\x62").repeated(24 * 16));
+    for (const QString file : {"gray.pgm", "tinted.ppm"}) {
+        for (const Ended& ended :
+             {cli({"predict", "blank/model.onnx", file, "--csv"}), python({"blank/model.onnx.py", file})}) {
+            QVERIFY2(ended.out.contains("The image is blank"), qPrintable(ended.out + ended.err));
+            QVERIFY2(answersOf(ended).value(file).verdict.endsWith('?'), qPrintable(ended.out));
+        }
+    }
 }
 
 void TestExportedScript::tableRowsGetTheAnswersOfPredict()
