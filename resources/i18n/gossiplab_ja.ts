@@ -7301,6 +7301,10 @@
         <source>The image is blank: all its pixels are the same; check the camera</source>
         <translation>すべての画素が同じ値で、何も写っていません。カメラを確認してください</translation>
     </message>
+    <message>
+        <source>Japanese text cannot be drawn, because no Japanese font is installed. Install the package fonts-noto-cjk, or choose English.</source>
+        <translation>日本語フォントがインストールされていないため、日本語を描画できません。fonts-noto-cjkパッケージをインストールするか、英語を選んでください。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

@@ -7,6 +7,7 @@
 #include <gossip/model_io/provenance.h>
 
 #include <QFileInfo>
+#include <QFontDatabase>
 #include <QGuiApplication>
 #include <QLoggingCategory>
 #include <QSaveFile>
@@ -37,6 +38,17 @@ bool endsWith(const std::string& path, const char* ending)
     return QString::fromStdString(path).endsWith(QLatin1String(ending), Qt::CaseInsensitive);
 }
 
+/// Fails if the text of a file would be drawn as boxes. HTML and SVG use the fonts of the PC that shows them.
+Result<void> checkFontFor(const std::string& path, const std::string& language)
+{
+    const bool usesViewerFonts = endsWith(path, ".html") || endsWith(path, ".htm") || endsWith(path, ".svg");
+    if (language == "ja" && !usesViewerFonts && QFontDatabase::families(QFontDatabase::Japanese).isEmpty()) {
+        return error(QT_TRANSLATE_NOOP("engine", "Japanese text cannot be drawn, because no Japanese font is "
+                                                 "installed. Install the package fonts-noto-cjk, or choose English."));
+    }
+    return {};
+}
+
 }  // namespace
 
 TextTranslator translatorFor(const std::string& language)
@@ -59,6 +71,7 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
             QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run, comparison or sweep."));
     }
     const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
+    GOSSIP_TRY(checkFontFor(path, language));
     const ReportLanguage texts(language, document.names);
     QString caption = texts.text(document.conditions);
     for (const LocalizedText& part : document.chartContext) {
@@ -76,6 +89,7 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)
 {
     const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
+    GOSSIP_TRY(checkFontFor(path, language));
     const QString name = QString::fromStdString(path);
     QSaveFile file(name);
     bool written = file.open(QIODevice::WriteOnly);

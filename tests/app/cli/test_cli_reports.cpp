@@ -39,6 +39,7 @@ class TestCliReports : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void aServerMakesReportsInBothLanguages();
+    void aMissingJapaneseFontIsAnError();
     void aLessonIsExportedAndItsGuessesAreCounted();
     void aSweepsFolderGivesAReport();
     void aRunWithABackboneShowsItsMistakes();
@@ -75,6 +76,24 @@ void TestCliReports::aServerMakesReportsInBothLanguages()
     QCOMPARE(languageWith({}, "ja_JP.UTF-8"), QStringLiteral("ja"));
     QCOMPARE(languageWith({QStringLiteral("--language"), QStringLiteral("ja")}, "C"), QStringLiteral("ja"));
     QVERIFY(contentOf(pdf).startsWith("%PDF-"));
+}
+
+void TestCliReports::aMissingJapaneseFontIsAnError()
+{
+    QFile fonts(m_folder.filePath("latin.conf"));
+    QVERIFY(fonts.open(QIODevice::WriteOnly));
+    fonts.write("<fontconfig><dir>/usr/share/fonts/truetype/dejavu</dir><cachedir>" +
+                m_folder.filePath("font-cache").toUtf8() + "</cachedir></fontconfig>");
+    fonts.close();
+    QProcessEnvironment latinOnly = server("C");
+    latinOnly.insert("FONTCONFIG_FILE", fonts.fileName());
+    const QString pdf = m_folder.filePath("boxes.pdf");
+    const Ended refused = cli({"report", m_run, pdf, "--language", "ja"}, latinOnly);
+    QVERIFY2(refused.code > 0 && refused.err.contains("fonts-noto-cjk"), qPrintable(refused.err));
+    QVERIFY(!QFile::exists(pdf));
+    QCOMPARE(cli({"report", m_run, m_folder.filePath("boxes.html"), "--language", "ja"}, latinOnly).code, 0);
+    QCOMPARE(cli({"report", m_run, pdf, "--language", "en"}, latinOnly).code, 0);
+    QCOMPARE(cli({"report", m_run, pdf, "--language", "ja"}, server("C")).code, 0);
 }
 
 void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
