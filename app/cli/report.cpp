@@ -6,6 +6,7 @@
 #include "datasets/catalog/catalog.h"
 
 #include <gossip/core/format.h>
+#include <gossip/core/string_utils.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/learning_check.h>
@@ -14,6 +15,7 @@
 #include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/cluster_result_text.h>
+#include <gossip/run_store/run_files.h>
 #include <gossip/run_store/summary_writer.h>
 
 #include <algorithm>
@@ -47,6 +49,23 @@ std::string warningRows(const Scenario& resolved, const Summary& summary, const 
         for (const Remedy& remedy : remediesFor(warning, resolved, summary)) {
             text += summaryRow("", remedyText(remedy, folder));
         }
+    }
+    return text;
+}
+
+/// Shows what reveals initial weights that do not fit the data: their accuracy, and the order assumed for their
+/// outputs.
+std::string initialModelRows(const Summary& summary, const std::string& folder)
+{
+    std::string text;
+    if (const auto run = readRunFolder(folder); run && !run->records.empty()) {
+        const MetricsRow& first = run->records.front().metrics;
+        if (first.steps == 0 && first.testAccuracy) {
+            text += summaryRow("", "Test accuracy before training: " + formatPercent(*first.testAccuracy));
+        }
+    }
+    if (!summary.assumedClasses.empty()) {
+        text += summaryRow("", "Assumed order of classes: " + formatNameList(summary.assumedClasses));
     }
     return text;
 }
@@ -278,6 +297,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
         text += summaryRow("Initial weights",
                            resolved.model.init +
                                ". If that model has seen any of the test samples, the result is too good.");
+        text += initialModelRows(summary, folder);
     }
     text += summaryRow(
         "Time", formatElapsedSeconds(metrics.timeS) +

@@ -144,6 +144,11 @@ LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, cons
         return {GOSSIP_TEXT("The model no longer recognizes these classes of the initial weights, because the data "
                             "lacks them: %1. To keep them, add their samples to the data."),
                 {formatNameList(summary.droppedClasses)}};
+    case RunWarning::classOrder:
+        return {GOSSIP_TEXT("The outputs of the initial weights were assumed to be in the order %1, but torchvision's "
+                            "ImageFolder sorts these names differently. If the accuracy at the start is low, reorder "
+                            "the rows of the last layer."),
+                {formatNameList(summary.assumedClasses)}};
     }
     return {};
 }

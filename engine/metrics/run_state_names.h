@@ -23,10 +23,11 @@ struct EnumNames<RunState> {
 
 template <>
 struct EnumNames<RunWarning> {
-    static constexpr std::array<std::pair<RunWarning, const char*>, 3> kAll{
+    static constexpr std::array<std::pair<RunWarning, const char*>, 4> kAll{
         {{RunWarning::notLearned, "not-learned"},
          {RunWarning::seenTestImages, "seen-test-images"},
-         {RunWarning::droppedClasses, "dropped-classes"}}};
+         {RunWarning::droppedClasses, "dropped-classes"},
+         {RunWarning::classOrder, "class-order"}}};
 };
 
 }  // namespace gossip

@@ -314,6 +314,8 @@ Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& d
         initial.trainedImages = file->own->trainedImages;
         std::ranges::copy_if(file->own->classNames, std::back_inserter(initial.droppedClasses),
                              [&dataset](const std::string& name) { return !findClassName(dataset.classNames, name); });
+    } else if (nn::storedOutputCount(file->weights, *layers) == int(dataset.classNames.size())) {
+        initial.assumedClasses = dataset.classNames;
     }
     return initial;
 }

@@ -20,10 +20,11 @@ struct InitialModel {
     data::Standardization scaling;  ///< What the weights were trained with. Empty if another program saved them.
     std::vector<std::uint64_t> trainedImages = {};  ///< See trainedImages().
     std::vector<std::string> droppedClasses = {};   ///< The classes of the model that the run's data does not have.
+    std::vector<std::string> assumedClasses = {};   ///< The run's classes, if they were matched by position.
 
     void serialize(Archive& archive)
     {
-        archive(parameters, scaling.mean, scaling.deviation, trainedImages, droppedClasses);
+        archive(parameters, scaling.mean, scaling.deviation, trainedImages, droppedClasses, assumedClasses);
     }
 };
 

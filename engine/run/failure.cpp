@@ -282,6 +282,7 @@ std::vector<Remedy> remediesFor(RunWarning warning, const Scenario& scenario, co
         return firstValidRemedies(notLearnedRemedies(scenario, summary), scenario);
     case RunWarning::seenTestImages:
     case RunWarning::droppedClasses:
+    case RunWarning::classOrder:
         break;  // These need other data, not other settings.
     }
     return {};

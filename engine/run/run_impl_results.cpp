@@ -42,6 +42,11 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
     if (!summary.droppedClasses.empty()) {
         summary.warnings.push_back(RunWarning::droppedClasses);
     }
+    summary.assumedClasses = setup.initial.assumedClasses;
+    // The classes of a built-in dataset have the same order in every program.
+    if (!setup.scenario.dataset.path.empty() && !std::ranges::is_sorted(summary.assumedClasses)) {
+        summary.warnings.push_back(RunWarning::classOrder);
+    }
 }
 
 }  // namespace

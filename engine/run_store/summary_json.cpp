@@ -417,6 +417,7 @@ const std::vector<SummaryKey>& summaryKeys()
         listKey("busy_s_by_node", &Summary::busySByNode),
         memberKey("seen_test_images", &Summary::seenTestImages),
         listKey("dropped_classes", &Summary::droppedClasses),
+        listKey("assumed_classes", &Summary::assumedClasses),
         memberKey("rejected_messages", &Summary::rejectedMessages),
         memberKey("sum_weight_lost", &Summary::sumWeightLost),
         {"sum_weights", [](Source s) { return sumWeightsJson(s.summary.weights); }},

@@ -28,7 +28,7 @@ namespace {
 std::vector<LocalizedText> initialModelWarnings(const Scenario& scenario, const Summary& summary)
 {
     std::vector<LocalizedText> texts;
-    for (const RunWarning warning : {RunWarning::seenTestImages, RunWarning::droppedClasses}) {
+    for (const RunWarning warning : {RunWarning::seenTestImages, RunWarning::droppedClasses, RunWarning::classOrder}) {
         if (summary.hasWarning(warning)) {
             texts.push_back(describeWarning(warning, scenario, summary));
         }

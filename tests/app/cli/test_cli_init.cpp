@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/engine/nn/safetensors_file.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
 
+#include <gossip/core/philox.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/run_store/run_files.h>
 
 #include <QDirIterator>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <cmath>
 #include <fstream>
 
@@ -55,6 +58,39 @@ private Q_SLOTS:
             }
         }
         QVERIFY(runs >= 5);
+    }
+
+    void theAssumedOrderOfClassesIsShown()
+    {
+        // The weights answer the first class for a dark image and the second for a bright one.
+        std::vector<float> weights(64, -1.0F);
+        weights.resize(128, 1.0F);
+        std::ofstream("start.safetensors") << safetensorsFile({{"1.weight", {{2, 64}, weights}}});
+        std::ofstream("s.json") << R"({"dataset": {"import": {"size": [8, 8]}}, "clock": "simulated",
+            "model": {"id": "softmax", "init": "start.safetensors"}, "workers": {"count": 2}, "stop": {"steps": 40}})";
+        const auto outputFor = [](const std::string& dark, const std::string& bright) {
+            const std::string data = "data" + dark;
+            RandomStream random(1, RandomPurpose::noise, 0);
+            for (const std::string& name : {dark, bright}) {
+                QDir().mkpath(QString::fromStdString(data + "/" + name));
+                for (int image = 0; image < 50; ++image) {
+                    std::string pixels(64, '\0');
+                    std::ranges::generate(pixels, [&] { return char((name == dark ? 40U : 160U) + random.below(60)); });
+                    std::ofstream(data + "/" + name + "/" + std::to_string(image) + ".pgm") << "P5 8 8 255\n" << pixels;
+                }
+            }
+            const QString folder = QString::fromStdString(data);
+            const Ended ended = cli({"run", "s.json", "--set", "dataset.path=" + folder, "--out", folder + "-run"});
+            return (ended.out + ended.err).simplified();
+        };
+        const QString swapped = outputFor("10", "2");
+        QVERIFY2(swapped.contains("before training: 0") && swapped.contains(R"(order of classes: "2", "10")") &&
+                     swapped.contains("class-order"),
+                 qPrintable(swapped));
+        const QString matching = outputFor("a", "b");
+        QVERIFY2(matching.contains("before training: 100") && matching.contains(R"(order of classes: "a", "b")") &&
+                     !matching.contains("class-order"),
+                 qPrintable(matching));
     }
 
     void pyTorchComputesTheSame_data()

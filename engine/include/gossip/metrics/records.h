@@ -216,7 +216,8 @@ enum class RunState { running, paused, stopping, finished, stopped, stalled, fai
 enum class RunWarning {
     notLearned,      ///< The final model is no better than guessing, or answers one class for nearly everything.
     seenTestImages,  ///< The model of `model.init` was trained on some of the test images.
-    droppedClasses   ///< The model of `model.init` has classes that the data lacks.
+    droppedClasses,  ///< The model of `model.init` has classes that the data lacks.
+    classOrder       ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
 };
 
 /// Communication that a scored model needs besides the protocol's own messages.
@@ -234,6 +235,8 @@ struct Summary {
     std::vector<RunWarning> warnings;          ///< Each at most once. Empty if the run failed.
     std::size_t seenTestImages = 0;            ///< The number behind the warning of this name.
     std::vector<std::string> droppedClasses;   ///< The names behind the warning of this name.
+    /// The classes that the outputs of `model.init` were taken for, if they were matched by position and not by name.
+    std::vector<std::string> assumedClasses;
     Record final;
     std::vector<ExchangeRow> exchanges;
     std::vector<std::uint64_t> bytesByNode;  ///< Bytes sent plus bytes received, per worker and then for the server.
