@@ -25,18 +25,15 @@ namespace fs = std::filesystem;
 
 using SortedJson = nlohmann::json;
 
-/// The place in a key's split settings where version 0.2.0 stored the validation share. It counts as 0, because the
-/// validation set is drawn after the test set and has no effect on it.
-constexpr std::size_t kValidationSharePlace = 2;
-
-/// Returns the key of a test set: the source path and the split settings.
+/// Returns the key of a test set: the source path and the split settings. The validation share is left out, because
+/// the validation set is drawn after the test set and has no effect on it.
 SortedJson testSetKey(const DatasetSpec& spec)
 {
     std::error_code unknown;
     const fs::path place = fs::weakly_canonical(fs::absolute(spec.path, unknown), unknown);
     const SplitSpec& split = spec.split;
     return {{"source", place.string()},
-            {"split", {int(split.kind), split.testShare, 0.0, split.seed, int(split.groupFrom), split.pattern}}};
+            {"split", {int(split.kind), split.testShare, split.seed, int(split.groupFrom), split.pattern}}};
 }
 
 std::string canonicalJsonText(const SortedJson& json)
@@ -91,11 +88,7 @@ std::vector<TestSetRecord> readTestSetRecords()
         if (!json.is_object() || !json.contains("subject") || !json["subject"].is_object()) {
             continue;
         }
-        TestSetRecord kept{json["subject"], recordedNames(json, "names"), recordedNames(json, "trained")};
-        if (SortedJson& split = kept.subject["split"]; split.is_array() && split.size() > kValidationSharePlace) {
-            split[kValidationSharePlace] = 0.0;
-        }
-        sets.push_back(std::move(kept));
+        sets.push_back({json["subject"], recordedNames(json, "names"), recordedNames(json, "trained")});
     }
     return sets;
 }

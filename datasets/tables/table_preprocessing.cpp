@@ -64,8 +64,7 @@ FeatureColumn featureColumnFromJson(const Json& document, const std::string& dec
         document["categories"].get_to(column.categories);
         document.at("others").get_to(column.hasOthers);
     }
-    // Older models ignored a percent sign and knew no other unit.
-    column.format.units = document.value("units", std::map<std::string, double>{{"%", 1.0}});
+    column.format.units = document.value("units", std::map<std::string, double>());
     column.format.decimal = document.value("decimal", decimal) == "," ? ',' : '.';
     column.format.overloads = document.value("overloads", std::vector<double>());
     column.unit = document.value("unit", "");
@@ -77,13 +76,11 @@ FeatureColumn featureColumnFromJson(const Json& document, const std::string& dec
 TextFormat textFormatFromJson(const Json& document)
 {
     TextFormat text;
-    if (document.contains("text")) {
-        const Json& fields = document["text"];
-        fields.at("encoding").get_to(text.encoding);
-        fields.at("separator").get_to(text.separator);
-        fields.at("decimal").get_to(text.decimal);
-        fields.at("header").get_to(text.header);
-    }
+    const Json& fields = document.at("text");
+    fields.at("encoding").get_to(text.encoding);
+    fields.at("separator").get_to(text.separator);
+    fields.at("decimal").get_to(text.decimal);
+    fields.at("header").get_to(text.header);
     return text;
 }
 

@@ -45,8 +45,7 @@ struct FeatureColumn {
 /// Where they apply, a column also has "decimal" (if it differs from the table's), "offset", "overloads" and
 /// "part_of_label".
 struct TablePreprocessing {
-    /// Format of the training table. What is "auto" is detected in each file, as in models that several sites share and
-    /// in those written by older versions.
+    /// Format of the training table. What is "auto" is detected in each file, as in models that several sites share.
     TextFormat text;
     std::vector<FeatureColumn> columns;
     bool hasPlaces = true;  ///< If false, the JSON has no "place", and columns are found only by name.

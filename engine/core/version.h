@@ -5,7 +5,7 @@
 
 namespace gossip {
 
-/// Returns the version set in the top-level CMakeLists.txt, e.g. "0.2.0".
+/// Returns the version set in the top-level CMakeLists.txt, e.g. "1.0.0".
 std::string programVersion();
 
 }  // namespace gossip

@@ -7,17 +7,11 @@
 #include "experiment/study/study_results.h"
 #include "experiment/sweep_names.h"
 #include "experiment/trial_directory.h"
-#include "run_store/json_access.h"
 
 #include <gossip/experiment/race_result.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/run_files.h>
 #include <gossip/scenario/data_path.h>
 
-#include <algorithm>
 #include <filesystem>
-#include <set>
-#include <system_error>
 #include <utility>
 
 namespace gossip {
@@ -28,7 +22,6 @@ namespace fs = std::filesystem;
 using scenario::Json;
 
 constexpr const char* kPlanFile = "experiment.json";
-constexpr const char* kOldSweepFile = "sweep.json";  // Where version 0.2.0 stored the plan of a sweep.
 
 std::optional<std::string> readDocumentIn(const std::string& folder, const std::string& name)
 {
@@ -38,60 +31,6 @@ std::optional<std::string> readDocumentIn(const std::string& folder, const std::
 Result<void> writeFileIn(const std::string& folder, const std::string& name, const std::string& text)
 {
     return platform::writeFileAtomically((fs::path(folder) / name).string(), text);
-}
-
-/// Returns true if a race of version 0.2.0, which stored no plan, wrote \p folder.
-bool isOldRaceFolder(const fs::path& folder)
-{
-    std::error_code ignored;
-    return fs::exists(folder / "scenario.json", ignored) && !fs::exists(folder / "metrics.csv", ignored) &&
-           (fs::exists(folder / "race.csv", ignored) || fs::is_directory(folder / "runs", ignored));
-}
-
-/// Reconstructs the plan of such a race from the runs that race.json lists or, if it was killed, that it had started.
-Result<ExperimentPlan> readOldRacePlan(const std::string& folder)
-{
-    constexpr std::size_t kMaxRaceJsonBytes = 16 << 20;
-    const Result<Scenario> common = readFolderScenario(folder);
-    GOSSIP_TRY(common);
-    ComparisonSpec race{.scenario = *common, .protocols = {}};
-    const auto add = [&race](const std::string& protocol, std::uint64_t seed) {
-        if (findProtocol(protocol) == nullptr) {
-            return;
-        }
-        if (std::ranges::count(race.protocols, protocol) == 0) {
-            race.protocols.push_back(protocol);
-        }
-        if (race.seeds.size() < kMaxSeeds && std::ranges::count(race.seeds, seed) == 0) {
-            race.seeds.push_back(seed);
-        }
-    };
-    const auto text = platform::readFile((fs::path(folder) / "race.json").string(), kMaxRaceJsonBytes);
-    const auto conclusions = nlohmann::json::parse(text.value_or(""), nullptr, false);
-    for (const auto& run : io::memberOrNull(conclusions, "runs")) {
-        const auto& protocol = io::memberOrNull(run, "protocol");
-        if (const auto& seed = io::memberOrNull(run, "seed"); protocol.is_string() && seed.is_number_unsigned()) {
-            add(protocol.get<std::string>(), seed.get<std::uint64_t>());
-        }
-    }
-    std::error_code ignored;
-    std::optional<Scenario> measured;
-    bool equalizesSamples = false;
-    const fs::directory_iterator entries(fs::path(folder) / "runs", ignored);
-    for (const fs::path& run : std::set<fs::path>(fs::begin(entries), fs::end(entries))) {
-        if (Result<Scenario> own = readFolderScenario(run.string())) {
-            add(own->protocol.id, own->seed);
-            equalizesSamples = equalizesSamples || own->stop.steps != common->stop.steps;
-            measured = std::move(*own);
-        }
-    }
-    Result<ExperimentPlan> plan = planComparison(race);
-    if (plan && measured) {
-        plan = sweep::withMeasuredSettings(*plan, *measured);
-    }
-    GOSSIP_TRY(plan);
-    plan->equalizesSamples = equalizesSamples;
-    return plan;
 }
 
 /// A sweep's plan is its specification, which does not name a kind.
@@ -105,20 +44,12 @@ ExperimentKind kindOfPlan(const Result<Json>& plan)
 
 }  // namespace
 
-std::string planFileName(const std::string& folder)
-{
-    // A user may keep a specification named sweep.json anywhere, but only a sweep's folder also has its table.
-    std::error_code ignored;
-    const auto has = [&](const char* name) { return fs::exists(fs::path(folder) / name, ignored); };
-    return !has(kPlanFile) && has(kOldSweepFile) && has("sweep.csv") ? kOldSweepFile : kPlanFile;
-}
-
 std::optional<ExperimentKind> experimentKindOf(const std::string& folder)
 {
-    if (const auto text = readDocumentIn(folder, planFileName(folder))) {
+    if (const auto text = readDocumentIn(folder, kPlanFile)) {
         return kindOfPlan(scenario::parseStrictJson(*text));
     }
-    return isOldRaceFolder(folder) ? std::optional(ExperimentKind::race) : std::nullopt;
+    return std::nullopt;
 }
 
 std::string trialFolder(const std::string& folder, const Trial& run)
@@ -128,25 +59,22 @@ std::string trialFolder(const std::string& folder, const Trial& run)
 
 Result<ExperimentPlan> sweep::readPlan(const std::string& folder)
 {
-    const std::string file = planFileName(folder);
-    const auto text = readDocumentIn(folder, file);
-    if (!text && isOldRaceFolder(folder)) {
-        return readOldRacePlan(folder);
-    }
+    const auto text = readDocumentIn(folder, kPlanFile);
     if (!text) {
         return error(GOSSIP_TEXT("%1 has no experiment.json; choose the folder of a comparison, a sweep or a study."),
                      {folder});
     }
     Result<Json> document = scenario::parseStrictJson(*text);
     if (!document) {
-        return error(GOSSIP_TEXT("%1 is damaged: %2"), {(fs::path(folder) / file).string(), document.error().message});
+        return error(GOSSIP_TEXT("%1 is damaged: %2"),
+                     {(fs::path(folder) / kPlanFile).string(), document.error().message});
     }
     if (kindOfPlan(document) != ExperimentKind::sweep) {
         return readComparison(std::move(*document), folder);
     }
     const Result<Specification> read = readSpecification(*text, folder, {});
     GOSSIP_TRY(read);
-    return planSweep(*read, file == kPlanFile ? SweepRules::current : SweepRules::version020);
+    return planSweep(*read);
 }
 
 Result<void> sweep::writePlan(const ExperimentPlan& plan, const std::string& folder)

@@ -160,7 +160,7 @@ Result<void> requireSameYardstick(const Json& first, const Json& other)
 }
 
 /// Validates every setting with its first seed, fills in each run's protocol and counts duplicate runs.
-Result<void> checkRuns(ExperimentPlan& plan, sweep::SweepRules rules)
+Result<void> checkRuns(ExperimentPlan& plan)
 {
     std::set<std::size_t> seen;  // Hashes of whole scenarios.
     std::string protocol;
@@ -182,7 +182,7 @@ Result<void> checkRuns(ExperimentPlan& plan, sweep::SweepRules rules)
         if (first.is_null()) {
             first = document;
         }
-        GOSSIP_TRY(rules == sweep::SweepRules::current ? requireSameYardstick(first, document) : Result<void>());
+        GOSSIP_TRY(requireSameYardstick(first, document));
         if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {
             plan.duplicateRuns += plan.seeds.size();
         }
@@ -195,13 +195,12 @@ Result<void> checkRuns(ExperimentPlan& plan, sweep::SweepRules rules)
 
 }  // namespace
 
-Result<ExperimentPlan> sweep::planSweep(Specification read, SweepRules rules)
+Result<ExperimentPlan> sweep::planSweep(Specification read)
 {
-    GOSSIP_TRY(rules == SweepRules::current ? addValidationSet(read) : Result<void>());
+    GOSSIP_TRY(addValidationSet(read));
     const std::size_t protocolCount = std::max<std::size_t>(1, read.protocols.size());
     GOSSIP_TRY(checkRunCount(read, protocolCount));
     ExperimentPlan plan;
-    plan.equalizesSamples = rules == SweepRules::current;
     plan.kind = read.kind;
     plan.scenario = read.scenario.dump();
     plan.protocols = read.protocols;
@@ -222,8 +221,8 @@ Result<ExperimentPlan> sweep::planSweep(Specification read, SweepRules rules)
         return error(GOSSIP_TEXT("budget_runs: %1 is too small for this many protocols and seeds"),
                      {std::to_string(read.budgetRuns)});
     }
-    GOSSIP_TRY(checkRuns(plan, rules));
-    // Another measure is replaced and not refused, because older sweep.json files name the default explicitly.
+    GOSSIP_TRY(checkRuns(plan));
+    // Without a target, only the accuracy can be ranked.
     if (plan.firstScenario.effectiveTargetAccuracy() <= 0.0) {
         plan.goal.best = SweepMeasure::accuracy;
         Json resolved = read.resolved;
@@ -241,7 +240,7 @@ Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folde
 {
     const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
     GOSSIP_TRY(read);
-    return sweep::planSweep(*read, sweep::SweepRules::current);
+    return sweep::planSweep(*read);
 }
 
 std::string experimentJson(const ExperimentPlan& plan, const std::string& folder)
@@ -270,9 +269,7 @@ Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
     if (!checked) {
         return error(GOSSIP_TEXT("For %1: %2"), {protocol, checked.error().message});
     }
-    if (plan.equalizesSamples) {
-        checked->stop.steps = stepsWithEqualSamples(*checked);
-    }
+    checked->stop.steps = stepsWithEqualSamples(*checked);
     return checked;
 }
 

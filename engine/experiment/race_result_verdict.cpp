@@ -153,7 +153,7 @@ RaceVerdict raceVerdict(const Scenario& scenario, const std::vector<ArmResult>& 
     verdict.details.erase(verdict.details.begin());
 
     verdict.warnings = ranking::describeWarnings(arms);
-    if (main == Measure::time && std::ranges::none_of(standings, &ArmResult::hasOldRuns)) {
+    if (main == Measure::time) {
         const bool usedValidation =
             std::ranges::any_of(standings, [](const ArmResult& each) { return each.validationScore.has_value(); });
         verdict.notes.push_back(

@@ -36,11 +36,6 @@ bool isToTarget(Measure measure)
     return measure == Measure::time || measure == Measure::traffic;
 }
 
-bool hasOldRuns(const Arms& arms)
-{
-    return std::ranges::any_of(arms, [](const Arm& arm) { return arm.outcome->hasOldRuns; });
-}
-
 int missingSeeds(const Arm& arm, Measure measure)
 {
     const std::optional<SeedStats>& stats = statsOf(*arm.outcome, measure);
@@ -253,7 +248,7 @@ Ranking rank(const Arms& arms, Measure measure)
         return ranking;
     }
     const Arm& first = arms[ranking.order.front()];
-    if (first.outcome->runs >= kMinSeedsForClaim && missingSeeds(first, measure) == 0 && !hasOldRuns(arms)) {
+    if (first.outcome->runs >= kMinSeedsForClaim && missingSeeds(first, measure) == 0) {
         for (std::size_t place = 1; place < count; ++place) {
             ranking.leads.push_back(leadOver(first, arms[ranking.order[place]], measure));
         }
@@ -309,11 +304,6 @@ LocalizedText describeNoResult(const Arms& arms, const Scenario& scenario)
 std::vector<LocalizedText> describeWarnings(const Arms& arms)
 {
     std::vector<LocalizedText> sentences;
-    if (hasOldRuns(arms)) {
-        sentences.push_back({GOSSIP_TEXT("No winner is named, because some of these runs come from an earlier version "
-                                         "that did not count the final averaging or the upload."),
-                             {}});
-    }
     for (const Arm& arm : arms) {
         const ArmResult& outcome = *arm.outcome;
         const auto add = [&](int count, const char* text) {

@@ -32,7 +32,7 @@ struct Ranking {
     std::size_t candidates = 0;
     /// How much better the first candidate is than each of the following ones, with Holm's correction. A seed with
     /// which a rival missed the target counts with the end of its run, so that lead is a lower bound. Empty if no claim
-    /// is possible: with too few seeds, with runs of 0.2.0, or if the first candidate missed the target with any seed.
+    /// is possible: with too few seeds, or if the first candidate missed the target with any seed.
     std::vector<Difference> leads;
 
     /// Returns the first arm if it is significantly better than every other candidate.
@@ -50,8 +50,7 @@ std::vector<LocalizedText> describe(const Arms& arms, const Ranking& ranking, co
                                     bool isMainMeasure);
 /// Returns the sentence for an experiment whose main measure has no ranking to describe.
 LocalizedText describeNoResult(const Arms& arms, const Scenario& scenario);
-/// Names the arms that get no verdict, never communicated or fell far below the target after reaching it, and says if
-/// version 0.2.0 did any run.
+/// Names the arms that get no verdict, never communicated or fell far below the target after reaching it.
 std::vector<LocalizedText> describeWarnings(const Arms& arms);
 /// Says for each arm that missed the scenario's target accuracy what stopped it, and where. One sentence covers
 /// all arms if one cause stopped every run.

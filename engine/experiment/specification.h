@@ -34,9 +34,6 @@ Result<std::vector<std::uint64_t>> readSeedList(const Json& given);
 Result<Specification> readSpecification(std::string_view json, const std::string& folder,
                                         const ScenarioResolver& resolver);
 
-/// The folders of version 0.2.0 keep their rules: no validation set is added, all protocols take equally many steps,
-/// and any key may vary.
-enum class SweepRules { current, version020 };
-Result<ExperimentPlan> planSweep(Specification read, SweepRules rules);
+Result<ExperimentPlan> planSweep(Specification read);
 
 }  // namespace gossip::sweep

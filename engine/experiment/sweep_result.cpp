@@ -94,31 +94,15 @@ ranking::Arms armsOf(const ExperimentPlan& plan, const std::vector<ArmResult>& s
     ranking::Arms arms;
     for (const ArmResult& setting : settings) {
         const std::optional<double> intervalS = parseJsonNumber(sweptValue(plan, setting, "evaluation.every_s"));
-        const bool sharesTarget = sweptValue(plan, setting, "evaluation.goal").empty() &&
-                                  sweptValue(plan, setting, "stop.target_accuracy").empty();
         arms.push_back({&setting, translatable(settingName(plan, plan.runs[setting.run])),
                         intervalS.value_or(plan.firstScenario.evaluation.everyS), true,
-                        sharesTarget ? plan.firstScenario.effectiveTargetAccuracy() : 0.0});
+                        plan.firstScenario.effectiveTargetAccuracy()});
     }
     return arms;
 }
 
-std::optional<LocalizedText> whyIncomparable(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
-                                             SweepMeasure measure)
+std::optional<LocalizedText> whyIncomparable(const std::vector<ArmResult>& settings)
 {
-    std::vector<const char*> yardsticks{"evaluation.metric"};
-    if (measure != SweepMeasure::accuracy) {
-        yardsticks.insert(yardsticks.end(), {"evaluation.goal", "stop.target_accuracy"});
-    }
-    for (const char* key : yardsticks) {
-        if (std::ranges::any_of(settings, [&](const ArmResult& each) {
-                return sweptValue(plan, each, key) != sweptValue(plan, settings.front(), key);
-            })) {
-            return LocalizedText{
-                GOSSIP_TEXT("No winner is named: the settings differ in “%1”, so their results are not comparable."),
-                {translatable(describeKey(key).label)}};
-        }
-    }
     std::map<std::uint64_t, std::string> dataBySeed;
     for (const ArmResult& setting : settings) {
         for (const auto& [seed, data] : setting.data) {
@@ -156,7 +140,7 @@ ranking::Ranking sweepRanking(const ExperimentPlan& plan, const std::vector<ArmR
     for (std::size_t& index : ranked.order) {
         index = indices[index];
     }
-    if (whyIncomparable(plan, settings, measure)) {
+    if (whyIncomparable(settings)) {
         ranked.leads.clear();
     }
     return ranked;

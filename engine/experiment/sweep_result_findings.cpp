@@ -91,7 +91,7 @@ void addMeasureFindings(SweepFindings& findings, const ExperimentPlan& plan, con
     const bool isGoal = measure == plan.goal.best;
     Findings& results = isGoal ? findings.verdict : findings.details;
     const ranking::Ranking ranked = sweep::sweepRanking(plan, settings, measure);
-    if (const std::optional<LocalizedText> reason = sweep::whyIncomparable(plan, settings, measure)) {
+    if (const std::optional<LocalizedText> reason = sweep::whyIncomparable(settings)) {
         if (std::ranges::count(findings.all(), reason->text, &LocalizedText::text) == 0) {
             results.push_back(*reason);
         }

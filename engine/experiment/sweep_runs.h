@@ -45,9 +45,8 @@ RankingMetric rankingMetric(const ExperimentPlan& plan, SweepMeasure measure);
 
 /// Returns one arm per setting, in the same order. The arms point into \p settings.
 ranking::Arms armsOf(const ExperimentPlan& plan, const std::vector<ArmResult>& settings);
-/// Returns why the settings cannot be compared in \p measure, or nullopt if they can.
-std::optional<LocalizedText> whyIncomparable(const ExperimentPlan& plan, const std::vector<ArmResult>& settings,
-                                             SweepMeasure measure);
+/// Returns why the settings cannot be compared, or nullopt if they can.
+std::optional<LocalizedText> whyIncomparable(const std::vector<ArmResult>& settings);
 /// Ranks the settings within the goal's limits; the indices refer to \p settings. Accuracy is ranked on the validation
 /// set if there is one. A setting that repeats an earlier one for its protocol is left out.
 ranking::Ranking sweepRanking(const ExperimentPlan& plan, const std::vector<ArmResult>& settings, SweepMeasure measure);

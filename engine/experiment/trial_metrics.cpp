@@ -194,7 +194,6 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.stoppedBy = summary.stoppedBy;
     row.validationScore = summary.validationScore;
     row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
-    row.isOfOldRules = file.isOfOldRules;
     row.data = summary.data;
     std::tie(row.busiestNode, row.busiestNodeBytes) = busiestOf(summary.bytesByNode, scenario);
     const auto [bottleneck, busyS] = busiestOf(summary.busySByNode, scenario);
@@ -218,7 +217,6 @@ ArmResult aggregateArm(const std::string& protocol, const RowsBySeed& rows)
         arm.diverged += hasDiverged ? 1 : 0;
         arm.notLearned += row->hasNotLearned ? 1 : 0;
         arm.silent += !hasDiverged && info != nullptr && info->exchanges && row->messages == 0 ? 1 : 0;
-        arm.hasOldRuns = arm.hasOldRuns || row->isOfOldRules;
         arm.data[seed] = row->data;
         if (!row->timeToTargetS && !hasDiverged) {
             TargetMisses& misses = arm.misses[row->stoppedBy];

@@ -133,9 +133,6 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "typical") {
         return assign(readTypicalResult(value, path), step.typical);
     }
-    if (key == "chance") {  // Lessons written for version 0.2.0 have this key instead of "typical".
-        return {};
-    }
     return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep", "draw", "typical"});
 }
 

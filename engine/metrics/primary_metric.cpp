@@ -122,7 +122,7 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
 {
     RunScore score;
     score.metric = scenario.evaluation.metric;
-    // Failed runs and some of earlier versions have no score, but their last record may have an evaluation.
+    // Failed runs have no score, but their last record may have an evaluation.
     const std::optional<double> value = summary.score ? summary.score : attainableAccuracy(summary.final, score.metric);
     if (!value) {
         return std::nullopt;

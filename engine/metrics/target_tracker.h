@@ -19,21 +19,10 @@ public:
             archive.anyNumber(each.row.timeS);
             archive(each.row.steps);
             archive.anyNumber(each.row.epochs);
-            archive(each.row.bytesSent);
+            archive(each.row.bytesSent, each.row.messagesSent);
         };
         archive.sequence(m_confirmed, serializeReached);
         archive.optional(m_latest, serializeReached);
-    }
-
-    /// Follows serialize(), except in checkpoints of version 0.2.0.
-    void serializeMessageCounts(Archive& archive)
-    {
-        for (Reached& each : m_confirmed) {
-            archive(each.row.messagesSent);
-        }
-        if (m_latest) {
-            archive(m_latest->row.messagesSent);
-        }
     }
 };
 

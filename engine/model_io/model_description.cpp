@@ -69,7 +69,7 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
         column["fill"] = std::lround(fill);
     } else {
         column["fill"] = fill;
-        column["units"] = stored.value("units", std::map<std::string, double>{{"%", 1.0}});  // As older models read.
+        column["units"] = stored.value("units", std::map<std::string, double>());
         column["overloads"] = stored.value("overloads", std::vector<double>());
         column["offset"] = stored.value("offset", 0.0);
         if (stored.contains("decimal")) {
@@ -85,11 +85,8 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
 
 Description describeTablePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
-    // Older models did not store the format of their table.
-    const auto format = [&stored](const char* key, const char* usual) {
-        return stored.contains("text") ? stored.at("text").at(key).get<std::string>() : std::string(usual);
-    };
-    const std::string separator = format("separator", ",");
+    const auto format = [&stored](const char* key) { return stored.at("text").at(key).get<std::string>(); };
+    const std::string separator = format("separator");
     Description columns = Description::array();
     std::size_t input = 0;
     for (const nlohmann::json& column : stored.at("columns")) {
@@ -98,12 +95,12 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
             column.contains("categories") ? column["categories"].size() + (column.value("others", false) ? 1 : 0) : 1;
     }
     return {{"kind", "table"},
-            {"encoding", format("encoding", "UTF-8")},
+            {"encoding", format("encoding")},
             {"separator", separator == "tab"     ? "\t"
                           : separator == "space" ? " "
                                                  : separator},
-            {"decimal", format("decimal", ".")},
-            {"header", format("header", "yes") != "no"},
+            {"decimal", format("decimal")},
+            {"header", format("header") != "no"},
             {"columns", std::move(columns)},
             {"steps",
              {"Find each column by its name or, without a header, by its position, counted from 0. Trim its cells.",

@@ -180,10 +180,7 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
     }
     const std::size_t payloadSize = bytes.size() - std::min(bytes.size(), checksumTrailer({}).size());
     if (bytes.substr(payloadSize) != checksumTrailer(bytes.substr(0, payloadSize))) {
-        return error(
-            GOSSIP_TEXT(
-                "%1 was modified or truncated, or was exported by version 0.2 or earlier. Export the model again."),
-            {source});
+        return error(GOSSIP_TEXT("%1 was modified or truncated. Export the model again."), {source});
     }
     TrainedModel model;
     Metadata metadata;

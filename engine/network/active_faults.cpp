@@ -256,23 +256,11 @@ ActiveFaults::Change ActiveFaults::replay(const Event& event)
         return fault ? apply(*fault, event.timeS) : Change();
     }
     case Event::Phase::ends:
-        return end(event.id > 0 ? std::vector{event.id} : findTimedMatch(*event.fault), event.timeS);
+        return end({event.id}, event.timeS);
     case Event::Phase::resumes:
         return reactivate({event.resumedId}, event.timeS);
     }
     return {};
-}
-
-/// Resolves an end event without an ID, as found in run folders of earlier versions: it refers to the oldest timed
-/// fault on the same nodes.
-std::vector<std::uint64_t> ActiveFaults::findTimedMatch(const Fault& fault) const
-{
-    const auto found = std::find_if(m_activeIndices.begin(), m_activeIndices.end(), [&](std::size_t place) {
-        const Fault& other = m_all[place].fault;
-        return other.forS && other.kind == fault.kind && other.workers == fault.workers && other.from == fault.from &&
-               other.to == fault.to;
-    });
-    return found == m_activeIndices.end() ? std::vector<std::uint64_t>() : std::vector{m_all[*found].id};
 }
 
 std::optional<Fault> ActiveFaults::restrictedToExistingNodes(const Fault& fault) const

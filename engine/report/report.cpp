@@ -354,7 +354,7 @@ Document buildSweepReport(const SweepReportData& view, const std::string& folder
                                           .datasetLabel = datasetLabelOf(scenario, options),
                                           .versions = view.run ? view.run->files.versions : "",
                                           .machine = view.run ? view.run->files.machine : "",
-                                          .commandLine = "gossiplab-cli sweep " + planFileName(folder),
+                                          .commandLine = "gossiplab-cli sweep experiment.json",
                                           .isSingleProtocol = view.plan().protocols.size() < 2,
                                           .wallSeconds = wallSecondsOf(rows),
                                           .hasSeveralRuns = true,

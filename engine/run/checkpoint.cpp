@@ -3,7 +3,6 @@
 
 #include "cluster/work.h"
 #include "core/files.h"
-#include "run/file_marks.h"
 
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/effective_settings.h>
@@ -52,12 +51,9 @@ void CheckpointHeader::serialize(Archive& archive)
     archive.section("run");
     archive(scenario);
     archive(fingerprint, layout);
-    serializeFileMarks(archive, marks);
+    archive.sequence(marks, [&](platform::FileMark& mark) { archive(mark.size, mark.checksum); });
     archive.seconds(wallSeconds);
-    // The condition keeps the checkpoints of earlier versions readable.
-    if (const Result<Scenario> parsed = parseScenario(scenario); parsed && !parsed->model.init.empty()) {
-        archive(initial);
-    }
+    archive(initial);
 }
 
 double checkpointDelayS(double everyS, double lastS)

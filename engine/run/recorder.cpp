@@ -471,19 +471,6 @@ void Recorder::serialize(Archive& archive)
 
 void Recorder::serializeValidation(Archive& archive)
 {
-    // Version 0.2.0 stored a test score here, followed by the model that it had chosen by that score. Such a run goes
-    // on without validation, because its target was judged on the test set so far and its files lack the column.
-    constexpr double kNoTestScore = -1.0;
-    double testScore = kNoTestScore;
-    archive.bounded(testScore, kNoTestScore, 1.0);
-    if (testScore >= 0.0) {
-        FlatArray skipped(m_cluster.work().flatSize());
-        archive.floats(skipped);
-        m_usesValidation = false;
-        return;
-    }
-    m_target.serializeMessageCounts(archive);
-    const bool usesValidation = archive.flag(m_usesValidation);
     archive.bounded(m_lastValidationScore, 0.0, 1.0);
     const std::shared_ptr<const BestModel> saved = best();
     std::optional<BestModel> kept = saved ? std::optional(*saved) : std::nullopt;
@@ -495,7 +482,6 @@ void Recorder::serializeValidation(Archive& archive)
         archive.floats(model.parameters);
     });
     if (archive.isLoading()) {
-        m_usesValidation = m_usesValidation && usesValidation;
         const Lock lock(m_bestMutex);
         m_best = kept ? std::make_shared<const BestModel>(std::move(*kept)) : nullptr;
     }

@@ -120,7 +120,7 @@ private:
     double m_evaluationCpuSeconds = 0.0;
     std::optional<Evaluation> m_lastEvaluation;
     std::optional<double> m_averagedModelAccuracy;
-    bool m_usesValidation;  ///< Changes only while a checkpoint is loaded.
+    const bool m_usesValidation;
     double m_lastValidationScore = 0.0;
     mutable Mutex m_bestMutex;
     std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);

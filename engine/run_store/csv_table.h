@@ -40,8 +40,6 @@ template <class Row>
 struct CsvTable {
     const char* fileName;
     std::vector<CsvColumn<Row>> columns;
-    /// Number of trailing columns that files of older versions may lack. Add a new column at the end and count it here.
-    std::size_t addedColumns = 0;
 
     /// Returns the header line without its line ending.
     [[nodiscard]] std::string header() const
@@ -54,8 +52,7 @@ struct CsvTable {
     }
 
     /// Appends \p row as one line.
-    /// \param maxColumns  Leaves out the later columns, for a file that an older version began.
-    void append(CsvBuilder& csv, const Row& row, std::size_t maxColumns = SIZE_MAX) const
+    void append(CsvBuilder& csv, const Row& row) const
     {
         const auto write = [&]<class Value>(const Value& value) {
             if constexpr (std::is_member_pointer_v<Value>) {
@@ -64,8 +61,8 @@ struct CsvTable {
                 value.write(csv, row);
             }
         };
-        for (std::size_t i = 0; i < std::min(columns.size(), maxColumns); ++i) {
-            std::visit(write, columns[i].value);
+        for (const CsvColumn<Row>& column : columns) {
+            std::visit(write, column.value);
         }
         csv.endLine();
     }
@@ -80,20 +77,16 @@ struct CsvTable {
         return header() + "\n" + csv.text();
     }
 
-    /// Returns true if \p fields are the header of this version or of an older one.
     [[nodiscard]] bool isHeader(const std::vector<std::string>& fields) const
     {
-        return isValidFieldCount(fields.size()) &&
-               std::equal(fields.begin(), fields.end(), columns.begin(),
-                          [](const std::string& field, const CsvColumn<Row>& column) { return field == column.name; });
+        return std::ranges::equal(fields, columns, {}, {}, [](const auto& column) { return std::string(column.name); });
     }
 
-    /// Parses one untrusted line. Members whose columns are missing keep their defaults. Returns nullopt if a field or
-    /// the number of fields is invalid.
+    /// Parses one untrusted line. Returns nullopt if a field or the number of fields is invalid.
     [[nodiscard]] std::optional<Row> parse(const std::vector<std::string>& fields) const
     {
         Row row;
-        bool isValid = isValidFieldCount(fields.size());
+        bool isValid = fields.size() == columns.size();
         for (std::size_t i = 0; isValid && i < fields.size(); ++i) {
             const auto read = [&]<class Value>(const Value& value) {
                 if constexpr (std::is_member_pointer_v<Value>) {
@@ -105,11 +98,6 @@ struct CsvTable {
             isValid = std::visit(read, columns[i].value);
         }
         return isValid ? std::optional(std::move(row)) : std::nullopt;
-    }
-
-    [[nodiscard]] bool isValidFieldCount(std::size_t count) const
-    {
-        return count <= columns.size() && count + addedColumns >= columns.size();
     }
 };
 

@@ -7,7 +7,6 @@
 #include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
 
-#include <gossip/metrics/derived_metrics.h>
 #include <gossip/network/event_format.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/cluster_result.h>
@@ -74,7 +73,7 @@ private:
     {
         CsvReader reader(path(table.fileName));
         if (!reader.isOpen()) {
-            return;  // The directory is from an older version, or the run has not written this file yet.
+            return;  // The run has not written this file yet.
         }
         bool valid = !reader.next() || table.isHeader(reader.fields());
         while (valid && reader.next()) {
@@ -120,14 +119,11 @@ private:
         return true;
     }
 
-    bool addExchange(ExchangeRow row)
+    bool addExchange(const ExchangeRow& row)
     {
-        if (row.from == kAllPeers || row.from > workers() || row.to > workers()) {
+        if (row.from == kAllPeers || row.from >= workers() || row.to >= workers()) {
             return false;
         }
-        // Older versions wrote the server as the index after the last worker.
-        row.from = row.from == workers() ? kServerNode : row.from;
-        row.to = row.to == workers() ? kServerNode : row.to;
         if (m_files.exchanges.size() < kMaxExchanges) {
             m_files.exchanges.push_back(row);
         }
@@ -219,9 +215,6 @@ void addSummary(const std::string& text, RunFiles& files)
     // The CSV files hold more of the last record and of the exchanges than the summary does.
     read->summary.final = files.records.empty() ? Record() : files.records.back();
     read->summary.exchanges = files.exchanges;
-    if (read->isOfOldRules && read->summary.score && !read->summary.final.groups.empty()) {
-        read->summary.score = attainableAccuracy(read->summary.final, files.scenario.evaluation.metric);
-    }
     if (read->summary.evaluatedWorker >= files.scenario.workers.count) {
         read->summary.evaluatedWorker.reset();
     }
@@ -229,17 +222,6 @@ void addSummary(const std::string& text, RunFiles& files)
     files.classNames = std::move(read->classNames);
     files.versions = std::move(read->versions);
     files.machine = std::move(read->machine);
-}
-
-/// For workers that trained alone, version 0.2.0 recorded the results of their averaged model, which nobody had.
-void replaceAverageOfUnrelatedModels(Record& record)
-{
-    const std::optional<double> own = attainableAccuracy(record, Metric::accuracy);
-    if (int(record.groups.size()) == record.metrics.workersAlive && record.metrics.testAccuracy != own) {
-        record.metrics.testAccuracy = own;
-        record.metrics.balancedAccuracy = attainableAccuracy(record, Metric::balancedAccuracy);
-        record.metrics.testLoss.reset();
-    }
 }
 
 }  // namespace
@@ -316,9 +298,6 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
-    if (trainsAlone(files.scenario)) {
-        std::ranges::for_each(files.records, replaceAverageOfUnrelatedModels);
-    }
     if (const auto summary = io::readSummaryText(folder)) {
         addSummary(*summary, files);
     }

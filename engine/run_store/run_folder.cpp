@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/run_folder.h"
 
-#include "core/checksum.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "run_store/csv_builder.h"
-#include "run_store/csv_reader.h"
 #include "run_store/diagnostics_csv.h"
 #include "run_store/run_log.h"
 #include "run_store/run_tables.h"
@@ -17,7 +15,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -27,16 +24,6 @@ namespace gossip::io {
 namespace {
 
 namespace fs = std::filesystem;
-
-/// Returns the mark at the end of the last complete line of a file.
-platform::FileMark markAfterLastLine(const std::string& path)
-{
-    std::error_code missing;
-    const std::uintmax_t size = fs::file_size(path, missing);
-    std::string text = platform::readFile(path, missing ? 0 : size).value_or("");
-    text.resize(text.rfind('\n') + 1);  // Without a line ending, npos + 1 is 0.
-    return {text.size(), checksum(text)};
-}
 
 /// Removes the temporary files of writes that were killed, which would otherwise pile up.
 void removeTemporaryFiles(const fs::path& folder)
@@ -84,8 +71,6 @@ struct RunFolder::Impl {
     std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, ledger;
     bool hasDiagnostics = false;  // True if the scenario records diagnostics.
     bool hasLedger = false;
-    /// The number of columns in each resumed file's header. A file of an older version keeps its columns.
-    std::map<std::string, std::size_t> resumedColumns;
     CsvBuilder csv;  // Reused to avoid an allocation per record.
     std::optional<Error> failure;
 
@@ -177,10 +162,9 @@ struct RunFolder::Impl {
     template <class Row>
     Result<void> appendLines(platform::AppendFile& target, const CsvTable<Row>& table, const std::vector<Row>& rows)
     {
-        const auto resumed = resumedColumns.find(table.fileName);
         csv.clear();
         for (const Row& row : rows) {
-            table.append(csv, row, resumed != resumedColumns.end() ? resumed->second : table.columns.size());
+            table.append(csv, row);
         }
         return rows.empty() ? Result<void>() : target.append(csv.text());
     }
@@ -246,18 +230,13 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
     Result<void> result;
     m_impl->configure(resolved);
     const auto files = m_impl->files();
-    while (marks.size() < files.size()) {
-        marks.push_back(markAfterLastLine(m_impl->file(files[marks.size()].name)));
-    }
+    marks.resize(files.size());  // The marks come from a checkpoint, which is untrusted.
     for (std::size_t i = 0; i < files.size() && result; ++i) {
         result = platform::AppendFile::verify(m_impl->file(files[i].name), marks[i]);
     }
     for (std::size_t i = 0; i < files.size() && result; ++i) {
         result =
             Impl::storeOpenedFile(platform::AppendFile::resume(m_impl->file(files[i].name), marks[i]), *files[i].file);
-        if (CsvReader reader(m_impl->file(files[i].name)); reader.next()) {
-            m_impl->resumedColumns[files[i].name] = reader.fields().size();
-        }
     }
     if (!result) {
         return result;

@@ -50,9 +50,7 @@ public:
     /// Flushes everything appended so far to disk, so that it survives a power failure.
     Result<void> sync();
     /// Truncates the CSV files at \p marks, removes the summary and the model files of the earlier run, and continues
-    /// appending from there. Fails without changing anything if a file does not match its mark. Surplus marks are
-    /// ignored. A file without a mark keeps all of its complete lines; checkpoints of version 0.2.0 have no mark for an
-    /// eighth file.
+    /// appending from there. Fails without changing anything if a file does not match its mark.
     Result<void> resume(Marks marks, const Scenario& resolved);
     /// Releases the lock after everything has been written, so that the run can be resumed elsewhere.
     void unlock();

@@ -74,8 +74,7 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"value_mean", &MetricsRow::valueMean},
                     {"validation_score", &MetricsRow::validationScore},
                     {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
-                    {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}},
-        .addedColumns = 5};
+                    {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}}};
     return table;
 }
 
@@ -96,8 +95,7 @@ const CsvTable<WorkerRow>& workersTable()
                                                        {"test_accuracy", &WorkerRow::testAccuracy},
                                                        {"probability", &WorkerRow::probability},
                                                        {"value", &WorkerRow::value},
-                                                       {"balanced_accuracy", &WorkerRow::balancedAccuracy}},
-                                           .addedColumns = 2};
+                                                       {"balanced_accuracy", &WorkerRow::balancedAccuracy}}};
     return table;
 }
 
@@ -119,8 +117,7 @@ const CsvTable<GroupRow>& groupsTable()
                                                       groupMembersColumn("workers"),
                                                       {"test_accuracy", &GroupRow::testAccuracy},
                                                       {"balanced_accuracy", &GroupRow::balancedAccuracy},
-                                                      {"validation_score", &GroupRow::validationScore}},
-                                          .addedColumns = 2};
+                                                      {"validation_score", &GroupRow::validationScore}}};
     return table;
 }
 

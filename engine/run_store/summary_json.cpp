@@ -27,7 +27,6 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
-#include <limits>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -153,11 +152,10 @@ Json evaluationJson(const std::optional<Evaluation>& evaluation)
                 {kBalancedAccuracyKey, evaluation->balancedAccuracy}};
 }
 
-/// Leaves the balanced accuracy at NaN if it is missing. readConfusionMatrix() completes the evaluation.
+/// readConfusionMatrix() completes the evaluation.
 void readEvaluation(const SortedJson& json, SummaryFile& file)
 {
     Evaluation evaluation;
-    evaluation.balancedAccuracy = std::numeric_limits<double>::quiet_NaN();
     readJsonValue(memberOrNull(json, kTestLossKey), evaluation.loss);
     readJsonValue(memberOrNull(json, kBalancedAccuracyKey), evaluation.balancedAccuracy);
     if (readJsonValue(memberOrNull(json, kTestAccuracyKey), evaluation.accuracy)) {
@@ -204,9 +202,6 @@ void readConfusionMatrix(const SortedJson& rows, SummaryFile& file)
     }
     summary.classes = classScores(confusion, file.classNames);
     summary.evaluation->confusion = std::move(confusion);
-    if (std::isnan(summary.evaluation->balancedAccuracy)) {  // Versions up to 0.2 did not write it.
-        summary.evaluation->balancedAccuracy = scoreOf(summary.evaluation->confusion, Metric::balancedAccuracy);
-    }
 }
 
 constexpr const char* kWarningIdKey = "id";
@@ -306,21 +301,6 @@ Json sumWeightsJson(const std::optional<WeightAccount>& account)
                 {"in_flight", account->inFlight},
                 {"given_up", account->givenUp},
                 {"vanished", account->vanished}};
-}
-
-/// Derives the score of a run of version 0.2.0 or earlier. If the workers had no common model, their mean accuracy is
-/// the only result that the summary has about models that existed.
-std::optional<double> legacyScore(const SortedJson& json, const Summary& summary)
-{
-    if (summary.outcome == RunState::failed || !summary.evaluation) {
-        return std::nullopt;
-    }
-    Metric metric = Metric::accuracy;
-    readJsonValue(memberOrNull(json, "target_metric"), metric);
-    if (!summary.final.averagedModelAttainable) {
-        return meanLocalScore(summary.final.metrics, metric);
-    }
-    return scoreOf(*summary.evaluation, metric);
 }
 
 /// The arguments of summaryJson().
@@ -463,10 +443,6 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
         if (key.read) {
             key.read(memberOrNull(json, key.name), file);
         }
-    }
-    file.isOfOldRules = !json.contains("score");
-    if (file.isOfOldRules) {
-        file.summary.score = legacyScore(json, file.summary);
     }
     // The states of a run in progress precede `finished` in the enum.
     return file.summary.outcome >= RunState::finished ? std::optional(std::move(file)) : std::nullopt;

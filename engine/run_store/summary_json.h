@@ -17,9 +17,8 @@ struct SummaryFile {
     std::optional<double> meanWaitedS;  ///< Time spent waiting for others, averaged over the workers.
     std::vector<std::string> classNames;
     std::optional<Inspection> inspection;
-    std::string versions;       ///< Versions of the program that did the run.
-    std::string machine;        ///< The computer that did the run.
-    bool isOfOldRules = false;  ///< True up to version 0.2.0, which counted no final averaging or upload.
+    std::string versions;  ///< Versions of the program that did the run.
+    std::string machine;   ///< The computer that did the run.
 };
 
 /// Returns the text of summary.json in a run directory, or nullopt if there is none. A file that is too large for

@@ -31,7 +31,7 @@ Json writeLayer(const LayerSpec& layer)
     for (const nn::LayerField& field : descriptor.fields) {
         std::visit([&](auto member) { json[field.key] = layer.*member; }, field.member);
     }
-    // The default is left out, so that earlier versions can still read what does not use the key.
+    // The default is left out to keep lists of layers short.
     if (descriptor.hasParameters && layer.init != Initialization::uniform) {
         json["init"] = initializationNames()[std::size_t(layer.init)];
     }

@@ -3494,10 +3494,6 @@
         <translation>学習率は未調整のため、調整すると順位が変わる可能性があります。</translation>
     </message>
     <message>
-        <source>No winner is named, because some of these runs come from an earlier version that did not count the final averaging or the upload.</source>
-        <translation>最終平均化やデータの送信を計上しない旧バージョンの実行を含むため、優劣は判定しません。</translation>
-    </message>
-    <message>
         <source>%1 gets no verdict: it failed to learn in %2 of %3 runs.</source>
         <translation>%1は%3回中%2回で学習できなかったため、判定の対象外です。</translation>
     </message>
@@ -3620,10 +3616,6 @@
     <message>
         <source>Every model was tested on the same %1 samples from all sites, which the study did not train on. “Local only” is the mean over the sites.</source>
         <translation>どのモデルも、今回の学習に使用していない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
-    </message>
-    <message>
-        <source>No winner is named: the settings differ in “%1”, so their results are not comparable.</source>
-        <translation>設定によって「%1」が異なり、同じ基準で比較できないため、優劣は判定しません。</translation>
     </message>
     <message>
         <source>%1 is the smallest value tried: a smaller one may be better.</source>
@@ -3836,10 +3828,6 @@
     <message>
         <source>%1 is not a Gossip Lab model. Only models exported by Gossip Lab can be used here, because they include their preprocessing.</source>
         <translation>%1はGossip Labのモデルではありません。使用できるのは、前処理の情報を含む、Gossip Labからエクスポートしたモデルのみです。</translation>
-    </message>
-    <message>
-        <source>%1 was modified or truncated, or was exported by version 0.2 or earlier. Export the model again.</source>
-        <translation>%1は変更または破損しているか、バージョン0.2以前でエクスポートされたものです。モデルをエクスポートし直してください。</translation>
     </message>
     <message>
         <source>The model %1 uses a feature that this version of Gossip Lab does not support (%2). Use the version that exported it.</source>
@@ -7308,6 +7296,10 @@
     <message>
         <source>The outputs of the initial weights were assumed to be in the order %1, but torchvision&apos;s ImageFolder sorts these names differently. If the accuracy at the start is low, reorder the rows of the last layer.</source>
         <translation>初期の重みの出力は%1の順と仮定しましたが、torchvisionのImageFolderではこれらの名前の並び順が異なります。学習開始時の正解率が低い場合は、最後の層の行を並べ替えてください。</translation>
+    </message>
+    <message>
+        <source>%1 was modified or truncated. Export the model again.</source>
+        <translation>%1は変更されたか、破損しています。モデルをエクスポートし直してください。</translation>
     </message>
 </context>
 <context>

@@ -38,7 +38,7 @@ inline void writeClusterResult(const ClusterResult& result, const std::string& f
     }
 }
 
-/// Writes a folder like that of an observer of a run on each site's own data, but without sites.json, as 0.2.0 did.
+/// Writes a folder like that of an observer of a run on each site's own data, but without sites.json.
 inline void writeObserverFolder(const std::string& folder)
 {
     const Scenario scenario = scenarioFrom(R"({"schema_version": 1, "name": "ours", "dataset": {"id": "stripes"},

@@ -134,7 +134,7 @@ void MemberList::merge(const MemberList& other)
         if (const auto entry = std::ranges::find(members, member.key, &Member::key); entry == members.end()) {
             members.push_back(member);
         } else if (!covers(*entry, member)) {
-            entry->revoked = true;  // It was revoked there, or version 0.2.0 has given this key to two members.
+            entry->revoked = true;  // It was revoked there, or the two entries contradict each other.
         }
     }
 }
@@ -178,7 +178,7 @@ try {
         return invalidMemberFileError(path);
     }
     file.list = *list;
-    file.keySignature = fromHex(json.value("key_signature", ""), crypto_sign_BYTES);
+    file.keySignature = fromHex(json.at("key_signature").get<std::string>(), crypto_sign_BYTES);
     return file.self() ? Result<MemberFile>(file) : invalidMemberFileError(path);
 } catch (const SortedJson::exception&) {
     return invalidMemberFileError(path);

@@ -64,7 +64,7 @@ struct MemberFile {
     std::string secret;    ///< Secret CURVE key.
     std::string ownerKey;  ///< The owner's public key, which verifies member lists.
     MemberList list;
-    /// The owner's signature of this member's public key; see makeIntroduction(). Empty in files of version 0.2.0.
+    /// The owner's signature of this member's public key; see makeIntroduction().
     std::string keySignature = {};
 
     static Result<MemberFile> read(const std::string& path);

@@ -58,7 +58,7 @@ Result<void> saveMemberList(const MemberList& list, const Signer& owner, const s
     return transport::updateMemberFile(ownerMemberFile(folder), owner.verifier(), list);
 }
 
-/// Calls \p change with all that the owner's folder knows. In version 0.2.0, only owner.member received newer lists.
+/// Calls \p change with all that the owner's folder knows. Either of its two lists may be damaged or behind.
 Result<void> editMemberList(const std::string& folder,
                             const std::function<Result<void>(const Signer&, MemberList&)>& change)
 {

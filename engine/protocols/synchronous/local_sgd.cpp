@@ -68,15 +68,6 @@ void AllReduceSgd::onStateReplaced(NodeContext&)
 
 void AllReduceSgd::serialize(Archive& archive)
 {
-    // Checkpoints of version 0.2.0 lack the models and begin with the phase, which never has this value.
-    constexpr std::uint32_t kHasModels = 0xFFFF'FFFF;
-    std::uint32_t first = kHasModels;
-    archive(first);
-    if (first != kHasModels) {
-        m_phase = first;
-        archive(m_ring);
-        return;
-    }
     archive.parameters(m_latest);
     archive.parameters(m_previous);
     LocalSgd::serialize(archive);

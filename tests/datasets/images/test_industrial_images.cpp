@@ -528,7 +528,7 @@ void TestIndustrialImages::aBrighterClassIsNotCalledSharper()
     QVERIFY(warningOf(aligned, "Brightness alone").startsWith("serious"));
 }
 
-/// Such models come from version 0.2.0 or from several PCs.
+/// Such models come from several PCs.
 void TestIndustrialImages::modelsWithoutPixelTypesFlagByTheirRange()
 {
     const auto stored = [](const std::string& range) {

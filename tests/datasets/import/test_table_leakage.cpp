@@ -323,7 +323,7 @@ void TestTableLeakage::aFrozenTestSetSurvivesNewRows()
 {
     const RowText row = [&](int i) { return m_walk[i] + shortPeriods(i); };
     const auto random = inspect("a,b,c,result", 300, row, {"dataset.split.kind=random"});
-    m_scenario.dataset.split.kind = SplitKind::given;  // Version 0.2.0 drew at random by default.
+    m_scenario.dataset.split.kind = SplitKind::given;
     QVERIFY(freezeTestSet(m_scenario.dataset, *random->data));
     const auto first = inspect("a,b,c,result", 300, row);
     QVERIFY(holds(first, Split::test, [](int i) { return i >= 240; }));

@@ -511,15 +511,6 @@ void TestUserImport::aLaterValidationShareKeepsTheFrozenTestSet()
     QVERIFY(later->validation.count() > 0);
     QVERIFY(std::ranges::includes(namesOf(later->test), namesOf(first->test)));
     QCOMPARE(later->test.names, (*load(scenario().dataset))->test.names);
-
-    // Version 0.2.0 stored the share in the file.
-    const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
-    QFile file(kept.filePath(kept.entryList(QDir::Files).first()));
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    QByteArray text = file.readAll();
-    QVERIFY(text.contains(",0.2,0.0,") && file.remove());
-    idxfiles::write(kept, QStringLiteral("old.json"), text.replace(",0.2,0.0,", ",0.2,0.15,"));
-    QCOMPARE(loadFrozenTestSet(validated).tested.size(), first->test.count());
 }
 
 void TestUserImport::aTinyDatasetHasNoValidationSet()

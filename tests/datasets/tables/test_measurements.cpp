@@ -283,10 +283,6 @@ private Q_SLOTS:
             "ohm,temp\nOVER,20\n65 Ω,20\n#DIV/0!,20\n65,20\n9.9E+37,20\n-9999,20\n65\n6,5,20\n,20\n>64,20\n650,20\n";
         QCOMPARE(outcomesOf(data, csv), std::string("EEE.EEEEWWW"));
         QCOMPARE(outcomesOf(data, "ohm,temp\n65 %,20\n"), std::string("E"));
-        // Version 0.2.0 stored no units, and ignored a percent sign.
-        data.preprocessing =
-            R"({"kind":"table","columns":[{"name":"ohm","place":0,"usual":56},{"name":"temp","place":1,"usual":20}]})";
-        QCOMPARE(outcomesOf(data, csv + "65 %,20\n"), std::string("EEE.EEEEWWW."));
     }
 
     void predictionUsesTheTrainedConventions()

@@ -78,9 +78,8 @@ private Q_SLOTS:
     void inconclusiveResultsAreReported();
     void aKeyWithoutEffectHasNoWinner();
     void aProtocolsOwnLearningRateIsShown();
-    void runsOfAnEarlierVersionHaveNoWinner();
     void settingsAreChosenOnTheValidationSet();
-    void otherDataOrTargetsHaveNoWinner();
+    void settingsOnOtherDataHaveNoWinner();
     void withoutAccuraciesTheClosestWorkersAreBest();
     void aBestValueAtTheEdgeOfTheRangeIsReported();
     void limitsLeaveOutWhatExceedsThem();
@@ -427,16 +426,6 @@ void TestSweep::aProtocolsOwnLearningRateIsShown()
     hasSentence(texts, "easgd ran with training.learning_rate=0.02.");
 }
 
-void TestSweep::runsOfAnEarlierVersionHaveNoWinner()
-{
-    const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
-    auto rows = withThreeSeeds({rowOf(0, 50, 1, 0.9), rowOf(1, 5, 1, 0.9), rowOf(2, 90, 1, 0.9)});
-    QVERIFY(bestSetting(plan, sweepSettings(plan, rows)));
-    rows.front().isOfOldRules = true;
-    QVERIFY(!bestSetting(plan, sweepSettings(plan, rows)));
-    QVERIFY(mentions(sentences(plan, rows), "an earlier version"));
-}
-
 void TestSweep::settingsAreChosenOnTheValidationSet()
 {
     const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys, smallWithoutTarget());
@@ -451,15 +440,9 @@ void TestSweep::settingsAreChosenOnTheValidationSet()
     QVERIFY(!mentions(sentences(plan, rows), "optimistic"));
 }
 
-void TestSweep::otherDataOrTargetsHaveNoWinner()
+void TestSweep::settingsOnOtherDataHaveNoWinner()
 {
     std::vector<TrialResult> settings{rowOf(0, 1, 1, 0.9), rowOf(1, 9, 1, 0.8)};
-    // Only a folder of version 0.2.0 can hold such a sweep.
-    const std::string old = smallSweep(R"("seeds": [1, 2, 3], "keys": {"evaluation.goal": [0.3, 0.8]})");
-    const ExperimentPlan goals =
-        *sweep::planSweep(*sweep::readSpecification(old, "/nowhere", {}), sweep::SweepRules::version020);
-    QVERIFY(!bestSetting(goals, sweepSettings(goals, withThreeSeeds(settings))));
-    QVERIFY(sentences(goals, withThreeSeeds(settings))[0].ends_with("so their results are not comparable."));
     settings[1].data = "other";
     const ExperimentPlan plan = threeSeedPlan(kProbabilityKeys);
     QVERIFY(!bestSetting(plan, sweepSettings(plan, withThreeSeeds(settings))));
@@ -526,7 +509,6 @@ void TestSweep::theParetoFrontHasTheUndominatedSettings()
 
 void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
 {
-    // The second specification is what sweep.json of version 0.2.0 contains by default.
     for (const std::string goal : {"", R"(, "goal": {"best": "time_to_target"})"}) {
         const ExperimentPlan plan =
             threeSeedPlan(R"("keys": {"training.batch": [4, 8, 16]})" + goal, smallWithoutTarget());

@@ -289,7 +289,7 @@ void TestModelFile::aTablesDescriptionListsItsColumns()
     model.mean = model.deviation = {1.0F, 1.0F, 1.0F, 1.0F};
     model.preprocessing = R"({"kind": "table",
         "text": {"encoding": "CP932", "separator": "tab", "decimal": ",", "header": "no"},
-        "columns": [{"name": "Torque", "place": 6, "usual": 40.1},
+        "columns": [{"name": "Torque", "place": 6, "units": {"%": 1.0}, "usual": 40.1},
                     {"name": "Type", "place": 2, "categories": ["H", "L"], "others": true, "usual": 1.0}]})";
     QVERIFY(bool(io::writeModel(model, file())));
     nlohmann::json json = description();

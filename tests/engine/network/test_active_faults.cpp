@@ -376,24 +376,6 @@ private Q_SLOTS:
         }
     }
 
-    void legacyEventsAreReplayed()
-    {
-        ActiveFaults read(eightWorkers(), false);
-        const auto take = [&](double timeS, const char* kind, const char* subject, const char* detail) {
-            read.replay(parseEvent(timeS, kind, subject, detail));
-        };
-        take(1.0, "slow", "0 2", "factor=4;for_s=1.5");
-        take(1.2, "partition", "network", "group=0 1;group=2 3;for_s=1");
-        take(1.4, "crash", "3", "for_s=1");
-        QVERIFY(read.slowFactor(2) == 4.0);
-        QVERIFY(read.isPartitionedBetween(1, 2));
-        QVERIFY(read.isDown(3));
-        take(2.2, "heal", "network", "");
-        take(2.4, "rejoin", "3", "");
-        take(2.5, "slow-end", "0 2", "");
-        QVERIFY(read.active().empty());
-    }
-
     void invalidEventsAreIgnored()
     {
         ActiveFaults read(eightWorkers(), false);

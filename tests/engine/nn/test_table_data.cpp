@@ -205,11 +205,6 @@ void TestTableData::ambiguousRowsUseTheTrainingFormat()
     }
     const Dataset learnt = trainingSetFromTable(csv);
     QCOMPARE(valuesOf(learnt, "x;side\n1.234;\x95\x5C\n"), (std::vector<float>{1234.0F, 1, 0}));
-    // Older models do not record the format of their table.
-    Dataset older = learnt;
-    const std::size_t text = older.preprocessing.find("\"text\"");
-    older.preprocessing.erase(text, older.preprocessing.find("\"columns\"") - text);
-    QCOMPARE(valuesOf(older, "x;side\n1.234;\x95\x5C\n"), (std::vector<float>{1.234F, 0, 0}));
 
     const Dataset nameless = trainingSetFromTable("u,v,a\nu,w,b\nt,w,a\nt,v,b\nu,v,a\nt,v,b\n");
     QCOMPARE(valuesOf(nameless, "t,v\n"), (std::vector<float>{1, 0, 1, 0}));
@@ -231,16 +226,15 @@ void TestTableData::hostilePreprocessingIsRefused_data()
     QTest::addColumn<std::string>("json");
     QTest::newRow("nothing") << std::string();
     QTest::newRow("a picture's") << std::string(R"({"kind": "pictures", "height": 48})");
-    QTest::newRow("no columns") << std::string(R"({"kind": "table", "columns": []})");
-    QTest::newRow("no list") << std::string(R"({"kind": "table", "columns": 3})");
-    QTest::newRow("a text for a number") << std::string(
-        R"({"kind": "table", "columns": [{"name": "x", "place": 0, "usual": "a"}]})");
-    QTest::newRow("an impossible place") << std::string(
-        R"({"kind": "table", "columns": [{"name": "x", "place": 99999, "usual": 0}]})");
-    QTest::newRow("a place that no integer holds")
-        << std::string(R"({"kind": "table", "columns": [{"name": "x", "place": 8e37, "usual": 0}]})");
-    QTest::newRow("a category that is none") << std::string(
-        R"({"kind": "table", "columns": [{"name": "x", "place": 0, "categories": ["a"], "others": false, "usual": 7}]})");
+    const std::string table = R"({"kind": "table",
+        "text": {"encoding": "UTF-8", "separator": ",", "decimal": ".", "header": "yes"}, "columns": )";
+    QTest::newRow("no columns") << table + "[]}";
+    QTest::newRow("no list") << table + "3}";
+    QTest::newRow("a text for a number") << table + R"([{"name": "x", "place": 0, "usual": "a"}]})";
+    QTest::newRow("an impossible place") << table + R"([{"name": "x", "place": 99999, "usual": 0}]})";
+    QTest::newRow("a place that no integer holds") << table + R"([{"name": "x", "place": 8e37, "usual": 0}]})";
+    QTest::newRow("a category that is none")
+        << table + R"([{"name": "x", "place": 0, "categories": ["a"], "others": false, "usual": 7}]})";
     QTest::newRow("deep") << std::string(100'000, '[');
 }
 

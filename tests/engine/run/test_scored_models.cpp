@@ -124,7 +124,6 @@ private Q_SLOTS:
     void theConfusionMatrixIsThatOfTheScore();
     void theFinalAveragingTakesTheFasterWay();
     void centralizedTrainingPaysForTheUpload();
-    void oldSummariesGetAScore();
     void damagedPredictionsAreRefused();
     void allReduceReplicasAreIdentical();
     void allReduceShowsRealDivergence();
@@ -253,20 +252,6 @@ void TestScoredModels::centralizedTrainingPaysForTheUpload()
     Dataset fromFiles = *brightDefects();
     fromFiles.sourceBytes = 12345;
     QCOMPARE(dataUpload({}, fromFiles).bytes, std::uint64_t{12345});
-}
-
-void TestScoredModels::oldSummariesGetAScore()
-{
-    const auto scoreWith = [](const std::string& keys) {
-        return io::parseSummary(R"({"outcome": "finished", "final": {"worker_accuracy_mean": 0.25},
-            "evaluation": {"test_accuracy": 0.75}, "class_names": ["a", "b"], "confusion_matrix": [[3, 0], [1, 0]])" +
-                                keys + "}")
-            ->summary.score;
-    };
-    QCOMPARE(scoreWith(""), std::optional(0.75));
-    QCOMPARE(scoreWith(R"(, "target_metric": "balanced_accuracy")"), std::optional(0.5));
-    QCOMPARE(scoreWith(R"(, "mean_model_could_exist": false)"), std::optional(0.25));
-    QVERIFY(!scoreWith(R"(, "score": null)"));
 }
 
 void TestScoredModels::damagedPredictionsAreRefused()

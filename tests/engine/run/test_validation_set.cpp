@@ -121,8 +121,6 @@ void TestValidationSet::withoutAValidationSetThereIsNoBestModel()
     QVERIFY(run->wait().timeToTargetS);
     QVERIFY(contentOf(path("run/best.onnx")).isEmpty());
 
-    // Version 0.2.0 left a best.onnx that was chosen on the test set.
-    QVERIFY(QFile::copy(QString::fromStdString(path("run/model.onnx")), QString::fromStdString(path("run/best.onnx"))));
     const ModelChoice best{ModelChoice::kBest};
     QVERIFY(modelFileIn(path("run"), best).empty());
     for (const Error& refusal : {run->exportModel(path("best.onnx"), best).error(),

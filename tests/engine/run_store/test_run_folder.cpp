@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/file_marks.h"
 #include "run_store/run_folder.h"
 #include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
@@ -25,18 +24,6 @@ using io::RunFolder;
 using Json = nlohmann::json;
 
 namespace {
-
-/// File marks followed by another value, as in a checkpoint.
-struct MarksThenNumber {
-    io::RunFolder::Marks marks;
-    double number = 0.0;
-
-    void serialize(Archive& archive)
-    {
-        serializeFileMarks(archive, marks);
-        archive(number);
-    }
-};
 
 /// An independent RFC 4180 parser, which also handles quoted line breaks.
 QList<QStringList> readCsv(const QByteArray& bytes)
@@ -122,9 +109,8 @@ private Q_SLOTS:
     void firstFailureIsReturnedByEveryLaterCall();
     void aRemovedFileIsAFailure();
     void killedWriterLeavesWholeLinesButForTheLast();
-    void tablesReadWhatTheyWriteAndOlderLines();
-    void aRunWithEveryFileResumes();
-    void sevenMarksOfAnOldCheckpointAreRead();
+    void tablesReadWhatTheyWrite();
+    void resumingTruncatesTheLedger();
     void summaryReadsBack();
     void summaryHoldsEveryMetricUnderItsName();
     void summaryOfADivergedRunIsStillJson();
@@ -355,7 +341,7 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
     QVERIFY2(rows > 1000, "hardly anything was written: the test proved nothing");
 }
 
-void TestRunFolder::tablesReadWhatTheyWriteAndOlderLines()
+void TestRunFolder::tablesReadWhatTheyWrite()
 {
     const auto& table = io::groupsTable();
     std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125", "0.75"};
@@ -365,19 +351,16 @@ void TestRunFolder::tablesReadWhatTheyWriteAndOlderLines()
                                              "0.5,north,0 12,0.25,0.125,0.75\n"));
     fields.emplace_back("1");
     QVERIFY(!table.parse(fields));
-    fields.resize(4);
-    QVERIFY(table.parse(fields));
-    QVERIFY(!table.parse(fields)->balancedAccuracy);
-    fields.resize(3);
+    fields.resize(5);
     QVERIFY(!table.parse(fields));
-    QVERIFY(!table.parse({"nan", "north", "0", "0.25"}));
-    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25"}));
-    QVERIFY(table.isHeader({"time_s", "group", "workers", "test_accuracy"}));
-    QVERIFY(!table.isHeader({"time_s", "group", "workers"}));
-    QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy"}));
+    QVERIFY(!table.parse({"nan", "north", "0", "0.25", "", ""}));
+    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25", "", ""}));
+    QVERIFY(table.isHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy", "validation_score"}));
+    QVERIFY(!table.isHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy"}));
+    QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy", "test_accuracy", "validation_score"}));
 }
 
-void TestRunFolder::aRunWithEveryFileResumes()
+void TestRunFolder::resumingTruncatesTheLedger()
 {
     Scenario scenario;
     scenario.clock = Clock::distributed;
@@ -389,48 +372,13 @@ void TestRunFolder::aRunWithEveryFileResumes()
     QVERIFY(folder);
     QVERIFY((*folder)->append(record));
     const QByteArray ledger = content("ledger.csv");
-    const std::string state = toBytes(MarksThenNumber{(*folder)->marks(), 2.5});
+    const RunFolder::Marks marks = (*folder)->marks();
     QVERIFY((*folder)->append(record));
     folder->reset();
 
-    const auto loaded = fromBytes<MarksThenNumber>(state);
-    QVERIFY(loaded);
-    QCOMPARE(loaded->number, 2.5);
-    const RunFolder::Marks& marks = loaded->marks;
-    QCOMPARE(marks.size(), std::size_t(7));
-    const auto resume = [&](const RunFolder::Marks& from) {
-        const auto reopened = RunFolder::reopen(path, LogLevel::off);
-        return reopened && (*reopened)->resume(from, scenario);
-    };
-    QVERIFY(resume(marks));
+    const auto reopened = RunFolder::reopen(path, LogLevel::off);
+    QVERIFY(reopened && (*reopened)->resume(marks, scenario));
     QCOMPARE(content("ledger.csv"), ledger);
-
-    // An old checkpoint has no mark for the ledger, which then loses only a torn last line.
-    QFile torn(file("ledger.csv"));
-    QVERIFY(torn.open(QIODevice::Append));
-    torn.write("0.2,1");
-    torn.close();
-    QVERIFY(resume({marks.begin(), marks.end() - 1}));
-    QCOMPARE(content("ledger.csv"), ledger);
-}
-
-void TestRunFolder::sevenMarksOfAnOldCheckpointAreRead()
-{
-    Archive old = Archive::forSaving();
-    for (int i = 0; i < 7; ++i) {
-        std::uint64_t size = i == 0 ? 10 : 0;
-        std::uint32_t checksum = i == 0 ? 20 : 0;
-        old(size, checksum);
-    }
-    double number = 2.5;
-    old(number);
-    const std::string state = old.finish();
-    QCOMPARE(toBytes(MarksThenNumber{{platform::FileMark{10, 20}}, number}), state);
-
-    const auto loaded = fromBytes<MarksThenNumber>(state);
-    QVERIFY(loaded);
-    QCOMPARE(loaded->marks.size(), std::size_t(7));
-    QCOMPARE(loaded->number, number);
 }
 
 void TestRunFolder::summaryReadsBack()

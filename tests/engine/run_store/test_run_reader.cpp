@@ -81,7 +81,7 @@ class TestRunReader : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void whatAWatcherGotIsReadBack();
-    void foldersOfEarlierVersionsAreRead();
+    void aFolderWithOtherColumnsIsRefused();
     void theServerHasOneName();
     void faultsAreParsedBackFromEvents();
     void aTornLastLineIsLeftOut();
@@ -144,30 +144,13 @@ void TestRunReader::whatAWatcherGotIsReadBack()
     QCOMPARE(toEffectiveJson(read->scenario), contentOf(observedRun.folder + "/scenario.json").toStdString());
 }
 
-void TestRunReader::foldersOfEarlierVersionsAreRead()
+void TestRunReader::aFolderWithOtherColumnsIsRefused()
 {
     const ObservedRun observedRun(scenarioWithFaults());
-    for (const auto& [name, columns] :
-         {std::pair("metrics.csv", 5), std::pair("workers.csv", 2), std::pair("groups.csv", 2)}) {
-        QList<QByteArray> lines = contentOf(observedRun.folder + "/" + name).split('\n');
-        for (QByteArray& line : lines) {
-            for (int column = 0; column < columns; ++column) {  // Earlier versions lacked the last columns.
-                line.truncate(std::max(qsizetype(0), line.lastIndexOf(',')));
-            }
-        }
-        observedRun.write(name, lines.join('\n'));
-    }
-    QByteArray summary = contentOf(observedRun.folder + "/summary.json");
-    observedRun.write("summary.json", summary.replace("\"balanced_accuracy\"", "\"unknown\""));
+    QByteArray metrics = contentOf(observedRun.folder + "/metrics.csv");
+    observedRun.write("metrics.csv", metrics.replace(",worker_balanced_accuracy_mean\n", "\n"));
     const auto read = readRunFolder(observedRun.folder);
-    QVERIFY(bool(read));
-    QVERIFY(read->readWarnings.empty());
-    QCOMPARE(read->records.size(), observedRun.records.size());
-    QVERIFY(read->records.back().metrics.testAccuracy);
-    QVERIFY(!read->records.back().metrics.balancedAccuracy);
-    QVERIFY(std::any_of(read->records.begin(), read->records.end(), [](const Record& r) { return !r.groups.empty(); }));
-    const double expected = observedRun.summary.evaluation->balancedAccuracy;  // The reader recomputes it.
-    QVERIFY(std::abs(read->summary->evaluation->balancedAccuracy - expected) < 1e-12);
+    QVERIFY(!read && read.error().str().find("has no valid metrics.csv") != std::string::npos);
 }
 
 void TestRunReader::theServerHasOneName()
@@ -187,8 +170,6 @@ void TestRunReader::theServerHasOneName()
     const QByteArray written = contentOf(observedRun.folder + "/exchanges.csv");
     QVERIFY2(written.contains("\n0,server,"), written.constData());
     QVERIFY2(written.contains("\nserver,1,"), written.constData());
-    QCOMPARE(pairsOf(), expected);
-    observedRun.write("exchanges.csv", QByteArray(written).replace("server", "2"));  // Earlier versions wrote a number.
     QCOMPARE(pairsOf(), expected);
 }
 

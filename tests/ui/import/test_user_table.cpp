@@ -172,7 +172,9 @@ void TestUserTable::rowsOfATableShowTheirValues()
     auto data = std::make_shared<gossip::Dataset>();
     data->classNames = {"0", "1"};
     data->shape = {4, 1, 1};
-    data->preprocessing = R"({"kind": "table", "columns": [{"name": "Torque", "place": 6, "usual": 40.1},
+    data->preprocessing = R"({"kind": "table",
+        "text": {"encoding": "UTF-8", "separator": ",", "decimal": ".", "header": "yes"},
+        "columns": [{"name": "Torque", "place": 6, "usual": 40.1},
         {"name": "Type", "place": 2, "categories": ["H", "L", "M"], "others": false, "usual": 1}]})";
     data->test.labels = {0, 0};
     data->test.names = {"row 5", "row 17"};

@@ -72,7 +72,7 @@ private Q_SLOTS:
         page->findChild<PredictionPanel*>()->predictFiles({QString::fromStdString(image)});
         QTRY_VERIFY_WITH_TIMEOUT(label("tryPartialModel")->text().contains(u"nagoya"), kWaitMs);
 
-        // A folder of version 0.2.0 has no result per site, but its metrics are one PC's all the same.
+        // A folder without sites.json has no result per site, but its metrics are one PC's all the same.
         std::filesystem::remove(folder + "/sites.json");
         openFolder();
         QVERIFY(!view->isVisible());

@@ -422,6 +422,7 @@ void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
     files.events = {gossip::fake::eventOf(0.5, slider), gossip::fake::eventOf(2.5, timed),
                     gossip::fake::eventOf(4.5, gossip::fake::faultOf(gossip::FaultKind::network))};
     files.events.back().phase = gossip::Event::Phase::ends;
+    files.events.back().id = 2;
     RunReplay replay(files, gossip::RunState::finished);
     gossip::RunUpdate update;
     std::vector<std::pair<double, double>> seen;

@@ -14,7 +14,6 @@ namespace gossip::ui {
 
 namespace {
 
-// The first six keys are those of version 0.2.0, so that the prices entered there still apply.
 constexpr auto kCurrencySetting = "prices/currency";
 constexpr auto kMachineHourSetting = "prices/machine hour";
 constexpr auto kGigabyteSetting = "prices/gigabyte";

@@ -40,9 +40,8 @@ struct ArmResult {
     int runs = 0;                               ///< Number of its runs that have ended.
     int reached = 0;  ///< Number of runs that reached the target accuracy. The metrics to the target cover only these.
     int diverged = 0;
-    int notLearned = 0;       ///< Number of runs with RunWarning::notLearned.
-    int silent = 0;           ///< Number of runs in which a protocol that should communicate sent no message.
-    bool hasOldRuns = false;  ///< See TrialResult::isOfOldRules.
+    int notLearned = 0;  ///< Number of runs with RunWarning::notLearned.
+    int silent = 0;      ///< Number of runs in which a protocol that should communicate sent no message.
     std::map<std::string, TargetMisses> misses;  ///< By Summary::stoppedBy.
     std::optional<SeedStats> timeToTargetS;
     std::optional<SeedStats> bytesToTarget;

@@ -100,9 +100,6 @@ private:
 /// Returns the kind of experiment that wrote \p folder, or nullopt if it is not an experiment's folder.
 std::optional<ExperimentKind> experimentKindOf(const std::string& folder);
 
-/// Returns the name of the file with the plan: experiment.json, or sweep.json in a sweep folder of version 0.2.0.
-std::string planFileName(const std::string& folder);
-
 /// Returns the folder of one run inside the experiment's \p folder.
 std::string trialFolder(const std::string& folder, const Trial& run);
 

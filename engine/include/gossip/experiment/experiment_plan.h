@@ -69,8 +69,6 @@ struct ExperimentPlan {
     Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     /// Number of runs that equal another run because their protocol ignores the keys that differ.
     std::size_t duplicateRuns = 0;
-    /// If true, a protocol with a larger batch gets proportionally fewer of `stop.steps`. False for folders of 0.2.0.
-    bool equalizesSamples = true;
     std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
 };
 

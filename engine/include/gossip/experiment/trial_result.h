@@ -69,9 +69,8 @@ struct TrialResult {
     std::string stoppedBy;                  ///< Summary::stoppedBy
     std::optional<double> validationScore;  ///< Summary::validationScore
     bool hasNotLearned = false;             ///< RunWarning::notLearned
-    bool isOfOldRules = false;  ///< True if version 0.2.0 did the run, and counted no Summary::extraTransfer.
-    std::string data;           ///< Summary::data
-    std::string busiestNode;    ///< The node that handled the most bytes: a worker's index or "server".
+    std::string data;                       ///< Summary::data
+    std::string busiestNode;                ///< The node that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestNodeBytes;
     /// The node whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
     std::string bottleneckNode;

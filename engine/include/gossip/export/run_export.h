@@ -42,8 +42,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
 /// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);
 
-/// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set. A best.onnx
-/// of version 0.2.0 is thus refused, because it was chosen on the test set.
+/// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
 Result<void> checkModelChoice(const std::string& folder, ModelChoice model);
 
 /// Returns the path of the file in a run directory that holds \p model. Returns an empty string if the model exists

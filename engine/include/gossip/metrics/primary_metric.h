@@ -18,8 +18,7 @@ const char* metricName(Metric metric);
 /// Like metricName(), for the start of a heading.
 const char* metricTitle(Metric metric);
 
-/// These return the score of one model. The result is unset if the row has no evaluation, or if an earlier version
-/// wrote it without this metric.
+/// These return the score of one model. The result is unset if the row has no evaluation.
 double scoreOf(const Evaluation& evaluation, Metric metric);
 std::optional<double> scoreOf(const MetricsRow& row, Metric metric);
 std::optional<double> scoreOf(const WorkerRow& row, Metric metric);

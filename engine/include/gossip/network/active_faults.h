@@ -153,7 +153,6 @@ private:
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Fault& fault) const;
     [[nodiscard]] bool stemsFrom(const FaultInstance& instance, const std::vector<std::uint64_t>& ids) const;
-    [[nodiscard]] std::vector<std::uint64_t> findTimedMatch(const Fault& fault) const;
     void begin(const Fault& fault, double nowS, Change& change);
     void endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change);
     template <class Which>
