@@ -27,19 +27,9 @@ constexpr std::size_t kMaxBatchActivations = 500'000'000;  // Floats per pass (2
 
 using Layers = std::vector<std::unique_ptr<Layer>>;
 
-/// Winograd's algorithm for 3 × 3 filters rounds differently. Networks that version 0.2.0 could train, none of which
-/// has one of these layers, must keep their results to the bit.
-bool allowsWinograd3x3(const LayerSpec& layer)
-{
-    return layer.kind == LayerKind::globalAveragePool || layer.kind == LayerKind::globalMaxPool ||
-           layer.kind == LayerKind::globalAverageMaxPool || layer.kind == LayerKind::groupNorm ||
-           layer.kind == LayerKind::residual;
-}
-
 /// What all layers of a network share.
 struct LayerSetting {
     bool usesFusedConvolutions;
-    bool allowsWinograd3x3;
     ParameterTable& table;
     std::shared_ptr<DropoutCounter> dropoutCounter = std::make_shared<DropoutCounter>();
 };
@@ -122,7 +112,6 @@ private:
             parts.pooling = m_specs[i];
         }
         parts.out = m_shapes[i].out;
-        parts.allowsWinograd3x3 = m_setting.allowsWinograd3x3;
         m_layers.push_back(std::make_unique<FusedConvolution>(nameAt(first), parts, m_setting.table));
     }
 
@@ -274,8 +263,7 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         impl->options = options;
         impl->classes = int(shapes->back().out.size());
         ParameterTable table;
-        const LayerSetting setting{FusedConvolution::isSupported(),
-                                   std::ranges::any_of(options.layers, allowsWinograd3x3), table};
+        const LayerSetting setting{FusedConvolution::isSupported(), table};
         const Layers layers = LayerFactory(options.layers, *shapes, setting).make();
         impl->training = trainingProgram(*impl, layers);
         impl->inference = inferenceProgram(*impl, layers);

@@ -155,7 +155,6 @@ ConvolutionSizes transposedSizes(const ConvolutionSizes& s)
     parts.convolution = {.kind = LayerKind::convolution, .kernel = s.kernel, .padding = s.kernel - 1 - s.padding};
     parts.shape.in = {s.convOut.channels, s.convOut.height, s.convOut.width};
     parts.shape.out = parts.out = {s.in.channels, s.in.height, s.in.width};
-    parts.allowsWinograd3x3 = s.allowsWinograd3x3;
     return {parts, s.images, false};
 }
 

@@ -114,8 +114,7 @@ bool isWinogradFaster(const ConvolutionSizes& s)
     const auto filters = std::size_t(s.convOut.channels);
     const std::size_t tiles = std::size_t(s.convOut.pixels()) / (winograd::kOutputSide * winograd::kOutputSide);
     const std::size_t inputSide = winograd::kOutputSide + std::size_t(s.kernel) - 1;
-    return (s.kernel == 5 || (s.kernel == 3 && s.allowsWinograd3x3)) && s.stride == 1 &&
-           channels % s.convOut.kernels.lanes == 0 &&
+    return (s.kernel == 5 || s.kernel == 3) && s.stride == 1 && channels % s.convOut.kernels.lanes == 0 &&
            std::min(s.convOut.height, s.convOut.width) >= int(winograd::kOutputSide) &&
            inputSide * inputSide * (channels * filters + tiles * (channels + filters)) <= kMaxScratchFloats;
 }

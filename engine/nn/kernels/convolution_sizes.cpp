@@ -48,7 +48,6 @@ ConvolutionSizes::ConvolutionSizes(const FusedConvolution::FusedLayers& parts, i
       padding(parts.convolution.padding),
       relu(parts.relu),
       isPlain(plain),
-      allowsWinograd3x3(parts.allowsWinograd3x3),
       in(parts.shape.in),
       paddedIn({in.channels, in.height + 2 * padding, in.width + 2 * padding}),
       convOut(parts.shape.out),

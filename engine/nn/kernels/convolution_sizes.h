@@ -90,7 +90,6 @@ struct ConvolutionSizes {
     int images, kernel, stride, padding;
     bool relu;
     bool isPlain;
-    bool allowsWinograd3x3;
     FeatureMapLayout in;
     FeatureMapLayout paddedIn;  ///< The input including its padding.
     FeatureMapLayout convOut;   ///< The convolution output, before pooling.

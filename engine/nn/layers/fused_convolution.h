@@ -20,8 +20,7 @@ public:
         bool isFirst = false;  ///< True if no earlier layer has parameters, so that no input gradient is needed.
         bool relu = false;
         std::optional<LayerSpec> pooling;
-        ImageShape out;                  ///< Output shape after all fused layers.
-        bool allowsWinograd3x3 = false;  ///< Whether Winograd's algorithm may also be used for 3 × 3 filters.
+        ImageShape out;  ///< Output shape after all fused layers.
     };
 
     static bool isSupported() { return activeSimdLevel() != SimdLevel::baseline; }
