@@ -259,9 +259,8 @@ bool clearForNewRun(const std::string& folder)
     if (!wasKilled || !lock || (earlier && earlier->checkpointEveryS == 0.0)) {
         return false;
     }
-    const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",     "workers.csv",
-                                        "events.csv",    "groups.csv", "instruments.csv", "layers.csv",
-                                        "timeline.csv",  "checkpoint"};
+    const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",       "metrics.csv", "workers.csv", "events.csv",
+                                        "groups.csv",    "instruments.csv", "layers.csv",  "checkpoint"};
     std::vector<fs::path> leftovers;
     for (fs::recursive_directory_iterator entry(folder, failure), end; entry != end; entry.increment(failure)) {
         const fs::path& path = entry->path();
