@@ -46,7 +46,7 @@ bool OngoingWork::confirmEnd(const QString& acceptText) const
     }
     for (const ExperimentController* experiment : m_workspace->activeExperiments()) {
         using Phase = ExperimentController::Phase;
-        if (experiment->phase() == Phase::running || experiment->phase() == Phase::paused) {
+        if (experiment->phase() == Phase::running) {
             return ask(tr("A study or comparison is running. Stop it? You can resume it later."), experiment->folder(),
                        acceptText);
         }

@@ -294,28 +294,12 @@ void ExperimentController::open(const QString& folder)
     });
 }
 
-void ExperimentController::pause()
-{
-    if (m_impl->phase == Phase::running) {
-        m_impl->experiment->pause();
-        m_impl->setPhase(Phase::paused);
-    }
-}
-
-void ExperimentController::resume()
-{
-    if (m_impl->phase == Phase::paused) {
-        m_impl->experiment->resume();
-        m_impl->setPhase(Phase::running);
-    }
-}
-
 void ExperimentController::stop()
 {
     if (m_impl->phase == Phase::preparing) {
         m_impl->preparation.requestStop();
         m_impl->setPhase(Phase::stopping);
-    } else if (m_impl->phase == Phase::running || m_impl->phase == Phase::paused) {
+    } else if (m_impl->phase == Phase::running) {
         m_impl->experiment->requestStop();
         m_impl->setPhase(Phase::stopping);
     }

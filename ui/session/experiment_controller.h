@@ -21,7 +21,7 @@ class DatasetLoader;
 class ExperimentController : public QObject {
     Q_OBJECT
 public:
-    enum class Phase { idle, preparing, running, paused, stopping };
+    enum class Phase { idle, preparing, running, stopping };
     Q_ENUM(Phase)
 
     /// \param data  Must outlive this object.
@@ -50,8 +50,6 @@ public Q_SLOTS:
                    plan);              ///< Starts it in a new folder under runsFolder(). A race runs side by side.
     void runRemaining();               ///< Executes the runs that are missing from folder().
     void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
-    void pause();
-    void resume();
     void stop();
 
 Q_SIGNALS:
