@@ -51,7 +51,7 @@ Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProg
     const Result<datasets::ImportResult> loaded = datasets::loadWithWarnings(spec, progress);
     GOSSIP_TRY(loaded);
     status.clear();
-    for (const datasets::DataWarning& warning : loaded->report.concerns) {
+    for (const datasets::DataWarning& warning : loaded->report.warnings) {
         if (warning.serious) {
             printDiagnostic("Warning: " + warning.text.str(), kExitDone);
             if (const std::optional<std::string> remedy = dataWarningRemedy(warning, loaded->report)) {

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-/// Reads the binary version of CIFAR-10 (A. Krizhevsky, "Learning Multiple Layers of TraitFeatures from Tiny Images",
+/// Reads the binary version of CIFAR-10 (A. Krizhevsky, "Learning Multiple Layers of Features from Tiny Images",
 /// 2009).
 /// data_batch_1.bin … data_batch_5.bin and test_batch.bin hold records of one label byte and 3072 pixel bytes (red,
 /// green and blue planes of 32 × 32); batches.meta.txt holds the class names. Input is untrusted, and every error

@@ -87,7 +87,7 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
 std::vector<LocalizedText> warningsAboutResults(const ImportReport& report)
 {
     std::vector<LocalizedText> texts;
-    for (const DataWarning& warning : report.concerns) {
+    for (const DataWarning& warning : report.warnings) {
         if (warning.serious || warning.kind == DataWarning::Kind::shortcut) {
             texts.push_back(warning.text);
         }

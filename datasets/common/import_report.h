@@ -143,7 +143,7 @@ struct ImportReport {
     /// The images that are most like another one, closest first, whether or not they count as near duplicates.
     std::vector<SimilarPair> similarPairs;
     bool isSplitByTime = false;
-    std::vector<DataWarning> concerns;
+    std::vector<DataWarning> warnings;
     std::size_t passedOver = 0;  ///< Number of irrelevant files skipped, such as Thumbs.db and readme files.
     std::string goodClass;       ///< The non-defective class; empty if none is known.
     /// A scenario that is ready to run; see proposeScenario().

@@ -44,7 +44,7 @@ constexpr std::size_t kRareClassRatio = 10;
 void appendWarning(ImportReport& report, DataWarning::Kind kind, bool serious, LocalizedText text,
                    std::vector<std::size_t> samples = {})
 {
-    report.concerns.push_back({kind, serious, std::move(text), std::move(samples)});
+    report.warnings.push_back({kind, serious, std::move(text), std::move(samples)});
 }
 
 void addDuplicateWarnings(ImportReport& report)
@@ -236,7 +236,7 @@ void addDataWarnings(LoadedData& loaded, ImportFit fit)
                           describeShrinking(*report.shrinking, loaded.data.shape));
         }
     }
-    std::stable_sort(report.concerns.begin(), report.concerns.end(),
+    std::stable_sort(report.warnings.begin(), report.warnings.end(),
                      [](const DataWarning& a, const DataWarning& b) { return a.serious && !b.serious; });
 }
 

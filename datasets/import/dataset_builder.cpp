@@ -72,7 +72,7 @@ private:
     std::vector<SampleReport>& samples() { return m_report.samples; }
     void reportAssumption(const char* text, std::vector<TextArgument> arguments = {}, bool serious = false)
     {
-        m_report.concerns.push_back({DataWarning::Kind::assumed, serious, {text, std::move(arguments)}});
+        m_report.warnings.push_back({DataWarning::Kind::assumed, serious, {text, std::move(arguments)}});
     }
     SplitResult drawSplits(std::vector<SplitCandidate>& all);
     void countClasses();
@@ -138,7 +138,7 @@ SplitResult DatasetBuilder::drawSplits(std::vector<SplitCandidate>& all)
         spec.kind == SplitKind::time || (spec.kind == SplitKind::given && isSeries && !hasGivenSplits(all));
     if (m_report.isSplitByTime) {
         std::ranges::move(assignSplitsByTime(all, spec, m_input.rowOrder->column),
-                          std::back_inserter(m_report.concerns));
+                          std::back_inserter(m_report.warnings));
         spec.kind = SplitKind::given;
         spec.validationShare = 0.0;
     } else {
@@ -147,7 +147,7 @@ SplitResult DatasetBuilder::drawSplits(std::vector<SplitCandidate>& all)
     SplitResult split = splitSamples(all, spec);
     if (isSeries && !m_report.isSplitByTime && spec.kind != SplitKind::group) {
         if (std::optional<DataWarning> interleaved = findInterleavedRows(all, split.assignments)) {
-            m_report.concerns.push_back(std::move(*interleaved));
+            m_report.warnings.push_back(std::move(*interleaved));
         }
     }
     return split;
@@ -215,7 +215,7 @@ Result<void> DatasetBuilder::assignSplits()
     }
     if (!leaks.empty()) {
         const std::string count = std::to_string(leaks.size() / 2);
-        m_report.concerns.push_back({DataWarning::Kind::leak,
+        m_report.warnings.push_back({DataWarning::Kind::leak,
                                      true,
                                      {GOSSIP_TEXT("Samples in both the training and the test data: %1. They would "
                                                   "inflate the test result, so they are left out of training"),
@@ -316,7 +316,7 @@ void DatasetBuilder::excludeSingletonClasses()
             numbers[c] = int(kept.size());
             kept.push_back(m_report.classNames[c]);
         } else if (counts[c] == 1) {
-            m_report.concerns.push_back({DataWarning::Kind::smallClass,
+            m_report.warnings.push_back({DataWarning::Kind::smallClass,
                                          true,
                                          {GOSSIP_TEXT("The class %1 has only one sample and is left out; a class needs "
                                                       "at least one for training and one for testing"),
@@ -394,7 +394,7 @@ void DatasetBuilder::applyLimit(Split part, int limit)
 
 void DatasetBuilder::warnAboutGroups()
 {
-    std::ranges::move(m_groups->warnings(), std::back_inserter(m_report.concerns));
+    std::ranges::move(m_groups->warnings(), std::back_inserter(m_report.warnings));
 }
 
 void DatasetBuilder::countClasses()
@@ -494,7 +494,7 @@ Result<BuiltDataset> DatasetBuilder::finish()
     }
     m_report.goodClass = good ? names[std::size_t(*good)] : "";
     for (DataWarning& warning : findLabelProblems(m_report, m_spec.import)) {
-        m_report.concerns.push_back(std::move(warning));
+        m_report.warnings.push_back(std::move(warning));
     }
     Dataset data;
     data.shape = m_input.shape;

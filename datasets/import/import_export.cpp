@@ -171,7 +171,7 @@ std::string toJson(const ImportReport& report)
               {"good_class", report.goodClass}, {"found_classes", report.foundClasses},
               {"groups", report.groupNames},    {"passed_over", report.passedOver},
               {"classes", Json::array()},       {"sizes", Json::array()},
-              {"columns", Json::array()},       {"concerns", Json::array()}};
+              {"columns", Json::array()},       {"warnings", Json::array()}};
     for (const ClassReport& each : report.classes) {
         json["classes"].push_back(
             {{"name", each.name}, {"training", each.training}, {"validation", each.validation}, {"test", each.test}});
@@ -214,12 +214,12 @@ std::string toJson(const ImportReport& report)
                         {"header", report.text->header},
                         {"sheet", report.text->sheet}};
     }
-    for (const DataWarning& each : report.concerns) {
+    for (const DataWarning& each : report.warnings) {
         Json names = Json::array();
         for (const std::size_t sample : each.samples) {
             names.push_back(report.samples[sample].name);
         }
-        json["concerns"].push_back(
+        json["warnings"].push_back(
             {{"kind", nameOf(each.kind)}, {"serious", each.serious}, {"text", each.text.str()}, {"samples", names}});
     }
     json["proposal"] = Json::parse(toEffectiveJson(report.proposal));

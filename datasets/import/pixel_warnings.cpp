@@ -70,7 +70,7 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
         findAffectedImages(report, images, [usual](const PixelFacts& facts) { return facts.type != usual; });
     // A range that the user has chosen may make the types match, whereas a measured one hardly ever does.
     const bool isChosen = options.range == ImportRange::full || !options.pixelRange.empty();
-    report.concerns.push_back(
+    report.warnings.push_back(
         {DataWarning::Kind::shortcut,
          isChosen ? others.marksAClass() : others.highestShare >= kNotableShare,
          {GOSSIP_TEXT("The images differ in bit depth: %1. Their brightness is scaled differently, so the network may "
@@ -89,7 +89,7 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
     };
     const auto warn = [&](Kind kind, bool serious, LocalizedText text, const AffectedImages& affected) {
         if (!affected.samples.empty()) {
-            report.concerns.push_back({kind, serious, std::move(text), affected.samples});
+            report.warnings.push_back({kind, serious, std::move(text), affected.samples});
         }
     };
     addMixedTypeWarning(report, images, options);
@@ -111,7 +111,7 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
     }
     const std::string black = formatPixelValue(images.levels.black);
     const std::string white = formatPixelValue(images.levels.white);
-    report.concerns.push_back(
+    report.warnings.push_back(
         {Kind::assumed,
          false,
          {GOSSIP_TEXT("In images of more than 8 bits, the value %1 becomes black and %2 becomes white"),

@@ -163,7 +163,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     loaded.report.columns = std::move(source.columns);
     loaded.report.text = std::move(source.text);
     loaded.report.passedOver = source.skippedCount;
-    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(warnings.begin()),
+    loaded.report.warnings.insert(loaded.report.warnings.begin(), std::make_move_iterator(warnings.begin()),
                                   std::make_move_iterator(warnings.end()));
     return loaded;
 }
@@ -195,7 +195,7 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
     loaded.report.kind = SourceKind::table;
     loaded.report.columns = std::move(found->columns);
     loaded.report.text = formatOf(table);
-    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(found->warnings.begin()),
+    loaded.report.warnings.insert(loaded.report.warnings.begin(), std::make_move_iterator(found->warnings.begin()),
                                   std::make_move_iterator(found->warnings.end()));
     return loaded;
 }

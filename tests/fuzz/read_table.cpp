@@ -68,7 +68,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const Dataset& set = loaded->data;
     fuzz::must(isSound(set.train, set.shape.size(), set.classNames.size()) &&
                isSound(set.test, set.shape.size(), set.classNames.size()));
-    for (const datasets::DataWarning& dataWarning : loaded->report.concerns) {
+    for (const datasets::DataWarning& dataWarning : loaded->report.warnings) {
         fuzz::mustBeOneSentence(dataWarning.text);
     }
     const bool packed = size > 1 && data[0] == 0x1F && data[1] == 0x8B;

@@ -43,7 +43,7 @@ RacePage::RacePage(Workspace* workspace, QWidget* parent)
       m_tune(new QCheckBox(this)),
       m_start(new QPushButton(this)),
       m_cancel(new QPushButton(this)),
-      m_goOn(new QPushButton(this)),
+      m_resume(new QPushButton(this)),
       m_open(new QPushButton(this)),
       m_export(new ExportButton(
           QStringLiteral("comparison"), [this] { return slide(); },
@@ -118,7 +118,7 @@ QWidget* RacePage::makeControls()
     m_cancel->setObjectName(QStringLiteral("raceCancel"));
     m_protocols->setObjectName(QStringLiteral("raceProtocols"));
     m_tune->setObjectName(QStringLiteral("raceTune"));
-    m_goOn->setObjectName(QStringLiteral("raceGoOn"));
+    m_resume->setObjectName(QStringLiteral("raceResume"));
     m_open->setObjectName(QStringLiteral("raceOpen"));
     m_clock->setObjectName(QStringLiteral("raceClock"));
     m_seeds->setObjectName(QStringLiteral("raceSeeds"));
@@ -172,7 +172,7 @@ QWidget* RacePage::makeSummaryPanel()
     connect(m_report, &QPushButton::clicked, this, &RacePage::makeReport);
     auto* head = new QHBoxLayout;
     head->addWidget(m_headline, 1);
-    head->addWidget(m_goOn, 0, Qt::AlignTop);
+    head->addWidget(m_resume, 0, Qt::AlignTop);
     head->addWidget(m_report, 0, Qt::AlignTop);
     column->addLayout(head);
     column->addLayout(progress);
@@ -187,7 +187,7 @@ void RacePage::connectRace()
     connect(m_start, &QPushButton::clicked, this, &RacePage::start);
     connect(m_cancel, &QPushButton::clicked, m_race, &ExperimentController::stop);
     connect(m_open, &QPushButton::clicked, this, &RacePage::askForFolder);
-    connect(m_goOn, &QPushButton::clicked, this, [this] {
+    connect(m_resume, &QPushButton::clicked, this, [this] {
         if (!m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
             m_race->runRemaining();
         }
@@ -346,7 +346,7 @@ void RacePage::refreshControls()
 {
     const bool racing = m_race->isActive();
     const bool trains = m_workspace->document()->scenario().workload == gossip::Workload::training;
-    const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus() || m_goOn->hasFocus();
+    const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus() || m_resume->hasFocus();
     // Disabling a focused button would move the focus.
     m_cancel->setEnabled(m_race->phase() != ExperimentController::Phase::stopping || hadFocus);
     m_start->setEnabled(!racing && !m_workspace->run()->isActive() && trains && !selectedProtocols().empty());
@@ -362,8 +362,8 @@ void RacePage::refreshControls()
     m_protocols->setText(tr("%n protocols", nullptr, int(selectedProtocols().size())));
     m_export->setAvailable(!m_runs.empty(), m_result.has_value());
     m_report->setVisible(m_result.has_value());
-    m_goOn->setVisible(m_race->canRunRemaining());
-    m_goOn->setEnabled(!m_workspace->run()->isActive());
+    m_resume->setVisible(m_race->canRunRemaining());
+    m_resume->setEnabled(!m_workspace->run()->isActive());
     m_copyCommand->setEnabled(hasRace() || !selectedProtocols().empty());
 }
 
@@ -464,7 +464,7 @@ void RacePage::retranslate()
 {
     m_start->setText(tr("Start comparison"));
     m_cancel->setText(tr("Cancel"));
-    m_goOn->setText(tr("Resume comparison"));
+    m_resume->setText(tr("Resume comparison"));
     m_open->setText(tr("Open…"));
     m_tune->setText(tr("Tune learning rates"));
     m_clockLabel->setText(tr("Clock"));

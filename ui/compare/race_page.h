@@ -94,7 +94,7 @@ private:
     std::vector<std::string> m_suggestedProtocols;
     QPushButton* m_start;
     QPushButton* m_cancel;
-    QPushButton* m_goOn;
+    QPushButton* m_resume;
     QPushButton* m_open;
     ExportButton* m_export;
     QPushButton* m_report;

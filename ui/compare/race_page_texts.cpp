@@ -88,7 +88,7 @@ void RacePage::updateHelpTexts()
     explainControl(
         m_open, tr("Open an earlier comparison"),
         tr("Opens an earlier comparison, including one made with gossiplab-cli. An incomplete one can be resumed."));
-    explainControl(m_goOn, m_goOn->text(), tr("Starts the remaining runs. Finished runs are kept."));
+    explainControl(m_resume, m_resume->text(), tr("Starts the remaining runs. Finished runs are kept."));
     explainControl(m_clock, m_clockLabel->text(),
                    tr("Simulated time models the duration of steps and transfers, so speeds are comparable. In real "
                       "time all workers share this PC's cores, which says little about speed."));

@@ -29,7 +29,7 @@ const QHash<QString, const char*> kRunHelpTexts = {
                        "Model parameters can reveal information about the data; there is no differential privacy.")},
     {QStringLiteral("cancel"),
      QT_TRANSLATE_NOOP("explain", "Cancels loading the data. No run starts and nothing is saved.")},
-    {QStringLiteral("goOn"),
+    {QStringLiteral("resumeFromCheckpoint"),
      QT_TRANSLATE_NOOP("explain", "Continues a run that was stopped early. It keeps its models and its folder.")},
     {QStringLiteral("toResults"),
      QT_TRANSLATE_NOOP("explain",

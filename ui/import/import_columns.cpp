@@ -53,7 +53,7 @@ const DataWarning* ImportColumnModel::warningFor(int column) const
 {
     const std::string& name = m_result->report.columns[std::size_t(column)].name;
     const DataWarning* found = nullptr;
-    for (const DataWarning& warning : m_result->report.concerns) {
+    for (const DataWarning& warning : m_result->report.warnings) {
         const bool isOfColumns =
             warning.kind == DataWarning::Kind::tellingColumn || warning.kind == DataWarning::Kind::rowNumber;
         const auto& named = warning.text.arguments;

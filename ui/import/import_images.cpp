@@ -103,7 +103,7 @@ void ImportImages::showClasses(const ImportSession::ImportPtr& found, const QStr
 void ImportImages::showWarning(const ImportSession::ImportPtr& found, std::size_t concern)
 {
     m_result = found;
-    m_warningKind = found->report.concerns[concern].kind;
+    m_warningKind = found->report.warnings[concern].kind;
     m_warningIndex = concern;
     m_subject = Subject::warning;
     refresh();
@@ -122,14 +122,14 @@ void ImportImages::updateImport(const ImportSession::ImportPtr& found)
         return;
     }
     m_result = found;
-    const auto& concerns = found->report.concerns;
-    const auto same = std::find_if(concerns.begin(), concerns.end(),
+    const auto& warnings = found->report.warnings;
+    const auto same = std::find_if(warnings.begin(), warnings.end(),
                                    [this](const DataWarning& each) { return each.kind == m_warningKind; });
-    if (m_subject == Subject::warning && same == concerns.end()) {
+    if (m_subject == Subject::warning && same == warnings.end()) {
         m_subject = Subject::classes;
         return Q_EMIT closeRequested();  // The warning has been resolved.
     }
-    m_warningIndex = std::size_t(same - concerns.begin());
+    m_warningIndex = std::size_t(same - warnings.begin());
     refresh();
 }
 
@@ -149,7 +149,7 @@ void ImportImages::refresh()
     if (m_subject == Subject::nearDuplicates) {
         m_gallery->setSamples(m_result, nearestPairs(m_result->report, m_toleranceSlider->value()), true);
     } else if (m_subject == Subject::warning) {
-        const DataWarning& concern = m_result->report.concerns[m_warningIndex];
+        const DataWarning& concern = m_result->report.warnings[m_warningIndex];
         const bool pairs = concern.kind == DataWarning::Kind::copies || concern.kind == DataWarning::Kind::conflict ||
                            concern.kind == DataWarning::Kind::leak || concern.kind == DataWarning::Kind::nearCopies;
         m_gallery->setSamples(m_result, concern.samples, pairs);
@@ -202,7 +202,7 @@ void ImportImages::retranslate()
     m_note->setFont(uiFont(12));
     m_note->setVisible(m_subject == Subject::nearDuplicates);
     if (m_result && m_subject == Subject::warning) {
-        m_title->setText(engineText(m_result->report.concerns[m_warningIndex].text));
+        m_title->setText(engineText(m_result->report.warnings[m_warningIndex].text));
     } else if (m_subject == Subject::nearDuplicates) {
         m_title->setText(tr("%n pair(s) of similar images", nullptr, shown / 2));
         m_note->setText(tr("The most similar pairs come first. Different images of the same part also look alike, so "

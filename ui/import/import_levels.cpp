@@ -141,7 +141,7 @@ FolderRoles ImportLevels::shownRoles() const
 std::vector<FolderRoles> ImportLevels::openReadings() const
 {
     if (m_session->found() && m_session->requested().dataset.import.levels.empty()) {
-        for (const gossip::datasets::DataWarning& warning : m_session->found()->report.concerns) {
+        for (const gossip::datasets::DataWarning& warning : m_session->found()->report.warnings) {
             if (!warning.readings.empty()) {
                 return warning.readings;
             }

@@ -375,7 +375,7 @@ void ImportPage::setExcluded(const std::vector<std::size_t>& samples, bool out)
 void ImportPage::showWarning(std::size_t warningIndex)
 {
     const gossip::datasets::ImportReport& report = m_session->found()->report;
-    const DataWarning& details = report.concerns[warningIndex];
+    const DataWarning& details = report.warnings[warningIndex];
     const bool hasImages = m_classes->model().hasImages() &&
                            std::any_of(details.samples.begin(), details.samples.end(), [&report](std::size_t sample) {
                                return report.samples[sample].part != Split::excluded;

@@ -161,20 +161,20 @@ void ImportWarnings::rebuild()
         item->widget()->deleteLater();  // One of its buttons may have triggered this call.
         delete item;
     }
-    const auto& concerns = m_result->report.concerns;
-    std::vector<std::size_t> order(concerns.size());
+    const auto& warnings = m_result->report.warnings;
+    std::vector<std::size_t> order(warnings.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
     // ImportLevels asks the questions about folders, beside the roles that answer them.
-    std::erase_if(order, [&concerns](std::size_t i) { return !concerns[i].readings.empty(); });
+    std::erase_if(order, [&warnings](std::size_t i) { return !warnings[i].readings.empty(); });
     std::stable_partition(order.begin(), order.end(),
-                          [&concerns](std::size_t i) { return needsAttention(concerns[i]); });
+                          [&warnings](std::size_t i) { return needsAttention(warnings[i]); });
     for (const std::size_t warningIndex : order) {
         addWarningRow(warningIndex);
-        if (concerns[warningIndex].kind == DataWarning::Kind::shrunkImages && m_result->report.shrinking) {
+        if (warnings[warningIndex].kind == DataWarning::Kind::shrunkImages && m_result->report.shrinking) {
             addShrinkRow(*m_result->report.shrinking);
         }
     }
-    m_title->setText(concerns.empty() ? tr("No problems found: no unreadable files, duplicates or very small classes.")
+    m_title->setText(warnings.empty() ? tr("No problems found: no unreadable files, duplicates or very small classes.")
                                       : tr("Check before training"));
     m_nearDuplicates->setVisible(hasImages(*m_result));
     m_scroll->setVisible(!order.empty());
@@ -183,7 +183,7 @@ void ImportWarnings::rebuild()
 
 void ImportWarnings::addWarningRow(std::size_t warningIndex)
 {
-    const DataWarning& warning = m_result->report.concerns[warningIndex];
+    const DataWarning& warning = m_result->report.warnings[warningIndex];
     auto* line = new QWidget(m_lines);
     auto* row = new QHBoxLayout(line);
     row->setContentsMargins(0, 0, 0, 0);

@@ -24,7 +24,7 @@ public:
     void setImport(const ImportSession::ImportPtr& found);
 
 Q_SIGNALS:
-    void showRequested(std::size_t warningIndex);  ///< Index into ImportReport::concerns.
+    void showRequested(std::size_t warningIndex);  ///< Index into ImportReport::warnings.
     void nearDuplicatesRequested();
     void excludeRequested(const std::vector<std::size_t>& samples);
     void answered(const gossip::datasets::WarningAnswer& answer);

@@ -54,10 +54,11 @@ QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::
 
 }  // namespace
 
-QString targetToolTip(const RunOverview& facts)
+QString targetToolTip(const RunOverview& overview)
 {
-    return facts.targetAccuracy > 0.0 && facts.accuracy ? engineText(gossip::targetSplitNote(facts.usedValidation))
-                                                        : QString();
+    return overview.targetAccuracy > 0.0 && overview.accuracy
+               ? engineText(gossip::targetSplitNote(overview.usedValidation))
+               : QString();
 }
 
 MetricCard::MetricCard(QWidget* parent)
@@ -170,18 +171,18 @@ void MetricCards::start(const gossip::Scenario& scenario, const gossip::DatasetP
 {
     m_scenario = scenario;
     m_dataset = dataset;
-    m_facts = {};
-    m_facts.workers = gossip::effectiveWorkerCount(scenario);
-    m_facts.targetAccuracy = gossip::TargetAccuracyMonitor(scenario).target();
-    m_facts.metric = scenario.evaluation.metric;
+    m_overview = {};
+    m_overview.workers = gossip::effectiveWorkerCount(scenario);
+    m_overview.targetAccuracy = gossip::TargetAccuracyMonitor(scenario).target();
+    m_overview.metric = scenario.evaluation.metric;
     m_started = false;
     refresh();
 }
 
-void MetricCards::apply(const RunOverview& facts)
+void MetricCards::apply(const RunOverview& overview)
 {
-    const bool over = facts.state != gossip::RunState::running;
-    m_facts = facts;
+    const bool over = overview.state != gossip::RunState::running;
+    m_overview = overview;
     m_started = true;
     if (m_sinceRefresh.isValid() && m_sinceRefresh.elapsed() < kCardRefreshIntervalMs && !over) {
         return;
@@ -190,23 +191,23 @@ void MetricCards::apply(const RunOverview& facts)
     refresh();
 }
 
-void MetricCards::applyImmediately(const RunOverview& facts)
+void MetricCards::applyImmediately(const RunOverview& overview)
 {
     m_sinceRefresh.invalidate();
-    apply(facts);
+    apply(overview);
 }
 
 void MetricCards::refresh()
 {
-    m_cards[0]->setToolTip(targetToolTip(m_facts));
+    m_cards[0]->setToolTip(targetToolTip(m_overview));
     if (m_scenario.workload == gossip::Workload::training) {
         showAccuracy();
     } else {
         showDistance();
     }
     // Where a partition leaves every worker alone, the second card would repeat the first.
-    m_cards[1]->setHidden(m_scenario.workload == gossip::Workload::training && m_facts.partitionedSinceS &&
-                          int(m_facts.islands.size()) == m_facts.workers);
+    m_cards[1]->setHidden(m_scenario.workload == gossip::Workload::training && m_overview.partitionedSinceS &&
+                          int(m_overview.islands.size()) == m_overview.workers);
     showWorkers();
     showTraffic();
 }
@@ -214,50 +215,52 @@ void MetricCards::refresh()
 /// Describes the target accuracy, if there is one, and when it was reached.
 QString MetricCards::targetNote() const
 {
-    if (m_facts.targetAccuracy <= 0.0) {
+    if (m_overview.targetAccuracy <= 0.0) {
         return {};
     }
-    const QString target = compactPercentText(m_facts.targetAccuracy);
+    const QString target = compactPercentText(m_overview.targetAccuracy);
     const QString note = tr("Target %1").arg(target);
-    if (!m_facts.targetReachedS) {
+    if (!m_overview.targetReachedS) {
         return note;
     }
-    const double timeS = *m_facts.targetReachedS;  // Rounded as in the lessons, which quote it.
+    const double timeS = *m_overview.targetReachedS;  // Rounded as in the lessons, which quote it.
     return note + u'\n' +
            (timeS < 60.0 ? tr("reached at %1 s").arg(fixedText(timeS, 1)) : tr("reached at %1").arg(clockText(timeS)));
 }
 
 void MetricCards::showAccuracy()
 {
-    if (const std::optional<gossip::RunScore>& result = m_facts.result) {
+    if (const std::optional<gossip::RunScore>& result = m_overview.result) {
         m_cards[0]->displayAccuracy(scoreCaption(m_scenario, result->metric, result->isOfSeparateModels),
                                     int(result->samples), percentText(result->value),
-                                    result->isOfSeparateModels ? islandsText(m_facts.islands, m_scenario)
+                                    result->isOfSeparateModels ? islandsText(m_overview.islands, m_scenario)
                                                                : targetNote());
-    } else if (m_facts.averagedModelAttainable) {
-        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_facts.metric, false),
-                                    m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), targetNote());
+    } else if (m_overview.averagedModelAttainable) {
+        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_overview.metric, false),
+                                    m_overview.testImageCounts.outputModel, percentText(m_overview.accuracy),
+                                    targetNote());
     } else {
-        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_facts.metric, true), m_facts.testImageCounts.outputModel,
-                                    percentText(m_facts.attainableAccuracy), islandsText(m_facts.islands, m_scenario));
+        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_overview.metric, true),
+                                    m_overview.testImageCounts.outputModel, percentText(m_overview.attainableAccuracy),
+                                    islandsText(m_overview.islands, m_scenario));
     }
     QStringList note;
-    note << tr("Lowest %1").arg(percentText(m_facts.workerAccuracyMin));
-    if (m_facts.singleSiteLimit) {
-        note << tr("Single-site limit %1").arg(compactPercentText(*m_facts.singleSiteLimit));
+    note << tr("Lowest %1").arg(percentText(m_overview.workerAccuracyMin));
+    if (m_overview.singleSiteLimit) {
+        note << tr("Single-site limit %1").arg(compactPercentText(*m_overview.singleSiteLimit));
     }
-    m_cards[1]->displayAccuracy(tr("Local models (mean)"), m_facts.testImageCounts.localModels,
-                                percentText(m_facts.workerAccuracyMean), note.join(QLatin1Char('\n')));
+    m_cards[1]->displayAccuracy(tr("Local models (mean)"), m_overview.testImageCounts.localModels,
+                                percentText(m_overview.workerAccuracyMean), note.join(QLatin1Char('\n')));
 }
 
 void MetricCards::showDistance()
 {
-    m_cards[0]->display(tr("Consensus distance"), numberText(m_facts.consensusDistance), {});
+    m_cards[0]->display(tr("Consensus distance"), numberText(m_overview.consensusDistance), {});
     // With push-sum weights, this is not the plain mean of the values on the map.
     const gossip::ProtocolInfo* protocol = gossip::findProtocol(m_scenario.protocol.id);
     const bool isWeighted = protocol != nullptr && (protocol->mixing == gossip::MixingModel::pushes ||
                                                     protocol->mixing == gossip::MixingModel::pushesInTurn);
-    m_cards[1]->display(isWeighted ? tr("Weighted mean") : tr("Mean value"), numberText(m_facts.valueMean, 4), {});
+    m_cards[1]->display(isWeighted ? tr("Weighted mean") : tr("Mean value"), numberText(m_overview.valueMean, 4), {});
 }
 
 void MetricCards::showWorkers()
@@ -265,42 +268,42 @@ void MetricCards::showWorkers()
     QString value = kNoValueText;
     QStringList note;
     if (m_started || m_scenario.workers.count > 0) {
-        value = tr("%1 / %2", "running of all workers").arg(m_started ? m_facts.alive() : 0).arg(m_facts.workers);
+        value = tr("%1 / %2", "running of all workers").arg(m_started ? m_overview.alive() : 0).arg(m_overview.workers);
     }
     if (!m_started) {
         note << tr("Not started");
-    } else if (m_facts.partitionedSinceS) {
-        note << tr("Partitioned at %1").arg(timeText(*m_facts.partitionedSinceS));
-    } else if (!m_facts.exchanges) {
+    } else if (m_overview.partitionedSinceS) {
+        note << tr("Partitioned at %1").arg(timeText(*m_overview.partitionedSinceS));
+    } else if (!m_overview.exchanges) {
         note << tr("No communication");
-    } else if (m_facts.hasLinkFaults) {
+    } else if (m_overview.hasLinkFaults) {
         note << tr("Some links degraded");
         // With a node down in a distributed run, the link state is unknown.
-    } else if (m_scenario.clock != gossip::Clock::distributed || m_facts.down.empty()) {
+    } else if (m_scenario.clock != gossip::Clock::distributed || m_overview.down.empty()) {
         note << tr("Network OK");
     }
-    if (!m_facts.slow.empty()) {
-        note << tr("%n slow", nullptr, int(m_facts.slow.size()));
-    } else if (m_facts.messageLoss > 0.0) {
-        note << tr("%1 lost").arg(percentText(m_facts.messageLoss, 0));
+    if (!m_overview.slow.empty()) {
+        note << tr("%n slow", nullptr, int(m_overview.slow.size()));
+    } else if (m_overview.messageLoss > 0.0) {
+        note << tr("%1 lost").arg(percentText(m_overview.messageLoss, 0));
     }
     m_cards[2]->display(tr("Workers"), value, note.join(QLatin1Char('\n')));
 }
 
 void MetricCards::showTraffic()
 {
-    const auto model = gossip::modelBytes(m_scenario, m_dataset, m_facts.bytesSent, m_facts.messagesSent);
-    const double computed = model ? gossip::allReduceBytes(m_facts.workers, *model, m_facts.steps) : 0.0;
-    const std::uint64_t total = m_facts.bytesSent + m_facts.extraBytes;
+    const auto model = gossip::modelBytes(m_scenario, m_dataset, m_overview.bytesSent, m_overview.messagesSent);
+    const double computed = model ? gossip::allReduceBytes(m_overview.workers, *model, m_overview.steps) : 0.0;
+    const std::uint64_t total = m_overview.bytesSent + m_overview.extraBytes;
     const QString sent = byteCountText(total);
     m_cards[3]->setToolTip(
-        m_facts.extraBytes == 0
+        m_overview.extraBytes == 0
             ? QString()
-            : tr("Includes %1 for the final averaging or the upload.").arg(byteCountText(m_facts.extraBytes)));
+            : tr("Includes %1 for the final averaging or the upload.").arg(byteCountText(m_overview.extraBytes)));
     // Messages that a partition prevents are not a saving.
-    if (m_scenario.workload != gossip::Workload::training || m_facts.bytesSent == 0 || computed <= 0.0 ||
-        m_facts.partitionedSinceS) {
-        const QString messages = tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent)));
+    if (m_scenario.workload != gossip::Workload::training || m_overview.bytesSent == 0 || computed <= 0.0 ||
+        m_overview.partitionedSinceS) {
+        const QString messages = tr("%1 messages").arg(QLocale().toString(qulonglong(m_overview.messagesSent)));
         return m_cards[3]->displayRatio(tr("Data sent"), sent, {}, messages);
     }
     const QString ratio = QString::fromStdString(gossip::formatRatio(double(total) / computed));

@@ -14,7 +14,7 @@
 namespace gossip::ui {
 
 /// Says on which samples the target accuracy is judged. Empty without a target and before the first evaluation.
-QString targetToolTip(const RunOverview& facts);
+QString targetToolTip(const RunOverview& overview);
 
 /// A card that shows one metric: a title, the value in large digits, and beside it a note with an optional emphasized
 /// ratio above.
@@ -57,8 +57,8 @@ public:
     /// Resets the cards for a new run of \p scenario.
     /// \param dataset  Null before a run and for workloads without data.
     void start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
-    void apply(const RunOverview& facts);
-    void applyImmediately(const RunOverview& facts);  ///< Like apply(), but bypasses the rate limit.
+    void apply(const RunOverview& overview);
+    void applyImmediately(const RunOverview& overview);  ///< Like apply(), but bypasses the rate limit.
     enum Card { accuracy, localModels, running, traffic };
     [[nodiscard]] const MetricCard& card(Card which) const { return *m_cards[which]; }
 
@@ -72,7 +72,7 @@ private:
 
     MetricCard* m_cards[4];
     gossip::Scenario m_scenario;
-    RunOverview m_facts;
+    RunOverview m_overview;
     gossip::DatasetPtr m_dataset;
     bool m_started = false;
     QElapsedTimer m_sinceRefresh;

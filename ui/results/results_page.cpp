@@ -288,7 +288,7 @@ void ResultsPage::connectRun()
 {
     connect(m_run, &RunSession::started, this, &ResultsPage::onRunStarted);
     connect(m_history, &RunHistory::updateAdded, this, [this] {
-        m_facts = m_history->newestFacts();
+        m_overview = m_history->newestOverview();
         if (isVisible() && m_sinceRefresh.hasExpired(kMetricsRefreshMs)) {
             showMetrics();
         }
@@ -298,7 +298,7 @@ void ResultsPage::connectRun()
     connect(m_run, &RunSession::phaseChanged, this, &ResultsPage::showMetrics);
     connect(m_run, &RunSession::failureChanged, this, &ResultsPage::showFailure);
     connect(m_exports, &ExportPanel::evaluated, this, [this](const gossip::Evaluation& evaluation, int worker) {
-        showEvaluation(evaluation, worker, m_facts.components.size() <= 1);
+        showEvaluation(evaluation, worker, m_overview.components.size() <= 1);
     });
 }
 
@@ -313,7 +313,7 @@ void ResultsPage::showFailure()
 
 void ResultsPage::onRunStarted()
 {
-    m_facts = m_history->newestFacts();
+    m_overview = m_history->newestOverview();
     m_evaluation = {};
     m_evaluatedWorker = -1;
     m_evaluatedModelCouldExist = true;
@@ -339,7 +339,7 @@ void ResultsPage::onRunEnded()
         m_clusterResult->setResult(gossip::readClusterResult(m_run->folder().toStdString()));
     }
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluation) {
-        showEvaluation(*summary->evaluation, -1, m_facts.averagedModelAttainable);
+        showEvaluation(*summary->evaluation, -1, m_overview.averagedModelAttainable);
     }
     m_exports->refresh();
     showMetrics();
@@ -355,14 +355,14 @@ void ResultsPage::showMetrics()
     const std::optional<gossip::LocalizedText> singlePcNote = gossip::singlePcTestNote(scenario);
     m_singlePcNote->setText(singlePcNote ? engineText(*singlePcNote) : QString());
     m_singlePcNote->setVisible(singlePcNote.has_value());
-    m_cards[1]->setToolTip(targetToolTip(m_facts));
+    m_cards[1]->setToolTip(targetToolTip(m_overview));
     if (scenario.workload == gossip::Workload::training) {
         showTrainingMetrics(scenario);
     } else {
         showConsensusMetrics();
     }
     m_cards[3]->display(tr("Data sent"), byteCountText(bytesSent()),
-                        tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
+                        tr("%1 messages").arg(QLocale().toString(qulonglong(m_overview.messagesSent))));
     m_partitionWarning->setText(
         m_run->isActive() ? tr("Some workers cannot reach each other, so the averaged model cannot be formed now. The "
                                "accuracy shown is the mean over their separate models.")
@@ -372,7 +372,8 @@ void ResultsPage::showMetrics()
             : tr("The run ended with workers disconnected, so there is no averaged model and the result is the mean "
                  "over their separate models. To get an averaged model, reconnect before the run ends. An exported "
                  "model is only a hypothetical average of all workers and may be much less accurate."));
-    const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
+    const bool isPartitioned =
+        m_run->isActive() ? m_overview.components.size() > 1 : !m_overview.averagedModelAttainable;
     m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
         m_partitionWarning->setText(engineText(*gossip::evaluatedWorkerNote(scenario, *summary)));
@@ -388,10 +389,10 @@ void ResultsPage::showScore(const gossip::Scenario& scenario)
     const std::optional<gossip::RunScore> result =
         summary != nullptr ? gossip::finalScore(scenario, *summary) : std::nullopt;
     if (!result) {
-        const bool isSeparate = !m_facts.averagedModelAttainable || isTrainingAlone();
-        return m_cards[0]->displayAccuracy(scoreCaption(scenario, m_facts.metric, isSeparate),
-                                           m_facts.testImageCounts.outputModel, percentText(m_facts.attainableAccuracy),
-                                           QString());
+        const bool isSeparate = !m_overview.averagedModelAttainable || isTrainingAlone();
+        return m_cards[0]->displayAccuracy(scoreCaption(scenario, m_overview.metric, isSeparate),
+                                           m_overview.testImageCounts.outputModel,
+                                           percentText(m_overview.attainableAccuracy), QString());
     }
     QStringList note;
     if (result->interval) {
@@ -409,7 +410,7 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
 {
     const gossip::Summary* summary = m_run->summary();
     showScore(scenario);
-    const auto reached = summary != nullptr ? summary->timeToTargetS : m_facts.targetReachedS;
+    const auto reached = summary != nullptr ? summary->timeToTargetS : m_overview.targetReachedS;
     const double goal =
         summary != nullptr && summary->target > 0.0 ? summary->target : scenario.effectiveTargetAccuracy();
     const QString note = summary != nullptr && summary->bytesToTarget && reached
@@ -425,20 +426,20 @@ void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
                                                  : QStringLiteral("–"),
                             note);
     } else {
-        m_cards[1]->display(tr("Training time"), timeText(m_facts.timeS),
+        m_cards[1]->display(tr("Training time"), timeText(m_overview.timeS),
                             scenario.clock == gossip::Clock::simulated ? tr("simulated time") : QString());
     }
-    m_cards[2]->displayAccuracy(tr("Local models (mean)"), m_facts.testImageCounts.localModels,
-                                percentText(m_facts.workerAccuracyMean),
-                                tr("Lowest %1").arg(percentText(m_facts.workerAccuracyMin)));
+    m_cards[2]->displayAccuracy(tr("Local models (mean)"), m_overview.testImageCounts.localModels,
+                                percentText(m_overview.workerAccuracyMean),
+                                tr("Lowest %1").arg(percentText(m_overview.workerAccuracyMin)));
 }
 
 void ResultsPage::showConsensusMetrics()
 {
-    m_cards[0]->display(tr("Parameter divergence"), numberText(m_facts.consensusDistance), tr("consensus distance"));
-    m_cards[1]->display(tr("Relative divergence"), numberText(m_facts.relativeDistance),
+    m_cards[0]->display(tr("Parameter divergence"), numberText(m_overview.consensusDistance), tr("consensus distance"));
+    m_cards[1]->display(tr("Relative divergence"), numberText(m_overview.relativeDistance),
                         tr("relative to the mean's norm"));
-    m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_facts.steps)), tr("total of all workers"));
+    m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_overview.steps)), tr("total of all workers"));
 }
 
 void ResultsPage::showConditions()
@@ -450,7 +451,7 @@ void ResultsPage::showConditions()
     if (!m_isAdvanced) {
         parts.removeLast();  // The seed comes last.
     }
-    parts << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
+    parts << runStateText(summary != nullptr ? summary->outcome : m_overview.state);
     if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
         parts << engineText(*note);
     }
@@ -510,7 +511,7 @@ QString ResultsPage::comparisonText() const
     const gossip::McNemarResult models =
         gossip::mcNemarTest(*summary->evaluation, m_evaluation, m_run->dataset()->test);
     return engineText(gossip::describeMcNemarResult(models,
-                                                    outputModelName(m_facts.averagedModelAttainable).toStdString(),
+                                                    outputModelName(m_overview.averagedModelAttainable).toStdString(),
                                                     workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
 }
 
@@ -528,7 +529,7 @@ void ResultsPage::updateSizes()
 
 bool ResultsPage::isTrainingAlone() const
 {
-    return gossip::trainsAlone(m_run->scenario()) && !m_facts.exchanges;
+    return gossip::trainsAlone(m_run->scenario()) && !m_overview.exchanges;
 }
 
 bool ResultsPage::isEvaluatedModelHypothetical() const
@@ -541,7 +542,7 @@ bool ResultsPage::isEvaluatedModelHypothetical() const
 
 std::uint64_t ResultsPage::bytesSent() const
 {
-    return m_facts.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
+    return m_overview.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
 }
 
 QString ResultsPage::outputModelName(bool couldExist) const

@@ -89,7 +89,7 @@ private:
     RunSession* m_run;
     bool m_isAdvanced = true;
     QString m_studyRun;
-    RunOverview m_facts;  ///< Describes the last run, even if another scenario has been opened since.
+    RunOverview m_overview;  ///< Describes the last run, even if another scenario has been opened since.
     gossip::Evaluation m_evaluation;
     int m_evaluatedWorker = -1;  ///< -1 for the averaged model.
     bool m_evaluatedModelCouldExist = true;

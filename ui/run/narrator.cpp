@@ -57,93 +57,94 @@ QString Narrator::textBeforeRun(const gossip::Scenario& scenario, bool loading)
     return count + QLatin1Char('\n') + then;
 }
 
-QString Narrator::statusText(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::statusText(const gossip::Scenario& scenario, const RunOverview& overview)
 {
-    if (facts.state != gossip::RunState::running && facts.state != gossip::RunState::paused) {
-        return describeEnd(scenario, facts);
+    if (overview.state != gossip::RunState::running && overview.state != gossip::RunState::paused) {
+        return describeEnd(scenario, overview);
     }
-    if (facts.state == gossip::RunState::paused) {
+    if (overview.state == gossip::RunState::paused) {
         return tr("Paused.\nPress Space to resume.");
     }
-    if (!facts.diverged.empty()) {
+    if (!overview.diverged.empty()) {
         return tr("%1 diverged; the other %2 continue.\nTry a lower learning rate.")
-            .arg(formatWorkerNames(scenario, facts.diverged))
-            .arg(facts.alive());
+            .arg(formatWorkerNames(scenario, overview.diverged))
+            .arg(overview.alive());
     }
-    if (!facts.exchanges) {
-        return describeNoExchange(scenario, facts);
+    if (!overview.exchanges) {
+        return describeNoExchange(scenario, overview);
     }
-    if (facts.partitionedSinceS) {
-        return describePartition(scenario, facts);
+    if (overview.partitionedSinceS) {
+        return describePartition(scenario, overview);
     }
-    if (isRecentEvent(facts.healedS, facts.timeS) && facts.alive() > 0) {
-        return describeReconnection(scenario, facts);
+    if (isRecentEvent(overview.healedS, overview.timeS) && overview.alive() > 0) {
+        return describeReconnection(scenario, overview);
     }
-    if (!facts.down.empty() || !facts.slow.empty()) {
-        return describeWorkerFaults(scenario, facts);
+    if (!overview.down.empty() || !overview.slow.empty()) {
+        return describeWorkerFaults(scenario, overview);
     }
-    return describeNormalRun(scenario, facts);
+    return describeNormalRun(scenario, overview);
 }
 
-QString Narrator::sceneCaption(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::sceneCaption(const gossip::Scenario& scenario, const RunOverview& overview)
 {
-    const bool hasFaults = facts.partitionedSinceS || !facts.down.empty() || !facts.slow.empty();
-    if (facts.state != gossip::RunState::running || (hasFaults && scenario.faults.empty())) {
+    const bool hasFaults = overview.partitionedSinceS || !overview.down.empty() || !overview.slow.empty();
+    if (overview.state != gossip::RunState::running || (hasFaults && scenario.faults.empty())) {
         return {};
     }
-    const auto next = std::upper_bound(scenario.scenes.begin(), scenario.scenes.end(), facts.timeS,
+    const auto next = std::upper_bound(scenario.scenes.begin(), scenario.scenes.end(), overview.timeS,
                                        [](double timeS, const gossip::Scene& scene) { return timeS < scene.atS; });
-    if (next == scenario.scenes.begin() || facts.timeS >= std::prev(next)->atS + std::prev(next)->forS) {
+    if (next == scenario.scenes.begin() || overview.timeS >= std::prev(next)->atS + std::prev(next)->forS) {
         return {};
     }
     return sceneText(*std::prev(next));
 }
 
-QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOverview& overview)
 {
-    switch (facts.state) {
+    switch (overview.state) {
     case gossip::RunState::stopping:
         return tr("Finishing: final evaluation and saving…");
     case gossip::RunState::stalled:
         return tr("Stalled: every worker is waiting or down.\nClear the faults or stop the run.");
     case gossip::RunState::failed:
-        return tr("The run failed at %1.\nThe data recorded so far has been kept.").arg(timeText(facts.timeS));
+        return tr("The run failed at %1.\nThe data recorded so far has been kept.").arg(timeText(overview.timeS));
     default:
         break;
     }
-    if (facts.hasNotLearned) {
+    if (overview.hasNotLearned) {
         return tr("The run has finished, but the model has not learned.");
     }
     const QString finished = tr("The run has finished.");
-    if (!facts.result) {
+    if (!overview.result) {
         return finished;
     }
     return finished + QLatin1Char('\n') +
-           tr("%1: %2").arg(scoreCaption(scenario, facts.result->metric, facts.result->isOfSeparateModels),
-                            percentText(facts.result->value));
+           tr("%1: %2").arg(scoreCaption(scenario, overview.result->metric, overview.result->isOfSeparateModels),
+                            percentText(overview.result->value));
 }
 
-QString Narrator::describePartition(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::describePartition(const gossip::Scenario& scenario, const RunOverview& overview)
 {
-    const QString first = tr("Disconnected at %1. %2")
-                              .arg(timeText(*facts.partitionedSinceS), describeIslands(scenario, facts.components));
+    const QString first =
+        tr("Disconnected at %1. %2")
+            .arg(timeText(*overview.partitionedSinceS), describeIslands(scenario, overview.components));
     const QString then =
         waitsForAll(scenario) ? tr("This protocol waits until the network is restored.") : tr("No worker has to wait.");
     return first + QLatin1Char('\n') + then;
 }
 
-QString Narrator::describeReconnection(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::describeReconnection(const gossip::Scenario& scenario, const RunOverview& overview)
 {
-    const QString time = timeText(*facts.healedS);
-    const QString first = facts.down.empty() ? tr("Reconnected at %1; all exchange models again.").arg(time)
-                                             : tr("Reconnected at %1.").arg(time) + QLatin1Char(' ') +
-                                                   listAffectedWorkers(scenario, facts);
-    if (!facts.workerAccuracyMeanAtHeal || !facts.workerAccuracyMean) {
+    const QString time = timeText(*overview.healedS);
+    const QString first = overview.down.empty() ? tr("Reconnected at %1; all exchange models again.").arg(time)
+                                                : tr("Reconnected at %1.").arg(time) + QLatin1Char(' ') +
+                                                      listAffectedWorkers(scenario, overview);
+    if (!overview.workerAccuracyMeanAtHeal || !overview.workerAccuracyMean) {
         return first;
     }
     return first + QLatin1Char('\n') +
            tr("Local models: %1 at reconnection, now %2.")
-               .arg(percentText(facts.workerAccuracyMeanAtHeal), percentText(facts.workerAccuracyMean));
+               .arg(percentText(overview.workerAccuracyMeanAtHeal), percentText(overview.workerAccuracyMean));
 }
 
 QString Narrator::describeIslands(const gossip::Scenario& scenario, const std::vector<std::vector<int>>& parts)
@@ -166,13 +167,13 @@ QString Narrator::describeIslands(const gossip::Scenario& scenario, const std::v
     return tr("Training continues in %n parts.", nullptr, int(parts.size()));
 }
 
-QString Narrator::describeNoExchange(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::describeNoExchange(const gossip::Scenario& scenario, const RunOverview& overview)
 {
     const QString first = gossip::isPooled(scenario.protocol) ? tr("Centralized: one worker trains on all the data.")
                           : scenario.workload == gossip::Workload::training
                               ? tr("No communication: each worker trains on its own data.")
                               : tr("No communication: each worker keeps its own value.");
-    const QString trouble = listAffectedWorkers(scenario, facts);
+    const QString trouble = listAffectedWorkers(scenario, overview);
     const QString second = !trouble.isEmpty() ? trouble
                            : gossip::isPooled(scenario.protocol)
                                ? tr("This is the baseline for decentralized training.")
@@ -182,62 +183,63 @@ QString Narrator::describeNoExchange(const gossip::Scenario& scenario, const Run
 }
 
 /// Lists the crashed workers and the stragglers, for example "Down: A-2. Slow: B-1."
-QString Narrator::listAffectedWorkers(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::listAffectedWorkers(const gossip::Scenario& scenario, const RunOverview& overview)
 {
     QStringList all;
-    if (!facts.down.empty()) {
-        all << tr("Down: %1.").arg(formatWorkerNames(scenario, facts.down));
+    if (!overview.down.empty()) {
+        all << tr("Down: %1.").arg(formatWorkerNames(scenario, overview.down));
     }
-    if (!facts.slow.empty()) {
-        all << tr("Slow: %1.").arg(formatWorkerNames(scenario, facts.slow));
+    if (!overview.slow.empty()) {
+        all << tr("Slow: %1.").arg(formatWorkerNames(scenario, overview.slow));
     }
     return all.join(QLatin1Char(' '));
 }
 
-QString Narrator::describeWorkerFaults(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::describeWorkerFaults(const gossip::Scenario& scenario, const RunOverview& overview)
 {
-    if (facts.alive() == 0) {
+    if (overview.alive() == 0) {
         return tr("All workers are down.");
     }
     const bool waits = waitsForAll(scenario);
     QStringList lines;
-    if (!facts.down.empty()) {
+    if (!overview.down.empty()) {
         lines << (waits ? tr("Down: %1. The other %2 wait for it.")
                         : tr("Down: %1. The other %2 continue without waiting."))
-                     .arg(formatWorkerNames(scenario, facts.down))
-                     .arg(facts.alive());
+                     .arg(formatWorkerNames(scenario, overview.down))
+                     .arg(overview.alive());
     }
-    if (!facts.slow.empty()) {
+    if (!overview.slow.empty()) {
         lines << (waits ? tr("Slow: %1. All others wait for it.") : tr("Slow: %1. The others do not wait for it."))
-                     .arg(formatWorkerNames(scenario, facts.slow));
+                     .arg(formatWorkerNames(scenario, overview.slow));
     }
-    if (facts.slow.empty() && !waits && scenario.workload == gossip::Workload::training) {
+    if (overview.slow.empty() && !waits && scenario.workload == gossip::Workload::training) {
         lines << tr("What it learned remains in the other models.");
     }
     return lines.join(QLatin1Char('\n'));
 }
 
-QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunOverview& facts)
+QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunOverview& overview)
 {
     // On imbalanced data a constant answer can reach the target, but its balanced accuracy is at most one half.
-    const bool isConvincing = facts.averagedBalancedAccuracy.value_or(1.0) >= std::min(facts.targetAccuracy, 0.55);
-    if (isConvincing && isRecentEvent(facts.targetReachedS, facts.timeS - 2.0)) {
+    const bool isConvincing =
+        overview.averagedBalancedAccuracy.value_or(1.0) >= std::min(overview.targetAccuracy, 0.55);
+    if (isConvincing && isRecentEvent(overview.targetReachedS, overview.timeS - 2.0)) {
         return tr("The averaged model has reached %1 at %2.")
-            .arg(targetAccuracyText(facts.targetAccuracy, facts.metric), timeText(*facts.targetReachedS));
+            .arg(targetAccuracyText(overview.targetAccuracy, overview.metric), timeText(*overview.targetReachedS));
     }
-    if (isRecentEvent(facts.singleSiteLimitPassedS, facts.timeS)) {
+    if (isRecentEvent(overview.singleSiteLimitPassedS, overview.timeS)) {
         return tr("The averaged model beats the single-site limit (%1).\nOnly models were sent, though they can reveal "
                   "some data.")
-            .arg(compactPercentText(*facts.singleSiteLimit));
+            .arg(compactPercentText(*overview.singleSiteLimit));
     }
-    if (facts.messageLoss >= 0.2) {
+    if (overview.messageLoss >= 0.2) {
         return tr("%1 of the messages are being lost.\nThe run continues with those that arrive.")
-            .arg(percentText(facts.messageLoss, 0));
+            .arg(percentText(overview.messageLoss, 0));
     }
     if (scenario.workload != gossip::Workload::training) {
-        return tr("%n workers are averaging their values.", nullptr, facts.alive());
+        return tr("%n workers are averaging their values.", nullptr, overview.alive());
     }
-    return tr("%n workers train on their own data", nullptr, facts.alive()) + QLatin1Char('\n') +
+    return tr("%n workers train on their own data", nullptr, overview.alive()) + QLatin1Char('\n') +
            describeExchange(scenario);
 }
 

@@ -316,7 +316,7 @@ void PresenterPage::refresh()
     m_statusLabel->setVisible(m_page->topBar() == nullptr || m_page->topBar()->isHidden());
     const RunHistory& history = *m_page->history();
     const bool ran = m_workspace->run()->engineRun() != nullptr && !history.isEmpty();
-    const QString scene = ran ? Narrator::sceneCaption(history.scenario(), history.newestFacts()) : QString();
+    const QString scene = ran ? Narrator::sceneCaption(history.scenario(), history.newestOverview()) : QString();
     m_statusLabel->setFittedText(
         scene.isEmpty() ? fitStatusText(m_page->statusText(), m_statusLabel->width(), m_statusLabel->preferredFont())
                         : scene);

@@ -48,7 +48,7 @@ RunBar::RunBar(Workspace* workspace, QWidget* parent)
       m_pause(quietButton(IconShape::pause, "pause", this)),
       m_step(quietButton(IconShape::step, "step", this)),
       m_stop(quietButton(IconShape::stop, "stop", this)),
-      m_resumeFromCheckpoint(quietButton(IconShape::play, "goOn", this)),
+      m_resumeFromCheckpoint(quietButton(IconShape::play, "resumeFromCheckpoint", this)),
       m_results(new QPushButton(this)),
       m_title(new QLabel(this)),
       m_pace(new ValueSlider(kPaces, this)),

@@ -279,7 +279,7 @@ void RunPage::connectWorkspace()
     connect(m_workspace->run(), &RunSession::ended, this, [this] {
         m_faultsAtRunEnd = m_workspace->document()->scenario().faults;
         showRecordedFaults();
-        m_metricCards->applyImmediately(m_history->facts());
+        m_metricCards->applyImmediately(m_history->overview());
         refreshStatusText();
     });
     connect(m_workspace->run(), &RunSession::phaseChanged, this, [this] {
@@ -338,7 +338,7 @@ void RunPage::resetViews()
     m_axis->setExpectedDuration(scenario.clock == gossip::Clock::simulated ? plannedDurationS(scenario) : 0.0);
     m_map->setScenario(scenario);
     updateLinksEditable();
-    m_map->setTestImageCount(m_history->facts().testImageCounts.localModels);
+    m_map->setTestImageCount(m_history->overview().testImageCounts.localModels);
     m_accuracy->setDataset(m_history->dataset());
     m_accuracy->setScenario(scenario);
     m_values->setScenario(scenario);
@@ -396,14 +396,14 @@ void RunPage::apply(const gossip::RunUpdate& update)
     if (m_history->momentS()) {
         return;
     }
-    m_metricCards->apply(m_history->facts());
+    m_metricCards->apply(m_history->overview());
     m_map->apply(update);
     refreshStatusText();
 }
 
 void RunPage::showMoment(const gossip::RunUpdate& moment)
 {
-    m_metricCards->applyImmediately(m_history->facts());
+    m_metricCards->applyImmediately(m_history->overview());
     m_map->showMoment(moment);
     m_axis->setMoment(m_history->momentS());
     m_strip->setMoment(m_history->momentS());
@@ -427,7 +427,7 @@ void RunPage::refreshStatusText()
     const bool isBlank = m_workspace->run()->phase() == RunSession::Phase::idle && m_history->isEmpty();
     const bool before = !m_history->momentS() && (loading || isBlank);
     const QString text = before ? Narrator::textBeforeRun(m_workspace->document()->scenario(), loading)
-                                : Narrator::statusText(m_history->scenario(), m_history->facts());
+                                : Narrator::statusText(m_history->scenario(), m_history->overview());
     if (text != m_statusLabel->text()) {
         m_statusLabel->setText(text);
     }

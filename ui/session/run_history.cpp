@@ -58,7 +58,7 @@ void RunHistory::reset(const gossip::Scenario& scenario, const gossip::DatasetPt
 void RunHistory::addUpdate(const gossip::RunUpdate& update)
 {
     m_tracker.apply(update);
-    m_recording.add(update, m_tracker.facts());
+    m_recording.add(update, m_tracker.overview());
     m_workers.apply(update);
     for (const gossip::Record& record : update.delta.records) {
         m_diagnostics.add(record);
@@ -93,7 +93,7 @@ void RunHistory::backToLive()
 
 void RunHistory::showMoment(const RunRecording::Moment& moment)
 {
-    m_pastFacts = moment.facts;
+    m_pastOverview = moment.overview;
     Q_EMIT momentChanged(moment.update);
 }
 

@@ -32,8 +32,8 @@ public:
     [[nodiscard]] double newestS() const { return m_recording.newestS(); }
     /// The past time being shown, or nullopt if the view is live.
     [[nodiscard]] std::optional<double> momentS() const { return m_momentS; }
-    [[nodiscard]] const RunOverview& facts() const { return m_momentS ? m_pastFacts : m_tracker.facts(); }
-    [[nodiscard]] const RunOverview& newestFacts() const { return m_tracker.facts(); }
+    [[nodiscard]] const RunOverview& overview() const { return m_momentS ? m_pastOverview : m_tracker.overview(); }
+    [[nodiscard]] const RunOverview& newestOverview() const { return m_tracker.overview(); }
     [[nodiscard]] const WorkerHistories& workers() const { return m_workers; }
     [[nodiscard]] const DiagnosticsHistory& diagnostics() const { return m_diagnostics; }
 
@@ -62,7 +62,7 @@ private:
     WorkerHistories m_workers;
     DiagnosticsHistory m_diagnostics;
     std::optional<double> m_momentS;
-    RunOverview m_pastFacts;
+    RunOverview m_pastOverview;
 };
 
 }  // namespace gossip::ui

@@ -50,35 +50,35 @@ double partitionEndS(const gossip::RunStatus& now, double sinceS)
 
 void RunOverviewTracker::start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
 {
-    m_facts = {};
+    m_overview = {};
     m_targetTracker = gossip::TargetAccuracyMonitor(scenario);
-    m_facts.workers = gossip::effectiveWorkerCount(scenario);
-    m_facts.targetAccuracy = m_targetTracker.target();
-    m_facts.metric = scenario.evaluation.metric;
+    m_overview.workers = gossip::effectiveWorkerCount(scenario);
+    m_overview.targetAccuracy = m_targetTracker.target();
+    m_overview.metric = scenario.evaluation.metric;
     const gossip::ProtocolInfo* protocol = gossip::findProtocol(scenario.protocol.id);
-    m_protocolSends = m_facts.exchanges = protocol == nullptr || protocol->exchanges;
+    m_protocolSends = m_overview.exchanges = protocol == nullptr || protocol->exchanges;
     m_hasProbability = gossip::initialExchangeProbability(scenario.protocol).has_value();
     if (dataset) {
         const int limit = scenario.dataset.testLimit;
         const int images = int(dataset->test.count());
-        m_facts.testImageCounts =
+        m_overview.testImageCounts =
             gossip::evaluationSampleCounts(scenario.evaluation, limit > 0 ? std::min(limit, images) : images);
     }
-    m_facts.singleSiteLimit = gossip::singleSiteAccuracyLimit(scenario, dataset);
+    m_overview.singleSiteLimit = gossip::singleSiteAccuracyLimit(scenario, dataset);
 }
 
 void RunOverviewTracker::apply(const gossip::RunUpdate& update)
 {
-    m_facts.state = update.status.state;
+    m_overview.state = update.status.state;
     // At probability 0 the workers are isolated, but this is not a partition.
-    m_facts.exchanges = m_protocolSends && (!m_hasProbability || update.status.probability > 0.0);
-    m_facts.timeS = update.status.timeS;
-    m_facts.steps = update.status.steps;
-    m_facts.bytesSent = update.status.bytesSent;
-    m_facts.messagesSent = update.status.messagesSent;
-    m_facts.messageLoss = update.status.network.loss;
-    m_facts.components = update.status.islands;
-    m_facts.hasLinkFaults = !activeFaultsOfKind(update.status, gossip::FaultKind::link).empty();
+    m_overview.exchanges = m_protocolSends && (!m_hasProbability || update.status.probability > 0.0);
+    m_overview.timeS = update.status.timeS;
+    m_overview.steps = update.status.steps;
+    m_overview.bytesSent = update.status.bytesSent;
+    m_overview.messagesSent = update.status.messagesSent;
+    m_overview.messageLoss = update.status.network.loss;
+    m_overview.components = update.status.islands;
+    m_overview.hasLinkFaults = !activeFaultsOfKind(update.status, gossip::FaultKind::link).empty();
     applyPartition(update);  // Must come first, because records are compared with the time of the heal.
     for (const gossip::Record& record : update.delta.records) {
         applyRecord(record);
@@ -88,15 +88,15 @@ void RunOverviewTracker::apply(const gossip::RunUpdate& update)
 
 void RunOverviewTracker::finish(const gossip::Scenario& scenario, const gossip::Summary& summary)
 {
-    m_facts.result = gossip::finalScore(scenario, summary);
-    m_facts.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
-    m_facts.extraBytes = summary.extraTransfer.bytes;
+    m_overview.result = gossip::finalScore(scenario, summary);
+    m_overview.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
+    m_overview.extraBytes = summary.extraTransfer.bytes;
     if (summary.timeToTargetS) {  // Includes the final averaging, as the results and the lessons do.
-        m_facts.targetReachedS = summary.timeToTargetS;
+        m_overview.targetReachedS = summary.timeToTargetS;
     }
 }
 
-void applyRecord(const gossip::Record& record, RunOverview& facts)
+void applyRecord(const gossip::Record& record, RunOverview& overview)
 {
     const gossip::MetricsRow& row = record.metrics;
     const auto updateIfSet = [](std::optional<double>& known, const std::optional<double>& value) {
@@ -104,78 +104,79 @@ void applyRecord(const gossip::Record& record, RunOverview& facts)
             known = value;
         }
     };
-    const std::optional<double> localMean = gossip::meanLocalScore(row, facts.metric);
-    const bool isSinceHeal = localMean && facts.healedS && row.timeS > *facts.healedS;
-    if (isSinceHeal && !facts.workerAccuracyMeanAtHeal) {
-        facts.workerAccuracyMeanAtHeal = facts.workerAccuracyMean;
+    const std::optional<double> localMean = gossip::meanLocalScore(row, overview.metric);
+    const bool isSinceHeal = localMean && overview.healedS && row.timeS > *overview.healedS;
+    if (isSinceHeal && !overview.workerAccuracyMeanAtHeal) {
+        overview.workerAccuracyMeanAtHeal = overview.workerAccuracyMean;
     }
-    updateIfSet(facts.workerAccuracyMean, localMean);
-    updateIfSet(facts.workerAccuracyMin, gossip::lowestLocalScore(row, facts.metric));
-    updateIfSet(facts.consensusDistance, row.consensusDistance);
-    updateIfSet(facts.relativeDistance, row.relativeConsensusDistance);
-    updateIfSet(facts.valueMean, row.valueMean);
-    updateIfSet(facts.samplesPerSecond, row.samplesPerSecond);
+    updateIfSet(overview.workerAccuracyMean, localMean);
+    updateIfSet(overview.workerAccuracyMin, gossip::lowestLocalScore(row, overview.metric));
+    updateIfSet(overview.consensusDistance, row.consensusDistance);
+    updateIfSet(overview.relativeDistance, row.relativeConsensusDistance);
+    updateIfSet(overview.valueMean, row.valueMean);
+    updateIfSet(overview.samplesPerSecond, row.samplesPerSecond);
     if (!row.testAccuracy) {
         return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
-    facts.accuracy = gossip::scoreOf(row, facts.metric);
-    facts.attainableAccuracy = gossip::attainableAccuracy(record, facts.metric);
-    facts.usedValidation = row.validationScore.has_value();
-    facts.averagedBalancedAccuracy = row.balancedAccuracy;
-    facts.averagedModelAttainable = record.averagedModelAttainable;
+    overview.accuracy = gossip::scoreOf(row, overview.metric);
+    overview.attainableAccuracy = gossip::attainableAccuracy(record, overview.metric);
+    overview.usedValidation = row.validationScore.has_value();
+    overview.averagedBalancedAccuracy = row.balancedAccuracy;
+    overview.averagedModelAttainable = record.averagedModelAttainable;
     if (!record.groups.empty() || record.averagedModelAttainable) {
-        facts.islands = record.groups;
+        overview.islands = record.groups;
     }
 }
 
 void RunOverviewTracker::applyRecord(const gossip::Record& record)
 {
-    ui::applyRecord(record, m_facts);
+    ui::applyRecord(record, m_overview);
     m_targetTracker.add(record);
     if (const auto reached = m_targetTracker.reached()) {
-        m_facts.targetReachedS = reached->timeS;
+        m_overview.targetReachedS = reached->timeS;
     }
-    const std::optional<double> accuracy = gossip::scoreOf(record.metrics, m_facts.metric);
-    const bool passed = m_facts.singleSiteLimit && record.averagedModelAttainable && accuracy > m_facts.singleSiteLimit;
-    if (passed && !m_facts.singleSiteLimitPassedS) {
-        m_facts.singleSiteLimitPassedS = record.metrics.timeS;
+    const std::optional<double> accuracy = gossip::scoreOf(record.metrics, m_overview.metric);
+    const bool passed =
+        m_overview.singleSiteLimit && record.averagedModelAttainable && accuracy > m_overview.singleSiteLimit;
+    if (passed && !m_overview.singleSiteLimitPassedS) {
+        m_overview.singleSiteLimitPassedS = record.metrics.timeS;
     }
 }
 
 void RunOverviewTracker::applyWorkers(const gossip::RunUpdate& update)
 {
     if (!update.status.workers.empty()) {
-        m_facts.workers = int(update.status.workers.size());
+        m_overview.workers = int(update.status.workers.size());
     }
-    m_facts.down.clear();
-    m_facts.diverged.clear();
-    m_facts.slow.clear();
+    m_overview.down.clear();
+    m_overview.diverged.clear();
+    m_overview.slow.clear();
     for (int i = 0; i < int(update.status.workers.size()); ++i) {
         const gossip::WorkerStatus& worker = update.status.workers[std::size_t(i)];
         if (worker.state == gossip::WorkerState::crashed || worker.state == gossip::WorkerState::diverged) {
-            m_facts.down.push_back(i);
+            m_overview.down.push_back(i);
         }
         if (worker.state == gossip::WorkerState::diverged) {
-            m_facts.diverged.push_back(i);
+            m_overview.diverged.push_back(i);
         }
         if (worker.state == gossip::WorkerState::slow) {
-            m_facts.slow.push_back(i);
+            m_overview.slow.push_back(i);
         }
     }
 }
 
 void RunOverviewTracker::applyPartition(const gossip::RunUpdate& update)
 {
-    const bool cut = m_facts.exchanges && update.status.islands.size() > 1;
-    if (cut && !m_facts.partitionedSinceS) {
-        m_facts.partitionedSinceS = partitionStartS(update.status);
-    } else if (!cut && m_facts.partitionedSinceS) {
-        const double sinceS = *std::exchange(m_facts.partitionedSinceS, std::nullopt);
+    const bool cut = m_overview.exchanges && update.status.islands.size() > 1;
+    if (cut && !m_overview.partitionedSinceS) {
+        m_overview.partitionedSinceS = partitionStartS(update.status);
+    } else if (!cut && m_overview.partitionedSinceS) {
+        const double sinceS = *std::exchange(m_overview.partitionedSinceS, std::nullopt);
         if (!activeFaultsOfKind(update.status, gossip::FaultKind::partition).empty()) {
             return;  // The partition is still active; one side is entirely down, or no worker is sending.
         }
-        m_facts.healedS = partitionEndS(update.status, sinceS);
-        m_facts.workerAccuracyMeanAtHeal.reset();
+        m_overview.healedS = partitionEndS(update.status, sinceS);
+        m_overview.workerAccuracyMeanAtHeal.reset();
     }
 }
 

@@ -67,8 +67,8 @@ struct RunOverview {
     [[nodiscard]] int alive() const { return workers - int(down.size()); }
 };
 
-/// Updates \p facts with the metrics that \p record contains.
-void applyRecord(const gossip::Record& record, RunOverview& facts);
+/// Updates \p overview with the metrics that \p record contains.
+void applyRecord(const gossip::Record& record, RunOverview& overview);
 
 /// Maintains a RunOverview from a run's updates. It has no GUI dependencies and is used on the GUI thread.
 class RunOverviewTracker {
@@ -78,14 +78,14 @@ public:
     void start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
     void apply(const gossip::RunUpdate& update);
     void finish(const gossip::Scenario& scenario, const gossip::Summary& summary);
-    [[nodiscard]] const RunOverview& facts() const { return m_facts; }
+    [[nodiscard]] const RunOverview& overview() const { return m_overview; }
 
 private:
     void applyRecord(const gossip::Record& record);
     void applyWorkers(const gossip::RunUpdate& update);
     void applyPartition(const gossip::RunUpdate& update);
 
-    RunOverview m_facts;
+    RunOverview m_overview;
     bool m_protocolSends = true;
     bool m_hasProbability = false;
     gossip::TargetAccuracyMonitor m_targetTracker;

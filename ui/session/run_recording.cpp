@@ -10,11 +10,11 @@ void RunRecording::reset()
     *this = {};
 }
 
-void RunRecording::add(const gossip::RunUpdate& update, const RunOverview& facts)
+void RunRecording::add(const gossip::RunUpdate& update, const RunOverview& overview)
 {
     StoredMoment now;
     now.status = update.status;
-    now.facts = facts;
+    now.overview = overview;
     if (m_newest) {
         now.record = m_newest->record;
         now.evaluated = m_newest->evaluated;
@@ -75,7 +75,7 @@ std::size_t RunRecording::sizeOf(const StoredMoment& moment, const StoredMoment*
     const std::size_t workers = moment.status.workers.size();
     std::size_t bytes = sizeof(moment) + workers * (sizeof(gossip::WorkerStatus) + 8 * sizeof(int)) +
                         moment.status.islands.size() * sizeof(std::vector<int>) +
-                        moment.facts.islands.size() * sizeof(gossip::GroupRow);
+                        moment.overview.islands.size() * sizeof(gossip::GroupRow);
     const auto& faults = moment.status.faults;
     if (faults && (before == nullptr || before->status.faults != faults)) {
         bytes += faults->all().size() * (sizeof(gossip::FaultInstance) + 4 * sizeof(int)) + workers * sizeof(double);
@@ -108,14 +108,14 @@ RunRecording::Moment RunRecording::at(double timeS) const
     }
     Moment moment = momentOf(std::move(shown));
     for (const gossip::Record& record : moment.update.delta.records) {
-        applyRecord(record, moment.facts);
+        applyRecord(record, moment.overview);
     }
     return moment;
 }
 
 RunRecording::Moment RunRecording::momentOf(StoredMoment stored) const
 {
-    Moment moment{{std::move(stored.status), {}}, std::move(stored.facts)};
+    Moment moment{{std::move(stored.status), {}}, std::move(stored.overview)};
     if (stored.evaluated && stored.evaluated != stored.record) {
         moment.update.delta.records.push_back(*stored.evaluated);
     }

@@ -29,11 +29,11 @@ public:
     /// not included.
     struct Moment {
         gossip::RunUpdate update;
-        RunOverview facts;
+        RunOverview overview;
     };
 
     void reset();
-    void add(const gossip::RunUpdate& update, const RunOverview& facts);
+    void add(const gossip::RunUpdate& update, const RunOverview& overview);
 
     [[nodiscard]] bool isEmpty() const { return !m_newest; }
     [[nodiscard]] double newestS() const { return m_newest ? m_newest->status.timeS : 0.0; }
@@ -49,7 +49,7 @@ private:
         gossip::RunStatus status;
         std::shared_ptr<const gossip::Record> record;  ///< Shared by all moments until the next record.
         std::shared_ptr<const gossip::Record> evaluated;
-        RunOverview facts;
+        RunOverview overview;
         std::size_t eventCount = 0;  ///< The number of events up to this moment.
     };
     [[nodiscard]] static std::size_t sizeOf(const gossip::Record& record);

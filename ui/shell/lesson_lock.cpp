@@ -23,8 +23,9 @@ namespace {
 
 bool isRestrictedWidget(const QObject* widget)
 {
-    constexpr std::array kNames = {"toResults",    "goOn",   "otherScenarios", "saveFromPrepare",
-                                   "dataset.path", "browse", "model.init",     "browseModel"};
+    constexpr std::array kNames = {"toResults",       "resumeFromCheckpoint", "otherScenarios",
+                                   "saveFromPrepare", "dataset.path",         "browse",
+                                   "model.init",      "browseModel"};
     return std::any_of(kNames.begin(), kNames.end(),
                        [widget](const char* name) { return widget->objectName() == QLatin1String(name); });
 }

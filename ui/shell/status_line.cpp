@@ -69,7 +69,7 @@ void StatusLine::setAdvanced(bool advanced)
 
 QString StatusLine::speedText() const
 {
-    const auto& speed = m_history->newestFacts().samplesPerSecond;
+    const auto& speed = m_history->newestOverview().samplesPerSecond;
     return speed && *speed > 0.0 ? tr("%1 samples/s").arg(fixedText(*speed, 0)) : QString();
 }
 

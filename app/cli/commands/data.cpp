@@ -62,7 +62,7 @@ std::string dataWarningsText(const datasets::ImportResult& import, const DataArg
 {
     const ImportReport& report = import.report;
     std::string text;
-    for (const DataWarning& warning : report.concerns) {
+    for (const DataWarning& warning : report.warnings) {
         text += wrapWithPrefix(warning.serious ? "  ! " : "  - ", warning.text.str());
         if (const std::optional<std::string> remedy = dataWarningRemedy(warning, report)) {
             text += wrapWithPrefix("    ", *remedy);

@@ -104,7 +104,7 @@ PixelLevels levelsOf(const ImportResult& import)
 /// Returns "serious 3" or "mild 3" for the warning that contains \p words and concerns three samples, or else "none".
 QString warningOf(const ImportResult& import, const char* words)
 {
-    for (const DataWarning& warning : import.report.concerns) {
+    for (const DataWarning& warning : import.report.warnings) {
         if (warning.text.str().find(words) != std::string::npos) {
             return QString(warning.serious ? "serious %1" : "mild %1").arg(warning.samples.size());
         }

@@ -27,7 +27,7 @@ using Kind = DataWarning::Kind;
 QString textsOf(const ImportReport& report, Kind kind)
 {
     QString texts;
-    for (const DataWarning& warning : report.concerns) {
+    for (const DataWarning& warning : report.warnings) {
         if (warning.kind == kind) {
             texts += QString::fromStdString((warning.serious ? "! " : "- ") + warning.text.str());
         }

@@ -331,8 +331,8 @@ void TestFolderLayouts::theReportHasTheLevelsAndTheProposalDoesNot()
     QCOMPARE(QJsonDocument(json["levels"].toArray()).toJson(QJsonDocument::Compact),
              QByteArray(R"([{"distinct":2,"examples":["A","B"],"role":"site"},)"
                         R"({"distinct":2,"examples":["ng","ok"],"role":"class"}])"));
-    const auto masks = std::ranges::find(import->report.concerns, DataWarning::Kind::ignoredData, &DataWarning::kind);
-    QVERIFY(masks != import->report.concerns.end());
+    const auto masks = std::ranges::find(import->report.warnings, DataWarning::Kind::ignoredData, &DataWarning::kind);
+    QVERIFY(masks != import->report.warnings.end());
     QCOMPARE(import->report.samples[masks->samples.at(0)].name, std::string("B/ng/0_mask.pgm"));
     const std::string proposal = toJson(import->report.proposal);
     QVERIFY(proposal.find("\"levels\"") == std::string::npos && proposal.find("class_pattern") == std::string::npos);

@@ -67,7 +67,7 @@ QImage exposed(const QImage& image, double gain, double noise = 0.0, int shift =
 QString textsOf(const ImportReport& report, Kind kind)
 {
     QString texts;
-    for (const DataWarning& warning : report.concerns) {
+    for (const DataWarning& warning : report.warnings) {
         texts +=
             warning.kind == kind ? QString::fromStdString((warning.serious ? "! " : "- ") + warning.text.str()) : "";
     }

@@ -77,7 +77,7 @@ QString labelWarningsOf(const ImportReport& report)
 {
     using Kind = DataWarning::Kind;
     QString texts;
-    for (const DataWarning& warning : report.concerns) {
+    for (const DataWarning& warning : report.warnings) {
         if (QList{Kind::labels, Kind::ambiguous, Kind::conflict, Kind::unreadable, Kind::ignoredData, Kind::leak}
                 .contains(warning.kind)) {
             texts += QString::fromStdString((warning.serious ? "! " : "- ") + warning.text.str() + '\n');

@@ -50,7 +50,7 @@ QString shortPeriods(int i)
 QString seriousTexts(const ImportReport& report)
 {
     QString texts;
-    for (const DataWarning& warning : report.concerns) {
+    for (const DataWarning& warning : report.warnings) {
         texts += warning.serious ? QString::fromStdString(warning.text.str()) : QString();
     }
     return texts;
@@ -259,7 +259,7 @@ void TestTableLeakage::independentRowsAreSplitAtRandom()
                                 });
     QVERIFY(!import->report.isSplitByTime);
     QCOMPARE(import->report.columns[0].role == ColumnReport::Role::excluded, kind == 3);
-    QVERIFY(std::ranges::count(import->report.concerns, DataWarning::Kind::leak, &DataWarning::kind) == 0);
+    QVERIFY(std::ranges::count(import->report.warnings, DataWarning::Kind::leak, &DataWarning::kind) == 0);
 }
 
 void TestTableLeakage::aLateClassIsTestedOnItsLastBlock()

@@ -45,9 +45,9 @@ std::size_t countOf(const ImportReport& report, Split part)
 /// Returns the report's message of the given kind, or an empty string.
 QString warningTextOf(const ImportReport& report, Kind kind)
 {
-    const auto found = std::find_if(report.concerns.begin(), report.concerns.end(),
+    const auto found = std::find_if(report.warnings.begin(), report.warnings.end(),
                                     [kind](const DataWarning& each) { return each.kind == kind; });
-    return found == report.concerns.end() ? QString() : QString::fromStdString(found->text.str());
+    return found == report.warnings.end() ? QString() : QString::fromStdString(found->text.str());
 }
 
 std::set<std::string> namesOf(const LabeledSamples& images)
@@ -403,10 +403,10 @@ void TestUserImport::duplicatesAndLabelConflictsAreReported()
     QVERIFY(warningTextOf(report, Kind::conflict).startsWith("Identical samples in two classes: 1."));
     QVERIFY(warningTextOf(report, Kind::smallClass).startsWith("The class c has only one sample"));
     QCOMPARE(warningTextOf(report, Kind::emptyClass), QStringLiteral("Classes with no images: \"d\""));
-    QVERIFY(report.concerns.front().serious);
-    QVERIFY(!report.concerns.back().serious);
+    QVERIFY(report.warnings.front().serious);
+    QVERIFY(!report.warnings.back().serious);
     QCOMPARE(report.classes.back().name, std::string("d"));
-    for (const DataWarning& dataWarning : report.concerns) {
+    for (const DataWarning& dataWarning : report.warnings) {
         if (dataWarning.kind == Kind::conflict) {
             QCOMPARE(report.samples[dataWarning.samples[0]].name, std::string("a/5.pgm"));
             QCOMPARE(report.samples[dataWarning.samples[1]].name, std::string("b/wrong.pgm"));
@@ -422,7 +422,7 @@ void TestUserImport::labelConflictsAreFoundAmongUsedImages()
     write(files);
     const ImportReport report = inspected({R"(dataset.import.exclude=["a/3.pgm"])"}).report;
     QVERIFY(warningTextOf(report, Kind::conflict).startsWith("Identical samples in two classes: 1."));
-    QVERIFY(report.samples[report.concerns.front().samples[0]].name == "b/again.pgm");
+    QVERIFY(report.samples[report.warnings.front().samples[0]].name == "b/again.pgm");
 }
 
 void TestUserImport::aRareColorDefectKeepsItsColor()

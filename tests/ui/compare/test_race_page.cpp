@@ -288,13 +288,13 @@ void TestRacePage::anIncompleteRaceIsReopenedAndResumed()
     QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
     QVERIFY(!page.result()->isComplete);
     QCOMPARE(barsOf(page).size(), std::size_t(2));
-    auto* goOn = find<QAbstractButton>(page, "raceGoOn");
-    QVERIFY(goOn->isVisible());
-    goOn->click();
+    auto* resume = find<QAbstractButton>(page, "raceResume");
+    QVERIFY(resume->isVisible());
+    resume->click();
     QVERIFY(workspace.hasBlocker(Workspace::Blocker::experiment));
     QTRY_VERIFY_WITH_TIMEOUT(page.result(), kWaitTimeoutMs);
     QVERIFY(page.result()->isComplete);
-    QVERIFY(!goOn->isVisible());
+    QVERIFY(!resume->isVisible());
     QVERIFY(!workspace.hasBlocker(Workspace::Blocker::experiment));
 }
 

@@ -504,13 +504,13 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     RunHistory& history = *m_window->runPage().history();
     const double killedS = before->records.back().metrics.timeS;
     QTRY_VERIFY_WITH_TIMEOUT(history.newestS() > killedS, kWaitTimeoutMs);
-    QCOMPARE(*history.facts().targetReachedS, targetMonitor.reached()->timeS);
+    QCOMPARE(*history.overview().targetReachedS, targetMonitor.reached()->timeS);
     QCOMPARE(history.workers().accuracy(1).front().x(), before->records.front().metrics.timeS);
     history.lookBack(0.6);
     QVERIFY(history.momentS());
-    QVERIFY(history.facts().timeS <= 0.6);
-    QVERIFY(history.facts().timeS > 0.3);
-    QVERIFY(history.facts().accuracy.has_value());
+    QVERIFY(history.overview().timeS <= 0.6);
+    QVERIFY(history.overview().timeS > 0.3);
+    QVERIFY(history.overview().accuracy.has_value());
     m_window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     const gossip::Summary& summary = *currentWorkspace().run()->summary();

@@ -83,7 +83,7 @@ void TestImportDetails::nearCopiesAreFoundWithoutAWarning()
     own.similarPairs = {{0, 1, 0.01}, {1, 2, 0.3}, {0, 2, 0.395}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
-    QVERIFY(m_rig.session->found()->report.concerns.empty());
+    QVERIFY(m_rig.session->found()->report.warnings.empty());
     m_rig.find<QPushButton>("importNearCopies")->click();
     const ImportGallery& gallery = m_rig.page->findChild<ImportImages*>()->gallery();
     QVERIFY(gallery.isVisible());
@@ -124,7 +124,7 @@ void TestImportDetails::everyAugmentationIsPreviewedSeparately()
 void TestImportDetails::unreadableFilesAreLeftOutForGood()
 {
     fake::UserDatasetSpec own;
-    own.concerns = {{DataWarning::Kind::unreadable, false, {"2 pictures could not be read.", {}}, {3, 25}}};
+    own.warnings = {{DataWarning::Kind::unreadable, false, {"2 pictures could not be read.", {}}, {3, 25}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
     m_rig.find<QPushButton>("importLeaveUnreadable")->click();

@@ -152,7 +152,7 @@ void TestImportLevels::aWarningIsAnsweredWithItsButton()
     QVERIFY2(warning.contains(button) && !warning.contains(QStringLiteral("--set")), qPrintable(warning));
     shown("importAnswer")->click();
     QCOMPARE(classCount(), classesAfterwards);
-    QVERIFY(std::ranges::all_of(m_rig.session->found()->report.concerns,
+    QVERIFY(std::ranges::all_of(m_rig.session->found()->report.warnings,
                                 [](const auto& each) { return each.answers.empty(); }));
     m_rig.session->history()->undo();
     QCOMPARE(classCount(), 3);

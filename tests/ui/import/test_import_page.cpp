@@ -186,15 +186,15 @@ void TestImportPage::aMissingFolderCanBeLocatedAgain()
 void TestImportPage::seriousWarningsComeFirst()
 {
     fake::UserDatasetSpec own;
-    own.concerns = {{DataWarning::Kind::smallClass, false, {"dent has only 10 images", {}}, {}},
+    own.warnings = {{DataWarning::Kind::smallClass, false, {"dent has only 10 images", {}}, {}},
                     {DataWarning::Kind::leak, true, {"2 images are in both parts", {}}, {0, 4}},
                     {DataWarning::Kind::nearCopies, false, {"2 images look alike", {}}, {1, 2}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
-    const auto* concerns = m_rig.page->findChild<ImportWarnings*>();
-    const auto lines = [concerns] {
+    const auto* warnings = m_rig.page->findChild<ImportWarnings*>();
+    const auto lines = [warnings] {
         QStringList seen;
-        for (const QLabel* label : concerns->findChildren<QLabel*>()) {
+        for (const QLabel* label : warnings->findChildren<QLabel*>()) {
             if (label->isVisible()) {
                 seen << label->text();
             }
@@ -203,7 +203,7 @@ void TestImportPage::seriousWarningsComeFirst()
     };
     QTRY_COMPARE(lines().size(), 4);  // The count includes the title.
     QCOMPARE(lines().at(1), QStringLiteral("2 images are in both parts."));
-    const QList<QPushButton*> shows = concerns->findChildren<QPushButton*>(QStringLiteral("importShow"));
+    const QList<QPushButton*> shows = warnings->findChildren<QPushButton*>(QStringLiteral("importShow"));
     QCOMPARE(shows.size(), 2);
     shows.front()->click();
     const ImportGallery& gallery = m_rig.page->findChild<ImportImages*>()->gallery();
@@ -211,7 +211,7 @@ void TestImportPage::seriousWarningsComeFirst()
     QCOMPARE(gallery.samples(), (std::vector<std::size_t>{0, 4}));
     QTest::keyClick(m_rig.page->findChild<ImportGallery*>(), Qt::Key_Escape);
     QVERIFY(!gallery.isVisible());
-    QVERIFY(concerns->isVisible());
+    QVERIFY(warnings->isVisible());
 }
 
 void TestImportPage::droppingAClassOnAnotherMergesThem()
@@ -277,7 +277,7 @@ void TestImportPage::manyClassesBecomeTwo()
 void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
 {
     fake::UserDatasetSpec own;
-    own.concerns = {{DataWarning::Kind::copies, false, {"Copies", {}}, {3, 5}}};
+    own.warnings = {{DataWarning::Kind::copies, false, {"Copies", {}}, {3, 5}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());
     m_rig.page->findChild<ImportWarnings*>()->findChild<QPushButton*>(QStringLiteral("importShow"))->click();
@@ -416,7 +416,7 @@ void TestImportPage::noTextIsCutOff()
             (i % 2 ? "第二工場 外観検査 傷あり " : "surface without any visible defect ") + std::to_string(i), 20);
     }
     own.sites = {"A", "Plant of the very long name in the north"};
-    own.concerns = {{DataWarning::Kind::leak, true, {"2 images are in both parts", {}}, {0, 4}},
+    own.warnings = {{DataWarning::Kind::leak, true, {"2 images are in both parts", {}}, {0, 4}},
                     {DataWarning::Kind::unreadable, false, {"3 of 1,200 images could not be read", {}}, {1, 2}}};
     m_rig.open(own);
     QVERIFY(m_rig.waitForInspection());

@@ -39,10 +39,10 @@ gossip::Scenario scripted()
 
 RunOverview at(double timeS)
 {
-    RunOverview facts;
-    facts.timeS = timeS;
-    facts.workers = 8;
-    return facts;
+    RunOverview overview;
+    overview.timeS = timeS;
+    overview.workers = 8;
+    return overview;
 }
 
 }  // namespace
@@ -104,13 +104,13 @@ void TestPresenter::scenesStandFromTheirTimeUntilTheNextOne()
 void TestPresenter::manualFaultsHideTheCaptionsOfAFaultFreeScript()
 {
     gossip::Scenario scenario = scripted();
-    RunOverview facts = at(5.0);
-    facts.down = {1};
-    QCOMPARE(Narrator::sceneCaption(scenario, facts), QString());
+    RunOverview overview = at(5.0);
+    overview.down = {1};
+    QCOMPARE(Narrator::sceneCaption(scenario, overview), QString());
     scenario.faults.resize(1);
-    QCOMPARE(Narrator::sceneCaption(scenario, facts), QStringLiteral("first"));
-    facts.state = gossip::RunState::paused;
-    QCOMPARE(Narrator::sceneCaption(scenario, facts), QString());
+    QCOMPARE(Narrator::sceneCaption(scenario, overview), QStringLiteral("first"));
+    overview.state = gossip::RunState::paused;
+    QCOMPARE(Narrator::sceneCaption(scenario, overview), QString());
 }
 
 void TestPresenter::everyTextIsLargeEnoughAndFits_data()

@@ -43,11 +43,11 @@ gossip::Scenario endlessSites()
     return *gossip::checkScenario(scenario);
 }
 
-RunOverview factsAt(double timeS)
+RunOverview overviewAt(double timeS)
 {
-    RunOverview facts;
-    facts.timeS = timeS;
-    return facts;
+    RunOverview overview;
+    overview.timeS = timeS;
+    return overview;
 }
 
 }  // namespace
@@ -118,12 +118,12 @@ void TestRecorder::aMomentHasWhatWasKnownThenAndNothingLater()
             update.delta.events.push_back(gossip::fake::eventOf(5.0, gossip::fake::partitionBetweenSites(scenario)));
         }
         update.status.workers[3].state = i >= 60 ? gossip::WorkerState::crashed : gossip::WorkerState::running;
-        recording.add(update, factsAt(0.1 * i));
+        recording.add(update, overviewAt(0.1 * i));
     }
     QCOMPARE(recording.newestS(), 10.0);
     const auto before = recording.at(4.95);
     QCOMPARE(before.update.status.timeS, 4.9);
-    QCOMPARE(before.facts.timeS, 4.9);
+    QCOMPARE(before.overview.timeS, 4.9);
     QVERIFY(before.update.delta.events.empty());
     QCOMPARE(before.update.status.workers[3].state, gossip::WorkerState::running);
     QCOMPARE(before.update.delta.records.size(), std::size_t(2));
@@ -150,12 +150,12 @@ void TestRecorder::anEvaluationBelongsToItsInstantHoweverLateItIsKnown()
         if (i < 5) {
             update.delta.records.clear();
         }
-        recording.add(update, factsAt(0.1 * i));
+        recording.add(update, overviewAt(0.1 * i));
     }
     const auto moment = recording.at(2.0);
     QCOMPARE(moment.update.status.timeS, 2.0);
     QCOMPARE(moment.update.delta.records.back().metrics.timeS, 2.0);
-    QCOMPARE(moment.facts.accuracy, std::optional(0.25));
+    QCOMPARE(moment.overview.accuracy, std::optional(0.25));
 }
 
 void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
@@ -168,7 +168,7 @@ void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
         for (int i = 0; i < updates; ++i) {
             update.status.timeS = i;
             update.delta.records[0].metrics.timeS = i;
-            recording.add(update, factsAt(i));
+            recording.add(update, overviewAt(i));
             QVERIFY(recording.momentCount() <= RunRecording::kMaxMoments);
             QVERIFY(recording.bytes() <= RunRecording::kMaxBytes || recording.momentCount() <= 2);
         }
@@ -197,10 +197,10 @@ void TestRecorder::pausedTimeIsOneMoment()
     const gossip::Scenario scenario = gossip::fake::twoSites();
     RunRecording recording;
     auto update = gossip::fake::updateAt(scenario, 1.0);
-    recording.add(update, factsAt(1.0));
+    recording.add(update, overviewAt(1.0));
     for (int i = 0; i < 1000; ++i) {
         update.status.workers[0].steps = std::uint64_t(i);
-        recording.add(update, factsAt(1.0));
+        recording.add(update, overviewAt(1.0));
     }
     QCOMPARE(recording.momentCount(), std::size_t(1));
     QCOMPARE(recording.at(1.0).update.status.workers[0].steps, std::uint64_t(999));

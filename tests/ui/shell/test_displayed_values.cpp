@@ -261,7 +261,7 @@ void TestDisplayedValues::aValueKeepsTheNameOfItsTime()
             update.delta.records.front().groups.clear();
         }
         watch.apply(update);
-        return watch.facts();
+        return watch.overview();
     };
     QVERIFY(after(10, true, false).averagedModelAttainable);
     QVERIFY(after(11, false, true).averagedModelAttainable);  // the value is from before the cut

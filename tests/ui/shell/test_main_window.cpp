@@ -197,12 +197,12 @@ void TestMainWindow::aPartitionShowsTheSitesOwnAccuracy()
     cardsWidget.resize(1200, 100);  // Narrow cards shorten their titles.
     cardsWidget.show();
     cardsWidget.start(endlessScenario(), nullptr);
-    RunOverview facts;
-    facts.workers = 4;
-    facts.accuracy = 0.8;
-    facts.averagedModelAttainable = true;
-    facts.state = gossip::RunState::paused;  // shown at once
-    cardsWidget.apply(facts);
+    RunOverview overview;
+    overview.workers = 4;
+    overview.accuracy = 0.8;
+    overview.averagedModelAttainable = true;
+    overview.state = gossip::RunState::paused;  // shown at once
+    cardsWidget.apply(overview);
     const auto texts = [&cardsWidget] {
         QStringList all;
         for (const QLabel* label : cardsWidget.findChildren<QLabel*>()) {
@@ -211,10 +211,10 @@ void TestMainWindow::aPartitionShowsTheSitesOwnAccuracy()
         return all;
     };
     QVERIFY(texts().contains(QStringLiteral("Averaged model, accuracy")));
-    facts.averagedModelAttainable = false;
-    facts.attainableAccuracy = 0.55;
-    facts.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
-    cardsWidget.apply(facts);
+    overview.averagedModelAttainable = false;
+    overview.attainableAccuracy = 0.55;
+    overview.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
+    cardsWidget.apply(overview);
     QVERIFY(!texts().contains(QStringLiteral("Averaged model, accuracy")));
     QCOMPARE(cardsWidget.card(MetricCards::accuracy).valueText(), QStringLiteral("55.0 %"));
     QVERIFY2(texts().join(QLatin1Char('|')).contains(QStringLiteral("A alone 63.0 %\nB alone 47.0 %")),

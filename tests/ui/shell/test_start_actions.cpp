@@ -220,12 +220,12 @@ void TestStartActions::aStoppedRunCanBeResumed()
 {
     QVERIFY(waitUntilInspected());
     start();
-    QVERIFY(!find<QPushButton>("goOn")->isVisible());
+    QVERIFY(!find<QPushButton>("resumeFromCheckpoint")->isVisible());
     end();
     const QString folder = workspace().run()->folder();
     const std::uint64_t steps = workspace().run()->latest().status.steps;
-    QVERIFY(find<QPushButton>("goOn")->isVisible());
-    find<QPushButton>("goOn")->click();
+    QVERIFY(find<QPushButton>("resumeFromCheckpoint")->isVisible());
+    find<QPushButton>("resumeFromCheckpoint")->click();
     QTRY_VERIFY_WITH_TIMEOUT(workspace().run()->phase() == RunSession::Phase::running &&
                                  workspace().run()->latest().status.steps > steps,
                              kPatienceMs);

@@ -18,7 +18,7 @@ struct UserDatasetSpec {
     std::vector<std::pair<std::string, int>> classes = {{"good", 20}, {"scratch", 10}, {"dent", 10}};
     std::vector<std::string> sites = {};  ///< Images are assigned to the sites in turn.
     int side = 8;
-    std::vector<datasets::DataWarning> concerns = {};
+    std::vector<datasets::DataWarning> warnings = {};
     double proposedShare = 0.0;  ///< The proposed validation fraction.
     std::vector<datasets::SimilarPair> similarPairs = {};
 };
@@ -66,7 +66,7 @@ inspectFakeDataset(const UserDatasetSpec& userData, const Scenario& requested,
     report.groupNames = userData.sites;
     report.sizes = {{480, 640, 30}, {600, 800, 10}};
     report.goodClass = "good";
-    report.concerns = userData.concerns;
+    report.warnings = userData.warnings;
     report.similarPairs = userData.similarPairs;
     const auto& exclude = requested.dataset.import.exclude;
     for (const auto& [name, count] : userData.classes) {

@@ -64,13 +64,13 @@ gossip::RunUpdate partitionedAt(double timeS)
 
 QString statusAfter(const std::vector<gossip::RunUpdate>& updates)
 {
-    return Narrator::statusText(twoSites(), trackerAfter(updates).facts());
+    return Narrator::statusText(twoSites(), trackerAfter(updates).overview());
 }
 
 }  // namespace
 
-/// Tests the facts that the window derives from a run's updates, and their texts.
-class TestRunFacts : public QObject {
+/// Tests the overview that the window derives from a run's updates, and their texts.
+class TestRunOverview : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt();
@@ -98,41 +98,41 @@ private Q_SLOTS:
     void withoutSitesThePartitionSplitsInHalves();
 };
 
-void TestRunFacts::theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt()
+void TestRunOverview::theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt()
 {
-    QVERIFY(!trackerAfter({evaluatedAt(10, 0.81)}).facts().targetReachedS);
+    QVERIFY(!trackerAfter({evaluatedAt(10, 0.81)}).overview().targetReachedS);
     QVERIFY(
-        !trackerAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82)}).facts().targetReachedS);
+        !trackerAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82)}).overview().targetReachedS);
     const RunOverviewTracker reached =
         trackerAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82), evaluatedAt(16, 0.8),
                       evaluatedAt(18, 0.5)});
-    QCOMPARE(*reached.facts().targetReachedS, 14.0);
+    QCOMPARE(*reached.overview().targetReachedS, 14.0);
 }
 
-void TestRunFacts::theTargetFollowsTheValidationSet()
+void TestRunOverview::theTargetFollowsTheValidationSet()
 {
     const auto validatedAt = [](double timeS, double score) {
         gossip::RunUpdate update = evaluatedAt(timeS, 0.9);
         update.delta.records.front().metrics.validationScore = score;
         return update;
     };
-    const RunOverview facts =
-        trackerAfter({validatedAt(10, 0.7), validatedAt(12, 0.82), validatedAt(14, 0.82)}).facts();
-    QVERIFY(facts.usedValidation);
-    QCOMPARE(*facts.targetReachedS, 12.0);
-    QVERIFY(!trackerAfter({evaluatedAt(10, 0.9)}).facts().usedValidation);
+    const RunOverview overview =
+        trackerAfter({validatedAt(10, 0.7), validatedAt(12, 0.82), validatedAt(14, 0.82)}).overview();
+    QVERIFY(overview.usedValidation);
+    QCOMPARE(*overview.targetReachedS, 12.0);
+    QVERIFY(!trackerAfter({evaluatedAt(10, 0.9)}).overview().usedValidation);
 }
 
-void TestRunFacts::theStopTargetTakesPrecedence()
+void TestRunOverview::theStopTargetTakesPrecedence()
 {
     gossip::Scenario scenario = twoSites();
     scenario.stop.targetAccuracy = 0.6;
     const RunOverviewTracker tracker = trackerAfter({evaluatedAt(10, 0.61), evaluatedAt(12, 0.62)}, scenario);
-    QCOMPARE(tracker.facts().targetAccuracy, 0.6);
-    QCOMPARE(*tracker.facts().targetReachedS, 10.0);
+    QCOMPARE(tracker.overview().targetAccuracy, 0.6);
+    QCOMPARE(*tracker.overview().targetReachedS, 10.0);
 }
 
-void TestRunFacts::anUnattainableAveragedModelReachesNoTarget()
+void TestRunOverview::anUnattainableAveragedModelReachesNoTarget()
 {
     const auto duringCut = [](double timeS) {
         gossip::RunUpdate update = evaluatedAt(timeS, 0.85);
@@ -141,33 +141,33 @@ void TestRunFacts::anUnattainableAveragedModelReachesNoTarget()
         record.groups = {{10, "A", {0, 1, 2, 3}, 0.7}, {10, "B", {4, 5, 6, 7}, 0.5}};
         return update;
     };
-    QVERIFY(!trackerAfter({duringCut(10), duringCut(12)}).facts().targetReachedS);
+    QVERIFY(!trackerAfter({duringCut(10), duringCut(12)}).overview().targetReachedS);
     QCOMPARE(*trackerAfter({duringCut(10), duringCut(12), evaluatedAt(14, 0.82), evaluatedAt(16, 0.82)})
-                  .facts()
+                  .overview()
                   .targetReachedS,
              14.0);
 }
 
-void TestRunFacts::aValueOnceMeasuredStaysUntilTheNextMeasurement()
+void TestRunOverview::aValueOnceMeasuredStaysUntilTheNextMeasurement()
 {
     gossip::RunUpdate between = evaluatedAt(11, 0.0);
     between.delta.records.front().metrics.testAccuracy.reset();
     between.delta.records.front().metrics.workerAccuracyMean.reset();
     const RunOverviewTracker tracker = trackerAfter({evaluatedAt(10, 0.7), between});
-    QCOMPARE(*tracker.facts().accuracy, 0.7);
-    QCOMPARE(*tracker.facts().workerAccuracyMean, 0.6);
+    QCOMPARE(*tracker.overview().accuracy, 0.7);
+    QCOMPARE(*tracker.overview().workerAccuracyMean, 0.6);
 }
 
-void TestRunFacts::aPartitionHasABeginningAndAnEnd()
+void TestRunOverview::aPartitionHasABeginningAndAnEnd()
 {
     const RunOverviewTracker during = trackerAfter({updateAt(29), partitionedAt(30), partitionedAt(34)});
-    QCOMPARE(*during.facts().partitionedSinceS, 30.0);
+    QCOMPARE(*during.overview().partitionedSinceS, 30.0);
     const RunOverviewTracker after = trackerAfter({updateAt(29), partitionedAt(30), partitionedAt(34), updateAt(35)});
-    QVERIFY(!after.facts().partitionedSinceS);
-    QCOMPARE(*after.facts().healedS, 35.0);
+    QVERIFY(!after.overview().partitionedSinceS);
+    QCOMPARE(*after.overview().healedS, 35.0);
 }
 
-void TestRunFacts::aPartitionBeginsWhenAppliedNotWhenObserved()
+void TestRunOverview::aPartitionBeginsWhenAppliedNotWhenObserved()
 {
     gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
@@ -175,10 +175,10 @@ void TestRunFacts::aPartitionBeginsWhenAppliedNotWhenObserved()
     activeFaults.apply(cut, 29.98);
     gossip::RunUpdate seen = partitionedAt(30.01);  // The partition is observed after it began.
     seen.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
-    QCOMPARE(*trackerAfter({seen}).facts().partitionedSinceS, 29.98);
+    QCOMPARE(*trackerAfter({seen}).overview().partitionedSinceS, 29.98);
 }
 
-void TestRunFacts::currentAccuracyMustBeMeasuredAfterReconnection()
+void TestRunOverview::currentAccuracyMustBeMeasuredAfterReconnection()
 {
     gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
@@ -204,7 +204,7 @@ void TestRunFacts::currentAccuracyMustBeMeasuredAfterReconnection()
     QVERIFY2(atOnce.contains(QStringLiteral("30.0 % at reconnection, now 60.0 %")), qPrintable(atOnce));
 }
 
-void TestRunFacts::aPartitionDoesNotHealWhenOneSideCrashes()
+void TestRunOverview::aPartitionDoesNotHealWhenOneSideCrashes()
 {
     gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
@@ -213,10 +213,10 @@ void TestRunFacts::aPartitionDoesNotHealWhenOneSideCrashes()
     gossip::RunUpdate oneSide = updateAt(25);
     oneSide.status.islands = {{2, 3}};
     oneSide.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
-    QVERIFY(!trackerAfter({partitionedAt(21), oneSide}).facts().healedS);
+    QVERIFY(!trackerAfter({partitionedAt(21), oneSide}).overview().healedS);
 }
 
-void TestRunFacts::fullExchangeIsReportedOnlyWithoutCrashes()
+void TestRunOverview::fullExchangeIsReportedOnlyWithoutCrashes()
 {
     gossip::RunUpdate healed = updateAt(33);
     QVERIFY(statusAfter({partitionedAt(30), healed}).contains(QStringLiteral("all exchange")));
@@ -226,25 +226,25 @@ void TestRunFacts::fullExchangeIsReportedOnlyWithoutCrashes()
     QVERIFY2(sentence.contains(QStringLiteral("Down: A-2")), qPrintable(sentence));
 }
 
-void TestRunFacts::aFailedRunReportsWhenItFailed()
+void TestRunOverview::aFailedRunReportsWhenItFailed()
 {
     gossip::RunUpdate end = updateAt(8);
     end.status.state = gossip::RunState::failed;
     QVERIFY2(statusAfter({end}).contains(QStringLiteral("failed at 8.0 s")), qPrintable(statusAfter({end})));
 }
 
-void TestRunFacts::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
+void TestRunOverview::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
 {
-    RunOverview facts = trackerAfter({updateAt(8)}).facts();
-    facts.targetAccuracy = 0.9;
-    facts.targetReachedS = 5.0;
-    facts.averagedBalancedAccuracy = 0.8;
-    QVERIFY(Narrator::statusText(twoSites(), facts).contains(QStringLiteral("has reached")));
-    facts.averagedBalancedAccuracy = 0.5;
-    QVERIFY(!Narrator::statusText(twoSites(), facts).contains(QStringLiteral("has reached")));
+    RunOverview overview = trackerAfter({updateAt(8)}).overview();
+    overview.targetAccuracy = 0.9;
+    overview.targetReachedS = 5.0;
+    overview.averagedBalancedAccuracy = 0.8;
+    QVERIFY(Narrator::statusText(twoSites(), overview).contains(QStringLiteral("has reached")));
+    overview.averagedBalancedAccuracy = 0.5;
+    QVERIFY(!Narrator::statusText(twoSites(), overview).contains(QStringLiteral("has reached")));
 }
 
-void TestRunFacts::theFinalSentenceNamesThePrimaryMetric()
+void TestRunOverview::theFinalSentenceNamesThePrimaryMetric()
 {
     gossip::Scenario scenario = twoSites();
     scenario.evaluation.metric = gossip::Metric::balancedAccuracy;
@@ -256,11 +256,11 @@ void TestRunFacts::theFinalSentenceNamesThePrimaryMetric()
     tracker.start(scenario, nullptr);
     tracker.apply(end);
     tracker.finish(scenario, summary);
-    const QString text = Narrator::statusText(scenario, tracker.facts());
+    const QString text = Narrator::statusText(scenario, tracker.overview());
     QVERIFY2(text.contains(QStringLiteral("balanced accuracy: 59.0 %")), qPrintable(text));
 }
 
-void TestRunFacts::linkFaultsAreDetected()
+void TestRunOverview::linkFaultsAreDetected()
 {
     gossip::ActiveFaults activeFaults(twoSites(), false);
     gossip::Fault dead = faultOf(gossip::FaultKind::link);
@@ -269,24 +269,24 @@ void TestRunFacts::linkFaultsAreDetected()
     dead.loss = 1.0;
     activeFaults.apply(dead, 1.0);
     gossip::RunUpdate update = updateAt(2);
-    QVERIFY(!trackerAfter({update}).facts().hasLinkFaults);
+    QVERIFY(!trackerAfter({update}).overview().hasLinkFaults);
     update.status.faults = std::make_shared<const gossip::ActiveFaults>(activeFaults);
-    QVERIFY(trackerAfter({update}).facts().hasLinkFaults);
+    QVERIFY(trackerAfter({update}).overview().hasLinkFaults);
 }
 
-void TestRunFacts::silentWorkersAreNotPartitioned()
+void TestRunOverview::silentWorkersAreNotPartitioned()
 {
     gossip::RunUpdate silent = updateAt(30);
     silent.status.probability = 0.0;
     silent.status.islands = {{0}, {1}, {2}, {3}};
     const RunOverviewTracker tracker = trackerAfter({updateAt(29), silent});
-    QVERIFY(!tracker.facts().partitionedSinceS);
-    QVERIFY(!tracker.facts().exchanges);
+    QVERIFY(!tracker.overview().partitionedSinceS);
+    QVERIFY(!tracker.overview().exchanges);
     QVERIFY(statusAfter({updateAt(29), silent}).startsWith(QStringLiteral("No communication")));
-    QVERIFY(trackerAfter({silent, updateAt(31)}).facts().exchanges);
+    QVERIFY(trackerAfter({silent, updateAt(31)}).overview().exchanges);
 }
 
-void TestRunFacts::theStatusReportsAPartitionFirst()
+void TestRunOverview::theStatusReportsAPartitionFirst()
 {
     gossip::RunUpdate cut = partitionedAt(34);
     cut.status.workers[1].state = gossip::WorkerState::crashed;
@@ -298,7 +298,7 @@ void TestRunFacts::theStatusReportsAPartitionFirst()
     QVERIFY(!statusAfter({partitionedAt(30), updateAt(33), updateAt(60)}).contains(QStringLiteral("Reconnected")));
 }
 
-void TestRunFacts::theStatusDescribesTheIslands()
+void TestRunOverview::theStatusDescribesTheIslands()
 {
     const auto during = [](std::vector<std::vector<int>> islands) {
         gossip::RunUpdate update = partitionedAt(30);
@@ -314,7 +314,7 @@ void TestRunFacts::theStatusDescribesTheIslands()
     QVERIFY(during({{0}, {1}, {2}, {3}}).contains(QStringLiteral("Each worker trains alone")));
 }
 
-void TestRunFacts::theStatusReportsThatNothingIsExchanged()
+void TestRunOverview::theStatusReportsThatNothingIsExchanged()
 {
     gossip::RunUpdate silent = updateAt(30);
     silent.status.probability = 0.0;
@@ -328,27 +328,28 @@ void TestRunFacts::theStatusReportsThatNothingIsExchanged()
     QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("own data only")));
 }
 
-void TestRunFacts::theStatusSaysHowPeersAreChosen()
+void TestRunOverview::theStatusSaysHowPeersAreChosen()
 {
     for (const auto& [id, words] : {std::pair("gosgd", "a random peer"), std::pair("gosgd-rr", "peers in turn")}) {
         gossip::Scenario scenario = twoSites();
         scenario.protocol.id = id;
-        const QString sentence = Narrator::statusText(scenario, trackerAfter({updateAt(1)}, scenario).facts());
+        const QString sentence = Narrator::statusText(scenario, trackerAfter({updateAt(1)}, scenario).overview());
         QVERIFY2(sentence.contains(QLatin1String(words)), qPrintable(sentence));
     }
 }
 
-void TestRunFacts::blockedWorkersAreReportedAsWaiting()
+void TestRunOverview::blockedWorkersAreReportedAsWaiting()
 {
     gossip::Scenario allReduceScenario = twoSites();
     allReduceScenario.protocol = {"allreduce", {}, {}};
     gossip::RunUpdate update = updateAt(40);
     update.status.workers[1].state = gossip::WorkerState::crashed;
-    const QString sentence = Narrator::statusText(allReduceScenario, trackerAfter({update}, allReduceScenario).facts());
+    const QString sentence =
+        Narrator::statusText(allReduceScenario, trackerAfter({update}, allReduceScenario).overview());
     QVERIFY2(sentence.contains(QStringLiteral("The other 3 wait for it")), qPrintable(sentence));
 }
 
-void TestRunFacts::theStatusNamesCrashedWorkersAndCountsTheRest()
+void TestRunOverview::theStatusNamesCrashedWorkersAndCountsTheRest()
 {
     gossip::RunUpdate update = updateAt(40);
     update.status.workers[1].state = gossip::WorkerState::crashed;
@@ -362,14 +363,14 @@ void TestRunFacts::theStatusNamesCrashedWorkersAndCountsTheRest()
     QVERIFY(statusAfter({update}).contains(QStringLiteral("All workers are down")));
 }
 
-void TestRunFacts::divergenceIsReportedEvenDuringAPartition()
+void TestRunOverview::divergenceIsReportedEvenDuringAPartition()
 {
     gossip::RunUpdate update = partitionedAt(40);
     update.status.workers[0].state = gossip::WorkerState::diverged;
     QVERIFY(statusAfter({update}).contains(QStringLiteral("A-1 diverged")));
 }
 
-void TestRunFacts::withoutSitesThePartitionSplitsInHalves()
+void TestRunOverview::withoutSitesThePartitionSplitsInHalves()
 {
     QCOMPARE(defaultPartitionCommand(twoSites()).groups, (std::vector<std::vector<int>>{{0, 1}, {2, 3}}));
     gossip::Scenario plain;
@@ -377,5 +378,5 @@ void TestRunFacts::withoutSitesThePartitionSplitsInHalves()
     QCOMPARE(defaultPartitionCommand(plain).groups, (std::vector<std::vector<int>>{{0, 1, 2}}));
 }
 
-QTEST_GUILESS_MAIN(TestRunFacts)
-#include "test_run_facts.moc"
+QTEST_GUILESS_MAIN(TestRunOverview)
+#include "test_run_overview.moc"
