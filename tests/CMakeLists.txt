@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The folders mirror the source tree. Every test_<name>.cpp is one Qt Test program and one CTest test of the same name:
-#     ctest --preset dev -R test_network       or       build/dev/bin/test_network [function]
+# The folders mirror the source tree, and each becomes one program. Every test_<name>.cpp is one CTest test of that name:
+#     ctest --preset dev -R test_network       or       build/dev/bin/tests_engine_network test_network [function]
 # Labels say what kind of test it is:  ctest --preset dev -L property
 
 find_program(PYTHON_PROGRAM python3 HINTS /usr/bin)
@@ -47,9 +47,9 @@ add_subdirectory(bench)
 # Two libraries hold what all tests need, without and with the window, and own the precompiled headers. Test code itself
 # is barely optimized, because compiling it takes longer than running it.
 function(gossip_test_base target)
-    cmake_parse_arguments(arg "" "" "LIBRARIES;HEADERS" ${ARGN})
+    cmake_parse_arguments(arg "" "OPTIMIZATION" "LIBRARIES;HEADERS" ${ARGN})
     add_library(${target} OBJECT support/tsan_clone.cpp support/user_folders.cpp)
-    target_compile_options(${target} PUBLIC $<$<CONFIG:Release>:-Og>)
+    target_compile_options(${target} PUBLIC $<$<CONFIG:Release>:${arg_OPTIMIZATION}>)
     target_compile_definitions(${target} PUBLIC
         GOSSIP_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/support/data"
         GOSSIP_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
@@ -67,29 +67,46 @@ function(gossip_add_test name label)
     set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${test_timeout} ENVIRONMENT "${test_environment}")
 endfunction()
 
-# Adds every test_*.cpp in and below the folder.
-function(gossip_add_tests folder label base)
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/test_*.cpp)
+# Builds the test_*.cpp directly in the folder as one program, such as tests_engine_network, and adds each as a test.
+function(gossip_add_test_program folder label base)
+    string(REPLACE "/" "_" program tests_${folder})
+    file(GLOB sources CONFIGURE_DEPENDS ${folder}/test_*.cpp)
+    set(names "")
     foreach(source IN LISTS sources)
         cmake_path(GET source STEM name)
-        add_executable(${name} ${source})
-        set_target_properties(${name} PROPERTIES AUTOMOC ON)
-        target_link_libraries(${name} PRIVATE ${base})
-        target_precompile_headers(${name} REUSE_FROM ${base})
-        gossip_add_test(${name} ${label} ${name})
+        list(APPEND names ${name})
+        string(APPEND declarations "namespace ${name} { int main(int, char**); }\n")
+        string(APPEND entries "{\"${name}\", ${name}::main}, ")
+        gossip_add_test(${name} ${label} ${program} ${name})
+    endforeach()
+    list(JOIN names " " names)
+    configure_file(support/main.cpp.in ${program}.cpp @ONLY)
+    add_executable(${program} ${sources} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp)
+    set_target_properties(${program} PROPERTIES AUTOMOC ON)
+    target_link_libraries(${program} PRIVATE ${base})
+    target_precompile_headers(${program} REUSE_FROM ${base})
+endfunction()
+
+# Adds a program for every folder with tests in and below the root.
+function(gossip_add_tests root label base)
+    file(GLOB_RECURSE folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${root}/test_*.cpp)
+    list(TRANSFORM folders REPLACE "/[^/]*$" "")
+    list(REMOVE_DUPLICATES folders)
+    foreach(folder IN LISTS folders)
+        gossip_add_test_program(${folder} ${label} ${base})
     endforeach()
 endfunction()
 
-gossip_test_base(gossip_test LIBRARIES gossip::dnnl gossip::onnx Qt6::Gui HEADERS <nlohmann/json.hpp>)
+gossip_test_base(gossip_test OPTIMIZATION -Og LIBRARIES gossip::dnnl gossip::onnx Qt6::Gui HEADERS <nlohmann/json.hpp>)
 gossip_add_tests(engine unit gossip_test)
 gossip_add_tests(datasets unit gossip_test)
 gossip_add_tests(app/cli command gossip_test)
 gossip_add_tests(bench command gossip_test)
-foreach(name test_bench test_evaluation_job test_step_arithmetic)
+foreach(name tests_bench tests_engine_nn tests_engine_run)
     target_link_libraries(${name} PRIVATE gossip_bench)
 endforeach()
 if(GOSSIP_GUI)
-    gossip_test_base(gossip_gui_test LIBRARIES gossip_ui_shell HEADERS <QtWidgets> <QtCharts>)
+    gossip_test_base(gossip_gui_test OPTIMIZATION -O0 LIBRARIES gossip_ui_shell HEADERS <QtWidgets> <QtCharts>)
     gossip_add_tests(ui gui gossip_gui_test)
     gossip_add_tests(app/gui gui gossip_gui_test)
 else()
@@ -123,7 +140,7 @@ set_property(TEST
 
 # The convolution kernels have separate code for processors without AVX-512.
 foreach(name test_layers test_golden)
-    gossip_add_test(${name}_avx2 differential ${name})
+    gossip_add_test(${name}_avx2 differential tests_engine_nn ${name})
 endforeach()
 # The lessons' stated spread of accuracies was also measured with AVX2.
 set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
@@ -146,10 +163,10 @@ gossip_add_cluster_test(test_cluster_networks test_networks.py)
 gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
 gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
 gossip_add_cluster_test(test_cluster_members test_members.py)
-target_link_libraries(test_table_files PRIVATE gossip::xlsxwriter)
-target_link_libraries(test_transport_limits PRIVATE gossip::zeromq)
+target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
+target_link_libraries(tests_engine_distributed PRIVATE gossip::zeromq)
 
-gossip_add_test(test_many_sweep_kills stress test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
+gossip_add_test(test_many_sweep_kills stress tests_app_cli test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
 set_property(TEST test_many_sweep_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
 set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills test_fault_schedules test_live_commands
     test_many_images PROPERTIES LABELS stress TIMEOUT 3600)
@@ -181,11 +198,10 @@ if(GOSSIP_GUI)
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
     set_property(TEST test_lessons test_every_page test_window_lifecycle PROPERTY COST 90)
 
-    gossip_add_test(test_many_window_actions stress test_window_lifecycle randomActionsNeitherCrashNorHang)
+    gossip_add_test(test_many_window_actions stress tests_ui_shell test_window_lifecycle
+        randomActionsNeitherCrashNorHang)
     set_property(TEST test_many_window_actions APPEND PROPERTY ENVIRONMENT GOSSIP_ACTIONS=1000)
     set_tests_properties(test_many_window_actions PROPERTIES RUN_SERIAL ON TIMEOUT 3600)
 endif()
 
 set_property(TEST ${threaded_tests} APPEND PROPERTY LABELS threads)
-add_custom_target(threaded_tests)
-add_dependencies(threaded_tests ${threaded_tests} gossiplab-cli gossiplab-bench)

@@ -8,6 +8,8 @@
 
 #include <csignal>
 
+namespace test_bench {
+
 namespace {
 
 constexpr int kPatienceMs = 60000;
@@ -45,4 +47,7 @@ void TestBench::interruptPrintsPartialResultsAsJson()
 }
 
 QTEST_GUILESS_MAIN(TestBench)
+
+}  // namespace test_bench
+
 #include "test_bench.moc"

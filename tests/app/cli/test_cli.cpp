@@ -17,6 +17,8 @@
 #include <csignal>
 #include <memory>
 
+namespace test_cli {
+
 using namespace gossip::test;
 
 namespace {
@@ -627,4 +629,7 @@ void TestCli::killLeavesWhatWasRecordedReadable()
 }
 
 QTEST_GUILESS_MAIN(TestCli)
+
+}  // namespace test_cli
+
 #include "test_cli.moc"

@@ -15,6 +15,8 @@
 #include <algorithm>
 #include <memory>
 
+namespace test_cli_conventions {
+
 using namespace gossip::test;
 
 namespace {
@@ -229,4 +231,7 @@ void TestCliConventions::thePythonExampleOfTheManualRuns()
 }
 
 QTEST_GUILESS_MAIN(TestCliConventions)
+
+}  // namespace test_cli_conventions
+
 #include "test_cli_conventions.moc"

@@ -11,6 +11,8 @@
 
 #include <array>
 
+namespace test_cli_data {
+
 using namespace gossip;
 
 /// Tests inspecting user images, and the first run on them, from the command line.
@@ -200,4 +202,7 @@ void TestCliData::aMissingPathGivesOneError()
 }
 
 QTEST_GUILESS_MAIN(TestCliData)
+
+}  // namespace test_cli_data
+
 #include "test_cli_data.moc"

@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace test_cli_export {
+
 using namespace gossip;
 
 /// Tests the export formats with independent readers, and the provenance that each exported file records.
@@ -244,4 +246,7 @@ void TestCliExport::invalidRequestsGiveOneError()
 }
 
 QTEST_GUILESS_MAIN(TestCliExport)
+
+}  // namespace test_cli_export
+
 #include "test_cli_export.moc"

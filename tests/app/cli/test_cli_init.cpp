@@ -14,6 +14,8 @@
 #include <cmath>
 #include <fstream>
 
+namespace test_cli_init {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -141,4 +143,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestCliInit)
+
+}  // namespace test_cli_init
+
 #include "test_cli_init.moc"

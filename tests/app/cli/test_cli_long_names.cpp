@@ -7,6 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace test_cli_long_names {
+
 using namespace gossip;
 
 /// Tests that the names of the user's classes cannot break tables or run as formulas.
@@ -56,4 +58,7 @@ void TestCliLongNames::hostileNames()
 }
 
 QTEST_GUILESS_MAIN(TestCliLongNames)
+
+}  // namespace test_cli_long_names
+
 #include "test_cli_long_names.moc"

@@ -7,6 +7,8 @@
 
 #include <memory>
 
+namespace test_cli_models {
+
 using namespace gossip::test;
 
 namespace {
@@ -140,4 +142,7 @@ void TestCliModels::theRealWeightsAreDownloadedRepairedAndInstalled()
 }
 
 QTEST_GUILESS_MAIN(TestCliModels)
+
+}  // namespace test_cli_models
+
 #include "test_cli_models.moc"

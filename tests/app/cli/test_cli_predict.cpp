@@ -14,6 +14,8 @@
 
 #include <cmath>
 
+namespace test_cli_predict {
+
 using namespace gossip;
 using test::cli;
 using test::Ended;
@@ -292,4 +294,7 @@ void TestCliPredict::invalidModelOrEmptyInputIsRejected()
 }
 
 QTEST_GUILESS_MAIN(TestCliPredict)
+
+}  // namespace test_cli_predict
+
 #include "test_cli_predict.moc"

@@ -15,6 +15,8 @@
 #include <csignal>
 #include <memory>
 
+namespace test_cli_process {
+
 using namespace gossip::test;
 
 #ifdef GOSSIP_SANITIZERS
@@ -325,4 +327,7 @@ void TestCliProcess::aStudySavesDespiteARepeatedSigterm()
 }
 
 QTEST_GUILESS_MAIN(TestCliProcess)
+
+}  // namespace test_cli_process
+
 #include "test_cli_process.moc"

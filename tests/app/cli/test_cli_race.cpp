@@ -11,6 +11,8 @@
 #include <csignal>
 #include <memory>
 
+namespace test_cli_race {
+
 namespace {
 
 constexpr int kPatienceMs = 60000;
@@ -204,4 +206,7 @@ void TestCliRace::aRaceWhoseRunsAllDivergeFails()
 }
 
 QTEST_GUILESS_MAIN(TestCliRace)
+
+}  // namespace test_cli_race
+
 #include "test_cli_race.moc"

@@ -12,6 +12,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace test_cli_reports {
+
 using namespace gossip::test;
 
 namespace {
@@ -164,4 +166,7 @@ void TestCliReports::invalidReportArgumentsAreRejected()
 }
 
 QTEST_GUILESS_MAIN(TestCliReports)
+
+}  // namespace test_cli_reports
+
 #include "test_cli_reports.moc"

@@ -15,6 +15,8 @@
 #include <csignal>
 #include <memory>
 
+namespace test_cli_resume {
+
 namespace {
 
 constexpr int kPatienceMs = 240000;
@@ -511,4 +513,7 @@ void TestCliResume::oneCommandStartsOrContinues()
 }
 
 QTEST_GUILESS_MAIN(TestCliResume)
+
+}  // namespace test_cli_resume
+
 #include "test_cli_resume.moc"

@@ -8,6 +8,8 @@
 
 #include <random>
 
+namespace test_cli_study {
+
 using namespace gossip::test;
 
 /// Tests the `gossiplab-cli study` command on a table from three plants, each of which has seen another kind of defect.
@@ -99,4 +101,7 @@ void TestCliStudy::aFinishedStudyCannotBeChanged()
 }
 
 QTEST_GUILESS_MAIN(TestCliStudy)
+
+}  // namespace test_cli_study
+
 #include "test_cli_study.moc"

@@ -13,6 +13,8 @@
 #include <csignal>
 #include <memory>
 
+namespace test_cli_sweep {
+
 using namespace gossip::test;
 
 namespace {
@@ -217,4 +219,7 @@ void TestCliSweep::killedAgainAndAgainItEndsAsIfNeverKilled()
 }
 
 QTEST_GUILESS_MAIN(TestCliSweep)
+
+}  // namespace test_cli_sweep
+
 #include "test_cli_sweep.moc"

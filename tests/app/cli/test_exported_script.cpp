@@ -20,6 +20,8 @@
 #include <cstdint>
 #include <vector>
 
+namespace test_exported_script {
+
 using namespace gossip;
 using test::cli;
 using test::Ended;
@@ -321,4 +323,7 @@ void TestExportedScript::problemsAreReported()
 }
 
 QTEST_GUILESS_MAIN(TestExportedScript)
+
+}  // namespace test_exported_script
+
 #include "test_exported_script.moc"

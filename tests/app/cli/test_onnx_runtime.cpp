@@ -17,6 +17,8 @@
 #include <cmath>
 #include <cstring>
 
+namespace test_onnx_runtime {
+
 using namespace gossip;
 
 namespace {
@@ -299,4 +301,7 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
 }
 
 QTEST_GUILESS_MAIN(TestOnnxRuntime)
+
+}  // namespace test_onnx_runtime
+
 #include "test_onnx_runtime.moc"

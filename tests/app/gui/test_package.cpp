@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace test_package {
+
 using namespace gossip::test;
 
 /// Tests the contents of the installed folder and the Debian package, and that the programs work there.
@@ -265,4 +267,7 @@ void TestPackage::theDebianPackagePassesLintian()
 }
 
 QTEST_GUILESS_MAIN(TestPackage)
+
+}  // namespace test_package
+
 #include "test_package.moc"

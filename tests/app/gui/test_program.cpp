@@ -8,6 +8,8 @@
 
 #include <unistd.h>
 
+namespace test_program {
+
 using namespace gossip::test;
 
 /// Tests the desktop program as a separate process.
@@ -97,4 +99,7 @@ void TestProgram::sigtermShutsDownCleanly()
 }
 
 QTEST_GUILESS_MAIN(TestProgram)
+
+}  // namespace test_program
+
 #include "test_program.moc"

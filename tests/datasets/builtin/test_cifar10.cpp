@@ -9,6 +9,8 @@
 #include <algorithm>
 #include <memory>
 
+namespace test_cifar10 {
+
 using namespace gossip;
 using cifarfiles::Files;
 
@@ -401,4 +403,7 @@ void TestCifar10::theRealSetLoadsWhereItIsPresent()
 }
 
 QTEST_GUILESS_MAIN(TestCifar10)
+
+}  // namespace test_cifar10
+
 #include "test_cifar10.moc"

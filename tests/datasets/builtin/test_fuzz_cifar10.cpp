@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace test_fuzz_cifar10 {
+
 using namespace gossip;
 
 /// Fuzzes the CIFAR-10 reader with randomly damaged files and archives.
@@ -67,4 +69,7 @@ void TestFuzzCifar10::damagedSetsLoadValidDataOrGiveOneError()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzCifar10)
+
+}  // namespace test_fuzz_cifar10
+
 #include "test_fuzz_cifar10.moc"

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace test_fuzz_idx {
+
 using namespace gossip;
 
 /// Fuzzes the IDX reader with a randomly damaged dataset.
@@ -64,4 +66,7 @@ void TestFuzzIdx::damagedFilesLoadValidDataOrGiveOneError()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzIdx)
+
+}  // namespace test_fuzz_idx
+
 #include "test_fuzz_idx.moc"

@@ -10,6 +10,8 @@
 #include <cmath>
 #include <memory>
 
+namespace test_idx_reader {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -505,4 +507,7 @@ void TestIdxReader::fashionMnistIsTheRealOne()
 }
 
 QTEST_GUILESS_MAIN(TestIdxReader)
+
+}  // namespace test_idx_reader
+
 #include "test_idx_reader.moc"

@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <numeric>
 
+namespace test_image_decoding {
+
 using namespace gossip;
 using images::bytesOf;
 using images::written;
@@ -470,4 +472,7 @@ void TestImageDecoding::invalidPreprocessingIsRejected()
 }
 
 QTEST_GUILESS_MAIN(TestImageDecoding)
+
+}  // namespace test_image_decoding
+
 #include "test_image_decoding.moc"

@@ -12,6 +12,8 @@
 #include <random>
 #include <set>
 
+namespace test_image_sources {
+
 using namespace gossip;
 using datasets::ImageSource;
 using user_files::File;
@@ -497,4 +499,7 @@ void TestImageSources::scanningCanBeCancelled()
 }
 
 QTEST_GUILESS_MAIN(TestImageSources)
+
+}  // namespace test_image_sources
+
 #include "test_image_sources.moc"

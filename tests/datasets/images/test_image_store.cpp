@@ -24,6 +24,8 @@
 #include <memory>
 #include <thread>
 
+namespace test_image_store {
+
 using namespace gossip;
 using datasets::DecodedImages;
 using images::colourful;
@@ -509,4 +511,7 @@ void TestImageStore::decodingUsesOnlyTheThreadsGrantedAndAskedFor()
 }
 
 QTEST_GUILESS_MAIN(TestImageStore)
+
+}  // namespace test_image_store
+
 #include "test_image_store.moc"

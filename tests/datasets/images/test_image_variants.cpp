@@ -10,6 +10,8 @@
 #include <cstring>
 #include <vector>
 
+namespace test_image_variants {
+
 using namespace gossip;
 
 /// Compares every decoded pixel with what tifffile and Pillow read from the files that they have written.
@@ -84,4 +86,7 @@ void TestImageVariants::pixelsAreThoseOfOtherLibraries()
 }
 
 QTEST_GUILESS_MAIN(TestImageVariants)
+
+}  // namespace test_image_variants
+
 #include "test_image_variants.moc"

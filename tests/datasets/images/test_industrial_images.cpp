@@ -22,6 +22,8 @@
 #include <memory>
 #include <random>
 
+namespace test_industrial_images {
+
 using namespace gossip;
 using namespace gossip::datasets;
 using images::written;
@@ -592,4 +594,7 @@ void TestIndustrialImages::refusalsNameTheReason()
 }
 
 QTEST_GUILESS_MAIN(TestIndustrialImages)
+
+}  // namespace test_industrial_images
+
 #include "test_industrial_images.moc"

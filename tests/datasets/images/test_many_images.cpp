@@ -18,6 +18,8 @@
 #include <filesystem>
 #include <random>
 
+namespace test_many_images {
+
 using namespace gossip;
 
 /// Imports a realistically large folder of images. Checks the memory use and that no image is lost; times are only
@@ -155,4 +157,7 @@ void TestManyImages::highlyCompressedImages()
 }
 
 QTEST_GUILESS_MAIN(TestManyImages)
+
+}  // namespace test_many_images
+
 #include "test_many_images.moc"

@@ -15,6 +15,8 @@
 #include <string>
 #include <vector>
 
+namespace test_data_warnings {
+
 using namespace gossip;
 using namespace gossip::datasets;
 using user_files::Files;
@@ -240,4 +242,7 @@ void TestDataWarnings::theFactorFollowsTheFitAndTheLargerImages()
 }
 
 QTEST_GUILESS_MAIN(TestDataWarnings)
+
+}  // namespace test_data_warnings
+
 #include "test_data_warnings.moc"

@@ -18,6 +18,8 @@
 #include <memory>
 #include <set>
 
+namespace test_folder_layouts {
+
 using namespace gossip;
 using datasets::DataWarning;
 using datasets::ImageSource;
@@ -355,4 +357,7 @@ void TestFolderLayouts::theOutlineShowsUnusualClasses()
 }
 
 QTEST_GUILESS_MAIN(TestFolderLayouts)
+
+}  // namespace test_folder_layouts
+
 #include "test_folder_layouts.moc"

@@ -23,6 +23,8 @@
 #include <random>
 #include <set>
 
+namespace test_image_leakage {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -410,4 +412,7 @@ void TestImageLeakage::aLargeSetIsSearchedInAnyOrderAndCanBeCanceled()
 }
 
 QTEST_GUILESS_MAIN(TestImageLeakage)
+
+}  // namespace test_image_leakage
+
 #include "test_image_leakage.moc"

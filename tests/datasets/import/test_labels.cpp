@@ -14,6 +14,8 @@
 #include <string>
 #include <vector>
 
+namespace test_labels {
+
 using namespace gossip;
 using namespace gossip::datasets;
 using user_files::File;
@@ -594,4 +596,7 @@ void TestLabels::oneHotColumnsAreNoFeatures()
 }
 
 QTEST_GUILESS_MAIN(TestLabels)
+
+}  // namespace test_labels
+
 #include "test_labels.moc"

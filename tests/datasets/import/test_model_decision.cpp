@@ -17,6 +17,8 @@
 #include <fstream>
 #include <memory>
 
+namespace test_model_decision {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -156,4 +158,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestModelDecision)
+
+}  // namespace test_model_decision
+
 #include "test_model_decision.moc"

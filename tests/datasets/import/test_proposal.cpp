@@ -13,6 +13,8 @@
 #include <memory>
 #include <numbers>
 
+namespace test_proposal {
+
 using namespace gossip;
 
 class TestProposal : public QObject {
@@ -127,4 +129,7 @@ void TestProposal::sitesWithDifferentDefectsLearnFromEachOther()
 }
 
 QTEST_APPLESS_MAIN(TestProposal)
+
+}  // namespace test_proposal
+
 #include "test_proposal.moc"

@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace test_proposed_split {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -89,4 +91,7 @@ void TestProposedSplit::aValidationSplitNeedsEnoughSamples()
 }
 
 QTEST_MAIN(TestProposedSplit)
+
+}  // namespace test_proposed_split
+
 #include "test_proposed_split.moc"

@@ -18,6 +18,8 @@
 #include <random>
 #include <set>
 
+namespace test_table_leakage {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -347,4 +349,7 @@ void TestTableLeakage::theTimeColumnCanBeNamed()
 }
 
 QTEST_GUILESS_MAIN(TestTableLeakage)
+
+}  // namespace test_table_leakage
+
 #include "test_table_leakage.moc"

@@ -27,6 +27,8 @@
 #include <thread>
 #include <utility>
 
+namespace test_user_import {
+
 using namespace gossip;
 using namespace gossip::datasets;
 using user_files::File;
@@ -737,4 +739,7 @@ void TestUserImport::aReplacedFileWithTheOldSizeAndDateIsReadAgain()
 }
 
 QTEST_GUILESS_MAIN(TestUserImport)
+
+}  // namespace test_user_import
+
 #include "test_user_import.moc"

@@ -11,6 +11,8 @@
 #include <tuple>
 #include <vector>
 
+namespace test_measurements {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -444,4 +446,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestMeasurements)
+
+}  // namespace test_measurements
+
 #include "test_measurements.moc"

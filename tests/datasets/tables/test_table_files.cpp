@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <functional>
 
+namespace test_table_files {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -425,4 +427,7 @@ void TestTableFiles::formulaLikeCellsAreGuarded()
 }
 
 QTEST_GUILESS_MAIN(TestTableFiles)
+
+}  // namespace test_table_files
+
 #include "test_table_files.moc"

@@ -13,6 +13,8 @@
 #include <random>
 #include <set>
 
+namespace test_tables {
+
 using namespace gossip;
 using namespace gossip::datasets;
 using test::syntheticCsvTable;
@@ -589,4 +591,7 @@ void TestTables::writtenCellsStartNoFormula()
 }
 
 QTEST_GUILESS_MAIN(TestTables)
+
+}  // namespace test_tables
+
 #include "test_tables.moc"

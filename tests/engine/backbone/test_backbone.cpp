@@ -17,6 +17,8 @@
 #include <fstream>
 #include <memory>
 
+namespace test_backbone {
+
 using namespace gossip;
 using namespace gossip::test;
 namespace fs = std::filesystem;
@@ -248,4 +250,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestBackbone)
+
+}  // namespace test_backbone
+
 #include "test_backbone.moc"

@@ -8,6 +8,8 @@
 #include <memory>
 #include <vector>
 
+namespace test_pretrained {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -301,4 +303,7 @@ void TestPretrained::theRealWeightsHaveThePinnedChecksum()
 }
 
 QTEST_GUILESS_MAIN(TestPretrained)
+
+}  // namespace test_pretrained
+
 #include "test_pretrained.moc"

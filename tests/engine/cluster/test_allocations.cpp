@@ -6,6 +6,8 @@
 
 #include <QtTest>
 
+namespace test_allocations {
+
 using namespace gossip;
 
 /// Tests how much memory exchanges allocate, and that queued messages stay bounded.
@@ -211,4 +213,7 @@ void TestAllocations::aWorkerNeedsNoMoreInALargerCluster()
 }
 
 QTEST_GUILESS_MAIN(TestAllocations)
+
+}  // namespace test_allocations
+
 #include "test_allocations.moc"

@@ -12,6 +12,8 @@
 
 #include <bit>
 
+namespace test_checkpoint_round_trip {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -229,4 +231,7 @@ void TestCheckpointRoundTrip::statesOfOtherClustersAreRefused()
 }
 
 QTEST_GUILESS_MAIN(TestCheckpointRoundTrip)
+
+}  // namespace test_checkpoint_round_trip
+
 #include "test_checkpoint_round_trip.moc"

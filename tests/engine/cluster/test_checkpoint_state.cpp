@@ -21,6 +21,8 @@
 #include <set>
 #include <variant>
 
+namespace test_checkpoint_state {
+
 using namespace gossip;
 
 namespace {
@@ -493,4 +495,7 @@ void TestCheckpointState::theServerIsKnownOnlyWhereThereIsOne()
 }
 
 QTEST_GUILESS_MAIN(TestCheckpointState)
+
+}  // namespace test_checkpoint_state
+
 #include "test_checkpoint_state.moc"

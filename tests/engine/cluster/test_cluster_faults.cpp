@@ -3,6 +3,8 @@
 
 #include <QTest>
 
+namespace test_cluster_faults {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -33,4 +35,7 @@ void TestClusterFaults::aPartitionMayNameTheServer()
 }
 
 QTEST_GUILESS_MAIN(TestClusterFaults)
+
+}  // namespace test_cluster_faults
+
 #include "test_cluster_faults.moc"

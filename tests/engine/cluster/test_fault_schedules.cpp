@@ -3,6 +3,8 @@
 
 #include <QTest>
 
+namespace test_fault_schedules {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -39,4 +41,7 @@ void TestFaultSchedules::survive()
 }
 
 QTEST_GUILESS_MAIN(TestFaultSchedules)
+
+}  // namespace test_fault_schedules
+
 #include "test_fault_schedules.moc"

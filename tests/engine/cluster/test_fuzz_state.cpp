@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace test_fuzz_state {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -112,4 +114,7 @@ void TestFuzzState::anyBytes()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzState)
+
+}  // namespace test_fuzz_state
+
 #include "test_fuzz_state.moc"

@@ -15,6 +15,8 @@
 #include <thread>
 #include <utility>
 
+namespace test_live_schedule {
+
 using namespace gossip;
 using gossip::test::faultOf;
 
@@ -293,4 +295,7 @@ void TestLiveSchedule::schedulersInOneProcessDoNotShareTheirThreads()
 }
 
 QTEST_GUILESS_MAIN(TestLiveSchedule)
+
+}  // namespace test_live_schedule
+
 #include "test_live_schedule.moc"

@@ -7,6 +7,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace test_multi_host_cluster {
+
 using namespace gossip;
 using namespace gossip::distributed;
 using namespace gossip::test;
@@ -561,4 +563,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestMultiHostCluster)
+
+}  // namespace test_multi_host_cluster
+
 #include "test_multi_host_cluster.moc"

@@ -18,6 +18,8 @@
 #include <set>
 #include <utility>
 
+namespace test_simulated_clock {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -455,4 +457,7 @@ void TestSimulatedClock::manySoftmaxWorkersLearn()
 }
 
 QTEST_GUILESS_MAIN(TestSimulatedClock)
+
+}  // namespace test_simulated_clock
+
 #include "test_simulated_clock.moc"

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace test_simulated_schedule {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -216,4 +218,7 @@ void TestSimulatedSchedule::aPaceIsKept()
 }
 
 QTEST_GUILESS_MAIN(TestSimulatedSchedule)
+
+}  // namespace test_simulated_schedule
+
 #include "test_simulated_schedule.moc"

@@ -16,6 +16,8 @@
 #include <map>
 #include <set>
 
+namespace test_core {
+
 using namespace gossip;
 
 /// Tests the engine's basic types, including random streams and sum-weights.
@@ -226,4 +228,7 @@ void TestCore::roundingUpToleratesRoundingErrors()
 }
 
 QTEST_GUILESS_MAIN(TestCore)
+
+}  // namespace test_core
+
 #include "test_core.moc"

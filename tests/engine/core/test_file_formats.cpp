@@ -14,6 +14,8 @@
 #include <ctime>
 #include <thread>
 
+namespace test_file_formats {
+
 using namespace gossip;
 using user_files::littleEndianBytes;
 
@@ -202,4 +204,7 @@ void TestFileFormats::zipArchivesAreReadFromSeveralThreads()
 }
 
 QTEST_GUILESS_MAIN(TestFileFormats)
+
+}  // namespace test_file_formats
+
 #include "test_file_formats.moc"

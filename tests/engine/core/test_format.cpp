@@ -9,6 +9,8 @@
 #include <limits>
 #include <random>
 
+namespace test_format {
+
 using namespace gossip;
 
 class TestFormat : public QObject {
@@ -102,4 +104,7 @@ void TestFormat::amountsOfData()
 }
 
 QTEST_APPLESS_MAIN(TestFormat)
+
+}  // namespace test_format
+
 #include "test_format.moc"

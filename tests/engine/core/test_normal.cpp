@@ -8,6 +8,8 @@
 #include <numbers>
 #include <vector>
 
+namespace test_normal {
+
 using namespace gossip;
 
 /// Compares single-precision normal deviates with Box–Muller in double precision on the same random words.
@@ -76,4 +78,7 @@ void TestNormal::partsOfSixteenAddOnlyToWhatIsThere()
 }
 
 QTEST_GUILESS_MAIN(TestNormal)
+
+}  // namespace test_normal
+
 #include "test_normal.moc"

@@ -17,6 +17,8 @@
 #include <thread>
 #include <vector>
 
+namespace test_platform {
+
 using namespace gossip;
 using gossip::test::FileSizeLimit;
 
@@ -235,4 +237,7 @@ void TestPlatform::aSecondWriterStopsTheFirst()
 }
 
 QTEST_GUILESS_MAIN(TestPlatform)
+
+}  // namespace test_platform
+
 #include "test_platform.moc"

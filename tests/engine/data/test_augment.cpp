@@ -11,6 +11,8 @@
 #include <set>
 #include <vector>
 
+namespace test_augment {
+
 using namespace gossip;
 using data::Augmentation;
 
@@ -313,4 +315,7 @@ void TestAugment::invalidSettingsAreRejected()
 }
 
 QTEST_GUILESS_MAIN(TestAugment)
+
+}  // namespace test_augment
+
 #include "test_augment.moc"

@@ -14,6 +14,8 @@
 #include <tuple>
 #include <vector>
 
+namespace test_batches {
+
 using namespace gossip;
 
 namespace {
@@ -465,4 +467,7 @@ void TestBatches::cropsDependOnSeedWorkerAndStepOnly()
 }
 
 QTEST_GUILESS_MAIN(TestBatches)
+
+}  // namespace test_batches
+
 #include "test_batches.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace test_class_counts {
+
 using namespace gossip;
 
 /// Tests that the previewed class counts per worker match the partition that a run uses.
@@ -65,4 +67,7 @@ void TestClassCounts::anImpossiblePartitionIsRejected()
 }
 
 QTEST_GUILESS_MAIN(TestClassCounts)
+
+}  // namespace test_class_counts
+
 #include "test_class_counts.moc"

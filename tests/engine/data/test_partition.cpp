@@ -12,6 +12,8 @@
 #include <set>
 #include <vector>
 
+namespace test_partition {
+
 using namespace gossip;
 
 namespace {
@@ -504,4 +506,7 @@ void TestPartition::impossiblePartitionsAreRejected()
 }
 
 QTEST_GUILESS_MAIN(TestPartition)
+
+}  // namespace test_partition
+
 #include "test_partition.moc"

@@ -9,6 +9,8 @@
 #include <set>
 #include <string>
 
+namespace test_partition_properties {
+
 using namespace gossip;
 using namespace gossip::datasets;
 
@@ -166,4 +168,7 @@ void TestPartitionProperties::patternsFindLotsOrReportAnError()
 }
 
 QTEST_GUILESS_MAIN(TestPartitionProperties)
+
+}  // namespace test_partition_properties
+
 #include "test_partition_properties.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace test_start_values {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -101,4 +103,7 @@ void TestStartValues::aPatternTakesThePlaceOfNumbersByHand()
 }
 
 QTEST_GUILESS_MAIN(TestStartValues)
+
+}  // namespace test_start_values
+
 #include "test_start_values.moc"

@@ -18,6 +18,8 @@
 #include <algorithm>
 #include <cmath>
 
+namespace test_agreement {
+
 using namespace gossip;
 using namespace gossip::distributed;
 
@@ -306,4 +308,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAgreement)
+
+}  // namespace test_agreement
+
 #include "test_agreement.moc"

@@ -7,6 +7,8 @@
 #include <limits>
 #include <set>
 
+namespace test_final_averaging {
+
 using namespace gossip;
 using namespace gossip::distributed;
 
@@ -160,4 +162,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestFinalAveraging)
+
+}  // namespace test_final_averaging
+
 #include "test_final_averaging.moc"

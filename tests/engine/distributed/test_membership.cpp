@@ -15,6 +15,8 @@
 #include <limits>
 #include <set>
 
+namespace test_membership {
+
 using namespace gossip;
 using namespace gossip::distributed;
 using namespace gossip::test;
@@ -361,4 +363,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestMembership)
+
+}  // namespace test_membership
+
 #include "test_membership.moc"

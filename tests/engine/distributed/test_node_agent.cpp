@@ -22,6 +22,8 @@
 #include <filesystem>
 #include <numeric>
 
+namespace test_node_agent {
+
 using namespace gossip;
 using namespace gossip::distributed;
 using namespace gossip::test;
@@ -556,4 +558,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestNodeAgent)
+
+}  // namespace test_node_agent
+
 #include "test_node_agent.moc"

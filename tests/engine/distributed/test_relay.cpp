@@ -9,6 +9,8 @@
 #include <cmath>
 #include <list>
 
+namespace test_relay {
+
 using namespace gossip;
 using namespace gossip::transport;
 
@@ -422,4 +424,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRelay)
+
+}  // namespace test_relay
+
 #include "test_relay.moc"

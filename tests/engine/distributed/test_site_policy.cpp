@@ -15,6 +15,8 @@
 #include <filesystem>
 #include <fstream>
 
+namespace test_site_policy {
+
 using namespace gossip;
 using namespace gossip::distributed;
 using namespace gossip::test;
@@ -251,4 +253,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestSitePolicy)
+
+}  // namespace test_site_policy
+
 #include "test_site_policy.moc"

@@ -9,6 +9,8 @@
 
 #include <list>
 
+namespace test_transport_limits {
+
 using namespace gossip;
 using namespace gossip::transport;
 
@@ -263,4 +265,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestTransportLimits)
+
+}  // namespace test_transport_limits
+
 #include "test_transport_limits.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace test_fuzz_sweep {
+
 using namespace gossip;
 using tests::Json;
 
@@ -68,4 +70,7 @@ void TestFuzzSweep::damagedSpecificationsAreRefusedOrReadBack()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzSweep)
+
+}  // namespace test_fuzz_sweep
+
 #include "test_fuzz_sweep.moc"

@@ -18,6 +18,8 @@
 #include <limits>
 #include <random>
 
+namespace test_race {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -662,4 +664,7 @@ void TestRace::shippedScenariosCanBeRacedWithEveryProtocol()
 }
 
 QTEST_GUILESS_MAIN(TestRace)
+
+}  // namespace test_race
+
 #include "test_race.moc"

@@ -16,6 +16,8 @@
 #include <chrono>
 #include <thread>
 
+namespace test_race_runs {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -524,4 +526,7 @@ void TestRaceRuns::badInputIsRefusedWithASentence()
 }
 
 QTEST_GUILESS_MAIN(TestRaceRuns)
+
+}  // namespace test_race_runs
+
 #include "test_race_runs.moc"

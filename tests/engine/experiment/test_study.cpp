@@ -15,6 +15,8 @@
 #include <fstream>
 #include <random>
 
+namespace test_study {
+
 using namespace gossip;
 
 namespace {
@@ -437,4 +439,7 @@ void TestStudy::identicalArmsRarelyDifferAndIntervalsCover()
 }
 
 QTEST_GUILESS_MAIN(TestStudy)
+
+}  // namespace test_study
+
 #include "test_study.moc"

@@ -16,6 +16,8 @@
 #include <algorithm>
 #include <set>
 
+namespace test_sweep {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -522,4 +524,7 @@ void TestSweep::withoutATargetTheMostAccurateSettingIsBest()
 }
 
 QTEST_GUILESS_MAIN(TestSweep)
+
+}  // namespace test_sweep
+
 #include "test_sweep.moc"

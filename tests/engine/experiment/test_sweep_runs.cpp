@@ -17,6 +17,8 @@
 #include <optional>
 #include <vector>
 
+namespace test_sweep_runs {
+
 using namespace gossip;
 using gossip::test::planOf;
 using gossip::test::smallSweep;
@@ -282,4 +284,7 @@ void TestSweepRuns::anInvalidRunIsReportedAndTheOthersContinue()
 }
 
 QTEST_GUILESS_MAIN(TestSweepRuns)
+
+}  // namespace test_sweep_runs
+
 #include "test_sweep_runs.moc"

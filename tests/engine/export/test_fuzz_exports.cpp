@@ -8,6 +8,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace test_fuzz_exports {
+
 using namespace gossip;
 
 /// Fuzzes reading exported files with random damage, because they are untrusted input.
@@ -86,4 +88,7 @@ void TestFuzzExports::damagedFilesYieldAScenarioOrAreRefused()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzExports)
+
+}  // namespace test_fuzz_exports
+
 #include "test_fuzz_exports.moc"

@@ -5,6 +5,8 @@
 #include <QtTest>
 #include <nlohmann/json.hpp>
 
+namespace test_system_report {
+
 using namespace gossip;
 
 /// Tests the system report, which lists versions, the computer, settings and recent messages.
@@ -71,4 +73,7 @@ void TestSystemReport::noPathIsRevealed()
 }
 
 QTEST_GUILESS_MAIN(TestSystemReport)
+
+}  // namespace test_system_report
+
 #include "test_system_report.moc"

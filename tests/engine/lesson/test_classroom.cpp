@@ -13,6 +13,8 @@
 #include <fstream>
 #include <numeric>
 
+namespace test_classroom {
+
 using namespace gossip;
 
 namespace {
@@ -185,4 +187,7 @@ void TestClassroom::answersAreReproducibleAndCanBeCanceled()
 }
 
 QTEST_GUILESS_MAIN(TestClassroom)
+
+}  // namespace test_classroom
+
 #include "test_classroom.moc"

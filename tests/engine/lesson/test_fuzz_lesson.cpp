@@ -12,6 +12,8 @@
 
 #include <map>
 
+namespace test_fuzz_lesson {
+
 using namespace gossip;
 using tests::Json;
 
@@ -84,4 +86,7 @@ void TestFuzzLesson::damagedFoldersAreRefusedOrSound()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzLesson)
+
+}  // namespace test_fuzz_lesson
+
 #include "test_fuzz_lesson.moc"

@@ -11,6 +11,8 @@
 
 #include <functional>
 
+namespace test_lesson {
+
 using namespace gossip;
 
 /// Tests reading lesson folders, and the error messages for invalid ones.
@@ -242,4 +244,7 @@ void TestLesson::centralizedTrainingCountsOneWorker()
 }
 
 QTEST_APPLESS_MAIN(TestLesson)
+
+}  // namespace test_lesson
+
 #include "test_lesson.moc"

@@ -12,6 +12,8 @@
 #include <map>
 #include <set>
 
+namespace test_lesson_answers {
+
 using namespace gossip;
 
 /// Runs the bundled lessons with three seeds and checks that the results match their answers and explanations.
@@ -155,4 +157,7 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
 }
 
 QTEST_APPLESS_MAIN(TestLessonAnswers)
+
+}  // namespace test_lesson_answers
+
 #include "test_lesson_answers.moc"

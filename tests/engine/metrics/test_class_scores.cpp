@@ -7,6 +7,8 @@
 
 #include <limits>
 
+namespace test_class_scores {
+
 using namespace gossip;
 
 /// Tests the per-class metrics and the balanced accuracy.
@@ -75,4 +77,7 @@ void TestClassScores::balancedAccuracyCountsEveryClassTheSame()
 }
 
 QTEST_GUILESS_MAIN(TestClassScores)
+
+}  // namespace test_class_scores
+
 #include "test_class_scores.moc"

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <limits>
 
+namespace test_consensus_rate {
+
 using namespace gossip;
 
 namespace {
@@ -54,4 +56,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestConsensusRate)
+
+}  // namespace test_consensus_rate
+
 #include "test_consensus_rate.moc"

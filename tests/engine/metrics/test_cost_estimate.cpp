@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+namespace test_cost_estimate {
+
 using namespace gossip;
 
 namespace {
@@ -211,4 +213,7 @@ void TestCostEstimate::shownPartsAddUpAndYenHaveNoDecimals()
 }
 
 QTEST_GUILESS_MAIN(TestCostEstimate)
+
+}  // namespace test_cost_estimate
+
 #include "test_cost_estimate.moc"

@@ -14,6 +14,8 @@
 #include <numeric>
 #include <random>
 
+namespace test_diagnostics_sampler {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -417,4 +419,7 @@ void TestDiagnosticsSampler::withoutBeingAskedNothingIsComputed()
 }
 
 QTEST_GUILESS_MAIN(TestDiagnosticsSampler)
+
+}  // namespace test_diagnostics_sampler
+
 #include "test_diagnostics_sampler.moc"

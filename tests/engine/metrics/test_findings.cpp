@@ -8,6 +8,8 @@
 
 #include <memory>
 
+namespace test_findings {
+
 using namespace gossip;
 
 namespace {
@@ -188,4 +190,7 @@ void TestFindings::accuraciesAreMeasuredOnSoManyImages()
 }
 
 QTEST_GUILESS_MAIN(TestFindings)
+
+}  // namespace test_findings
+
 #include "test_findings.moc"

@@ -16,6 +16,8 @@
 #include <cmath>
 #include <random>
 
+namespace test_inspection {
+
 using namespace gossip;
 
 namespace {
@@ -513,4 +515,7 @@ void TestInspection::malformedSummariesGiveNoInspection()
 }
 
 QTEST_GUILESS_MAIN(TestInspection)
+
+}  // namespace test_inspection
+
 #include "test_inspection.moc"

@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+namespace test_learning_check {
+
 using namespace gossip;
 
 namespace {
@@ -147,4 +149,7 @@ void TestLearningCheck::theWarningGivesTheNumbers()
 }
 
 QTEST_GUILESS_MAIN(TestLearningCheck)
+
+}  // namespace test_learning_check
+
 #include "test_learning_check.moc"

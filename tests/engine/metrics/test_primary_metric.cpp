@@ -11,6 +11,8 @@
 #include <random>
 #include <vector>
 
+namespace test_primary_metric {
+
 using namespace gossip;
 
 namespace {
@@ -172,4 +174,7 @@ void TestPrimaryMetric::theLimitOfOneSiteIsInThePrimaryMetric()
 }
 
 QTEST_GUILESS_MAIN(TestPrimaryMetric)
+
+}  // namespace test_primary_metric
+
 #include "test_primary_metric.moc"

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <random>
 
+namespace test_statistics {
+
 using namespace gossip;
 
 namespace {
@@ -191,4 +193,7 @@ void TestStatistics::theIntervalOfARateIsNeverAPoint()
 }
 
 QTEST_APPLESS_MAIN(TestStatistics)
+
+}  // namespace test_statistics
+
 #include "test_statistics.moc"

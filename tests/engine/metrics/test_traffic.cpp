@@ -3,6 +3,8 @@
 
 #include <QTest>
 
+namespace test_traffic {
+
 using namespace gossip;
 
 /// Tests the formulas for the expected traffic of the protocols.
@@ -31,4 +33,7 @@ void TestTraffic::modelSizeComesFromTheMessagesWhereTheDataAreUnknown()
 }
 
 QTEST_APPLESS_MAIN(TestTraffic)
+
+}  // namespace test_traffic
+
 #include "test_traffic.moc"

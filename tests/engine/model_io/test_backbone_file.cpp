@@ -22,6 +22,8 @@
 #include <limits>
 #include <numeric>
 
+namespace test_backbone_file {
+
 using namespace gossip;
 
 namespace {
@@ -216,4 +218,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestBackboneFile)
+
+}  // namespace test_backbone_file
+
 #include "test_backbone_file.moc"

@@ -10,6 +10,8 @@
 
 #include <cmath>
 
+namespace test_fuzz_model_file {
+
 using namespace gossip;
 
 /// Fuzzes the model reader with damaged files that have a valid checksum, as an attacker would make them.
@@ -92,4 +94,7 @@ void TestFuzzModelFile::damagedModelsPredictOrAreRefusedWithOneSentence()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzModelFile)
+
+}  // namespace test_fuzz_model_file
+
 #include "test_fuzz_model_file.moc"

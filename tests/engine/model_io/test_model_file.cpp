@@ -20,6 +20,8 @@
 #include <limits>
 #include <thread>
 
+namespace test_model_file {
+
 using namespace gossip;
 using namespace gossip::test;
 using io::fromOnnx;
@@ -496,4 +498,7 @@ void TestModelFile::manyThreadsPredictConcurrently()
 }
 
 QTEST_GUILESS_MAIN(TestModelFile)
+
+}  // namespace test_model_file
+
 #include "test_model_file.moc"

@@ -9,6 +9,8 @@
 #include <algorithm>
 #include <numeric>
 
+namespace test_onnx {
+
 using namespace gossip;
 using io::toOnnx;
 using io::TrainedModel;
@@ -288,4 +290,7 @@ void TestOnnx::parametersThatDoNotFitAreRefused()
 }
 
 QTEST_GUILESS_MAIN(TestOnnx)
+
+}  // namespace test_onnx
+
 #include "test_onnx.moc"

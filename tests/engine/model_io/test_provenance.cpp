@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+namespace test_provenance {
+
 using namespace gossip;
 
 namespace {
@@ -168,4 +170,7 @@ void TestProvenance::otherTextsAreRefused()
 }
 
 QTEST_GUILESS_MAIN(TestProvenance)
+
+}  // namespace test_provenance
+
 #include "test_provenance.moc"

@@ -13,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+namespace test_active_faults {
+
 using namespace gossip;
 using test::faultOf;
 
@@ -397,4 +399,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestActiveFaults)
+
+}  // namespace test_active_faults
+
 #include "test_active_faults.moc"

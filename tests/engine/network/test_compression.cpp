@@ -9,6 +9,8 @@
 #include <cmath>
 #include <limits>
 
+namespace test_compression {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -265,4 +267,7 @@ void TestCompression::pairsKeepTheMeanWithinBounds()
 }
 
 QTEST_GUILESS_MAIN(TestCompression)
+
+}  // namespace test_compression
+
 #include "test_compression.moc"

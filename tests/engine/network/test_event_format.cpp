@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+namespace test_event_format {
+
 using namespace gossip;
 
 class TestEventFormat : public QObject {
@@ -67,4 +69,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestEventFormat)
+
+}  // namespace test_event_format
+
 #include "test_event_format.moc"

@@ -6,6 +6,8 @@
 
 #include <cmath>
 
+namespace test_network {
+
 using namespace gossip;
 using gossip::test::activeFaultsOf;
 using gossip::test::faultOf;
@@ -258,4 +260,7 @@ void TestNetwork::theServersQueueIsWhatHasReachedItAndIsNotHandled()
 }
 
 QTEST_GUILESS_MAIN(TestNetwork)
+
+}  // namespace test_network
+
 #include "test_network.moc"

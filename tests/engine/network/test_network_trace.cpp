@@ -10,6 +10,8 @@
 #include <fstream>
 #include <set>
 
+namespace test_network_trace {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -115,4 +117,7 @@ void TestNetworkTrace::damagedTablesAreRefusedOrSound()
 }
 
 QTEST_GUILESS_MAIN(TestNetworkTrace)
+
+}  // namespace test_network_trace
+
 #include "test_network_trace.moc"

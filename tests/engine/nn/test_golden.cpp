@@ -9,6 +9,8 @@
 #include <algorithm>
 #include <optional>
 
+namespace test_golden {
+
 using gossip::LayerKind;
 using gossip::LayerSpec;
 using gossip::test::Floats;
@@ -219,4 +221,7 @@ void TestGolden::aWrongRateIsNoticed()
 }
 
 QTEST_GUILESS_MAIN(TestGolden)
+
+}  // namespace test_golden
+
 #include "test_golden.moc"

@@ -11,6 +11,8 @@
 
 #include <variant>
 
+namespace test_layer_table {
+
 using namespace gossip;
 
 namespace {
@@ -85,4 +87,7 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
 }
 
 QTEST_GUILESS_MAIN(TestLayerTable)
+
+}  // namespace test_layer_table
+
 #include "test_layer_table.moc"

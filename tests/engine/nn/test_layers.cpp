@@ -9,6 +9,8 @@
 #include <array>
 #include <optional>
 
+namespace test_layers {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -530,4 +532,7 @@ void TestLayers::comparatorRejectsZerosAndDetectsSmallErrors()
 }
 
 QTEST_GUILESS_MAIN(TestLayers)
+
+}  // namespace test_layers
+
 #include "test_layers.moc"

@@ -6,6 +6,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace test_named_models {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -250,4 +252,7 @@ void TestNamedModels::versionsNameEveryLibrary()
 }
 
 QTEST_GUILESS_MAIN(TestNamedModels)
+
+}  // namespace test_named_models
+
 #include "test_named_models.moc"

@@ -8,6 +8,8 @@
 #include <optional>
 #include <thread>
 
+namespace test_net {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -336,4 +338,7 @@ void TestNet::customConvolutionsAreUsedWithWideSimd()
 }
 
 QTEST_GUILESS_MAIN(TestNet)
+
+}  // namespace test_net
+
 #include "test_net.moc"

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+namespace test_no_reference_impl {
+
 using namespace gossip;
 
 /// Tests that oneDNN never falls back to a reference implementation, which is correct but up to a thousand times
@@ -89,4 +91,7 @@ void TestNoReferenceImpl::referenceNamesAreRecognised()
 }
 
 QTEST_GUILESS_MAIN(TestNoReferenceImpl)
+
+}  // namespace test_no_reference_impl
+
 #include "test_no_reference_impl.moc"

@@ -9,6 +9,8 @@
 #include <map>
 #include <vector>
 
+namespace test_sgd {
+
 using namespace gossip;
 
 namespace {
@@ -252,4 +254,7 @@ void TestSgd::aWarmUpShareFollowsTheLength()
 }
 
 QTEST_GUILESS_MAIN(TestSgd)
+
+}  // namespace test_sgd
+
 #include "test_sgd.moc"

@@ -4,6 +4,8 @@
 
 #include <QtTest>
 
+namespace test_step_arithmetic {
+
 using namespace gossip;
 using namespace gossip::nn;
 
@@ -38,4 +40,7 @@ void TestStepArithmetic::multiplicationsOfAStepAreThoseOfItsLoops()
 }
 
 QTEST_GUILESS_MAIN(TestStepArithmetic)
+
+}  // namespace test_step_arithmetic
+
 #include "test_step_arithmetic.moc"

@@ -12,6 +12,8 @@
 
 #include <algorithm>
 
+namespace test_table_data {
+
 using namespace gossip;
 using namespace gossip::datasets;
 using test::syntheticCsvTable;
@@ -247,4 +249,7 @@ void TestTableData::hostilePreprocessingIsRefused()
 }
 
 QTEST_GUILESS_MAIN(TestTableData)
+
+}  // namespace test_table_data
+
 #include "test_table_data.moc"

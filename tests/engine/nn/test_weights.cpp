@@ -9,6 +9,8 @@
 #include <cmath>
 #include <limits>
 
+namespace test_weights {
+
 using namespace gossip;
 using namespace std::string_literals;
 using test::safetensorsFile;
@@ -192,4 +194,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestWeights)
+
+}  // namespace test_weights
+
 #include "test_weights.moc"

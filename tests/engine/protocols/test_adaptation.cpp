@@ -10,6 +10,8 @@
 
 #include <cmath>
 
+namespace test_adaptation {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -204,4 +206,7 @@ void TestAdaptation::namedChoicesAreParsedAndWritten()
 }
 
 QTEST_GUILESS_MAIN(TestAdaptation)
+
+}  // namespace test_adaptation
+
 #include "test_adaptation.moc"

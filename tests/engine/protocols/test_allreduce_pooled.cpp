@@ -10,6 +10,8 @@
 #include <cmath>
 #include <cstring>
 
+namespace test_allreduce_pooled {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -138,4 +140,7 @@ void TestAllreducePooled::allReduceIsPooled()
 }
 
 QTEST_GUILESS_MAIN(TestAllreducePooled)
+
+}  // namespace test_allreduce_pooled
+
 #include "test_allreduce_pooled.moc"

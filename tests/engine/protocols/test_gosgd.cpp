@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <numeric>
 
+namespace test_gosgd {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -288,4 +290,7 @@ void TestGosgd::isolatedWorkersNeverSend()
 }
 
 QTEST_GUILESS_MAIN(TestGosgd)
+
+}  // namespace test_gosgd
+
 #include "test_gosgd.moc"

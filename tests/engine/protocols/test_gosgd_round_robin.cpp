@@ -12,6 +12,8 @@
 #include <string>
 #include <vector>
 
+namespace test_gosgd_round_robin {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -315,4 +317,7 @@ void TestGosgdRoundRobin::sumWeightsVaryMuchLessThanWithRandomPushes()
 }
 
 QTEST_GUILESS_MAIN(TestGosgdRoundRobin)
+
+}  // namespace test_gosgd_round_robin
+
 #include "test_gosgd_round_robin.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace test_live_protocols {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -71,4 +73,7 @@ void TestLiveProtocols::noWorkerRejoinsAFailedRun()
 }
 
 QTEST_GUILESS_MAIN(TestLiveProtocols)
+
+}  // namespace test_live_protocols
+
 #include "test_live_protocols.moc"

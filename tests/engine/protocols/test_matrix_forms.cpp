@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace test_matrix_forms {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -301,4 +303,7 @@ void TestMatrixForms::serverMayCrash()
 }
 
 QTEST_GUILESS_MAIN(TestMatrixForms)
+
+}  // namespace test_matrix_forms
+
 #include "test_matrix_forms.moc"

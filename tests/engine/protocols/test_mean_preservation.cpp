@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+namespace test_mean_preservation {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -105,4 +107,7 @@ void TestMeanPreservation::whereSomethingIsLostItMoves()
 }
 
 QTEST_GUILESS_MAIN(TestMeanPreservation)
+
+}  // namespace test_mean_preservation
+
 #include "test_mean_preservation.moc"

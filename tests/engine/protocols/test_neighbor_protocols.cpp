@@ -9,6 +9,8 @@
 #include <cmath>
 #include <numeric>
 
+namespace test_neighbor_protocols {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -472,4 +474,7 @@ void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack()
 }
 
 QTEST_GUILESS_MAIN(TestNeighborProtocols)
+
+}  // namespace test_neighbor_protocols
+
 #include "test_neighbor_protocols.moc"

@@ -11,6 +11,8 @@
 #include <cmath>
 #include <numeric>
 
+namespace test_pairs {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -271,4 +273,7 @@ void TestPairs::noWorkerWaitsForCrashedPeers()
 }
 
 QTEST_GUILESS_MAIN(TestPairs)
+
+}  // namespace test_pairs
+
 #include "test_pairs.moc"

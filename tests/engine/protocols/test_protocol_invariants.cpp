@@ -9,6 +9,8 @@
 #include <array>
 #include <numeric>
 
+namespace test_protocol_invariants {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -325,4 +327,7 @@ void TestProtocolInvariants::corruptStateIsNotRequestedForever()
 }
 
 QTEST_GUILESS_MAIN(TestProtocolInvariants)
+
+}  // namespace test_protocol_invariants
+
 #include "test_protocol_invariants.moc"

@@ -10,6 +10,8 @@
 
 #include <array>
 
+namespace test_recent_protocols {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -372,4 +374,7 @@ void TestRecentProtocols::aBudgetIsNeverExceeded()
 }
 
 QTEST_GUILESS_MAIN(TestRecentProtocols)
+
+}  // namespace test_recent_protocols
+
 #include "test_recent_protocols.moc"

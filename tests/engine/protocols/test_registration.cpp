@@ -14,6 +14,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+namespace test_registration {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -156,4 +158,7 @@ void TestRegistration::theLargestTimerTokenComesBack()
 }
 
 QTEST_GUILESS_MAIN(TestRegistration)
+
+}  // namespace test_registration
+
 #include "test_registration.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace test_robust_aggregation {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -204,4 +206,7 @@ void TestRobustAggregation::swappedLabelsAreLearntByAdamw()
 }
 
 QTEST_GUILESS_MAIN(TestRobustAggregation)
+
+}  // namespace test_robust_aggregation
+
 #include "test_robust_aggregation.moc"

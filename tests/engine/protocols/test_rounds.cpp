@@ -11,6 +11,8 @@
 #include <cmath>
 #include <iterator>
 
+namespace test_rounds {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -310,4 +312,7 @@ void TestRounds::allWorkersResumeAfterCrashesWithoutATimeout()
 }
 
 QTEST_GUILESS_MAIN(TestRounds)
+
+}  // namespace test_rounds
+
 #include "test_rounds.moc"

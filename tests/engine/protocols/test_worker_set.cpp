@@ -8,6 +8,8 @@
 #include <iterator>
 #include <set>
 
+namespace test_worker_set {
+
 using namespace gossip;
 
 /// Tests that WorkerSet behaves like std::set, and that its size in bytes does not grow with the cluster.
@@ -88,4 +90,7 @@ void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
 }
 
 QTEST_GUILESS_MAIN(TestWorkerSet)
+
+}  // namespace test_worker_set
+
 #include "test_worker_set.moc"

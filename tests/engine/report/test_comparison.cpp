@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+namespace test_comparison {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -228,4 +230,7 @@ void TestComparison::averagingRunsShowTheirConsensusDistance()
 }
 
 QTEST_GUILESS_MAIN(TestComparison)
+
+}  // namespace test_comparison
+
 #include "test_comparison.moc"

@@ -7,6 +7,8 @@
 #include <set>
 #include <utility>
 
+namespace test_curves {
+
 using namespace gossip;
 using namespace gossip::report;
 
@@ -131,4 +133,7 @@ void TestCurves::highAccuraciesFillTheAxis()
 }
 
 QTEST_GUILESS_MAIN(TestCurves)
+
+}  // namespace test_curves
+
 #include "test_curves.moc"

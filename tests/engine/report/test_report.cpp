@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+namespace test_report {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -480,4 +482,7 @@ void TestReport::withoutATargetNoneIsMentioned()
 }
 
 QTEST_GUILESS_MAIN(TestReport)
+
+}  // namespace test_report
+
 #include "test_report.moc"

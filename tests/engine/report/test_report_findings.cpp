@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace test_report_findings {
+
 using namespace gossip;
 using namespace gossip::report;
 
@@ -174,4 +176,7 @@ void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()
 }
 
 QTEST_GUILESS_MAIN(TestReportFindings)
+
+}  // namespace test_report_findings
+
 #include "test_report_findings.moc"

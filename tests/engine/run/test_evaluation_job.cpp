@@ -4,6 +4,8 @@
 
 #include <QtTest>
 
+namespace test_evaluation_job {
+
 using namespace gossip;
 
 /// Tests when an evaluation counts as behind schedule.
@@ -37,4 +39,7 @@ void TestEvaluationJob::isBehindOnlyIfItCanStillCatchUp()
 }
 
 QTEST_GUILESS_MAIN(TestEvaluationJob)
+
+}  // namespace test_evaluation_job
+
 #include "test_evaluation_job.moc"

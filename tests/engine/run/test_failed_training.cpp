@@ -22,6 +22,8 @@
 #include <string>
 #include <vector>
 
+namespace test_failed_training {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -317,4 +319,7 @@ void TestFailedTraining::remediesFitTheScenario()
 }
 
 QTEST_GUILESS_MAIN(TestFailedTraining)
+
+}  // namespace test_failed_training
+
 #include "test_failed_training.moc"

@@ -11,6 +11,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace test_failure {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -152,4 +154,7 @@ void TestFailure::onlyValidRemediesAreSuggested()
 }
 
 QTEST_GUILESS_MAIN(TestFailure)
+
+}  // namespace test_failure
+
 #include "test_failure.moc"

@@ -14,6 +14,8 @@
 #include <filesystem>
 #include <fstream>
 
+namespace test_initial_model {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -316,4 +318,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestInitialModel)
+
+}  // namespace test_initial_model
+
 #include "test_initial_model.moc"

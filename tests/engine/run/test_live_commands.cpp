@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace test_live_commands {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -37,4 +39,7 @@ void TestLiveCommands::randomCommandsNeverStopTheSurvivors()
 }
 
 QTEST_GUILESS_MAIN(TestLiveCommands)
+
+}  // namespace test_live_commands
+
 #include "test_live_commands.moc"

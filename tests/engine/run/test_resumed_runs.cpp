@@ -14,6 +14,8 @@
 #include <cmath>
 #include <filesystem>
 
+namespace test_resumed_runs {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -292,4 +294,7 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact()
 }
 
 QTEST_GUILESS_MAIN(TestResumedRuns)
+
+}  // namespace test_resumed_runs
+
 #include "test_resumed_runs.moc"

@@ -17,6 +17,8 @@
 #include <random>
 #include <thread>
 
+namespace test_run {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -490,4 +492,7 @@ void TestRun::augmentationDependsOnTheSeedOnly()
 }
 
 QTEST_GUILESS_MAIN(TestRun)
+
+}  // namespace test_run
+
 #include "test_run.moc"

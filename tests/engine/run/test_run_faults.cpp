@@ -12,6 +12,8 @@
 #include <cmath>
 #include <thread>
 
+namespace test_run_faults {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -228,4 +230,7 @@ void TestRunFaults::aChangedTimelineActsInARunningRun()
 }
 
 QTEST_GUILESS_MAIN(TestRunFaults)
+
+}  // namespace test_run_faults
+
 #include "test_run_faults.moc"

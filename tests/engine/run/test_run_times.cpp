@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace test_run_times {
+
 using gossip::RunState;
 using gossip::RunStatus;
 using gossip::StopSpec;
@@ -82,4 +84,7 @@ void TestRunTimes::aKilledRunLosesHalfAtMost()
 }
 
 QTEST_APPLESS_MAIN(TestRunTimes)
+
+}  // namespace test_run_times
+
 #include "test_run_times.moc"

@@ -14,6 +14,8 @@
 #include <string>
 #include <vector>
 
+namespace test_runs_under_faults {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -312,4 +314,7 @@ void TestRunsUnderFaults::recordedRunsReplayUndoneCommands()
 }
 
 QTEST_GUILESS_MAIN(TestRunsUnderFaults)
+
+}  // namespace test_runs_under_faults
+
 #include "test_runs_under_faults.moc"

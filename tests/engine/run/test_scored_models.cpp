@@ -22,6 +22,8 @@
 #include <string>
 #include <vector>
 
+namespace test_scored_models {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -307,4 +309,7 @@ void TestScoredModels::aResumedAllReduceRunShowsTheSameModels()
 }
 
 QTEST_GUILESS_MAIN(TestScoredModels)
+
+}  // namespace test_scored_models
+
 #include "test_scored_models.moc"

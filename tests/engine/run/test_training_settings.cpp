@@ -18,6 +18,8 @@
 #include <utility>
 #include <vector>
 
+namespace test_training_settings {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -282,4 +284,7 @@ void TestTrainingSettings::aResumedRunKeepsTheLengthOfItsSchedule()
 }
 
 QTEST_GUILESS_MAIN(TestTrainingSettings)
+
+}  // namespace test_training_settings
+
 #include "test_training_settings.moc"

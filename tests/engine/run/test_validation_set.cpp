@@ -15,6 +15,8 @@
 #include <string>
 #include <vector>
 
+namespace test_validation_set {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -158,4 +160,7 @@ void TestValidationSet::aResumedRunKeepsItsBestModel()
 }
 
 QTEST_GUILESS_MAIN(TestValidationSet)
+
+}  // namespace test_validation_set
+
 #include "test_validation_set.moc"

@@ -13,6 +13,8 @@
 #include <string>
 #include <vector>
 
+namespace test_cluster_result {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -197,4 +199,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestClusterResult)
+
+}  // namespace test_cluster_result
+
 #include "test_cluster_result.moc"

@@ -9,6 +9,8 @@
 #include <cmath>
 #include <random>
 
+namespace test_fuzz_run_folder {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -136,4 +138,7 @@ void TestFuzzRunFolder::aHugeLineIsSkippedWithAWarning()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzRunFolder)
+
+}  // namespace test_fuzz_run_folder
+
 #include "test_fuzz_run_folder.moc"

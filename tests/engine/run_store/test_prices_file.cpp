@@ -9,6 +9,8 @@
 #include <string>
 #include <utility>
 
+namespace test_prices_file {
+
 using namespace gossip;
 
 namespace {
@@ -78,4 +80,7 @@ void TestPricesFile::mistakesAreNamed()
 }
 
 QTEST_GUILESS_MAIN(TestPricesFile)
+
+}  // namespace test_prices_file
+
 #include "test_prices_file.moc"

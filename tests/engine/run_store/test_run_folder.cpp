@@ -19,6 +19,8 @@
 #include <csignal>
 #include <limits>
 
+namespace test_run_folder {
+
 using namespace gossip;
 using io::RunFolder;
 using Json = nlohmann::json;
@@ -529,4 +531,7 @@ void TestRunFolder::reservedFoldersDifferAndVanishIfUnused()
 }
 
 QTEST_GUILESS_MAIN(TestRunFolder)
+
+}  // namespace test_run_folder
+
 #include "test_run_folder.moc"

@@ -9,6 +9,8 @@
 
 #include <limits>
 
+namespace test_run_log {
+
 using namespace gossip;
 using io::RunLog;
 using Json = nlohmann::json;
@@ -171,4 +173,7 @@ void TestRunLog::aFullDiskDropsEntriesSilently()
 }
 
 QTEST_GUILESS_MAIN(TestRunLog)
+
+}  // namespace test_run_log
+
 #include "test_run_log.moc"

@@ -13,6 +13,8 @@
 #include <algorithm>
 #include <cmath>
 
+namespace test_run_reader {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -299,4 +301,7 @@ void TestRunReader::malformedEventsAreNotParsedAsFaults()
 }
 
 QTEST_GUILESS_MAIN(TestRunReader)
+
+}  // namespace test_run_reader
+
 #include "test_run_reader.moc"

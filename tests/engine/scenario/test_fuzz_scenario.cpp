@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace test_fuzz_scenario {
+
 using namespace gossip;
 using tests::Json;
 using tests::mutateBytes;
@@ -113,4 +115,7 @@ void TestFuzzScenario::anyOverrideAndAnyFieldIsRefusedOrReadBack()
 }
 
 QTEST_GUILESS_MAIN(TestFuzzScenario)
+
+}  // namespace test_fuzz_scenario
+
 #include "test_fuzz_scenario.moc"

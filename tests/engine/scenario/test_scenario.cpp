@@ -14,6 +14,8 @@
 #include <limits>
 #include <set>
 
+namespace test_scenario {
+
 using namespace gossip;
 using tests::Json;
 
@@ -494,4 +496,7 @@ void TestScenario::aScenarioInMemoryIsCheckedToo()
 }
 
 QTEST_GUILESS_MAIN(TestScenario)
+
+}  // namespace test_scenario
+
 #include "test_scenario.moc"

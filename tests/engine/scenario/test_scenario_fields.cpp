@@ -15,6 +15,8 @@
 #include <limits>
 #include <set>
 
+namespace test_scenario_fields {
+
 using namespace gossip;
 using test::contentOf;
 using test::scenarioFrom;
@@ -258,4 +260,7 @@ void TestScenarioFields::aSingleRunUsesTheOverridesOfTheProtocolThatItChooses()
 }
 
 QTEST_GUILESS_MAIN(TestScenarioFields)
+
+}  // namespace test_scenario_fields
+
 #include "test_scenario_fields.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace test_typed_settings {
+
 using namespace gossip;
 
 class TestTypedSettings : public QObject {
@@ -73,4 +75,7 @@ void TestTypedSettings::whatIsNoListOfNamesIsStillRefused()
 }
 
 QTEST_APPLESS_MAIN(TestTypedSettings)
+
+}  // namespace test_typed_settings
+
 #include "test_typed_settings.moc"

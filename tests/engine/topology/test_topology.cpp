@@ -8,6 +8,8 @@
 #include <cmath>
 #include <numbers>
 
+namespace test_topology {
+
 namespace {
 
 using namespace gossip;
@@ -400,4 +402,7 @@ void TestTopology::refusals()
 }
 
 QTEST_GUILESS_MAIN(TestTopology)
+
+}  // namespace test_topology
+
 #include "test_topology.moc"

@@ -13,6 +13,8 @@
 #include <numeric>
 #include <set>
 
+namespace test_topology_runs {
+
 using namespace gossip;
 using namespace gossip::test;
 
@@ -270,4 +272,7 @@ void TestTopologyRuns::predictsOnlyWhereItHolds()
 }
 
 QTEST_GUILESS_MAIN(TestTopologyRuns)
+
+}  // namespace test_topology_runs
+
 #include "test_topology_runs.moc"

@@ -14,6 +14,8 @@
 #include <QProgressBar>
 #include <QTimer>
 
+namespace test_cluster_dialog {
+
 using namespace gossip::ui;
 using gossip::test::NodeThread;
 
@@ -209,4 +211,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestClusterDialog)
+
+}  // namespace test_cluster_dialog
+
 #include "test_cluster_dialog.moc"

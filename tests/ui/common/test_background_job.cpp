@@ -10,6 +10,8 @@
 #include <thread>
 #include <vector>
 
+namespace test_background_job {
+
 using gossip::ui::BackgroundJob;
 
 namespace {
@@ -122,4 +124,7 @@ void TestBackgroundJob::destructionStopsAndDiscards()
 }
 
 QTEST_GUILESS_MAIN(TestBackgroundJob)
+
+}  // namespace test_background_job
+
 #include "test_background_job.moc"

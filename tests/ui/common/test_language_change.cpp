@@ -5,6 +5,8 @@
 #include <QTest>
 #include <QWidget>
 
+namespace test_language_change {
+
 using gossip::ui::onLanguageChange;
 
 namespace {
@@ -55,4 +57,7 @@ void TestLanguageChange::widgetsAreRepaintedWithoutACallback()
 }
 
 QTEST_MAIN(TestLanguageChange)
+
+}  // namespace test_language_change
+
 #include "test_language_change.moc"

@@ -16,6 +16,8 @@
 #include <QPushButton>
 #include <QStackedWidget>
 
+namespace test_number_input {
+
 using namespace gossip::ui;
 
 namespace {
@@ -151,4 +153,7 @@ void TestNumberInput::sumWeightsShowTheirPair()
 }
 
 QTEST_MAIN(TestNumberInput)
+
+}  // namespace test_number_input
+
 #include "test_number_input.moc"

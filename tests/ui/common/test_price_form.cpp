@@ -11,6 +11,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace test_price_form {
+
 using namespace gossip::ui;
 
 namespace {
@@ -132,4 +134,7 @@ void TestPriceForm::yenStayYenInAnotherLanguage()
 }
 
 QTEST_MAIN(TestPriceForm)
+
+}  // namespace test_price_form
+
 #include "test_price_form.moc"

@@ -25,6 +25,8 @@
 #include <memory>
 #include <numbers>
 
+namespace test_theme {
+
 using namespace gossip::ui;
 
 namespace {
@@ -428,4 +430,7 @@ void TestTheme::allLegendSymbolsDiffer()
 }
 
 QTEST_MAIN(TestTheme)
+
+}  // namespace test_theme
+
 #include "test_theme.moc"

@@ -11,6 +11,8 @@
 #include <QTranslator>
 #include <QXmlStreamReader>
 
+namespace test_translations {
+
 namespace {
 
 struct Entry {
@@ -204,4 +206,7 @@ void TestTranslations::theCompiledFileIsInTheProgram()
 }
 
 QTEST_GUILESS_MAIN(TestTranslations)
+
+}  // namespace test_translations
+
 #include "test_translations.moc"

@@ -26,6 +26,8 @@
 
 #include <algorithm>
 
+namespace test_finished_runs {
+
 using namespace gossip::ui;
 
 namespace {
@@ -261,4 +263,7 @@ void TestFinishedRuns::allIsLegibleInEveryLanguage()
 }
 
 QTEST_MAIN(TestFinishedRuns)
+
+}  // namespace test_finished_runs
+
 #include "test_finished_runs.moc"

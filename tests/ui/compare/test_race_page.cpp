@@ -29,6 +29,8 @@
 #include <algorithm>
 #include <memory>
 
+namespace test_race_page {
+
 using namespace gossip::ui;
 using gossip::test::laneOf;
 using gossip::test::progressOf;
@@ -345,4 +347,7 @@ void TestRacePage::withoutATargetAllTrainForTheBudgetInSteps()
 }
 
 QTEST_MAIN(TestRacePage)
+
+}  // namespace test_race_page
+
 #include "test_race_page.moc"

@@ -34,6 +34,8 @@
 #include <algorithm>
 #include <memory>
 
+namespace test_documents {
+
 using namespace gossip::ui;
 
 namespace {
@@ -556,4 +558,7 @@ void TestDocuments::anInterruptedDistributedRunOffersTheClusterDialog()
 }
 
 QTEST_MAIN(TestDocuments)
+
+}  // namespace test_documents
+
 #include "test_documents.moc"

@@ -12,6 +12,8 @@
 
 #include <memory>
 
+namespace test_backbone_dialog {
+
 using namespace gossip::test;
 using namespace gossip::ui;
 
@@ -116,4 +118,7 @@ void TestBackboneDialog::aFileCanBeUsed()
 }
 
 QTEST_MAIN(TestBackboneDialog)
+
+}  // namespace test_backbone_dialog
+
 #include "test_backbone_dialog.moc"

@@ -25,6 +25,8 @@
 
 #include <algorithm>
 
+namespace test_manual {
+
 using namespace gossip::ui;
 
 namespace {
@@ -358,4 +360,7 @@ void TestManual::itIsWrittenAsWebPages()
 }
 
 QTEST_MAIN(TestManual)
+
+}  // namespace test_manual
+
 #include "test_manual.moc"

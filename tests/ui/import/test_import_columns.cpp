@@ -18,6 +18,8 @@
 
 #include <memory>
 
+namespace test_import_columns {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -196,4 +198,7 @@ void TestImportColumns::noTextIsCutOff()
 }
 
 QTEST_MAIN(TestImportColumns)
+
+}  // namespace test_import_columns
+
 #include "test_import_columns.moc"

@@ -19,6 +19,8 @@
 #include <algorithm>
 #include <set>
 
+namespace test_import_details {
+
 using namespace gossip;
 using namespace gossip::ui;
 using datasets::DataWarning;
@@ -217,4 +219,7 @@ void TestImportDetails::aValidationShareIsProposedUntilTheUserSetsOne()
 }
 
 QTEST_MAIN(TestImportDetails)
+
+}  // namespace test_import_details
+
 #include "test_import_details.moc"

@@ -10,6 +10,8 @@
 #include <QRadioButton>
 #include <QTest>
 
+namespace test_import_levels {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -160,4 +162,7 @@ void TestImportLevels::aWarningIsAnsweredWithItsButton()
 }
 
 QTEST_MAIN(TestImportLevels)
+
+}  // namespace test_import_levels
+
 #include "test_import_levels.moc"

@@ -15,6 +15,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace test_import_model {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -142,4 +144,7 @@ private:
 };
 
 QTEST_MAIN(TestImportModel)
+
+}  // namespace test_import_model
+
 #include "test_import_model.moc"

@@ -20,6 +20,8 @@
 
 #include <memory>
 
+namespace test_import_page {
+
 using namespace gossip;
 using namespace gossip::ui;
 using datasets::DataWarning;
@@ -448,4 +450,7 @@ void TestImportPage::noTextIsCutOff()
 }
 
 QTEST_MAIN(TestImportPage)
+
+}  // namespace test_import_page
+
 #include "test_import_page.moc"

@@ -15,6 +15,8 @@
 
 #include <algorithm>
 
+namespace test_user_dataset {
+
 using namespace gossip::ui;
 
 namespace {
@@ -208,4 +210,7 @@ void TestUserDataset::shrunkImagesAreShownAndALargerSizeIsOffered()
 }
 
 QTEST_MAIN(TestUserDataset)
+
+}  // namespace test_user_dataset
+
 #include "test_user_dataset.moc"

@@ -21,6 +21,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace test_user_table {
+
 using namespace gossip::ui;
 
 namespace {
@@ -221,4 +223,7 @@ void TestUserTable::unmergingRestoresTheGoodClassName()
 }
 
 QTEST_MAIN(TestUserTable)
+
+}  // namespace test_user_table
+
 #include "test_user_table.moc"

@@ -31,6 +31,8 @@
 #include <array>
 #include <optional>
 
+namespace test_lessons {
+
 using namespace gossip::ui;
 
 namespace {
@@ -512,4 +514,7 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
 }
 
 QTEST_MAIN(TestLessons)
+
+}  // namespace test_lessons
+
 #include "test_lessons.moc"

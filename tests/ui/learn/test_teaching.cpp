@@ -17,6 +17,8 @@
 
 #include <cmath>
 
+namespace test_teaching {
+
 using namespace gossip::ui;
 
 namespace {
@@ -223,4 +225,7 @@ void TestTeaching::thePredictedLineIsThatOfTheRing()
 }
 
 QTEST_MAIN(TestTeaching)
+
+}  // namespace test_teaching
+
 #include "test_teaching.moc"

@@ -32,6 +32,8 @@
 #include <map>
 #include <random>
 
+namespace test_charts {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -734,4 +736,7 @@ void TestCharts::unwritableFilesAreReported()
 }
 
 QTEST_MAIN(TestCharts)
+
+}  // namespace test_charts
+
 #include "test_charts.moc"

@@ -8,6 +8,8 @@
 
 #include <memory>
 
+namespace test_plot_view {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -117,4 +119,7 @@ void TestPlotView::axisValuesAreWrittenPlainly()
 }
 
 QTEST_MAIN(TestPlotView)
+
+}  // namespace test_plot_view
+
 #include "test_plot_view.moc"

@@ -32,6 +32,8 @@
 #include <functional>
 #include <random>
 
+namespace test_prepare_page {
+
 using namespace gossip::ui;
 using Type = gossip::FieldInfo::Type;
 
@@ -839,4 +841,7 @@ void TestPreparePage::theMarkedSectionFollowsScrollingAndFocus()
 }
 
 QTEST_MAIN(TestPreparePage)
+
+}  // namespace test_prepare_page
+
 #include "test_prepare_page.moc"

@@ -20,6 +20,8 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+namespace test_report_files {
+
 using namespace gossip;
 using namespace gossip::test;
 using namespace gossip::ui;
@@ -338,4 +340,7 @@ void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
 }
 
 QTEST_MAIN(TestReportFiles)
+
+}  // namespace test_report_files
+
 #include "test_report_files.moc"

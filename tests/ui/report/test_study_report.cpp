@@ -25,6 +25,8 @@
 #include <algorithm>
 #include <ctime>
 
+namespace test_study_report {
+
 using namespace gossip;
 using namespace gossip::test;
 using namespace gossip::ui;
@@ -330,4 +332,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
 }
 
 QTEST_MAIN(TestStudyReport)
+
+}  // namespace test_study_report
+
 #include "test_study_report.moc"

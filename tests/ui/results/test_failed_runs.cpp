@@ -15,6 +15,8 @@
 #include <QPushButton>
 #include <QTabWidget>
 
+namespace test_failed_runs {
+
 using namespace gossip::ui;
 
 namespace {
@@ -196,4 +198,7 @@ void TestFailedRuns::diagnosticsAreCopiedWithoutPaths()
 }
 
 QTEST_MAIN(TestFailedRuns)
+
+}  // namespace test_failed_runs
+
 #include "test_failed_runs.moc"

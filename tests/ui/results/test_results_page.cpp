@@ -34,6 +34,8 @@
 #include <QTranslator>
 #include <QtTest>
 
+namespace test_results_page {
+
 using namespace gossip::ui;
 
 namespace {
@@ -573,4 +575,7 @@ void TestResultsPage::imbalancedClassesShowBalancedAccuracy()
 }
 
 QTEST_MAIN(TestResultsPage)
+
+}  // namespace test_results_page
+
 #include "test_results_page.moc"

@@ -11,6 +11,8 @@
 
 #include <QSignalSpy>
 
+namespace test_results_per_site {
+
 using namespace gossip::ui;
 using namespace gossip::test;
 
@@ -81,4 +83,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestResultsPerSite)
+
+}  // namespace test_results_per_site
+
 #include "test_results_per_site.moc"

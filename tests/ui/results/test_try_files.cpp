@@ -18,6 +18,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace test_try_files {
+
 using namespace gossip::ui;
 
 namespace {
@@ -153,4 +155,7 @@ void TestTryFiles::aDroppedTableIsAnsweredRowByRow()
 }
 
 QTEST_MAIN(TestTryFiles)
+
+}  // namespace test_try_files
+
 #include "test_try_files.moc"

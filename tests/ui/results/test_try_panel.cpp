@@ -21,6 +21,8 @@
 #include <QTranslator>
 #include <QtTest>
 
+namespace test_try_panel {
+
 using namespace gossip::ui;
 
 namespace {
@@ -284,4 +286,7 @@ void TestTryPanel::aLanguageChangeRetranslatesTheStatus()
 }
 
 QTEST_MAIN(TestTryPanel)
+
+}  // namespace test_try_panel
+
 #include "test_try_panel.moc"

@@ -13,6 +13,8 @@
 #include <algorithm>
 #include <set>
 
+namespace test_cluster_map {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -500,4 +502,7 @@ void TestClusterMap::aLargeClusterShowsOnlyTheSelectedLinks()
 }
 
 QTEST_MAIN(TestClusterMap)
+
+}  // namespace test_cluster_map
+
 #include "test_cluster_map.moc"

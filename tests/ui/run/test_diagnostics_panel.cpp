@@ -17,6 +17,8 @@
 #include <cmath>
 #include <memory>
 
+namespace test_diagnostics_panel {
+
 using namespace gossip::ui;
 
 namespace {
@@ -236,4 +238,7 @@ void TestDiagnosticsPanel::everyPartHasANameAndTwoSentencesOfHelp()
 }
 
 QTEST_MAIN(TestDiagnosticsPanel)
+
+}  // namespace test_diagnostics_panel
+
 #include "test_diagnostics_panel.moc"

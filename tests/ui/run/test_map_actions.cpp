@@ -11,6 +11,8 @@
 #include <algorithm>
 #include <set>
 
+namespace test_map_actions {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -401,4 +403,7 @@ void TestMapActions::onlyInjectedSlowdownsCanBeRestored()
 }
 
 QTEST_MAIN(TestMapActions)
+
+}  // namespace test_map_actions
+
 #include "test_map_actions.moc"

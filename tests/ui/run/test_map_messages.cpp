@@ -10,6 +10,8 @@
 #include <functional>
 #include <set>
 
+namespace test_map_messages {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -209,4 +211,7 @@ void TestMapMessages::messageSignsDifferWithoutColor()
 }
 
 QTEST_MAIN(TestMapMessages)
+
+}  // namespace test_map_messages
+
 #include "test_map_messages.moc"

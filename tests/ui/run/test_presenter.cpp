@@ -23,6 +23,8 @@
 #include <QSettings>
 #include <QTest>
 
+namespace test_presenter {
+
 using namespace gossip::ui;
 
 namespace {
@@ -295,4 +297,7 @@ void TestPresenter::theWindowCanBeDestroyedWhilePresenting()
 }
 
 QTEST_MAIN(TestPresenter)
+
+}  // namespace test_presenter
+
 #include "test_presenter.moc"

@@ -29,6 +29,8 @@
 #include <memory>
 #include <set>
 
+namespace test_timeline {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -877,4 +879,7 @@ void TestTimeline::thePaceIsOfferedOnTheSimulatedClockOnly()
 }
 
 QTEST_MAIN(TestTimeline)
+
+}  // namespace test_timeline
+
 #include "test_timeline.moc"

@@ -9,6 +9,8 @@
 
 #include <QtTest>
 
+namespace test_undo {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -223,4 +225,7 @@ void TestUndo::restoringIsOfferedWhileThereIsSomethingToRestore()
 }
 
 QTEST_MAIN(TestUndo)
+
+}  // namespace test_undo
+
 #include "test_undo.moc"

@@ -14,6 +14,8 @@
 #include <functional>
 #include <memory>
 
+namespace test_why_notes {
+
 using namespace gossip::ui;
 using gossip::FaultKind;
 using Kind = Insight::Kind;
@@ -329,4 +331,7 @@ void TestWhyNotes::theModelKeepsItsContractAndTheListLeadsToTheMoment()
 }
 
 QTEST_MAIN(TestWhyNotes)
+
+}  // namespace test_why_notes
+
 #include "test_why_notes.moc"

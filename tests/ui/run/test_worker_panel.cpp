@@ -22,6 +22,8 @@
 
 #include <cmath>
 
+namespace test_worker_panel {
+
 using namespace gossip::ui;
 
 namespace {
@@ -343,4 +345,7 @@ void TestWorkerPanel::everyPartHasANameAndTwoSentencesOfHelp()
 }
 
 QTEST_MAIN(TestWorkerPanel)
+
+}  // namespace test_worker_panel
+
 #include "test_worker_panel.moc"

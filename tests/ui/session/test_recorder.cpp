@@ -29,6 +29,8 @@
 
 #include <cmath>
 
+namespace test_recorder {
+
 using namespace gossip::ui;
 
 namespace {
@@ -471,4 +473,7 @@ void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
 }
 
 QTEST_MAIN(TestRecorder)
+
+}  // namespace test_recorder
+
 #include "test_recorder.moc"

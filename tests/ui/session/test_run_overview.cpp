@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace test_run_overview {
+
 using namespace gossip::ui;
 using gossip::test::faultOf;
 
@@ -379,4 +381,7 @@ void TestRunOverview::withoutSitesThePartitionSplitsInHalves()
 }
 
 QTEST_GUILESS_MAIN(TestRunOverview)
+
+}  // namespace test_run_overview
+
 #include "test_run_overview.moc"

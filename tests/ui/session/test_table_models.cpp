@@ -20,6 +20,8 @@
 
 #include <cmath>
 
+namespace test_table_models {
+
 using namespace gossip::ui;
 
 namespace {
@@ -330,4 +332,7 @@ void TestTableModels::worstConfusionsLeaveOutRightAnswers()
 }
 
 QTEST_MAIN(TestTableModels)
+
+}  // namespace test_table_models
+
 #include "test_table_models.moc"

@@ -14,6 +14,8 @@
 #include <QTest>
 #include <QThread>
 
+namespace test_workspace {
+
 using gossip::ui::bundledPath;
 using gossip::ui::RunSession;
 using gossip::ui::waitForUpdates;
@@ -348,4 +350,7 @@ void TestWorkspace::editingAfterARunReturnsToIdle()
 }
 
 QTEST_GUILESS_MAIN(TestWorkspace)
+
+}  // namespace test_workspace
+
 #include "test_workspace.moc"

@@ -23,6 +23,8 @@
 #include <QTest>
 #include <QWheelEvent>
 
+namespace test_appearance {
+
 using namespace gossip;
 using namespace gossip::ui;
 
@@ -359,4 +361,7 @@ void TestAppearance::namesStayOnTheMapInPresenterMode()
 }
 
 QTEST_MAIN(TestAppearance)
+
+}  // namespace test_appearance
+
 #include "test_appearance.moc"

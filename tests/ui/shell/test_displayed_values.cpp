@@ -35,6 +35,8 @@
 
 #include <memory>
 
+namespace test_displayed_values {
+
 using namespace gossip::ui;
 
 namespace {
@@ -392,4 +394,7 @@ void TestDisplayedValues::theDefaultCurrencyFollowsTheLanguage()
 }
 
 QTEST_MAIN(TestDisplayedValues)
+
+}  // namespace test_displayed_values
+
 #include "test_displayed_values.moc"

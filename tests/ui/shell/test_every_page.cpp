@@ -31,6 +31,8 @@
 #include <algorithm>
 #include <array>
 
+namespace test_every_page {
+
 using namespace gossip::ui;
 
 namespace {
@@ -367,4 +369,7 @@ void TestEveryPage::threeChartsAreReadableInBothModes()
 }
 
 QTEST_MAIN(TestEveryPage)
+
+}  // namespace test_every_page
+
 #include "test_every_page.moc"

@@ -26,6 +26,8 @@
 #include <QTest>
 #include <QXmlStreamReader>
 
+namespace test_main_window {
+
 using namespace gossip::ui;
 
 namespace {
@@ -406,4 +408,7 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
 }
 
 QTEST_MAIN(TestMainWindow)
+
+}  // namespace test_main_window
+
 #include "test_main_window.moc"

@@ -24,6 +24,8 @@
 #include <cmath>
 #include <variant>
 
+namespace test_one_metric {
+
 using namespace gossip::ui;
 
 namespace {
@@ -302,4 +304,7 @@ void TestOneMetric::trainingAloneHasOneResultToo()
 }
 
 QTEST_MAIN(TestOneMetric)
+
+}  // namespace test_one_metric
+
 #include "test_one_metric.moc"

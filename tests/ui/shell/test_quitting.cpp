@@ -14,6 +14,8 @@
 #include <QPushButton>
 #include <QTimer>
 
+namespace test_quitting {
+
 using namespace gossip::ui;
 
 namespace {
@@ -202,4 +204,7 @@ void TestQuitting::theEndOfTheSessionSavesUnasked()
 }
 
 QTEST_MAIN(TestQuitting)
+
+}  // namespace test_quitting
+
 #include "test_quitting.moc"

@@ -20,6 +20,8 @@
 #include <algorithm>
 #include <array>
 
+namespace test_simple_mode {
+
 using namespace gossip::ui;
 
 namespace {
@@ -231,4 +233,7 @@ void TestSimpleMode::theDemoEndsOnTheStudyAndLeadsToTheUsersData()
 }
 
 QTEST_MAIN(TestSimpleMode)
+
+}  // namespace test_simple_mode
+
 #include "test_simple_mode.moc"

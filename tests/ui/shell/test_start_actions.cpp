@@ -17,6 +17,8 @@
 
 #include <algorithm>
 
+namespace test_start_actions {
+
 using namespace gossip::ui;
 
 namespace {
@@ -244,4 +246,7 @@ void TestStartActions::endingARunClearsTheEarlierEvaluation()
 }
 
 QTEST_MAIN(TestStartActions)
+
+}  // namespace test_start_actions
+
 #include "test_start_actions.moc"

@@ -19,6 +19,8 @@
 
 #include <random>
 
+namespace test_window_lifecycle {
+
 using namespace gossip::ui;
 
 namespace {
@@ -308,4 +310,7 @@ void TestWindowLifecycle::randomActionsNeitherCrashNorHang()
 }
 
 QTEST_MAIN(TestWindowLifecycle)
+
+}  // namespace test_window_lifecycle
+
 #include "test_window_lifecycle.moc"

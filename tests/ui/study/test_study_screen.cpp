@@ -31,6 +31,8 @@
 #include <functional>
 #include <random>
 
+namespace test_study_screen {
+
 using namespace gossip::ui;
 
 namespace {
@@ -473,4 +475,7 @@ void TestStudyScreen::aScenarioWithoutTrainingIsRefusedWithAReason()
 }
 
 QTEST_MAIN(TestStudyScreen)
+
+}  // namespace test_study_screen
+
 #include "test_study_screen.moc"
