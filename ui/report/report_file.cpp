@@ -38,10 +38,10 @@ bool endsWith(const std::string& path, const char* ending)
     return QString::fromStdString(path).endsWith(QLatin1String(ending), Qt::CaseInsensitive);
 }
 
-/// Fails if the text of a file would be drawn as boxes. HTML and SVG use the fonts of the PC that shows them.
+/// Fails if the text of a file would be drawn as boxes. SVG uses the fonts of the PC that shows it.
 Result<void> checkFontFor(const std::string& path, const std::string& language)
 {
-    const bool usesViewerFonts = endsWith(path, ".html") || endsWith(path, ".htm") || endsWith(path, ".svg");
+    const bool usesViewerFonts = endsWith(path, ".svg");
     if (language == "ja" && !usesViewerFonts && QFontDatabase::families(QFontDatabase::Japanese).isEmpty()) {
         return error(QT_TRANSLATE_NOOP("engine", "Japanese text cannot be drawn, because no Japanese font is "
                                                  "installed. Install the package fonts-noto-cjk, or choose English."));

@@ -267,7 +267,7 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     write("training.csv", training);
     const Ended trained = train("table", {"dataset.path=training.csv", "dataset.import.label_column=result"});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
-    QVERIFY(test::contentOf("table/model.onnx.json").contains("\"other\": true"));
+    QVERIFY(test::contentOf(QStringLiteral("table/model.onnx.json")).contains("\"other\": true"));
     write("rows.csv",
           "\xEF\xBB\xBFtool;note;型　式;load\r\n"
           "t1;;H;10,5\r\nt2;\"a;b\";M;1.950,25\r\n\r\nunseen;;L;1100\r\nt3;;X;1100\r\n;;;1100\r\nt4;; L ;\r\n"
@@ -316,7 +316,7 @@ void TestExportedScript::problemsAreReported()
     QVERIFY2(skipped.err.contains("damaged.png"), qPrintable(skipped.err));
     QCOMPARE(answersOf(skipped).keys(), QStringList{"whole.pgm"});
 
-    write("second/model.onnx.json", test::contentOf("first/model.onnx.json"));
+    write("second/model.onnx.json", test::contentOf(QStringLiteral("first/model.onnx.json")));
     const Ended mixed = python({"first/model.onnx.py", "whole.pgm", "--model", "second/model.onnx"});
     QCOMPARE(mixed.code, 1);
     QVERIFY2(mixed.err.contains("describes another model"), qPrintable(mixed.err));

@@ -27,7 +27,7 @@ namespace {
 /// by the alternative whose turn it is.
 QByteArray repeat(const char* pattern, int to, int from = 0)
 {
-    static const QRegularExpression alternatives(QStringLiteral(R"(\{([^{}"]*\|[^{}"]*)\})"));
+    static const QRegularExpression alternatives(QStringLiteral("\\{([^{}\"]*\\|[^{}\"]*)\\}"));
     QString all;
     for (int i = from; i < to; ++i) {
         QString text = QString::fromUtf8(pattern).replace('#', QString::number(i));
@@ -91,7 +91,7 @@ QString labelWarningsOf(const ImportReport& report)
 /// Returns the values of the --set options in \p text.
 QStringList settingsIn(const QString& text)
 {
-    static const QRegularExpression option(QStringLiteral(R"(--set (?:'([^']*)'|([^\s,;]+)))"));
+    static const QRegularExpression option(QStringLiteral("--set (?:'([^']*)'|([^\\s,;]+))"));
     QStringList settings;
     for (const QRegularExpressionMatch& found : option.globalMatch(text)) {
         settings << found.captured(1) + found.captured(2);

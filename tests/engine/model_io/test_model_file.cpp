@@ -267,7 +267,7 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(json["preprocessing"]["fit"] == "cut");
     QCOMPARE(json["preprocessing"]["range_16_bit"].dump(), std::string("[16,4095]"));
     // The script is the same for every model, so a class name can never become code.
-    const QByteArray script = contentOf(GOSSIP_SOURCE_DIR "/engine/model_io/predict.py");
+    const QByteArray script = contentOf(std::string(GOSSIP_SOURCE_DIR "/engine/model_io/predict.py"));
     QVERIFY(!script.isEmpty());
     QCOMPARE(contentOf(file() + ".py"), script);
 

@@ -22,7 +22,7 @@ using Floats = std::vector<float>;
 
 std::string entry(const std::string& dtype, const std::string& shape, const std::string& offsets)
 {
-    return R"({"dtype":")" + dtype + R"(","shape":)" + shape + R"(,"data_offsets":)" + offsets + "}";
+    return "{\"dtype\":\"" + dtype + "\",\"shape\":" + shape + ",\"data_offsets\":" + offsets + "}";
 }
 
 const std::vector<LayerSpec> kLayers{{.kind = LayerKind::convolution, .filters = 1, .kernel = 1},

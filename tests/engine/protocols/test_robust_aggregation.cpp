@@ -15,7 +15,7 @@ namespace {
 
 std::string byzantineFaultSetting(const std::string& mode, const std::string& workers = "[0]")
 {
-    return R"(faults=[{"kind": "corrupt", "workers": )" + workers + R"(, "mode": ")" + mode + R"("}])";
+    return "faults=[{\"kind\": \"corrupt\", \"workers\": " + workers + ", \"mode\": \"" + mode + "\"}]";
 }
 
 /// Returns what robust aggregation makes of each value, each from a different sender, at a worker that holds 0.

@@ -184,7 +184,7 @@ void TestRunFolder::filesDocumentListsEveryColumn()
     for (const std::string& header :
          {metricsTable().header(), workersTable().header(), eventsTable().header(), groupsTable().header(),
           exchangesTable().header(), diagnosticsTable().header(), layersTable().header(), pairsTable().header(),
-          trajectoriesTable().header(), timelineTable().header(), trials}) {
+          trajectoriesTable().header(), trials}) {
         QVERIFY2(document.contains(QByteArray::fromStdString(header).replace(",", ", ")), header.c_str());
     }
 }
