@@ -169,12 +169,12 @@ int runCommand(const RunArguments& given)
         }
         return kExitBadInput;
     }
-    if (progress && *data) {
+    if (*data) {
         const Result<ClassMatrix> counts = classCounts((*run)->scenario(), **data);
         const std::optional<LocalizedText> unused =
             counts ? unusedClassesWarning(*counts, (*data)->train.labels, (*data)->classNames) : std::nullopt;
         if (unused) {
-            progress->printNote(*unused);
+            printDiagnostic("Warning: " + unused->str(), kExitDone);
         }
     }
     if (progress && resumes) {
