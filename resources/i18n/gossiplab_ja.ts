@@ -8822,8 +8822,8 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
         <translation>方式の比較</translation>
     </message>
     <message>
-        <source>Switches between comparing protocols and viewing finished runs side by side.</source>
-        <translation>方式の比較と、終了した実行の比較を切り替えます。</translation>
+        <source>Switches between comparing protocols and viewing finished runs side by side. Only one comparison can run at a time.</source>
+        <translation>方式の比較と、終了した実行の比較を切り替えます。比較は一度に1つだけ実行できます。</translation>
     </message>
 </context>
 <context>

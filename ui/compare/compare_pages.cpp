@@ -21,7 +21,8 @@ void ComparePages::retranslate()
     setTabText(0, tr("Protocol comparison"));
     setTabText(1, tr("Finished runs"));
     explainControl(this, tr("What to compare"),
-                   tr("Switches between comparing protocols and viewing finished runs side by side."));
+                   tr("Switches between comparing protocols and viewing finished runs side by side. Only one "
+                      "comparison can run at a time."));
     setToolTip({});  // Otherwise the tooltip would appear over every page.
 }
 

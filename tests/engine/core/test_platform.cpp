@@ -121,7 +121,7 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
         QVERIFY(platform::FolderLock::isHeld(folder));
         const auto second = platform::FolderLock::acquire(folder);  // A window may hold several locks.
         QVERIFY(!second);
-        const QString owner = QStringLiteral("is being written by test_platform (process %1, since 20")
+        const QString owner = QStringLiteral("is being written by tests_engine_core (process %1, since 20")
                                   .arg(QCoreApplication::applicationPid());
         QVERIFY2(QString::fromStdString(second.error().str()).contains(owner), second.error().str().c_str());
     }
