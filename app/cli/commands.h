@@ -16,7 +16,6 @@ void addStudyCommand(CLI::App& app, int& exitCode);
 void addRaceCommand(CLI::App& app, int& exitCode);
 void addSweepCommand(CLI::App& app, int& exitCode);
 void addListCommand(CLI::App& app, int& exitCode);
-void addReportCommand(CLI::App& app, int& exitCode);
 void addDataCommand(CLI::App& app, int& exitCode);
 void addModelsCommand(CLI::App& app, int& exitCode);
 void addPredictCommand(CLI::App& app, int& exitCode);

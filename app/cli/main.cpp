@@ -47,7 +47,6 @@ int dispatch(int argc, char** argv)
     addRaceCommand(app, exitCode);
     addSweepCommand(app, exitCode);
     addListCommand(app, exitCode);
-    addReportCommand(app, exitCode);
     addDataCommand(app, exitCode);
     addModelsCommand(app, exitCode);
     addPredictCommand(app, exitCode);

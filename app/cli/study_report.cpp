@@ -52,7 +52,7 @@ std::string studyText(const Study& study, const std::string& folder)
            (page.rows.empty() ? "" : studyTableText(page)) + sentenceList("", page.recommendation) +
            sentenceList("  ! ", warnings) + sentenceList("  - ", page.notes) +
            sentenceList("  - ", studyEvidence(study)) +
-           (study.isComplete ? "For a report: gossiplab-cli report " + folder + " report.pdf"
+           (study.isComplete ? "For a report: gossiplab-cli export " + folder + " report.pdf"
                              : "To continue: gossiplab-cli study " + folder + " --resume") +
            "\n";
 }

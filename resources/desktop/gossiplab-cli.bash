@@ -28,7 +28,7 @@ _gossiplab_cli()
             compopt -o nospace
             return
             ;;
-        report\ --title | report\ --author | report\ --company)
+        export\ --title | export\ --author | export\ --company)
             return
             ;;
         run\ --log-level)
@@ -78,6 +78,6 @@ _gossiplab_cli()
             fi
             ;;
         diagnostics) _filedir -d ;;
-        study | data | predict | report | export) _filedir ;;
+        study | data | predict | export) _filedir ;;
     esac
 } && complete -F _gossiplab_cli gossiplab-cli

@@ -5,6 +5,7 @@
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
+#include "cli/pdf_export.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/import/import.h"
@@ -29,12 +30,13 @@ namespace {
 struct ExportArguments {
     std::string folder;  ///< The folder of a run, race, sweep or study.
     std::string file;
-    std::string
-        language;  ///< Of charts and of a study's workbook: "ja" or "en". If empty, the system language is used.
+    std::string language;  ///< "ja" or "en". If empty, the system language is used.
     ModelChoice model;
+    PdfOptions pdf;
     bool quiet = false;
 };
 
+constexpr const char* kPdfOptionGroup = "PDF";
 constexpr OptionRange kWorkerIndexRange{0, 1e6};
 
 /// Parses "mean", "best" or a worker's index.
@@ -73,8 +75,16 @@ int exportFromCheckpoint(const ExportArguments& arguments)
 }
 
 /// Exports a folder to a file for another program. Returns the exit code.
-int exportCommand(const ExportArguments& arguments)
+int exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
+    if (toLowerAscii(arguments.file).ends_with(".pdf")) {
+        return exportPdf(arguments.folder, arguments.file, arguments.language, arguments.pdf);
+    }
+    for (const CLI::Option* option : command.get_options()) {
+        if (option->get_group() == kPdfOptionGroup && option->count() > 0) {
+            return printDiagnostic(option->get_name() + " applies only to a .pdf file", kExitBadInput);
+        }
+    }
     if (arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
         const Result<report::Document> document = report::buildReport(arguments.folder);
         return document ? writeDocumentCharts(arguments.file, arguments.language, *document)
@@ -87,8 +97,7 @@ int exportCommand(const ExportArguments& arguments)
         isKnown = isKnown || toLowerAscii(arguments.file).ends_with(format.extension);
     }
     if (!isKnown) {
-        return printDiagnostic("\"" + arguments.file + "\" must end in " + extensions +
-                                   ".svg or .png. For a PDF, use gossiplab-cli report",
+        return printDiagnostic("\"" + arguments.file + "\" must end in " + extensions + ".pdf, .svg or .png",
                                kExitBadInput);
     }
     if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, arguments.model) &&
@@ -115,12 +124,8 @@ int exportCommand(const ExportArguments& arguments)
 void addExportCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ExportArguments>();
-    CLI::App* command = app.add_subcommand("export", "Export results or a model for use in other programs");
-    command
-        ->add_option(
-            "FOLDER", arguments->folder,
-            "A run folder or, for .xlsx, .svg and .png, the folder of a comparison or sweep (.xlsx: also of a study)")
-        ->required();
+    CLI::App* command = app.add_subcommand("export", "Write a report, or export results or a model for other programs");
+    command->add_option("FOLDER", arguments->folder, "The folder of a run, comparison, sweep or study")->required();
     command->add_option("FILE", arguments->file, "Output file; its extension selects the format (see below)")
         ->required();
     const auto setModel = [arguments](const std::string& text) {
@@ -137,18 +142,22 @@ void addExportCommand(CLI::App& app, int& exitCode)
         ->type_name("WHICH");
     addLanguageOption(*command, arguments->language);
     addQuietFlag(*command, arguments->quiet);
+    command->option_defaults()->group(kPdfOptionGroup);
+    addPdfOptions(*command, arguments->pdf);
     std::string formats = "Formats:\n";
+    formats += labeledText("  .pdf", "A report. Prices given here replace those stored with a study", 16, 80);
     for (const ExportFormat& format : exportFormats()) {
         formats += labeledText(std::string("  ") + format.extension, format.description, 16, 80);
     }
     formats += labeledText("  .svg, .png", "The charts of a run, comparison or sweep as one image", 16, 80);
     command->footer(formats + "Every file embeds its scenario; drop the file on the window to open it.\n\n"
                               "Examples:\n"
+                              "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
                               "  gossiplab-cli export results/race curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"
                               "  gossiplab-cli export results/p002 worker3.onnx --model 3");
-    command->callback([arguments, &exitCode] { exitCode = exportCommand(*arguments); });
+    command->callback([command, arguments, &exitCode] { exitCode = exportCommand(*command, *arguments); });
 }
 
 }  // namespace gossip::cli

@@ -115,7 +115,7 @@ constexpr const char* kStudyHelp =
 Examples:
   gossiplab-cli study our-images -o results/study
   gossiplab-cli study results/study --prices prices.json
-  gossiplab-cli report results/study report.pdf
+  gossiplab-cli export results/study report.pdf
   gossiplab-cli study three-plants --seeds 1-5)";
 
 }  // namespace

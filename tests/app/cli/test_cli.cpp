@@ -166,14 +166,14 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("seeds backwards") << withSeeds("3-1") << "--seeds: 3-1 is not allowed";
     QTest::newRow("endless seeds") << withSeeds("1-9007199254740991") << "use at most 100 seeds";
     const auto withPrice = [](const char* price) {
-        return QStringList{"report", ".", "r.pdf", "--machine-hour", price};
+        return QStringList{"export", ".", "r.pdf", "--machine-hour", price};
     };
     const QString prices = QStringLiteral("--machine-hour: %1 is not allowed; expected a number from 0 to "
                                           "1000000000; see");
     for (const char* price : {"nan", "inf", "1,5", "-1", "1e300", "1x", "0x10", " 1"}) {
         QTest::addRow("price %s", price) << withPrice(price) << prices.arg(price);
     }
-    const auto withCurrency = [](const char* name) { return QStringList{"report", ".", "r.pdf", "--currency", name}; };
+    const auto withCurrency = [](const char* name) { return QStringList{"export", ".", "r.pdf", "--currency", name}; };
     QTest::newRow("red currency") << withCurrency("\x1b[31mJPY") << "--currency: the name must be UTF-8 without";
     QTest::newRow("currency of two lines") << withCurrency("J\nPY") << "--currency: the name must be UTF-8 without";
     QTest::newRow("no threads") << QStringList{"run", "small.json", "--threads", "0"} << "--threads";

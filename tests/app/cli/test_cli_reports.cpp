@@ -61,7 +61,7 @@ void TestCliReports::initTestCase()
                            QStringLiteral("clock=simulated"), QStringLiteral("--set"), QStringLiteral("stop.steps=200"),
                            QStringLiteral("--out"), m_run, QStringLiteral("--quiet")});
     QVERIFY2(run.code == 0, qPrintable(run.err));
-    const Ended report = cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("first.pdf"))});
+    const Ended report = cli({QStringLiteral("export"), m_run, m_folder.filePath(QStringLiteral("first.pdf"))});
     QVERIFY2(report.code == 0, qPrintable(report.err));
 }
 
@@ -69,7 +69,7 @@ void TestCliReports::aServerMakesReportsInBothLanguages()
 {
     const QString pdf = m_folder.filePath(QStringLiteral("pdf.pdf"));
     const auto languageWith = [&](const QStringList& options, const char* system) {
-        const Ended made = cli(QStringList{QStringLiteral("report"), m_run, pdf} + options, server(system));
+        const Ended made = cli(QStringList{QStringLiteral("export"), m_run, pdf} + options, server(system));
         return made.code != 0 || !made.err.isEmpty()   ? made.err
                : contentOf(pdf).contains("/Lang (ja)") ? QStringLiteral("ja")
                                                        : QStringLiteral("en");
@@ -90,12 +90,11 @@ void TestCliReports::aMissingJapaneseFontIsAnError()
     QProcessEnvironment latinOnly = server("C");
     latinOnly.insert("FONTCONFIG_FILE", fonts.fileName());
     const QString pdf = m_folder.filePath("boxes.pdf");
-    const Ended refused = cli({"report", m_run, pdf, "--language", "ja"}, latinOnly);
+    const Ended refused = cli({"export", m_run, pdf, "--language", "ja"}, latinOnly);
     QVERIFY2(refused.code > 0 && refused.err.contains("fonts-noto-cjk"), qPrintable(refused.err));
     QVERIFY(!QFile::exists(pdf));
-    QCOMPARE(cli({"report", m_run, m_folder.filePath("boxes.html"), "--language", "ja"}, latinOnly).code, 0);
-    QCOMPARE(cli({"report", m_run, pdf, "--language", "en"}, latinOnly).code, 0);
-    QCOMPARE(cli({"report", m_run, pdf, "--language", "ja"}, server("C")).code, 0);
+    QCOMPARE(cli({"export", m_run, pdf, "--language", "en"}, latinOnly).code, 0);
+    QCOMPARE(cli({"export", m_run, pdf, "--language", "ja"}, server("C")).code, 0);
 }
 
 void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
@@ -127,7 +126,7 @@ void TestCliReports::aSweepsFolderGivesAReport()
     QVERIFY2(sweep.code == 0, qPrintable(sweep.err));
     const QString pdf = m_folder.filePath(QStringLiteral("sweep.pdf"));
     const Ended report =
-        cli({QStringLiteral("report"), folder, pdf, QStringLiteral("--language"), QStringLiteral("en")});
+        cli({QStringLiteral("export"), folder, pdf, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
     QVERIFY(textOf(pdf).contains("Sweep of 2 settings"));
 }
@@ -150,7 +149,7 @@ void TestCliReports::aRunWithABackboneShowsItsMistakes()
                  .code,
              0);
     QCOMPARE(cli({"run", scenario, "--set", "stop.steps=60", "--out", run}).code, 0);
-    const Ended report = cli({"report", run, pdf, "--images", "--language", "en"});
+    const Ended report = cli({"export", run, pdf, "--images", "--language", "en"});
     QVERIFY2(report.code == 0, qPrintable(report.err));
     QVERIFY(textOf(pdf).contains("Most confident errors"));
 }
@@ -158,10 +157,10 @@ void TestCliReports::aRunWithABackboneShowsItsMistakes()
 void TestCliReports::invalidReportArgumentsAreRejected()
 {
     const QString pdf = m_folder.filePath(QStringLiteral("none.pdf"));
-    QCOMPARE(cli({QStringLiteral("report"), m_folder.filePath(QStringLiteral("nothing")), pdf}).code, 2);
-    QCOMPARE(cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("report.doc"))}).code, 2);
-    QCOMPARE(cli({QStringLiteral("report"), m_run, pdf, QStringLiteral("--language"), QStringLiteral("fr")}).code, 2);
-    QCOMPARE(cli({QStringLiteral("report"), m_run, QStringLiteral("/nowhere/report.pdf")}).code, 1);
+    QCOMPARE(cli({QStringLiteral("export"), m_folder.filePath(QStringLiteral("nothing")), pdf}).code, 2);
+    QCOMPARE(cli({QStringLiteral("export"), m_run, m_folder.filePath(QStringLiteral("report.doc"))}).code, 2);
+    QCOMPARE(cli({QStringLiteral("export"), m_run, pdf, QStringLiteral("--language"), QStringLiteral("fr")}).code, 2);
+    QCOMPARE(cli({QStringLiteral("export"), m_run, QStringLiteral("/nowhere/report.pdf")}).code, 1);
     QVERIFY(!QFile::exists(pdf));
 }
 

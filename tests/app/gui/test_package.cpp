@@ -123,9 +123,8 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     QTest::addColumn<QString>("help");
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
-    for (const char* command :
-         {"study", "run", "race", "sweep", "list", "report", "data", "models", "predict", "export", "lesson",
-          "cluster invite", "cluster node", "cluster observe", "cluster start"}) {
+    for (const char* command : {"study", "run", "race", "sweep", "list", "data", "models", "predict", "export",
+                                "lesson", "cluster invite", "cluster node", "cluster observe", "cluster start"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
@@ -160,9 +159,8 @@ void TestPackage::completionAsksTheProgram()
                            "_gossiplab_cli gossiplab-cli; echo ${COMPREPLY[*]}");
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
-    QCOMPARE(
-        offered(QStringLiteral("gossiplab-cli ")),
-        QStringLiteral("study run race sweep list report data models predict export lesson cluster diagnostics help"));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
+             QStringLiteral("study run race sweep list data models predict export lesson cluster diagnostics help"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),
              QStringLiteral("training.learning_rate="));

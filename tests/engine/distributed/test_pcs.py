@@ -146,7 +146,7 @@ class Failures(unittest.TestCase):
             summary = c.finish()
             self.assertEqual(summary["final"]["workers_alive"], 5)
             self.assertGreater(summary["sum_weights"]["vanished"], 0)
-            self.assertIn("one PC's part", c.call("report", str(next((c.folder / "C").glob("untitled*"))), "r.pdf", code=2))
+            self.assertIn("one PC's part", c.call("export", str(next((c.folder / "C").glob("untitled*"))), "r.pdf", code=2))
             c.says("seen", "Recording began")
             c.observe("afterwards")
             self.assertEqual(c.result("afterwards")["sum_weights"], summary["sum_weights"])

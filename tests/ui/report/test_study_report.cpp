@@ -203,13 +203,13 @@ void TestStudyReport::theAppendixAndTheMistakesAreOptional()
 {
     const auto reportWith = [this](const QStringList& options) {
         const QString path = m_dir.filePath("command.pdf");
-        const Ended made = cli(QStringList{"report", m_path, path, "--language", "en"} + options);
+        const Ended made = cli(QStringList{"export", m_path, path, "--language", "en"} + options);
         return made.code == 0 ? pagesOf(path).join(u' ').simplified() : made.err;
     };
     const QString plain = reportWith({});
     QVERIFY2(plain.contains("Limitations"), qPrintable(plain));
     const QString full = reportWith(
-        {"--appendix", "--pictures", "--title", "Line 4", "--author", "A. Sato", "--company", "Example Works"});
+        {"--appendix", "--images", "--title", "Line 4", "--author", "A. Sato", "--company", "Example Works"});
     for (const char* part : {"Line 4", "Example Works · A. Sato", "Examples of errors", "Appendix: effective settings",
                              "Appendix: messages between the sites", "gossiplab-cli study"}) {
         QVERIFY2(!plain.contains(part), part);
