@@ -85,7 +85,11 @@ std::string FolderReservation::reserve(const std::string& wanted)
 void FolderReservation::release()
 {
     std::error_code notEmpty;
-    std::filesystem::remove(m_created, notEmpty);
+    const std::filesystem::path created = m_created;
+    if (std::filesystem::remove(created, notEmpty) && created.is_relative()) {
+        // A refused command must not leave an empty folder "runs" in the current directory either.
+        std::filesystem::remove(created.parent_path(), notEmpty);
+    }
     m_created.clear();
 }
 
