@@ -212,11 +212,11 @@ void TestCliProcess::everyLocaleReadsAndPrintsTheSame()
 void TestCliProcess::pathsOfAnyBytesWorkFromStartToResume()
 {
     // The folder name is "café" in Latin-1, which is not valid UTF-8.
-    const Ended ended =
-        shell(QStringLiteral("set -e; mkdir $'caf\\xe9'; cp small.json $'caf\\xe9/s.json'; "
-                             "\"$0\" run $'caf\\xe9/s.json' --quiet --out $'caf\\xe9/r'; "
-                             "\"$0\" run $'caf\\xe9/r' --resume --quiet --set stop.steps=500; "
-                             "\"$0\" cost $'caf\\xe9/r'; cp $'caf\\xe9/r/metrics.csv' .; rm -r $'caf\\xe9'"));
+    const Ended ended = shell(QStringLiteral("set -e; mkdir $'caf\\xe9'; cp small.json $'caf\\xe9/s.json'; "
+                                             "\"$0\" run $'caf\\xe9/s.json' --quiet --out $'caf\\xe9/r'; "
+                                             "\"$0\" run $'caf\\xe9/r' --resume --quiet --set stop.steps=500; "
+                                             "\"$0\" export $'caf\\xe9/r' $'caf\\xe9/r.xlsx'; "
+                                             "cp $'caf\\xe9/r/metrics.csv' .; rm -r $'caf\\xe9'"));
     if (ended.err.startsWith(QStringLiteral("mkdir:")) &&
         ended.err.contains(QStringLiteral("Invalid or incomplete multibyte"))) {
         QSKIP("this file system takes UTF-8 only");
@@ -315,7 +315,7 @@ void TestCliProcess::installedItFindsItsScenariosWithoutTheSources()
 void TestCliProcess::aStudySavesDespiteARepeatedSigterm()
 {
     QProcess process;
-    process.start(program(), {"study", "small.json", "--out", "r", "--quiet", "--set", "stop.steps=1000000000"});
+    process.start(program(), {"study", "small.json", "--out", "r", "--quiet", "--set", "stop.steps=1000000"});
     QTRY_VERIFY_WITH_TIMEOUT(!QDir("r/runs").entryList(QDir::Dirs | QDir::NoDotAndDotDot).isEmpty(), kProgramTimeoutMs);
     const auto pid = pid_t(process.processId());
     ::kill(pid, SIGTERM);
