@@ -8,7 +8,7 @@ import argparse
 import json
 import subprocess
 
-SCENARIOS = ["healthy-cluster", "slow-network", "straggler", "lossy-network", "crash-and-rejoin", "cut-in-two",
+SCENARIOS = ["healthy-cluster", "slow-network", "straggler", "lossy-network", "cut-in-two",
              "uneven-data", "many-workers"]
 PROTOCOLS = ["gosgd", "gosgd-rr", "ad-psgd", "divshare", "local-sgd", "diloco", "allreduce", "easgd"]
 # Every protocol gets the same options, and a grid of learning rates around the same value.

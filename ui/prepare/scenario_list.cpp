@@ -30,12 +30,10 @@ constexpr int kListMargin = 10;               // px
 constexpr Px kHeadingHeight(28);
 
 /// The bundled scenarios, in the order in which a new user should try them.
-constexpr std::array kIntroScenarios = {"three-plants", "two-plants", "iid-reference", "isolated",
-                                        "wrong-labels", "averaging",  "random-walk",   "cifar-10"};
-constexpr std::array kFaultScenarios = {"slow-network", "straggler",  "lossy-network",      "crash-and-rejoin",
-                                        "server-crash", "cut-in-two", "one-rotten-machine", "modern-server"};
-constexpr std::array kRaceScenarios = {"healthy-cluster",      "uneven-data", "many-workers",
-                                       "slow-lines-fragments", "traffic-cap", "paper-setting"};
+constexpr std::array kIntroScenarios = {"three-plants", "two-plants", "iid-reference", "averaging", "random-walk"};
+constexpr std::array kFaultScenarios = {"slow-network", "straggler",  "lossy-network",
+                                        "server-crash", "cut-in-two", "one-rotten-machine"};
+constexpr std::array kRaceScenarios = {"healthy-cluster", "uneven-data", "many-workers", "paper-setting"};
 
 /// Paints a group heading or a scenario card. The selected card has a bold title and shows the description below it.
 class ScenarioCardDelegate : public QStyledItemDelegate {

@@ -129,7 +129,8 @@ void TestCliConventions::theMainOptionsWorkOnEveryBundledScenario()
         }
     }
     QVERIFY(command("run two-plants --dry-run -p 0.375").out.contains("\"probability\": 0.375"));
-    QVERIFY(command("run isolated --dry-run -p 0.375").err.contains("isolated has no gossip probability"));
+    QVERIFY(command("run two-plants --set protocol.id=isolated --dry-run -p 0.375")
+                .err.contains("isolated has no gossip probability"));
     QCOMPARE(command("run two-plants --dry-run --loss 10").code, 2);
 }
 

@@ -56,29 +56,33 @@ ClusterStatus statusWith(const std::vector<PcState>& states)
 class TestAgreement : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void everyShippedScenarioStartsOrSaysWhatToSet()
+    void everyShippedScenarioStarts()
     {
         const QDir folder(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios"));
-        QStringList refused;
-        QVERIFY(folder.entryList({"*.json"}).size() > 20);
+        QVERIFY(folder.entryList({"*.json"}).size() > 10);
         for (const QString& file : folder.entryList({"*.json"})) {
             const std::string json = *platform::readFile(folder.filePath(file).toStdString(), 1 << 20);
             for (const std::size_t count : {2, 3, 5}) {
                 const std::vector<std::string> pcs = statusWith(std::vector(count, PcState::idle)).connectedNodes();
-                Result<Scenario> sent = makeDistributedScenario(*parseScenario(json), pcs);
-                if (!sent) {
-                    refused << file;
-                    std::vector<std::string> settings;
-                    for (const QString& each : QString::fromStdString(sent.error().str()).split(" --set ").mid(1)) {
-                        settings.push_back(each.toStdString());
-                    }
-                    sent = makeDistributedScenario(*parseScenario(json, settings), pcs);
-                }
+                const Result<Scenario> sent = makeDistributedScenario(*parseScenario(json), pcs);
                 QVERIFY2(sent, qPrintable(file + ": " + (sent ? "" : sent.error().str().c_str())));
                 QVERIFY2(CommandLog::create(1, {1, toJson(*sent)}), qPrintable(file));
             }
         }
-        QCOMPARE(refused, QStringList(3, "slow-lines-fragments.json"));
+    }
+
+    void aRefusedScenarioSaysWhatToSet()
+    {
+        const std::string json = R"({"workers": {"count": 8, "groups": {"A": [0, 1, 2, 3], "B": [4, 5, 6, 7]}},
+            "network": {"matrix": ["from,to,bandwidth_mbps", "B,,5", ",B,1000"]}, "clock": "simulated"})";
+        const std::vector<std::string> pcs = statusWith(std::vector(2, PcState::idle)).connectedNodes();
+        const Result<Scenario> refused = makeDistributedScenario(*parseScenario(json), pcs);
+        QVERIFY(!refused);
+        std::vector<std::string> settings;
+        for (const QString& each : QString::fromStdString(refused.error().str()).split(" --set ").mid(1)) {
+            settings.push_back(each.toStdString());
+        }
+        QVERIFY(makeDistributedScenario(*parseScenario(json, settings), pcs));
     }
 
     void notesSayWhatDiffersFromTheScenario()
