@@ -3,17 +3,16 @@
 
 #include "core/files.h"
 #include "run_store/csv_builder.h"
-#include "run_store/json_access.h"
+#include "scenario/json_archive.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
 #include <gossip/spec/scenario.h>
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <set>
 
 namespace gossip {
 
@@ -36,32 +35,62 @@ std::string printableName(const std::string& name)
     return truncateForDisplay(name, kMaxSitesNameLength);
 }
 
-std::string sitesJson(const ClusterResult& result)
+void siteFields(io::JsonArchive& json, SiteResult& site)
 {
-    using Json = nlohmann::ordered_json;
-    Json classes = Json::array();
-    for (const std::string& name : result.classNames) {
-        classes.push_back(printableName(name));
+    json.field("name", site.name);
+    json.require("name", !site.name.empty() && site.name == printableName(site.name));
+    json.field("contributed", site.contributed);
+    if (json.isReading()) {
+        site.counts.resize(json.input("tested").size());
     }
-    Json sites = Json::array();
-    for (const SiteResult& site : result.sites) {
-        Json entry{{"name", printableName(site.name)}, {"contributed", site.contributed}};
-        for (const auto& [key, member] : kClassCountKeys) {
-            Json& values = entry[key] = Json::array();
-            for (const ClassCounts& counts : site.counts) {
-                values.push_back(counts.*member);
-            }
+    for (const auto& [key, member] : kClassCountKeys) {
+        std::vector<std::uint64_t> values;
+        for (const ClassCounts& counts : site.counts) {
+            values.push_back(counts.*member);
         }
-        sites.push_back(std::move(entry));
+        json.field(key, values);
+        json.require(key, values.size() == site.counts.size());
+        for (std::size_t i = 0; i < std::min(values.size(), site.counts.size()); ++i) {
+            site.counts[i].*member = values[i];
+        }
     }
-    const Json json{{"format", kSitesFormat},
-                    {"scenario", printableName(result.scenarioName)},
-                    {"classes", classes},
-                    {"good_class", result.goodClass ? Json(*result.goodClass) : Json()},
-                    {"user_dataset", result.usesUserDataset},
-                    {"separate_models", result.isOfSeparateModels},
-                    {"sites", sites}};
-    return json.dump(2) + "\n";
+}
+
+void clusterResultFields(io::JsonArchive& json, ClusterResult& result)
+{
+    const auto isPrintable = [](const std::string& name) { return name == printableName(name); };
+    std::uint64_t format = kSitesFormat;
+    json.field("format", format);
+    json.require("format", format == kSitesFormat);
+    json.field("scenario", result.scenarioName);
+    json.require("scenario", isPrintable(result.scenarioName));
+    json.field("classes", result.classNames);
+    json.require("classes",
+                 result.classNames.size() <= kMaxSitesClasses && std::ranges::all_of(result.classNames, isPrintable));
+    json.field("good_class", result.goodClass);
+    json.require("good_class", result.goodClass < int(result.classNames.size()));
+    json.field("user_dataset", result.usesUserDataset);
+    json.field("separate_models", result.isOfSeparateModels);
+    json.field("sites", result.sites, siteFields);
+    json.require("sites", !result.sites.empty() && result.sites.size() <= std::size_t(kMaxMembers));
+    std::set<std::string> names;
+    for (const SiteResult& site : result.sites) {
+        json.require("name", names.insert(site.name).second);
+        json.require("tested", site.counts.empty() || site.counts.size() == result.classNames.size());
+        json.require("correct", arePossible(site.counts, result.goodClass));
+    }
+}
+
+std::string sitesJson(ClusterResult result)
+{
+    result.scenarioName = printableName(result.scenarioName);
+    std::ranges::transform(result.classNames, result.classNames.begin(), printableName);
+    for (SiteResult& site : result.sites) {
+        site.name = printableName(site.name);
+    }
+    io::JsonArchive json;
+    clusterResultFields(json, result);
+    return json.output().dump(2) + "\n";
 }
 
 std::string sitesCsv(const ClusterResult& result)
@@ -89,53 +118,6 @@ std::string sitesCsv(const ClusterResult& result)
         csv.field(untested).endLine();
     }
     return csv.text();
-}
-
-Error invalidSitesKey(const char* key)
-{
-    return error(GOSSIP_TEXT("%1 is damaged or from another version of Gossip Lab: \"%2\" is missing or invalid."),
-                 {kClusterResultFile, key});
-}
-
-Result<void> readSitesName(const nlohmann::json& value, const char* key, std::string& name)
-{
-    if (!value.is_string()) {
-        return invalidSitesKey(key);
-    }
-    name = value.get<std::string>();
-    return name == printableName(name) ? Result<void>() : invalidSitesKey(key);
-}
-
-Result<void> readSitesFlag(const nlohmann::json& object, const char* key, bool& flag)
-{
-    const nlohmann::json& value = io::memberOrNull(object, key);
-    if (!value.is_boolean()) {
-        return invalidSitesKey(key);
-    }
-    flag = value.get<bool>();
-    return {};
-}
-
-/// \param result  Provides the classes.
-Result<SiteResult> readSiteResult(const nlohmann::json& entry, const ClusterResult& result)
-{
-    SiteResult site;
-    GOSSIP_TRY(readSitesName(io::memberOrNull(entry, "name"), "name", site.name));
-    GOSSIP_TRY(readSitesFlag(entry, "contributed", site.contributed));
-    site.counts.resize(io::memberOrNull(entry, "tested").empty() ? 0 : result.classNames.size());
-    for (const auto& [key, member] : kClassCountKeys) {
-        const nlohmann::json& values = io::memberOrNull(entry, key);
-        if (!values.is_array() || values.size() != site.counts.size()) {
-            return invalidSitesKey(key);
-        }
-        for (std::size_t i = 0; i < values.size(); ++i) {
-            if (!values[i].is_number_unsigned()) {
-                return invalidSitesKey(key);
-            }
-            site.counts[i].*member = values[i].get<std::uint64_t>();
-        }
-    }
-    return arePossible(site.counts, result.goodClass) ? Result<SiteResult>(site) : invalidSitesKey("correct");
 }
 
 SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
@@ -208,38 +190,12 @@ Result<ClusterResult> parseClusterResult(std::string_view json)
     const bool isSmall =
         json.size() <= kMaxSitesFileBytes && std::count_if(json.begin(), json.end(), opens) <= kMaxSitesBrackets;
     const nlohmann::json root = isSmall ? nlohmann::json::parse(json, nullptr, false) : nlohmann::json();
-    if (io::memberOrNull(root, "format") != kSitesFormat) {
-        return invalidSitesKey("format");
-    }
+    io::JsonArchive archive(root);
     ClusterResult result;
-    GOSSIP_TRY(readSitesName(io::memberOrNull(root, "scenario"), "scenario", result.scenarioName));
-    GOSSIP_TRY(readSitesFlag(root, "user_dataset", result.usesUserDataset));
-    GOSSIP_TRY(readSitesFlag(root, "separate_models", result.isOfSeparateModels));
-    const nlohmann::json& classes = io::memberOrNull(root, "classes");
-    if (!classes.is_array() || classes.size() > kMaxSitesClasses) {
-        return invalidSitesKey("classes");
-    }
-    for (const nlohmann::json& name : classes) {
-        GOSSIP_TRY(readSitesName(name, "classes", result.classNames.emplace_back()));
-    }
-    if (const nlohmann::json& good = io::memberOrNull(root, "good_class"); !good.is_null()) {
-        if (!good.is_number_unsigned() || good.get<std::uint64_t>() >= classes.size()) {
-            return invalidSitesKey("good_class");
-        }
-        result.goodClass = good.get<int>();
-    }
-    const nlohmann::json& sites = io::memberOrNull(root, "sites");
-    if (!sites.is_array() || sites.empty() || sites.size() > std::size_t(kMaxMembers)) {
-        return invalidSitesKey("sites");
-    }
-    for (const nlohmann::json& entry : sites) {
-        const Result<SiteResult> site = readSiteResult(entry, result);
-        GOSSIP_TRY(site);
-        const auto hasSameName = [&site](const SiteResult& other) { return other.name == site->name; };
-        if (site->name.empty() || std::any_of(result.sites.begin(), result.sites.end(), hasSameName)) {
-            return invalidSitesKey("name");
-        }
-        result.sites.push_back(*site);
+    clusterResultFields(archive, result);
+    if (!archive.invalidKey().empty()) {
+        return error(GOSSIP_TEXT("%1 is damaged or from another version of Gossip Lab: \"%2\" is missing or invalid."),
+                     {kClusterResultFile, archive.invalidKey()});
     }
     return result;
 }
