@@ -48,9 +48,10 @@ void proposeWorkers(Scenario& scenario, const Dataset& data)
     workers.count = int(workers.names.size());
 }
 
-/// Clipping and the warm-up keep the first steps from killing the network. The decay lets the local models agree at the
-/// end, and balanced sampling keeps rare defects from being ignored. A site with few classes fits them within a few
-/// steps; label smoothing keeps its gradient from vanishing then, which gains ten points on very small datasets.
+/// The warm-up and the default clipping keep the first steps from killing the network. The decay lets the local models
+/// agree at the end, and balanced sampling keeps rare defects from being ignored. A site with few classes fits them
+/// within a few steps; label smoothing keeps its gradient from vanishing then, which gains ten points on very small
+/// datasets.
 TrainingSpec proposedTraining()
 {
     TrainingSpec training;
@@ -58,7 +59,6 @@ TrainingSpec proposedTraining()
     training.learningRate = 0.1;
     training.momentum = 0.9;
     training.weightDecay = 5e-4;
-    training.clipNorm = 2.0;
     training.labelSmoothing = 0.1;
     training.sampling = Sampling::balanced;
     training.schedule.kind = Schedule::linear;

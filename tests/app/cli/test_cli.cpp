@@ -264,8 +264,9 @@ void TestCli::aFullDiskIsReportedAndFailsTheRun()
 
 void TestCli::aFailedRunSuggestsAFix()
 {
-    const Ended ended = cli({"run", "small.json", "--quiet", "--out", "r", "--log-level", "debug", "--set",
-                             "training.learning_rate=100", "--set", "training.momentum=0.9"});
+    const Ended ended =
+        cli({"run", "small.json", "--quiet", "--out", "r", "--log-level", "debug", "--set",
+             "training.learning_rate=100", "--set", "training.momentum=0.9", "--set", "training.clip_norm=0"});
     QCOMPARE(ended.code, 1);
     const QStringList errorLines = ended.err.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
     QCOMPARE(errorLines.size(), 4);
@@ -285,7 +286,7 @@ void TestCli::aModelThatCallsEverythingGoodGetsAWarning()
     idxfiles::write(QDir(m_folder->path()), QStringLiteral("parts.json"),
                     R"({"schema_version": 1, "dataset": {"path": "parts"}, "model": {"id": "mlp"}, "clock": "simulated",
         "workers": {"count": 2, "step_ms": 10}, "stop": {"steps": 200},
-        "training": {"batch": 8, "learning_rate": 0.05}})");
+        "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.05}})");
     const Ended ended = cli({"run", "parts.json", "--quiet", "--out", "r"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("not-learned: The model has not learned: it predicts “good” for ")),

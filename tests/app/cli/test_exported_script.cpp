@@ -137,7 +137,7 @@ void TestExportedScript::initTestCase()
     QVERIFY(QDir::setCurrent(m_folder.path()));
     qputenv("XDG_CACHE_HOME", m_folder.filePath("cache").toUtf8());
     write("scenario.json", R"({"schema_version": 1, "clock": "simulated", "model": {"id": "mlp"},
-        "workers": {"count": 2, "step_ms": 1}, "training": {"batch": 16}, "stop": {"steps": 200}})");
+        "workers": {"count": 2, "step_ms": 1}, "training": {"clip_norm": 0, "batch": 16}, "stop": {"steps": 200}})");
     test::requireOnnxRuntime();
 }
 

@@ -61,7 +61,7 @@ class TestBackbone : public QObject {
         settings.insert(settings.begin(), "model.backbone=" + path("random.safetensors"));
         return scenarioFrom(
             R"({"dataset": {"id": "stripes", "train_limit": 100, "test_limit": 100}, "clock": "simulated",
-            "workers": {"count": 4}, "protocol": {"probability": 0.5}, "training": {"batch": 8, "learning_rate": 0.1},
+            "workers": {"count": 4}, "protocol": {"probability": 0.5}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.1},
             "stop": {"steps": 800}})",
             settings);
     }

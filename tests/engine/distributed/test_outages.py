@@ -18,7 +18,7 @@ from lan import Cluster, until
 
 SECONDS = 10
 # The learning rate is low, so that accuracy still rises at the end and a model that falls back does not recover.
-SLOW_LEARNING = {"dataset": {"id": "digits"}, "model": {"id": "softmax"}, "training": {"batch": 16, "learning_rate": 0.012, "momentum": 0},
+SLOW_LEARNING = {"dataset": {"id": "digits"}, "model": {"id": "softmax"}, "training": {"clip_norm": 0, "batch": 16, "learning_rate": 0.012, "momentum": 0},
                  "stop": {"seconds": SECONDS}, "evaluation": {"every_s": SECONDS}}
 TOLERANCE = 0.03
 RECONNECT_S = 3.5  # A PC whose faults end this long before the run does must take part in its end.

@@ -12,7 +12,7 @@ import lan
 from lan import Cluster, until
 
 SCENARIO = {"model": {"id": "softmax"}, "workers": {"count": 3, "step_ms": 10}, "protocol": {"id": "gosgd", "probability": 0.3},
-            "training": {"batch": 16}, "stop": {"steps": 600}, "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.3}}
+            "training": {"clip_norm": 0, "batch": 16}, "stop": {"steps": 600}, "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.3}}
 
 
 def write_images(folder, side=8, glare=0, white=65535):

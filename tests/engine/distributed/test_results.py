@@ -44,7 +44,7 @@ class Backbone(unittest.TestCase):
                 os.environ, XDG_DATA_HOME=str(c.folder / "data"), XDG_CACHE_HOME=str(c.folder / "cache"), XDG_DATA_DIRS=str(PRETRAINED)):
             write_pictures(c.folder / "a", CLASSES[:2])
             write_pictures(c.folder / "b", CLASSES[:2], brightness=20, side=12)
-            scenario = {**OWN, "dataset": {"path": "a"}, "model": {"backbone": "resnet18"}, "training": {"batch": 16},
+            scenario = {**OWN, "dataset": {"path": "a"}, "model": {"backbone": "resnet18"}, "training": {"clip_norm": 0, "batch": 16},
                         "workers": {"count": 2, "step_ms": 5}, "protocol": {"id": "gosgd", "probability": 0.05}, "stop": {"steps": 600}}
             c.node("A", "--data=a")
             c.node("B", "--data=b", XDG_DATA_DIRS="/nowhere")

@@ -67,7 +67,7 @@ Scenario tableScenario(const Table& table, const std::vector<std::string>& setti
         "workers": {"count": 3, "step_jitter": 0.2, "groups": {"A": [0], "B": [1], "C": [2]}},)";
     const Result<Scenario> scenario = parseScenario(R"({)" + (table.hasSites ? sites : R"("workers": {"count": 1},)") +
                                                         R"("model": {"id": "softmax"}, "stop": {"steps": 600},
-        "training": {"batch": 8, "learning_rate": 0.1, "schedule": {"kind": "linear"}}, "protocol": {"id": "gosgd-rr",
+        "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.1, "schedule": {"kind": "linear"}}, "protocol": {"id": "gosgd-rr",
         "probability": 0.5}, "evaluation": {"metric": "balanced_accuracy"}})",
                                                     settings);
     if (!scenario) {

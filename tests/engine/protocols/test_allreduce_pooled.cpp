@@ -40,7 +40,7 @@ Scenario scenarioOf(const char* protocol)
     const std::string text = "{\"schema_version\": 1, \"dataset\": {\"id\": \"stripes\"}, \"model\": {\"id\": "
                              "\"lenet5\"}, \"workers\": {\"count\": 4}, "
                              "\"training\": {\"batch\": 8, \"learning_rate\": 0.05, \"momentum\": 0.9, \"nesterov\": "
-                             "true, \"weight_decay\": 0.001}, \"protocol\": {\"id\": \"";
+                             "true, \"weight_decay\": 0.001, \"clip_norm\": 0}, \"protocol\": {\"id\": \"";
     return *parseScenario(text + protocol + "\"}}");
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/simulated_scheduler.h"
+#include "datasets/catalog/catalog.h"
 #include "tests/support/cluster_rig.h"
 #include "tests/support/watched_run.h"
 
@@ -65,7 +66,7 @@ Scenario onTextures(const Settings& settings)
             {"kind": "max-pool", "kernel": 2}, {"kind": "flatten"}, {"kind": "linear", "units": 16}, {"kind": "relu"},
             {"kind": "linear", "units": 6}]},
         "workers": {"count": 4, "step_ms": 10}, "protocol": {"id": "pooled"}, "recording": {"every_s": 0.05},
-        "training": {"batch": 4, "momentum": 0.9}, "evaluation": {"every_s": 100}, "stop": {"steps": 40}})",
+        "training": {"clip_norm": 0, "batch": 4, "momentum": 0.9}, "evaluation": {"every_s": 100}, "stop": {"steps": 40}})",
                         settings);
 }
 
@@ -144,6 +145,7 @@ private Q_SLOTS:
     void aDivergedModelCannotBeExported();
     void aSurvivedAttackIsNoFailure();
     void aCollapsedNetworkGetsAWarningAndARemedyThatWorks();
+    void aScenarioThatSaysNothingAboutClippingLearns();
     void aModelThatLearnedGetsNoWarning();
     void localModelsCountIfNothingIsExchanged();
     void remediesFitTheScenario();
@@ -263,6 +265,23 @@ void TestFailedTraining::aCollapsedNetworkGetsAWarningAndARemedyThatWorks()
         const Summary again = runOnTextures(scenarioFrom(toJson(scenario), remedy.settings));
         return again.outcome == RunState::finished && again.warnings.empty() && again.evaluation->accuracy > 0.5;
     }));
+}
+
+/// Without clipping, two of these three seeds end at chance, and the third at 65 %.
+void TestFailedTraining::aScenarioThatSaysNothingAboutClippingLearns()
+{
+    Scenario scenario =
+        scenarioFrom(R"({"dataset": {"id": "stripes", "train_limit": 1500}, "model": {"id": "small-cnn"},
+        "workers": {"count": 4}, "training": {"batch": 8, "learning_rate": 0.05, "momentum": 0.9},
+        "clock": "simulated", "stop": {"epochs": 3}})");
+    const Result<DatasetPtr> data = datasets::load(scenario.dataset);
+    QVERIFY(data);
+    for (scenario.seed = 1; scenario.seed <= 3; ++scenario.seed) {
+        const Result<std::unique_ptr<Run>> run = Run::start(scenario, *data, {.folder = {}, .threads = 1});
+        QVERIFY(run);
+        const double score = (*run)->wait().score.value_or(0.0);
+        QVERIFY2(score > 0.8, qPrintable(QString::number(score)));
+    }
 }
 
 void TestFailedTraining::aModelThatLearnedGetsNoWarning()

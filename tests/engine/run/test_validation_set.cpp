@@ -25,7 +25,7 @@ namespace {
 const char* const kQuickRun = R"({"dataset": {"id": "stripes"}, "clock": "simulated",
     "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
     "workers": {"count": 2, "step_ms": 10}, "protocol": {"probability": 0.5},
-    "training": {"batch": 16, "learning_rate": 0.1},
+    "training": {"clip_norm": 0, "batch": 16, "learning_rate": 0.1},
     "stop": {"seconds": 1}, "recording": {"every_s": 0.1}, "checkpoint": {"every_s": 0},
     "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20}})";
 

@@ -82,7 +82,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                     "surface": {"count": 3000, "plants": 3, "noise": 0.05, "imbalance": 1}},
         "model": {"id": "lenet5"},
         "training": {"batch": 32, "learning_rate": 0.1, "optimizer": "sgd", "momentum": 0, "nesterov": false, "weight_decay": 0,
-                     "clip_norm": 0, "label_smoothing": 0, "sampling": "shuffle",
+                     "clip_norm": 2, "label_smoothing": 0, "sampling": "shuffle",
                      "class_weights": "none",
                      "augment": {"crop": 0, "flip": false, "flip_vertical": false, "quarter_turns": false, "shift": 0, "brightness": 0,
                                  "contrast": 0},

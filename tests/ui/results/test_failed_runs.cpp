@@ -28,7 +28,7 @@ gossip::Scenario tooFast()
 {
     return *gossip::parseScenario(R"({"schema_version": 1, "name": "too-fast", "dataset": {"id": "stripes"},
         "model": {"id": "mlp"}, "workers": {"count": 4}, "clock": "simulated", "stop": {"epochs": 5},
-        "training": {"learning_rate": 100, "momentum": 0.9}})");
+        "training": {"clip_norm": 0, "learning_rate": 100, "momentum": 0.9}})");
 }
 
 /// Finishes without having moved.

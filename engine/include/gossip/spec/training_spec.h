@@ -103,7 +103,8 @@ struct TrainingSpec {
     bool nesterov = false;
     double weightDecay = 0.0;
     /// Limits the global L2 norm of each mini-batch gradient, as PyTorch's clip_grad_norm_ does. 0 disables clipping.
-    double clipNorm = 0.0;
+    /// It is on by default, because without it one large early step often leaves a network at chance for good.
+    double clipNorm = 2.0;
     /// The fraction of each label that is spread evenly over all classes (Szegedy et al., arXiv 1512.00567, section 7).
     double labelSmoothing = 0.0;
     /// With `shuffle`, a worker visits each of its samples once per epoch. With `balanced`, it draws rare classes more
