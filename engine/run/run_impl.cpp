@@ -87,7 +87,8 @@ Result<void> Run::Impl::restoreHistory(const Checkpoint& checkpoint)
     if (m_folder->hasSummary()) {  // Without a summary, the run was killed before it wrote its results.
         const Result<RunFiles> whole = readRunFolder(folder);
         if (whole && !whole->records.empty() && meetsStopLimits(whole->records.back().metrics)) {
-            return error(GOSSIP_TEXT("The run in %1 is finished; to continue it, raise a stop limit"), {folder});
+            return error(GOSSIP_TEXT("The run in %1 is finished; to continue it, raise a stop limit"), {folder},
+                         FailureKind::alreadyFinished);
         }
     }
     GOSSIP_TRY(m_folder->resume(checkpoint.marks(), m_setup.scenario));

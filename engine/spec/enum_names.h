@@ -134,12 +134,14 @@ struct EnumNames<Optimizer> {
 
 template <>
 struct EnumNames<FailureKind> {
-    static constexpr std::array<std::pair<FailureKind, const char*>, 6> kAll{{{FailureKind::other, "other"},
-                                                                              {FailureKind::diverged, "diverged"},
-                                                                              {FailureKind::memory, "memory"},
-                                                                              {FailureKind::diskFull, "disk_full"},
-                                                                              {FailureKind::folder, "folder"},
-                                                                              {FailureKind::data, "data"}}};
+    static constexpr std::array<std::pair<FailureKind, const char*>, 7> kAll{
+        {{FailureKind::other, "other"},
+         {FailureKind::diverged, "diverged"},
+         {FailureKind::memory, "memory"},
+         {FailureKind::diskFull, "disk_full"},
+         {FailureKind::folder, "folder"},
+         {FailureKind::data, "data"},
+         {FailureKind::alreadyFinished, "already_finished"}}};
 };
 
 template <>

@@ -129,6 +129,22 @@ void printRemedies(FailureKind kind, const Scenario& scenario, const std::string
     }
 }
 
+/// Prints the result of a run that has ended. Returns the exit code.
+int printRunResult(const RunArguments& arguments, const Scenario& resolved, const Summary& summary,
+                   const DatasetPtr& data, const std::string& folder)
+{
+    const auto classNames = data ? data->classNames : std::vector<std::string>{};
+    const int printed =
+        printOutput(arguments.json ? summaryJson(resolved, summary, classNames, readInspection(folder)) + "\n"
+                                   : summaryText(resolved, summary, data, folder));
+    if (summary.outcome != RunState::failed) {
+        return signalExitCodeOr(printed);
+    }
+    printDiagnostic(summary.reason.str(), kExitFailed);
+    printRemedies(summary.failure, resolved, folder);
+    return kExitFailed;
+}
+
 /// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
 int runCommand(const RunArguments& given)
 {
@@ -162,6 +178,12 @@ int runCommand(const RunArguments& given)
     const Result<std::unique_ptr<Run>> run =
         Run::start(*scenario, *data,
                    {.folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel});
+    if (!run && run.error().kind == FailureKind::alreadyFinished) {
+        if (const Result<RunFiles> files = readRunFolder(folder); files && files->summary) {
+            printDiagnostic(run.error().str(), kExitDone);
+            return printRunResult(arguments, files->scenario, *files->summary, *data, folder);
+        }
+    }
     if (!run) {
         printDiagnostic(run.error().str(), kExitBadInput);
         if (run.error().kind == FailureKind::memory) {  // For other failures the error message is sufficient.
@@ -187,17 +209,7 @@ int runCommand(const RunArguments& given)
     if (progress) {
         progress->finish();
     }
-    const Scenario& resolved = (*run)->scenario();
-    const auto classNames = *data ? (*data)->classNames : std::vector<std::string>{};
-    const int printed =
-        printOutput(arguments.json ? summaryJson(resolved, summary, classNames, readInspection(folder)) + "\n"
-                                   : summaryText(resolved, summary, *data, folder));
-    if (summary.outcome != RunState::failed) {
-        return signalExitCodeOr(printed);
-    }
-    printDiagnostic(summary.reason.str(), kExitFailed);
-    printRemedies(summary.failure, resolved, folder);
-    return kExitFailed;
+    return printRunResult(arguments, (*run)->scenario(), summary, *data, folder);
 }
 
 LogLevel parseLogLevel(const std::string& name)

@@ -204,7 +204,7 @@ void TestCliResume::aRunKilledAgainAndAgainLosesAndRepeatsNothing()
     }
     const Ended resumed =
         cli({QStringLiteral("run"), at(QStringLiteral("run")), QStringLiteral("--resume"), QStringLiteral("--quiet")});
-    QVERIFY2(resumed.code == 0 || resumed.err.contains(QLatin1String("is finished")), qPrintable(resumed.err));
+    QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
     checkFiles(kSteps);
 }
 
@@ -238,7 +238,7 @@ void TestCliResume::aSimulatedRunEndsAsIfNeverInterrupted()
     }
     QVERIFY(kills > 2);
     const Ended resumed = cli(again);
-    QVERIFY2(resumed.code == 0 || resumed.err.contains(QLatin1String("is finished")), qPrintable(resumed.err));
+    QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
     for (const char* name : {"metrics.csv", "workers.csv", "exchanges.csv", "events.csv", "groups.csv"}) {
         QVERIFY2(contentOf(at(QStringLiteral("run/") + QLatin1String(name))) ==
                      contentOf(at(QStringLiteral("whole/") + QLatin1String(name))),
@@ -267,8 +267,11 @@ void TestCliResume::aFinishedRunResumesOnlyWithAHigherLimit()
                              at(QStringLiteral("run")), QStringLiteral("--quiet")});
     QVERIFY2(first.code == 0, qPrintable(first.err));
     const QByteArray metrics = contentOf(at(QStringLiteral("run/metrics.csv")));
-    const Ended finished = cli(again);
-    QCOMPARE(finished.code, 2);
+    const QByteArray summary = contentOf(at(QStringLiteral("run/summary.json")));
+    const Ended finished = cli({"run", at("scenario.json"), "--out", at("run"), "--resume", "--quiet"});
+    QCOMPARE(finished.code, 0);  // A batch job that is queued again repeats its command.
+    QVERIFY2(finished.out.contains(QLatin1String("finished: ")), qPrintable(finished.out));
+    QVERIFY(contentOf(at(QStringLiteral("run/summary.json"))) == summary);
     QVERIFY2(finished.err.contains(QLatin1String("is finished")), qPrintable(finished.err));
     QVERIFY(contentOf(at(QStringLiteral("run/metrics.csv"))) == metrics);  // untouched
     QVERIFY(QFile::remove(at(QStringLiteral("run/summary.json"))));        // Simulates a kill just before the end.

@@ -64,7 +64,7 @@ struct LocalizedText {
 };
 
 /// The category of a failure that prevented a run from starting or finishing, used to suggest a remedy.
-enum class FailureKind { other, diverged, memory, diskFull, folder, data };
+enum class FailureKind { other, diverged, memory, diskFull, folder, data, alreadyFinished };
 
 /// Describes an expected failure, such as invalid input or an unreadable file.
 struct Error {

@@ -76,7 +76,7 @@ public:
     /// Validates the scenario against the data and starts the workers. Fails if they do not fit together, or if the
     /// folder cannot be written or is not empty.
     /// With RunOptions::resume, continues the run in the folder. That fails if the run has no readable checkpoint, used
-    /// a different scenario or has finished.
+    /// a different scenario or has finished (FailureKind::alreadyFinished).
     /// \param dataset  may be null for workloads without data
     static Result<std::unique_ptr<Run>> start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options);
 
