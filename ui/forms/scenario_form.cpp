@@ -249,35 +249,6 @@ void assignSites(gossip::Scenario& scenario, int sites)
     }
 }
 
-ScenarioResult withWorkerCount(gossip::Scenario scenario, const std::string& json)
-{
-    const int sites = int(scenario.workers.groups.size());
-    const gossip::Groups groups = scenario.workers.groups;
-    const bool named = !scenario.workers.names.empty();
-    const gossip::Groups classes = scenario.dataset.partition.classes;
-    const gossip::PartitionKind kind = scenario.dataset.partition.kind;
-    // Remove names, groups and speeds, which depend on the count, so that the engine can validate the count alone.
-    assignSites(scenario, 0);
-    scenario.workers.speed.clear();
-    GOSSIP_TRY(gossip::setFieldValue(scenario, "workers.count", json));
-    scenario.dataset.partition.kind = kind;
-    assignSites(scenario, sites);
-    // The number of sites is unchanged, so keep their names.
-    if (!groups.empty() && scenario.workers.groups.size() == groups.size()) {
-        for (std::size_t i = 0; i < groups.size(); ++i) {
-            scenario.workers.groups[i].first = groups[i].first;
-        }
-        scenario.workers.names = workerNamesBySite(scenario.workers.groups, scenario.workers.count);
-    }
-    if (scenario.workers.groups.size() == classes.size()) {
-        scenario.dataset.partition.classes = classes;
-    }
-    if (!named) {
-        scenario.workers.names.clear();
-    }
-    return gossip::checkScenario(scenario);
-}
-
 ScenarioResult withGroupsText(gossip::Scenario scenario, const std::string& path, const QString& text)
 {
     QString why;
@@ -531,9 +502,6 @@ std::string toJsonString(const QString& word)
 ScenarioResult withField(const gossip::Scenario& scenario, const std::string& path, const std::string& json)
 {
     gossip::Scenario changed = scenario;
-    if (path == "workers.count") {
-        return withWorkerCount(changed, json);
-    }
     if (path == "dataset.partition.kind") {
         return withPartition(changed, json);
     }

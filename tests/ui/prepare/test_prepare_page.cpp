@@ -271,6 +271,8 @@ void TestPreparePage::sitesFromTheDatasetKeepTheirNames()
 {
     gossip::Scenario scenario = m_workspace->document()->scenario();
     scenario.workers.groups = {{"Kyoto", {0, 1, 2, 3}}, {"Osaka", {4, 5, 6, 7}}};
+    scenario.workers.names = {"Kyoto-1", "Kyoto-2", "Kyoto-3", "Kyoto-4", "Osaka-1", "Osaka-2", "Osaka-3", "Osaka-4"};
+    scenario.workers.speed = {0.25, 1, 1, 1, 1, 1, 1, 1};
     scenario.dataset.partition.kind = gossip::PartitionKind::sites;
     scenario.dataset.partition.classes.clear();
     const auto fewer = withField(scenario, "workers.count", "4");
@@ -278,6 +280,7 @@ void TestPreparePage::sitesFromTheDatasetKeepTheirNames()
     QCOMPARE(fewer->workers.groups, (gossip::Groups{{"Kyoto", {0, 1}}, {"Osaka", {2, 3}}}));
     QCOMPARE(fewer->workers.names, (std::vector<std::string>{"Kyoto-1", "Kyoto-2", "Osaka-1", "Osaka-2"}));
     QVERIFY(fewer->dataset.partition.kind == gossip::PartitionKind::sites);
+    QCOMPARE(fewer->workers.speed, (std::vector<double>{0.25, 1, 1, 1}));  // The straggler stays.
 }
 
 void TestPreparePage::dividingDataBySiteMakesSites()
