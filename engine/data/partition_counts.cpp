@@ -3,8 +3,12 @@
 
 #include "data/batches.h"
 
+#include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <numeric>
 
 namespace gossip {
 
@@ -61,6 +65,31 @@ std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std
     }
     return LocalizedText{GOSSIP_TEXT("No worker is assigned %1, so %2 of %3 training samples are unused."),
                          {formatNameList(names), std::to_string(images), std::to_string(labels.size())}};
+}
+
+std::optional<LocalizedText> tinyWorkersWarning(const Scenario& scenario, const ClassMatrix& counts)
+{
+    if (!findProtocol(scenario.protocol.id)->exchanges) {
+        return std::nullopt;
+    }
+    std::vector<double> cumulative;  // Element i is the number of samples of the i + 1 smallest workers.
+    for (const std::vector<std::uint32_t>& worker : counts) {
+        cumulative.push_back(std::accumulate(worker.begin(), worker.end(), 0.0));
+    }
+    std::ranges::sort(cumulative);
+    std::partial_sum(cumulative.begin(), cumulative.end(), cumulative.begin());
+    for (std::size_t tiny = counts.size(); tiny > 0 && 2 * tiny >= counts.size(); --tiny) {
+        const double share = cumulative[tiny - 1] / cumulative.back();
+        const double influence = double(tiny) / double(counts.size());
+        if (share < 0.1 * influence) {
+            return LocalizedText{
+                GOSSIP_TEXT("%1 of %2 workers have only %3 of the training samples, but %4 of the influence on the "
+                            "model. Use fewer workers, or divide the data more evenly."),
+                {std::to_string(tiny), std::to_string(counts.size()), formatPercent(share),
+                 formatCompactPercent(influence)}};
+        }
+    }
+    return std::nullopt;
 }
 
 }  // namespace gossip

@@ -6,6 +6,7 @@
 #include "data/labels.h"
 
 #include <gossip/core/aligned.h>
+#include <gossip/core/format.h>
 #include <gossip/core/philox.h>
 #include <gossip/core/process.h>
 #include <gossip/core/string_utils.h>
@@ -228,6 +229,27 @@ double measuredStepMs(const RunSetup& setup)
     return std::max(0.001, std::round(tookMs[kSteps / 2] * 1000.0) / 1000.0);
 }
 
+/// Refuses a schedule under which much of a run of \p runEpochs would learn nothing. \p runEpochs is 0 if unknown.
+Result<void> checkScheduleFitsRun(const ScheduleSpec& schedule, double runEpochs)
+{
+    constexpr double kLeastUsedShare = 0.9;
+    const double length = schedule.needsLength() && schedule.epochs > 0.0 ? schedule.epochs : runEpochs;
+    if (length > 0.0 && schedule.warmupEpochs > length) {
+        return error(GOSSIP_TEXT("training.schedule.warmup_epochs: a warm-up of %1 epochs never ends in a training of "
+                                 "%2 epochs; shorten it, or train longer"),
+                     {formatSignificant(schedule.warmupEpochs, 3), formatSignificant(length, 3)});
+    }
+    const bool stepsToZero = schedule.kind == Schedule::step && schedule.factor == 0.0 && !schedule.atEpochs.empty();
+    const double zeroAt = stepsToZero ? schedule.atEpochs.front() : schedule.decaysToZero() ? length : runEpochs;
+    if (zeroAt < kLeastUsedShare * runEpochs) {
+        return error(GOSSIP_TEXT("training.schedule: the learning rate is 0 after %1 of %2 epochs, so the rest of the "
+                                 "run would learn nothing; end the run there, or change %3"),
+                     {formatSignificant(zeroAt, 3), formatSignificant(runEpochs, 3),
+                      stepsToZero ? "training.schedule.factor" : "training.schedule.epochs"});
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
@@ -272,6 +294,9 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         setup.net = std::move(*net);
     }
     setup.work = makeWorkFactory(running, setup.net, setup.data, setup.initial.parameters);
+    if (setup.data && running.clock != Clock::distributed) {  // On several PCs, each knows only its own samples.
+        GOSSIP_TRY(checkScheduleFitsRun(running.training.schedule, epochsAtStop(running.stop, *setup.work)));
+    }
     GOSSIP_TRY(checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size())));
     if (running.workers.measureStep) {
         // Centralized training is measured with its larger batch, but a scenario states the time for its own.

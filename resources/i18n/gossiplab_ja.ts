@@ -7301,6 +7301,18 @@
         <source>%1 was modified or truncated. Export the model again.</source>
         <translation>%1は変更されたか、破損しています。モデルをエクスポートし直してください。</translation>
     </message>
+    <message>
+        <source>%1 of %2 workers have only %3 of the training samples, but %4 of the influence on the model. Use fewer workers, or divide the data more evenly.</source>
+        <translation>%2台のうち%1台のPCは、学習データの%3しか持っていませんが、モデルへの影響の%4を占めます。PCの台数を減らすか、データをより均等に配分してください。</translation>
+    </message>
+    <message>
+        <source>training.schedule.warmup_epochs: a warm-up of %1 epochs never ends in a training of %2 epochs; shorten it, or train longer</source>
+        <translation>training.schedule.warmup_epochs: %1エポックのウォームアップは、%2エポックの学習では終わりません。ウォームアップを短くするか、学習を長くしてください</translation>
+    </message>
+    <message>
+        <source>training.schedule: the learning rate is 0 after %1 of %2 epochs, so the rest of the run would learn nothing; end the run there, or change %3</source>
+        <translation>training.schedule: %2エポックのうち%1エポックで学習率が0になり、以降は何も学習しません。そこで実行を終了するか、%3を変更してください</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

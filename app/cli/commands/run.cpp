@@ -129,6 +129,20 @@ void printRemedies(FailureKind kind, const Scenario& scenario, const std::string
     }
 }
 
+void printPartitionWarnings(const Scenario& scenario, const Dataset& data)
+{
+    const Result<ClassMatrix> counts = classCounts(scenario, data);
+    if (!counts) {
+        return;
+    }
+    for (const auto& warning :
+         {unusedClassesWarning(*counts, data.train.labels, data.classNames), tinyWorkersWarning(scenario, *counts)}) {
+        if (warning) {
+            printDiagnostic("Warning: " + warning->str(), kExitDone);
+        }
+    }
+}
+
 /// Prints the result of a run that has ended. Returns the exit code.
 int printRunResult(const RunArguments& arguments, const Scenario& resolved, const Summary& summary,
                    const DatasetPtr& data, const std::string& folder)
@@ -192,12 +206,7 @@ int runCommand(const RunArguments& given)
         return kExitBadInput;
     }
     if (*data) {
-        const Result<ClassMatrix> counts = classCounts((*run)->scenario(), **data);
-        const std::optional<LocalizedText> unused =
-            counts ? unusedClassesWarning(*counts, (*data)->train.labels, (*data)->classNames) : std::nullopt;
-        if (unused) {
-            printDiagnostic("Warning: " + unused->str(), kExitDone);
-        }
+        printPartitionWarnings((*run)->scenario(), **data);
     }
     if (progress && resumes) {
         RunUpdate past;

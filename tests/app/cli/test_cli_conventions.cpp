@@ -56,6 +56,7 @@ private Q_SLOTS:
     void theMainOptionsWorkOnEveryBundledScenario();
     void thePapersRivalsCommunicateAsOftenAsGossip();
     void classesWithoutAWorkerAreNamedEvenWhenQuiet();
+    void tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet();
     void aDryRunOfAComparisonCountsItsRuns();
     void shortOptionsWorkAndTablesFit();
     void likelyMistakesAreExplained();
@@ -150,6 +151,17 @@ void TestCliConventions::classesWithoutAWorkerAreNamedEvenWhenQuiet()
     const Ended run = command("run small.json -q --workers 2 --set dataset.id=digits --set model.id=softmax"
                               " --set dataset.partition.kind=labels --set dataset.partition.labels_per_worker=2");
     QVERIFY2(run.err.contains("Warning: No worker is assigned"), qPrintable(run.err));
+}
+
+void TestCliConventions::tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet()
+{
+    const QString line = "run small.json -q --set dataset.id=digits --set model.id=softmax"
+                         " --set dataset.partition.kind=quantity --set dataset.partition.exponent=";
+    const Ended run = command(line + "10");
+    QVERIFY2(run.err.contains("Warning: 3 of 4 workers have only "), qPrintable(run.err));
+    QVERIFY2(run.err.contains("75 %"), qPrintable(run.err));
+    QCOMPARE(command(line + "1").err, QString());
+    QCOMPARE(command(line + "10 --set protocol.id=isolated").err, QString());
 }
 
 void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()

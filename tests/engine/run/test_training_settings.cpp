@@ -173,6 +173,7 @@ private Q_SLOTS:
     void everyProtocolTrainsResnet20Reproducibly();
     void threadsAndResumingChangeNothing();
     void aResumedRunKeepsTheLengthOfItsSchedule();
+    void aScheduleThatWastesTheRunIsRefused();
 };
 
 void TestTrainingSettings::everyProtocolClipsAndFollowsTheSchedule()
@@ -281,6 +282,21 @@ void TestTrainingSettings::aResumedRunKeepsTheLengthOfItsSchedule()
     QVERIFY(refusal("training.schedule.kind=wsd").contains(QStringLiteral("ends at stop.steps")));
     QVERIFY(refusal("training.schedule.kind=constant").contains(QStringLiteral("ends at stop.steps")));  // It warms up.
     QCOMPARE(refusal("training.schedule.epochs=4"), QString());
+}
+
+void TestTrainingSettings::aScheduleThatWastesTheRunIsRefused()
+{
+    const auto refusal = [](const std::string& schedule) {  // The 200 steps are 16 epochs.
+        const auto setup = prepareRun(scenarioFrom(kTwoSites, {"training.schedule=" + schedule}), blankImages(), 1);
+        return setup ? QString() : QString::fromStdString(setup.error().str());
+    };
+    QVERIFY(refusal(R"({"kind": "cosine", "epochs": 2})").contains("is 0 after 2 of 16 epochs"));
+    QVERIFY(refusal(R"({"kind": "step", "at_epochs": [2], "factor": 0})").contains("training.schedule.factor"));
+    QVERIFY(refusal(R"({"warmup_epochs": 20})").contains("never ends"));
+    QCOMPARE(refusal(R"({"kind": "cosine", "epochs": 15})"), QString());
+    QCOMPARE(refusal(R"({"kind": "step", "at_epochs": [2]})"), QString());
+    // This is the first part of a longer training, which can be resumed.
+    QCOMPARE(refusal(R"({"kind": "cosine", "epochs": 100, "warmup_epochs": 20})"), QString());
 }
 
 QTEST_GUILESS_MAIN(TestTrainingSettings)

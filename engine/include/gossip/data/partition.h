@@ -34,4 +34,9 @@ Result<ClassMatrix> classCounts(const Scenario& scenario, std::span<const std::u
 std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
                                                   std::span<const std::string> classNames);
 
+/// Returns a warning if at least half of the workers together hold less than a tenth of their even share of the
+/// samples. Every worker has the same influence, so their few samples outweigh all others.
+/// \param counts  the result of classCounts() for \p scenario
+std::optional<LocalizedText> tinyWorkersWarning(const Scenario& scenario, const ClassMatrix& counts);
+
 }  // namespace gossip
