@@ -162,7 +162,11 @@ CostEstimator::TimeTotals CostEstimator::totalsUntil(double timeS) const
 
 CostEstimate CostEstimator::result(const Prices& prices, const Summary* summary) const
 {
-    const Transfer extra = summary != nullptr ? summary->extraTransfer : Transfer();
+    Transfer extra;
+    if (summary != nullptr) {
+        extra = {summary->totalSeconds() - summary->final.metrics.timeS,
+                 summary->totalBytes() - summary->final.metrics.bytesSent};
+    }
     const TimeTotals sums = totalsUntil(m_endS + extra.seconds);
     CostEstimate estimate;
     estimate.seconds = m_endS + extra.seconds;

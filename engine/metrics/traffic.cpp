@@ -75,14 +75,4 @@ Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
     return {linkSeconds(network, double(bytes)), bytes};
 }
 
-std::optional<LocalizedText> extraTransferNote(const Scenario& scenario, const Summary& summary)
-{
-    if (summary.extraTransfer.bytes == 0) {
-        return std::nullopt;
-    }
-    return LocalizedText{isPooled(scenario.protocol) ? GOSSIP_TEXT("including %1 to upload the data")
-                                                     : GOSSIP_TEXT("including %1 for the final averaging"),
-                         {formatBytes(double(summary.extraTransfer.bytes))}};
-}
-
 }  // namespace gossip

@@ -146,7 +146,7 @@ TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
     TrialResult lane;
     lane.protocol = run.scenario.protocol.id;
     lane.outcome = run.outcome.value_or(RunState::running);
-    lane.bytesSent = double(run.records.back().metrics.bytesSent + run.extraTransfer.bytes);
+    lane.bytesSent = double(run.records.back().metrics.bytesSent);
     Scenario common = run.scenario;
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;

@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <iterator>
 #include <numeric>
 #include <utility>
 
@@ -17,7 +16,6 @@ namespace gossip::report {
 
 namespace {
 
-constexpr double kNegligibleAccuracyGap = 0.02;  // Smaller differences in accuracy are not reported.
 constexpr double kFullStepRateRatio = 0.9;
 constexpr double kStalledStepRateRatio = 0.1;
 constexpr double kHotSpotFactor = 2.0;  // Multiple of a node's share under evenly spread traffic.
@@ -25,101 +23,16 @@ constexpr std::uint64_t kSmallTestSetSize = 300;
 
 }  // namespace
 
-std::vector<LocalizedText> sentencesOf(std::vector<Finding> findings)
-{
-    std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.isNegative; });
-    std::vector<LocalizedText> sentences;
-    std::transform(findings.begin(), findings.end(), std::back_inserter(sentences),
-                   [](const Finding& finding) { return finding.sentence; });
-    return sentences;
-}
-
-Finding describeTarget(const TargetMetrics& metrics)
-{
-    const std::string goal = formatCompactPercent(metrics.targetAccuracy);
-    if (!metrics.accuracy) {
-        return {{GOSSIP_TEXT("The run ended before anything was measured."), {}}, true};
-    }
-    const std::string accuracy = formatPercent(*metrics.accuracy);
-    const TextArgument name = translatable(metricName(metrics.metric));
-    if (metrics.targetAccuracy <= 0.0) {
-        return {{GOSSIP_TEXT("The final %1 is %2."), {name, accuracy}}};
-    }
-    if (!metrics.reachedS) {  // The test accuracy may be above a target that the validation set has missed.
-        return {{metrics.usedValidation
-                     ? GOSSIP_TEXT("The target of %1 was not reached on the validation set within %2 s; on the test "
-                                   "set, the final %3 is %4.")
-                     : GOSSIP_TEXT("The target of %1 was not reached within %2 s: the final %3 is %4."),
-                 {goal, formatSeconds(metrics.durationS), name, accuracy}},
-                true};
-    }
-    return {{metrics.isVirtualTime
-                 ? GOSSIP_TEXT("The target of %1 was reached after %2 s of simulated time; the final %3 is %4.")
-                 : GOSSIP_TEXT("The target of %1 was reached after %2 s; the final %3 is %4."),
-             {goal, formatSeconds(*metrics.reachedS), name, accuracy}}};
-}
-
-std::optional<Finding> describeConsensus(std::optional<double> first, std::optional<double> last)
-{
-    if (!first || !last || *first <= 0.0) {
-        return std::nullopt;
-    }
-    const double left = *last / *first;
-    if (left >= 1.0) {
-        return Finding{
-            {GOSSIP_TEXT("The workers did not converge: the final consensus distance is %1 times its initial value."),
-             {formatFixed(left, 1)}},
-            true};
-    }
-    return Finding{
-        {GOSSIP_TEXT("The workers moved toward consensus: the consensus distance fell to %1 of its initial value."),
-         {left < 0.001 ? "< 0.1 %" : formatPercent(left)}}};
-}
-
-std::optional<Finding> describeTraffic(double bytes, double allReduceBytes)
-{
-    if (bytes <= 0.0 || allReduceBytes <= 0.0) {
-        return std::nullopt;
-    }
-    const std::string ratio = formatRatio(bytes / allReduceBytes);
-    const std::string sent = formatBytes(bytes);
-    const std::string other = formatBytes(allReduceBytes);
-    if (ratio == "1") {
-        return Finding{{GOSSIP_TEXT("The workers sent %1, as much as all-reduce after every step."), {sent}}, true};
-    }
-    if (ratio.starts_with("1/")) {
-        return Finding{
-            {GOSSIP_TEXT("The workers sent %1, which is %3 of what all-reduce after every step would send (%2)."),
-             {sent, other, ratio}}};
-    }
-    return Finding{
-        {GOSSIP_TEXT("The workers sent %1, which is %3 times what all-reduce after every step would send (%2)."),
-         {sent, other, ratio}},
-        true};
-}
-
-std::optional<Finding> describeLocalModels(std::optional<double> averaged, std::optional<double> mean,
-                                           std::optional<double> least)
-{
-    if (!averaged || !mean || !least || *averaged - *mean < kNegligibleAccuracyGap) {
-        return std::nullopt;
-    }
-    return Finding{
-        {GOSSIP_TEXT(
-             "The local models are less accurate than the averaged model: %1 on average and %2 at worst, against %3."),
-         {formatPercent(*mean), formatPercent(*least), formatPercent(*averaged)}}};
-}
-
-Finding describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms)
+LocalizedText describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms)
 {
     if (misses.count == 0) {
-        return {{GOSSIP_TEXT("None of the %1 defects was missed; %2 of %3 good parts (%4) were false alarms."),
-                 {formatCount(misses.total), formatCount(falseAlarms.count), formatCount(falseAlarms.total),
-                  formatPercent(falseAlarms.rate())}}};
+        return {GOSSIP_TEXT("None of the %1 defects was missed; %2 of %3 good parts (%4) were false alarms."),
+                {formatCount(misses.total), formatCount(falseAlarms.count), formatCount(falseAlarms.total),
+                 formatPercent(falseAlarms.rate())}};
     }
-    return {{GOSSIP_TEXT("Of %1 defects, %2 were missed (%3); %4 of %5 good parts (%6) were false alarms."),
-             {formatCount(misses.total), formatCount(misses.count), formatPercent(misses.rate()),
-              formatCount(falseAlarms.count), formatCount(falseAlarms.total), formatPercent(falseAlarms.rate())}}};
+    return {GOSSIP_TEXT("Of %1 defects, %2 were missed (%3); %4 of %5 good parts (%6) were false alarms."),
+            {formatCount(misses.total), formatCount(misses.count), formatPercent(misses.rate()),
+             formatCount(falseAlarms.count), formatCount(falseAlarms.total), formatPercent(falseAlarms.rate())}};
 }
 
 std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
@@ -145,7 +58,7 @@ std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<
                          {names[truth], names[predicted], formatCount(most), formatCount(of)}};
 }
 
-std::optional<Finding> describeFaults(const std::vector<FaultImpact>& effects)
+std::optional<LocalizedText> describeFaults(const std::vector<FaultImpact>& effects)
 {
     std::optional<double> least;
     for (const FaultImpact& effect : effects) {
@@ -157,11 +70,11 @@ std::optional<Finding> describeFaults(const std::vector<FaultImpact>& effects)
         return std::nullopt;
     }
     if (*least >= kFullStepRateRatio) {
-        return Finding{{GOSSIP_TEXT("During the faults, the unaffected workers kept training at full speed."), {}}};
+        return LocalizedText{GOSSIP_TEXT("During the faults, the unaffected workers kept training at full speed."), {}};
     }
-    return Finding{{GOSSIP_TEXT("During the faults, even the unaffected workers slowed to %1 of their normal speed."),
-                    {formatCompactPercent(*least)}},
-                   true};
+    return LocalizedText{
+        GOSSIP_TEXT("During the faults, even the unaffected workers slowed to %1 of their normal speed."),
+        {formatCompactPercent(*least)}};
 }
 
 std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
@@ -215,20 +128,19 @@ std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepR
         {first, protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
 }
 
-Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)
+LocalizedText describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)
 {
     const TextArgument name = nodeName(scenario, busiest.node);
     const std::string share = formatCompactPercent(busiest.share);
     const double even = 2.0 / double(std::max(nodes, 2));  // Every message involves two nodes.
     if (busiest.node == kServerNode) {
-        return {{GOSSIP_TEXT("Traffic goes through the server, which sends or receives %1 of all messages."), {share}}};
+        return {GOSSIP_TEXT("Traffic goes through the server, which sends or receives %1 of all messages."), {share}};
     }
     if (busiest.share >= kHotSpotFactor * even) {
-        return {{GOSSIP_TEXT("One worker (%1) is a hot spot: it sends or receives %2 of all messages."), {name, share}},
-                true};
+        return {GOSSIP_TEXT("One worker (%1) is a hot spot: it sends or receives %2 of all messages."), {name, share}};
     }
-    return {{GOSSIP_TEXT("There is no bottleneck: the busiest worker (%1) sends or receives %2 of all messages."),
-             {name, share}}};
+    return {GOSSIP_TEXT("There is no bottleneck: the busiest worker (%1) sends or receives %2 of all messages."),
+            {name, share}};
 }
 
 LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)

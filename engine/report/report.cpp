@@ -9,10 +9,10 @@
 #include "report/sweep_report.h"
 
 #include <gossip/core/format.h>
+#include <gossip/distributed/node_agent.h>
 #include <gossip/experiment/experiment.h>
 #include <gossip/experiment/race_conditions.h>
 #include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/run_files.h>
@@ -30,8 +30,7 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMaxReportImages = 24;     // Fills one page.
-constexpr std::size_t kMaxVerdictSentences = 3;  // The headline and two more.
+constexpr std::size_t kMaxReportImages = 24;  // Fills one page.
 constexpr std::size_t kMaxPredictedImages = 10'000;
 constexpr std::size_t kMaxPredictedImagesWithBackbone = 500;  // Each takes tens of milliseconds.
 
@@ -112,15 +111,14 @@ LocalizedText questionOf(const Scenario& scenario)
     return {GOSSIP_TEXT("Can %1 workers train one model together, and how much traffic does it take?"), {workers}};
 }
 
-void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnings)
+void addRunWarnings(const RunReportData& run, const RunPage& page, std::vector<LocalizedText>& warnings)
 {
     if (const auto partial = run.clusterResult ? describeClusterResult(*run.clusterResult).warning : std::nullopt) {
         warnings.push_back(*partial);
     }
-    if (run.files.summary) {
-        for (const RunWarning warning : run.files.summary->warnings) {
-            warnings.push_back(describeWarning(warning, run.scenario(), *run.files.summary));
-        }
+    warnings.insert(warnings.end(), page.warnings.begin(), page.warnings.end());
+    if (const auto late = lateRecordingNote(run.scenario(), run.files.records.front().metrics.timeS)) {
+        warnings.push_back(*late);
     }
     if (!run.files.summary) {
         warnings.push_back(
@@ -133,11 +131,13 @@ void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnin
     warnings.insert(warnings.end(), run.files.readWarnings.begin(), run.files.readWarnings.end());
 }
 
-Document buildRunReport(const RunReportData& run, const Options& options)
+Document buildRunReport(RunReportData run, const Options& options)
 {
+    if (run.inspection) {  // The user may have moved the threshold since the run ended.
+        selectStoredThreshold(*run.inspection, run.folder + "/model.onnx");
+    }
     const Scenario& scenario = run.scenario();
-    const std::vector<LocalizedText> conclusions = conclusionsOf(run);
-    const auto further = conclusions.begin() + std::ptrdiff_t(std::min(conclusions.size(), kMaxVerdictSentences));
+    const RunPage page = run.page();
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Run report (synthetic data)")
                                                               : GOSSIP_TEXT("Run report"),
@@ -148,16 +148,15 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                       .question = questionOf(scenario),
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = std::vector<LocalizedText>(conclusions.begin(), further),
-                      .keyMetrics = keyMetricsOf(run),
+                      .answer = conclusionsOf(run, page),
+                      .keyMetrics = keyMetricsOf(run, page),
                       .sections = {},
                       .date = modificationDateOf(run.folder, "metrics.csv"),
                       .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
-    addRunWarnings(run, document.warnings);
+    addRunWarnings(run, page, document.warnings);
     addSection(document, sitesSection(run));
-    addSection(document, withSinglePcNote(metricsSection(run), run));
-    addFurtherFindings(document, std::vector<LocalizedText>(further, conclusions.end()));
+    addSection(document, withSinglePcNote(metricsSection(run, page), run));
     addSection(document, faultsSection(run));
     addSection(document, exchangesSection({run}));
     addSection(document, withSinglePcNote(errorsSection(run, options), run));

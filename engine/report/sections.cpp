@@ -33,29 +33,28 @@ std::optional<RunScore> RunReportData::score() const
     return found;
 }
 
-std::optional<RunReportData::TargetPoint> RunReportData::targetPoint() const
+RunPage RunReportData::page() const
 {
     if (files.summary) {
-        return files.summary->timeToTargetS
-                   ? std::optional(TargetPoint{*files.summary->timeToTargetS, files.summary->bytesToTarget.value_or(0)})
-                   : std::nullopt;
+        return runPage(scenario(), *files.summary, inspection);
     }
-    TargetAccuracyMonitor watch(scenario());
+    Summary soFar;
+    soFar.outcome = RunState::running;
+    soFar.final = files.records.back();
+    soFar.target = targetAccuracy();
+    soFar.usedValidation = hasValidationScores(files.records);
+    if (const std::optional<RunScore> latest = score()) {
+        soFar.score = latest->value;
+    }
+    TargetAccuracyMonitor monitor(scenario());
     for (const Record& record : files.records) {
-        watch.add(record);
+        monitor.add(record);
     }
-    const std::optional<MetricsRow> row = watch.reached();
-    return row ? std::optional(TargetPoint{row->timeS, row->bytesSent}) : std::nullopt;
-}
-
-double RunReportData::bytesSent() const
-{
-    return double(files.summary ? files.summary->totalBytes() : lastMetrics().bytesSent);
-}
-
-std::optional<LocalizedText> RunReportData::extraTransferNote() const
-{
-    return files.summary ? gossip::extraTransferNote(scenario(), *files.summary) : std::nullopt;
+    if (const std::optional<MetricsRow> reached = monitor.reached()) {
+        soFar.timeToTargetS = reached->timeS;
+        soFar.bytesToTarget = reached->bytesSent;
+    }
+    return runPage(scenario(), soFar);
 }
 
 double RunReportData::allReduceBytes() const

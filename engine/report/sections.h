@@ -8,6 +8,7 @@
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/report/report.h>
+#include <gossip/report/run_page.h>
 #include <gossip/run_store/cluster_result.h>
 #include <gossip/run_store/run_files.h>
 
@@ -35,20 +36,9 @@ struct RunReportData {
     [[nodiscard]] Metric metric() const { return scenario().evaluation.metric; }
     /// Returns the run's result or, if it did not end with an evaluation, the latest attainable score.
     [[nodiscard]] std::optional<RunScore> score() const;
-    [[nodiscard]] bool hasNotLearned() const
-    {
-        return files.summary && files.summary->hasWarning(RunWarning::notLearned);
-    }
-    /// Time and bytes sent at the evaluation that reached the target accuracy.
-    struct TargetPoint {
-        double timeS = 0.0;
-        std::uint64_t bytes = 0;
-    };
-    /// Returns nullopt if the run has no target accuracy or did not reach it.
-    [[nodiscard]] std::optional<TargetPoint> targetPoint() const;
+    /// Returns the run's page. For a run that has not ended, it covers the records so far.
+    [[nodiscard]] RunPage page() const;
     [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
-    [[nodiscard]] double bytesSent() const;               ///< Includes Summary::extraTransfer.
-    [[nodiscard]] std::optional<LocalizedText> extraTransferNote() const;
     [[nodiscard]] double allReduceBytes() const;  ///< Bytes that all-reduce would send in as many steps; 0 if unknown.
 };
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
@@ -67,9 +57,9 @@ struct RaceReportData {
 };
 
 // Parts of a run report.
-std::vector<LocalizedText> conclusionsOf(const RunReportData& run);
-std::vector<KeyMetric> keyMetricsOf(const RunReportData& run);
-Section metricsSection(const RunReportData& run);
+std::vector<LocalizedText> conclusionsOf(const RunReportData& run, const RunPage& page);
+std::vector<KeyMetric> keyMetricsOf(const RunReportData& run, const RunPage& page);
+Section metricsSection(const RunReportData& run, const RunPage& page);
 Section faultsSection(const RunReportData& run);
 
 // Parts of the report of a run on several PCs.

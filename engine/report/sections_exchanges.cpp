@@ -83,7 +83,7 @@ Section exchangesSection(const std::vector<RunReportData>& runs)
         if (runs.size() == 1) {
             section.blocks.emplace_back(
                 Paragraph{Paragraph::Kind::plain,
-                          {describeBusiestNode(findBusiestNode(counts, workers), nodes, run.scenario()).sentence}});
+                          {describeBusiestNode(findBusiestNode(counts, workers), nodes, run.scenario())}});
         }
         figures.figures.emplace_back(exchangeMatrixOf(run, counts));
     }

@@ -64,7 +64,7 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
     const ProductionForecast line = forecastProduction(inspection.test, at.test, terms);
     blocks.emplace_back(
         Paragraph{Paragraph::Kind::plain,
-                  {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)).sentence,
+                  {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)),
                    {GOSSIP_TEXT("In 1,000 parts with %1 defects, expect %2 missed defects and %3 parts to reinspect."),
                     {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
     for (const LocalizedText& conclusion : inspectionConclusions(inspection, at, terms)) {
@@ -83,14 +83,15 @@ Section errorsSection(const RunReportData& run, const Options& options)
     if (run.inspection) {
         addInspection(*run.inspection, options.line, section.blocks);
     }
-    if (run.files.summary && run.files.summary->evaluation) {
+    if (run.files.summary && run.files.summary->evaluation && run.page().needsClassTable) {
         const Evaluation& evaluation = *run.files.summary->evaluation;
         const bool isBuiltIn = options.areBuiltInClasses != nullptr && options.areBuiltInClasses(run.files.classNames);
         std::vector<TextArgument> names;
         for (const std::string& name : run.files.classNames) {
             names.push_back(classLabel(name, isBuiltIn));
         }
-        if (const auto worst = describeTopConfusion(evaluation.confusion, names)) {
+        // A defect that is most probably good may still be rejected at the threshold, so that is not called an error.
+        if (const auto worst = describeTopConfusion(evaluation.confusion, names); worst && !run.inspection) {
             section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*worst}});
         }
         section.blocks.emplace_back(classScoreTable(run.files.summary->classes, isBuiltIn));

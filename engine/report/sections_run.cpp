@@ -5,15 +5,14 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
-#include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/threshold.h>
 #include <gossip/report/curves.h>
 #include <gossip/report/dash_pattern.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/spec/fault_kinds.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace gossip::report {
@@ -77,7 +76,8 @@ BarFigure trafficBars(const RunReportData& run)
     const std::string& protocol = run.scenario().protocol.id;
     BarFigure bars{.title = {GOSSIP_TEXT("Data sent for the same number of steps"), {}},
                    .x = {},
-                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol), run.bytesSent())}};
+                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol),
+                                double(run.lastMetrics().bytesSent))}};
     if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
         bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (calculated)"), {}}, ColorRole::allReduce, other));
     }
@@ -85,190 +85,47 @@ BarFigure trafficBars(const RunReportData& run)
     return bars;
 }
 
-/// Returns one row of the metrics table.
-Table::Row metricRow(LocalizedText what, LocalizedText value, LocalizedText how = {"", {}})
+Table figureTable(const RunPage& page)
 {
-    return {{std::move(what), std::move(value), std::move(how)}};
-}
-
-LocalizedText compareWithAllReduce(double trafficRatio)
-{
-    const std::string ratio = formatRatio(trafficRatio);
-    return {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce (calculated)")
-                                    : GOSSIP_TEXT("%1 × all-reduce (calculated)"),
-            {ratio}};
-}
-
-LocalizedText finalScoreLabel(Metric metric)
-{
-    return {GOSSIP_TEXT("%1 (final)"), {translatable(metricTitle(metric))}};
-}
-
-LocalizedText scoreNote(const RunScore& score)
-{
-    return score.interval ? LocalizedText{GOSSIP_TEXT("95 % CI %1, on %2 test images"),
-                                          {formatPercentRange(score.interval->low, score.interval->high),
-                                           formatCount(score.samples)}}
-                          : verbatim("");
-}
-
-void addInspectionRows(const Inspection& inspection, std::vector<Table::Row>& rows)
-{
-    const auto share = [](const Proportion& of) {
-        return LocalizedText{GOSSIP_TEXT("%1 of %2 (%3)"),
-                             {formatCount(of.count), formatCount(of.total), formatPercent(of.rate())}};
-    };
-    const LocalizedText threshold{GOSSIP_TEXT("at threshold %1"), {formatThreshold(inspection.point().threshold)}};
-    rows.push_back(
-        metricRow({GOSSIP_TEXT("Missed defects"), {}}, share(inspection.misses(inspection.point())), threshold));
-    rows.push_back(
-        metricRow({GOSSIP_TEXT("False alarms"), {}}, share(inspection.falseAlarms(inspection.point())), threshold));
-}
-
-Table runMetricsTable(const RunReportData& run)
-{
-    const Scenario& scenario = run.scenario();
-    const MetricsRow& last = run.lastMetrics();
-    const auto atGoal = run.targetPoint();
-    const LocalizedText clock{scenario.clock == Clock::simulated
-                                  ? GOSSIP_TEXT("simulated time; confirmed by the next evaluation; %1")
-                                  : GOSSIP_TEXT("real time; confirmed by the next evaluation; %1"),
-                              {targetSplitNote(hasValidationScores(run.files.records))}};
-    std::vector<Table::Row> rows;
-    if (run.targetAccuracy() > 0.0) {
-        rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
-                                 atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
-                                 clock));
-    }
-    if (communicates(scenario.protocol) || run.bytesSent() > 0.0) {
-        if (atGoal) {
-            rows.push_back(metricRow({GOSSIP_TEXT("Traffic to target"), {}},
-                                     verbatim(formatBytes(double(atGoal->bytes))),
-                                     {GOSSIP_TEXT("including headers and retransmissions"), {}}));
+    Table table{.title = {},
+                .columns = {{{GOSSIP_TEXT("Metric"), {}}},
+                            {{GOSSIP_TEXT("Result"), {}}, true},
+                            {{GOSSIP_TEXT("How it was measured"), {}}}},
+                .rows = {}};
+    for (const std::vector<KeyMetric>* figures : {&page.keyFigures, &page.otherFigures}) {
+        for (const KeyMetric& figure : *figures) {
+            table.rows.push_back({{figure.name, figure.value, figure.note}});
         }
-        const LocalizedText messages{GOSSIP_TEXT("%1 messages, of which %2 were lost"),
-                                     {formatCount(last.messagesSent), formatCount(last.messagesLost)}};
-        rows.push_back(metricRow({GOSSIP_TEXT("Total data sent"), {}}, verbatim(formatBytes(run.bytesSent())),
-                                 run.extraTransferNote().value_or(messages)));
     }
-    if (const auto score = run.score()) {
-        rows.push_back(
-            metricRow(finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)));
-    }
-    const std::optional<double> localMean = meanLocalScore(last, run.metric());
-    const std::optional<double> localMin = lowestLocalScore(last, run.metric());
-    if (localMean && localMin && scenario.workers.count > 1) {
-        rows.push_back(metricRow({GOSSIP_TEXT("Local models"), {}}, verbatim(formatPercent(*localMean)),
-                                 {GOSSIP_TEXT("mean; lowest: %1"), {formatPercent(*localMin)}}));
-    }
-    if (run.inspection) {
-        addInspectionRows(*run.inspection, rows);
-    }
-    return {.title = {},
-            .columns = {{{GOSSIP_TEXT("Metric"), {}}},
-                        {{GOSSIP_TEXT("Result"), {}}, true},
-                        {{GOSSIP_TEXT("How it was measured"), {}}}},
-            .rows = std::move(rows)};
+    return table;
 }
 
 }  // namespace
 
-std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
+std::vector<LocalizedText> conclusionsOf(const RunReportData& run, const RunPage& page)
 {
-    const Scenario& scenario = run.scenario();
-    const auto atGoal = run.targetPoint();
-    const std::optional<RunScore> score = run.score();
-    const std::optional<double> accuracy = score ? std::optional(score->value) : std::nullopt;
     std::vector<LocalizedText> sentences = siteConclusionsOf(run);
-    const bool usesLocalTest = sentences.empty();
-    if (const auto note = singlePcTestNote(scenario); note && usesLocalTest) {
-        sentences.push_back(*note);
-    }
-    std::vector<Finding> findings;
-    if (run.hasNotLearned()) {  // A constant answer can reach a target accuracy, which is no success.
-        sentences.insert(
-            sentences.begin(),
-            LocalizedText{GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
-    } else if (run.isTraining() && usesLocalTest) {
-        findings.push_back(describeTarget({.targetAccuracy = run.targetAccuracy(),
-                                           .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
-                                           .durationS = run.durationS(),
-                                           .accuracy = accuracy,
-                                           .isVirtualTime = scenario.clock == Clock::simulated,
-                                           .metric = scenario.evaluation.metric,
-                                           .usedValidation = hasValidationScores(run.files.records)}));
-    }
-    if (const auto late = lateRecordingNote(scenario, run.files.records.front().metrics.timeS)) {
-        findings.push_back({*late, true});
-    }
-    const auto add = [&findings](std::optional<Finding> finding) {
-        if (finding) {
-            findings.push_back(std::move(*finding));
+    if (sentences.empty()) {
+        if (const auto note = singlePcTestNote(run.scenario())) {
+            sentences.push_back(*note);
         }
-    };
-    if (!run.isTraining()) {
-        add(describeConsensus(run.files.records.front().metrics.consensusDistance,
-                              run.lastMetrics().consensusDistance));
+        sentences.push_back(page.headline);
     }
-    if (run.inspection && usesLocalTest) {
-        const ThresholdPoint& at = run.inspection->point();
-        add(describeInspectionErrors(run.inspection->misses(at), run.inspection->falseAlarms(at)));
-    }
-    if (colorRoleOf(scenario.protocol.id) != ColorRole::allReduce) {
-        add(describeTraffic(run.bytesSent(), run.allReduceBytes()));
-    }
-    add(describeFaults(run.faultImpacts));
-    if (usesLocalTest) {
-        add(describeLocalModels(accuracy, meanLocalScore(run.lastMetrics(), run.metric()),
-                                lowestLocalScore(run.lastMetrics(), run.metric())));
-    }
-    for (LocalizedText& sentence : sentencesOf(std::move(findings))) {
-        sentences.push_back(std::move(sentence));
-    }
-    if (const auto note = run.files.summary ? evaluatedWorkerNote(scenario, *run.files.summary) : std::nullopt) {
-        sentences.push_back(*note);
+    if (const auto faults = describeFaults(run.faultImpacts)) {
+        sentences.push_back(*faults);
     }
     return sentences;
 }
 
-std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
+std::vector<KeyMetric> keyMetricsOf(const RunReportData& run, const RunPage& page)
 {
-    const Scenario& scenario = run.scenario();
-    const auto atGoal = run.targetPoint();
-    std::vector<KeyMetric> facts = siteKeyMetricsOf(run);
-    const bool usesLocalTest = facts.empty();
-    const auto addTestResult = [&](KeyMetric fact) {
-        if (singlePcTestNote(scenario)) {
-            fact.note = {GOSSIP_TEXT("on this PC's test data only"), {}};
-        }
-        if (usesLocalTest) {
-            facts.push_back(std::move(fact));
-        }
-    };
-    if (run.hasNotLearned()) {
-        facts = {{{GOSSIP_TEXT("Result"), {}}, {GOSSIP_TEXT("not learned"), {}}, verbatim("")}};
-    } else if (run.targetAccuracy() > 0.0) {
-        addTestResult({{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(run.targetAccuracy())}},
-                       atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
-                       {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : clockName(scenario), {}}});
+    constexpr std::size_t kMaxKeyMetrics = 3;
+    std::vector<KeyMetric> metrics = siteKeyMetricsOf(run);
+    if (metrics.empty()) {
+        metrics = page.keyFigures;
+        metrics.resize(std::min(metrics.size(), kMaxKeyMetrics));
     }
-    const double other = run.allReduceBytes();
-    const double sent = run.bytesSent();
-    facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
-                     verbatim(formatBytes(sent)),
-                     other > 0.0 && sent > 0.0
-                         ? compareWithAllReduce(sent / other)
-                         : run.extraTransferNote().value_or(LocalizedText{
-                               GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}})});
-    if (run.inspection) {
-        const ThresholdPoint& at = run.inspection->point();
-        addTestResult({{GOSSIP_TEXT("Missed defects"), {}},
-                       verbatim(formatPercent(run.inspection->misses(at).rate())),
-                       {GOSSIP_TEXT("false alarms: %1"), {formatPercent(run.inspection->falseAlarms(at).rate())}}});
-    } else if (const auto score = run.score()) {
-        addTestResult({finalScoreLabel(score->metric), verbatim(formatPercent(score->value)), scoreNote(*score)});
-    }
-    return facts;
+    return metrics;
 }
 
 std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
@@ -283,10 +140,13 @@ std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
     return stretches;
 }
 
-Section metricsSection(const RunReportData& run)
+Section metricsSection(const RunReportData& run, const RunPage& page)
 {
     Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}}, {}};
-    section.blocks.emplace_back(runMetricsTable(run));
+    section.blocks.emplace_back(figureTable(page));
+    if (!page.notes.empty()) {
+        section.blocks.emplace_back(Paragraph{Paragraph::Kind::note, page.notes});
+    }
     if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
         section.blocks.emplace_back(

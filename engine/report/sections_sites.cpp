@@ -79,7 +79,7 @@ std::vector<LocalizedText> siteConclusionsOf(const RunReportData& run)
          {sites->coverage, translatable(metricName(run.metric())), formatPercent(sites->totalScore), sites->lowestSite,
           formatPercent(sites->lowestScore)}}};
     if (sites->total.missedDefects && sites->total.falseAlarms) {
-        sentences.push_back(describeInspectionErrors(*sites->total.missedDefects, *sites->total.falseAlarms).sentence);
+        sentences.push_back(describeInspectionErrors(*sites->total.missedDefects, *sites->total.falseAlarms));
     }
     return sentences;
 }

@@ -63,8 +63,6 @@ void classScoreFields(JsonArchive& json, ClassScore& score)
     json.field("samples", score.samples);
     json.field("precision", score.precision);
     json.field("recall", score.recall);
-    json.field("false_alarm_rate", score.falseAlarmRate);
-    json.field("miss_rate", score.missRate);
 }
 
 void sumWeightFields(JsonArchive& json, WeightAccount& account)

@@ -1330,10 +1330,6 @@
         <translation>%1に書き込めません：%2</translation>
     </message>
     <message>
-        <source>The run ended before anything was measured.</source>
-        <translation>測定を行う前に実行が終了しました。</translation>
-    </message>
-    <message>
         <source>The final %1 is %2.</source>
         <translation>最終%1は%2です。</translation>
     </message>
@@ -1432,10 +1428,6 @@
     <message>
         <source>Lowest site</source>
         <translation>最も低い拠点</translation>
-    </message>
-    <message>
-        <source>on this PC&apos;s test data only</source>
-        <translation>このPCのテストデータのみで測定</translation>
     </message>
     <message>
         <source>Shown for %1, seed %2.</source>
@@ -1594,10 +1586,6 @@
         <translation>コンセンサス距離</translation>
     </message>
     <message>
-        <source>95 % CI %1, on %2 test images</source>
-        <translation>95%信頼区間%1、テスト画像%2枚</translation>
-    </message>
-    <message>
         <source>%1 over time</source>
         <translation>%1の推移</translation>
     </message>
@@ -1610,36 +1598,12 @@
         <translation>%2個中%1個（%3）</translation>
     </message>
     <message>
-        <source>at threshold %1</source>
-        <translation>判定しきい値%1</translation>
-    </message>
-    <message>
-        <source>%1 messages, of which %2 were lost</source>
-        <translation>メッセージ%1件、うち欠落%2件</translation>
-    </message>
-    <message>
-        <source>including %1 to upload the data</source>
-        <translation>データの送信%1を含む</translation>
-    </message>
-    <message>
-        <source>including %1 for the final averaging</source>
-        <translation>最終平均化%1を含む</translation>
-    </message>
-    <message>
         <source>Result</source>
         <translation>結果</translation>
     </message>
     <message>
         <source>How it was measured</source>
         <translation>測定条件</translation>
-    </message>
-    <message>
-        <source>%1 messages</source>
-        <translation>送信%1回</translation>
-    </message>
-    <message>
-        <source>false alarms: %1</source>
-        <translation>過検出%1</translation>
     </message>
     <message>
         <source>From [s]</source>
@@ -2132,10 +2096,6 @@
     <message>
         <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>
         <translation>%1で待ち受けできません：%2。同じPCの2つ目のnodeには、別の--portが必要です。</translation>
-    </message>
-    <message>
-        <source>real time; confirmed by the next evaluation; %1</source>
-        <translation>実時間。次回の評価でも目標以上。%1</translation>
     </message>
     <message>
         <source>dataset.import.categories: the column &quot;%1&quot; also has %2. List these too, or add &quot;*&quot; for all other values</source>
@@ -4434,46 +4394,6 @@
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
-        <source>The target of %1 was not reached on the validation set within %2 s; on the test set, the final %3 is %4.</source>
-        <translation>検証データでは%2秒以内に目標の%1に到達せず、テストデータでの最終%3は%4です。</translation>
-    </message>
-    <message>
-        <source>The target of %1 was not reached within %2 s: the final %3 is %4.</source>
-        <translation>%2秒以内に目標の%1に到達せず、最終%3は%4です。</translation>
-    </message>
-    <message>
-        <source>The target of %1 was reached after %2 s of simulated time; the final %3 is %4.</source>
-        <translation>シミュレーション時間%2秒で目標の%1に到達し、最終%3は%4です。</translation>
-    </message>
-    <message>
-        <source>The target of %1 was reached after %2 s; the final %3 is %4.</source>
-        <translation>%2秒で目標の%1に到達し、最終%3は%4です。</translation>
-    </message>
-    <message>
-        <source>The workers did not converge: the final consensus distance is %1 times its initial value.</source>
-        <translation>コンセンサス距離は開始時の%1倍で、合意に近づいていません。</translation>
-    </message>
-    <message>
-        <source>The workers moved toward consensus: the consensus distance fell to %1 of its initial value.</source>
-        <translation>コンセンサス距離は開始時の%1まで縮小しました。</translation>
-    </message>
-    <message>
-        <source>The workers sent %1, as much as all-reduce after every step.</source>
-        <translation>通信量は%1で、毎ステップAll-reduceを行う場合と同等です。</translation>
-    </message>
-    <message>
-        <source>The workers sent %1, which is %3 of what all-reduce after every step would send (%2).</source>
-        <translation>通信量は%1で、毎ステップAll-reduceを行う場合（%2）の%3です。</translation>
-    </message>
-    <message>
-        <source>The workers sent %1, which is %3 times what all-reduce after every step would send (%2).</source>
-        <translation>通信量は%1で、毎ステップAll-reduceを行う場合（%2）の%3倍です。</translation>
-    </message>
-    <message>
-        <source>The local models are less accurate than the averaged model: %1 on average and %2 at worst, against %3.</source>
-        <translation>各PCのモデルは平均%1、最低%2で、共同モデルの%3を下回ります。</translation>
-    </message>
-    <message>
         <source>None of the %1 defects was missed; %2 of %3 good parts (%4) were false alarms.</source>
         <translation>見逃しは不良品%1個中0個、過検出は良品%3個中%2個（%4）です。</translation>
     </message>
@@ -4806,14 +4726,6 @@
         <translation>All-reduce（計算値）</translation>
     </message>
     <message>
-        <source>simulated time; confirmed by the next evaluation; %1</source>
-        <translation>シミュレーション時間。次回の評価でも目標以上。%1</translation>
-    </message>
-    <message>
-        <source>including headers and retransmissions</source>
-        <translation>ヘッダーと再送を含む</translation>
-    </message>
-    <message>
         <source>Local models</source>
         <translation>各PCのモデル</translation>
     </message>
@@ -4824,10 +4736,6 @@
     <message>
         <source>Metric</source>
         <translation>指標</translation>
-    </message>
-    <message>
-        <source>%1 of all-reduce (calculated)</source>
-        <translation>All-reduceの%1（計算値）</translation>
     </message>
     <message>
         <source>Fault</source>
@@ -7198,10 +7106,6 @@
         <translation>良品のクラスが分からないため、見逃しと過検出は測定されません。良品のクラスがある場合は、名前をOKに変えるか、dataset.import.good_classで指定してください</translation>
     </message>
     <message>
-        <source>%1 × all-reduce (calculated)</source>
-        <translation>All-reduceの%1倍（計算値）</translation>
-    </message>
-    <message>
         <source>Every method started from an already trained model (model.init), which makes their differences smaller. If that model has seen any of the test samples, all results are too good.</source>
         <translation>どの方式も学習済みのモデル（model.init）から開始したため、方式間の差は小さく出ます。そのモデルがテストデータの一部を学習していた場合、結果はすべて実際より良く出ます。</translation>
     </message>
@@ -7312,6 +7216,102 @@
     <message>
         <source>training.schedule: the learning rate is 0 after %1 of %2 epochs, so the rest of the run would learn nothing; end the run there, or change %3</source>
         <translation>training.schedule: %2エポックのうち%1エポックで学習率が0になり、以降は何も学習しません。そこで実行を終了するか、%3を変更してください</translation>
+    </message>
+    <message>
+        <source>95 % CI %1</source>
+        <translation>95%信頼区間%1</translation>
+    </message>
+    <message>
+        <source>The run has no test result.</source>
+        <translation>この実行にはテスト結果がありません。</translation>
+    </message>
+    <message>
+        <source>This PC&apos;s data, %1</source>
+        <translation>このPCのデータでの%1</translation>
+    </message>
+    <message>
+        <source>Separate models, mean %1</source>
+        <translation>個別モデルの%1（平均）</translation>
+    </message>
+    <message>
+        <source>for comparison</source>
+        <translation>参考値</translation>
+    </message>
+    <message>
+        <source>Single-site limit</source>
+        <translation>1拠点の上限</translation>
+    </message>
+    <message>
+        <source>calculated</source>
+        <translation>計算値</translation>
+    </message>
+    <message>
+        <source>after %1 sent</source>
+        <translation>通信量%1で到達</translation>
+    </message>
+    <message>
+        <source>The target was measured on the validation set, and the results on the test set.</source>
+        <translation>目標は検証データで判定し、結果はテストデータで測定しました。</translation>
+    </message>
+    <message>
+        <source>Worst class</source>
+        <translation>再現率が最も低いクラス</translation>
+    </message>
+    <message>
+        <source>recall of “%1”</source>
+        <translation>「%1」の再現率</translation>
+    </message>
+    <message>
+        <source>Missed defects and false alarms are counted at the exported model&apos;s threshold, %1. Accuracy and the confusion matrix use the most probable class.</source>
+        <translation>見逃しと過検出は、モデルに保存された判定しきい値%1で数えています。正解率と混同行列は、確率が最も高いクラスに基づきます。</translation>
+    </message>
+    <message>
+        <source>%1 of all-reduce</source>
+        <translation>All-reduceの%1</translation>
+    </message>
+    <message>
+        <source>%1 × all-reduce</source>
+        <translation>All-reduceの%1倍</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>時間</translation>
+    </message>
+    <message>
+        <source>Messages delivered</source>
+        <translation>届いたメッセージ</translation>
+    </message>
+    <message>
+        <source>Data upload</source>
+        <translation>データの送信</translation>
+    </message>
+    <message>
+        <source>Final averaging</source>
+        <translation>最終平均化</translation>
+    </message>
+    <message>
+        <source>%1 s; calculated, in addition to the data sent</source>
+        <translation>%1秒、通信量には含まない計算値</translation>
+    </message>
+    <message>
+        <source>Push-sum weight: %1 was lost, and %2 is waiting to be resent.</source>
+        <translation>重みwのうち%1が失われ、%2が再送を待っています。</translation>
+    </message>
+    <message>
+        <source>Exchanges that updated only one side: %1.</source>
+        <translation>片側だけが更新された交換は%1回です。</translation>
+    </message>
+    <message>
+        <source>Initial weights were loaded. If that model has seen any of the test samples, the result is too good.</source>
+        <translation>初期の重みを読み込みました。そのモデルがテストデータの一部を学習していると、結果は実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>Assumed order of classes: %1.</source>
+        <translation>クラスの順序を%1とみなしました。</translation>
+    </message>
+    <message>
+        <source>The final consensus distance is %1.</source>
+        <translation>最終的なコンセンサス距離は%1です。</translation>
     </message>
 </context>
 <context>
@@ -9210,7 +9210,7 @@ Predicted for communication alone: %2</source>
     <name>gossip::ui::EventLogModel</name>
     <message>
         <source>Time</source>
-        <translation>時刻</translation>
+        <translation>時間</translation>
     </message>
     <message>
         <source>Event</source>
@@ -11918,10 +11918,6 @@ Lowest %2</source>
         <translation>重み付き平均</translation>
     </message>
     <message>
-        <source>Includes %1 for the final averaging or the upload.</source>
-        <translation>最終平均化またはアップロードの%1を含みます。</translation>
-    </message>
-    <message>
         <source>reached at %1 s</source>
         <translation>%1秒で到達</translation>
     </message>
@@ -13239,48 +13235,8 @@ They are preprocessed like the training data and stay on this PC.</source>
 <context>
     <name>gossip::ui::ResultsPage</name>
     <message>
-        <source>Result</source>
-        <translation>結果</translation>
-    </message>
-    <message>
-        <source>not learned</source>
-        <translation>学習不成立</translation>
-    </message>
-    <message>
-        <source>Data sent</source>
-        <translation>通信量</translation>
-    </message>
-    <message>
-        <source>%1 messages</source>
-        <translation>送信%1回</translation>
-    </message>
-    <message>
         <source>First worker&apos;s model</source>
         <translation>1台目のPCのモデル</translation>
-    </message>
-    <message>
-        <source>Data sent: %1</source>
-        <translation>通信量：%1</translation>
-    </message>
-    <message>
-        <source>after %1 sent</source>
-        <translation>通信量%1</translation>
-    </message>
-    <message>
-        <source>Time to %1</source>
-        <translation>目標%1までの時間</translation>
-    </message>
-    <message>
-        <source>not reached</source>
-        <translation>未到達</translation>
-    </message>
-    <message>
-        <source>consensus distance</source>
-        <translation>コンセンサス距離</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>ステップ数</translation>
     </message>
     <message>
         <source> · </source>
@@ -13300,16 +13256,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>判定の内訳（混同行列）</translation>
     </message>
     <message>
-        <source>Training time</source>
-        <translation>学習時間</translation>
-    </message>
-    <message>
         <source>Good or defective</source>
         <translation>良否判定</translation>
-    </message>
-    <message>
-        <source>95 % CI %1–%2</source>
-        <translation>95%信頼区間%1～%2</translation>
     </message>
     <message>
         <source>Make a report…</source>
@@ -13318,22 +13266,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Compare with…</source>
         <translation>ほかの実行と比較…</translation>
-    </message>
-    <message>
-        <source>Parameter divergence</source>
-        <translation>パラメータのばらつき</translation>
-    </message>
-    <message>
-        <source>Relative divergence</source>
-        <translation>ばらつき（相対値）</translation>
-    </message>
-    <message>
-        <source>relative to the mean&apos;s norm</source>
-        <translation>平均のノルムに対する比</translation>
-    </message>
-    <message>
-        <source>total of all workers</source>
-        <translation>全PCの合計</translation>
     </message>
     <message>
         <source>Averaged model</source>
@@ -13424,20 +13356,16 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>切断したまま終了したため、結果は個別モデルの平均です。以下の分析、誤判定の費用、エクスポートは、全PCのモデルを平均できたと仮定したものです。</translation>
     </message>
     <message>
-        <source>simulated time</source>
-        <translation>シミュレーション時間</translation>
-    </message>
-    <message>
-        <source>Local models (mean)</source>
-        <translation>各PCのモデル（平均）</translation>
-    </message>
-    <message>
-        <source>Lowest %1</source>
-        <translation>最低%1</translation>
-    </message>
-    <message>
         <source>The run ended with workers disconnected, so there is no averaged model and the result is the mean over their separate models. To get an averaged model, reconnect before the run ends. An exported model is only a hypothetical average of all workers and may be much less accurate.</source>
         <translation>切断したまま終了したため共同モデルはなく、結果は個別モデルの平均です。再接続してから終了すると、共同モデルが作成されます。エクスポートされるのは全PCのモデルを仮に平均したもので、正解率が大きく下がることがあります。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>

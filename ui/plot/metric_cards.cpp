@@ -52,14 +52,14 @@ QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::
     return MetricCards::tr("Highest %1\nLowest %2").arg(percentText(score(*high)), percentText(score(*low)));
 }
 
-}  // namespace
-
 QString targetToolTip(const RunOverview& overview)
 {
     return overview.targetAccuracy > 0.0 && overview.accuracy
                ? engineText(gossip::targetSplitNote(overview.usedValidation))
                : QString();
 }
+
+}  // namespace
 
 MetricCard::MetricCard(QWidget* parent)
     : QFrame(parent),
@@ -294,12 +294,8 @@ void MetricCards::showTraffic()
 {
     const auto model = gossip::modelBytes(m_scenario, m_dataset, m_overview.bytesSent, m_overview.messagesSent);
     const double computed = model ? gossip::allReduceBytes(m_overview.workers, *model, m_overview.steps) : 0.0;
-    const std::uint64_t total = m_overview.bytesSent + m_overview.extraBytes;
+    const std::uint64_t total = m_overview.bytesSent;
     const QString sent = byteCountText(total);
-    m_cards[3]->setToolTip(
-        m_overview.extraBytes == 0
-            ? QString()
-            : tr("Includes %1 for the final averaging or the upload.").arg(byteCountText(m_overview.extraBytes)));
     // Messages that a partition prevents are not a saving.
     if (m_scenario.workload != gossip::Workload::training || m_overview.bytesSent == 0 || computed <= 0.0 ||
         m_overview.partitionedSinceS) {

@@ -13,9 +13,6 @@
 
 namespace gossip::ui {
 
-/// Says on which samples the target accuracy is judged. Empty without a target and before the first evaluation.
-QString targetToolTip(const RunOverview& overview);
-
 /// A card that shows one metric: a title, the value in large digits, and beside it a note with an optional emphasized
 /// ratio above.
 class MetricCard : public QFrame {

@@ -54,21 +54,6 @@ std::string modelPathInFolder(const std::string& folder)
     return folder + "/model.onnx";
 }
 
-/// Returns the curve index of the threshold stored in the model file, if it is on the curve and for the same good
-/// class. Otherwise returns the index of the proposed threshold.
-std::size_t storedThresholdIndex(const gossip::Inspection& inspection, const std::string& file)
-{
-    const auto model = gossip::ModelFile::read(file);
-    if (!model || (*model)->inspection().goodClass != inspection.goodClass) {
-        return inspection.selectedIndex;
-    }
-    const auto found = std::find_if(inspection.curve.begin(), inspection.curve.end(),
-                                    [kept = (*model)->inspection().threshold](const gossip::ThresholdPoint& point) {
-                                        return point.threshold == kept;
-                                    });
-    return found == inspection.curve.end() ? inspection.selectedIndex : std::size_t(found - inspection.curve.begin());
-}
-
 }  // namespace
 
 /// Computes the inspection results for a live run's model. Also evaluates the model on the validation set, if there is
@@ -205,6 +190,15 @@ gossip::InspectionRule InspectionPanel::rule() const
                         : gossip::InspectionRule();
 }
 
+std::optional<gossip::Inspection> InspectionPanel::outputModelInspection() const
+{
+    std::optional<gossip::Inspection> selected = m_source.worker < 0 ? m_inspection : std::nullopt;
+    if (selected) {
+        selected->selectedIndex = std::size_t(m_threshold->value());
+    }
+    return selected;
+}
+
 std::optional<gossip::ProductionForecast> InspectionPanel::lineOutcome() const
 {
     return m_inspection ? std::optional(gossip::forecastProduction(m_inspection->test, selectedPoint().test,
@@ -278,7 +272,7 @@ void InspectionPanel::recompute()
         auto found =
             source.evaluation ? computeInspection(source, good, *canceled) : gossip::readInspection(source.folder);
         if (found && source.worker < 0) {
-            found->selectedIndex = storedThresholdIndex(*found, modelPathInFolder(source.folder));
+            gossip::selectStoredThreshold(*found, modelPathInFolder(source.folder));
         }
         return
             [this, found = std::move(found)] { std::exchange(m_isStale, false) ? recompute() : setInspection(found); };

@@ -53,6 +53,8 @@ public:
     [[nodiscard]] std::optional<gossip::ProductionForecast> lineOutcome() const;
     /// Returns the chosen good class and threshold. The class is empty if there is no inspection.
     [[nodiscard]] gossip::InspectionRule rule() const;
+    /// Returns the results at the slider's threshold, or nullopt while they are not those of the run's output model.
+    [[nodiscard]] std::optional<gossip::Inspection> outputModelInspection() const;
 
 Q_SIGNALS:
     void inspectionChanged();  ///< inspection() has changed.

@@ -24,7 +24,7 @@
 #include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/traffic.h>
+#include <gossip/report/run_page.h>
 #include <gossip/run_store/cluster_result_text.h>
 
 #include <QDir>
@@ -40,6 +40,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 #include <variant>
 
@@ -63,6 +64,22 @@ QTableView* makeResultTable(QWidget* parent, QAbstractItemModel* model)
     made->setWordWrap(false);
     made->setCornerButtonEnabled(false);
     return made;
+}
+
+/// Returns what the key figures of a run need while it has no summary.
+gossip::Summary summarySoFar(const RunOverview& overview)
+{
+    gossip::Summary summary;
+    summary.outcome = gossip::RunState::running;
+    summary.final.metrics.timeS = overview.timeS;
+    summary.final.metrics.bytesSent = overview.bytesSent;
+    summary.final.metrics.consensusDistance = overview.consensusDistance;
+    summary.final.groups = overview.islands;
+    summary.final.averagedModelAttainable = overview.averagedModelAttainable;
+    summary.score = overview.attainableAccuracy;
+    summary.target = overview.targetAccuracy;
+    summary.timeToTargetS = overview.targetReachedS;
+    return summary;
 }
 
 }  // namespace
@@ -156,6 +173,10 @@ QWidget* ResultsPage::makeContentPage()
     m_studyNote->setObjectName(QStringLiteral("studyRunNote"));
     column->addWidget(m_studyNote);
     column->addWidget(makeMetricCards());
+    m_details = makeRoleLabel(QString(), page);
+    m_details->setTextFormat(Qt::PlainText);
+    m_details->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    column->addWidget(m_details);
     m_report = new QPushButton(page);
     m_report->setObjectName(QStringLiteral("makeReport"));
     setRole(m_report, "primary");
@@ -179,6 +200,7 @@ QWidget* ResultsPage::makeContentPage()
     connect(m_inspection, &InspectionPanel::outcomeChanged, m_costs, [this] {
         m_costs->setInspectionOutcome(m_inspection->lineOutcome());
         showConfusionNote();
+        showMetrics();
     });
     column->addWidget(frame);
     return page;
@@ -355,14 +377,7 @@ void ResultsPage::showMetrics()
     const std::optional<gossip::LocalizedText> singlePcNote = gossip::singlePcTestNote(scenario);
     m_singlePcNote->setText(singlePcNote ? engineText(*singlePcNote) : QString());
     m_singlePcNote->setVisible(singlePcNote.has_value());
-    m_cards[1]->setToolTip(targetToolTip(m_overview));
-    if (scenario.workload == gossip::Workload::training) {
-        showTrainingMetrics(scenario);
-    } else {
-        showConsensusMetrics();
-    }
-    m_cards[3]->display(tr("Data sent"), byteCountText(bytesSent()),
-                        tr("%1 messages").arg(QLocale().toString(qulonglong(m_overview.messagesSent))));
+    showPage();
     m_partitionWarning->setText(
         m_run->isActive() ? tr("Some workers cannot reach each other, so the averaged model cannot be formed now. The "
                                "accuracy shown is the mean over their separate models.")
@@ -374,72 +389,37 @@ void ResultsPage::showMetrics()
                  "model is only a hypothetical average of all workers and may be much less accurate."));
     const bool isPartitioned =
         m_run->isActive() ? m_overview.components.size() > 1 : !m_overview.averagedModelAttainable;
-    m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
-    if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluatedWorker) {
-        m_partitionWarning->setText(engineText(*gossip::evaluatedWorkerNote(scenario, *summary)));
-    } else if (m_run->isActive() && isTrainingAlone()) {
-        m_partitionWarning->hide();
-    }
+    const gossip::Summary* summary = m_run->summary();
+    const bool isAlone = summary != nullptr ? summary->evaluatedWorker.has_value() : isTrainingAlone();
+    m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training && !isAlone);
     showConditions();
 }
 
-void ResultsPage::showScore(const gossip::Scenario& scenario)
+/// The page's warnings are left to the FailurePanel, which shows them with their remedies.
+void ResultsPage::showPage()
 {
     const gossip::Summary* summary = m_run->summary();
-    const std::optional<gossip::RunScore> result =
-        summary != nullptr ? gossip::finalScore(scenario, *summary) : std::nullopt;
-    if (!result) {
-        const bool isSeparate = !m_overview.averagedModelAttainable || isTrainingAlone();
-        return m_cards[0]->displayAccuracy(scoreCaption(scenario, m_overview.metric, isSeparate),
-                                           m_overview.testImageCounts.outputModel,
-                                           percentText(m_overview.attainableAccuracy), QString());
+    const gossip::report::RunPage page =
+        gossip::report::runPage(m_run->scenario(), summary != nullptr ? *summary : summarySoFar(m_overview),
+                                m_inspection->outputModelInspection());
+    for (std::size_t i = 0; i < std::size(m_cards); ++i) {
+        m_cards[i]->setVisible(i < page.keyFigures.size());
+        if (i < page.keyFigures.size()) {
+            const auto& [name, value, note] = page.keyFigures[i];
+            m_cards[i]->display(engineText(name), engineText(value), engineText(note));
+        }
     }
-    QStringList note;
-    if (result->interval) {
-        note << tr("95 % CI %1–%2")
-                    .arg(fixedText(100.0 * result->interval->low, 1), percentText(result->interval->high));
+    QStringList figures;
+    for (const auto& [name, value, note] : page.otherFigures) {
+        const QString figure = tr("%1: %2").arg(engineText(name), engineText(value));
+        figures << (note.text.empty() ? figure : tr("%1 (%2)").arg(figure, engineText(note)));
     }
-    if (result->otherValue && percentText(result->otherValue) != percentText(result->value)) {
-        note << scoreText(result->otherValue, result->otherMetric());
+    QStringList lines{figures.join(tr(" · "))};
+    for (const gossip::LocalizedText& note : page.notes) {
+        lines << engineText(note);
     }
-    m_cards[0]->displayAccuracy(scoreCaption(scenario, result->metric, result->isOfSeparateModels),
-                                int(result->samples), percentText(result->value), note.join(QLatin1Char('\n')));
-}
-
-void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
-{
-    const gossip::Summary* summary = m_run->summary();
-    showScore(scenario);
-    const auto reached = summary != nullptr ? summary->timeToTargetS : m_overview.targetReachedS;
-    const double goal =
-        summary != nullptr && summary->target > 0.0 ? summary->target : scenario.effectiveTargetAccuracy();
-    const QString note = summary != nullptr && summary->bytesToTarget && reached
-                             ? tr("after %1 sent").arg(byteCountText(*summary->bytesToTarget))
-                             : QString();
-    if (summary != nullptr && summary->hasWarning(gossip::RunWarning::notLearned)) {
-        // A constant answer can reach a target accuracy, which is no success.
-        m_cards[1]->display(tr("Result"), tr("not learned"), QString());
-    } else if (goal > 0.0) {
-        m_cards[1]->display(tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric)),
-                            reached              ? secondsText(*reached)
-                            : summary != nullptr ? tr("not reached")
-                                                 : QStringLiteral("–"),
-                            note);
-    } else {
-        m_cards[1]->display(tr("Training time"), timeText(m_overview.timeS),
-                            scenario.clock == gossip::Clock::simulated ? tr("simulated time") : QString());
-    }
-    m_cards[2]->displayAccuracy(tr("Local models (mean)"), m_overview.testImageCounts.localModels,
-                                percentText(m_overview.workerAccuracyMean),
-                                tr("Lowest %1").arg(percentText(m_overview.workerAccuracyMin)));
-}
-
-void ResultsPage::showConsensusMetrics()
-{
-    m_cards[0]->display(tr("Parameter divergence"), numberText(m_overview.consensusDistance), tr("consensus distance"));
-    m_cards[1]->display(tr("Relative divergence"), numberText(m_overview.relativeDistance),
-                        tr("relative to the mean's norm"));
-    m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_overview.steps)), tr("total of all workers"));
+    m_details->setText(lines.join(QLatin1Char('\n')).trimmed());
+    m_details->setVisible(summary != nullptr && !m_details->text().isEmpty());
 }
 
 void ResultsPage::showConditions()
@@ -452,12 +432,6 @@ void ResultsPage::showConditions()
         parts.removeLast();  // The seed comes last.
     }
     parts << runStateText(summary != nullptr ? summary->outcome : m_overview.state);
-    if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
-        parts << engineText(*note);
-    }
-    if (const auto note = summary != nullptr ? gossip::extraTransferNote(scenario, *summary) : std::nullopt) {
-        parts << tr("Data sent: %1").arg(engineText(*note));
-    }
     const bool isExplained = m_run->failure() && !m_run->failure()->isWarning();
     const bool omitReason = isExplained || summary == nullptr || summary->outcome == gossip::RunState::stopped;
     if (!omitReason && !summary->reason.text.empty()) {
@@ -538,11 +512,6 @@ bool ResultsPage::isEvaluatedModelHypothetical() const
     const bool isOfOneWorker =
         m_evaluatedWorker >= 0 || (summary != nullptr ? summary->evaluatedWorker.has_value() : isTrainingAlone());
     return !m_evaluatedModelCouldExist && !isOfOneWorker;
-}
-
-std::uint64_t ResultsPage::bytesSent() const
-{
-    return m_overview.bytesSent + (m_run->summary() != nullptr ? m_run->summary()->extraTransfer.bytes : 0);
 }
 
 QString ResultsPage::outputModelName(bool couldExist) const

@@ -67,9 +67,7 @@ private:
     void onRunStarted();
     void onRunEnded();
     void showMetrics();
-    void showTrainingMetrics(const gossip::Scenario& scenario);
-    void showScore(const gossip::Scenario& scenario);
-    void showConsensusMetrics();
+    void showPage();
     void showConditions();
     void makeReport();
     /// \param couldExist True if the workers could have formed the averaged model when it was evaluated.
@@ -79,7 +77,6 @@ private:
     [[nodiscard]] QString outputModelName(bool couldExist) const;
     [[nodiscard]] bool isTrainingAlone() const;
     [[nodiscard]] bool isEvaluatedModelHypothetical() const;
-    [[nodiscard]] std::uint64_t bytesSent() const;  ///< Includes Summary::extraTransfer once the run has ended.
     void showConfusionNote();
     [[nodiscard]] QString comparisonText() const;
     void retranslate();
@@ -102,6 +99,7 @@ private:
     ClusterResultView* m_clusterResult = nullptr;
     QLabel* m_singlePcNote = nullptr;
     MetricCard* m_cards[4] = {};
+    QLabel* m_details = nullptr;
     QLabel* m_conditions = nullptr;
     QPushButton* m_report = nullptr;
     QPushButton* m_compare = nullptr;

@@ -90,7 +90,6 @@ void RunOverviewTracker::finish(const gossip::Scenario& scenario, const gossip::
 {
     m_overview.result = gossip::finalScore(scenario, summary);
     m_overview.hasNotLearned = summary.hasWarning(gossip::RunWarning::notLearned);
-    m_overview.extraBytes = summary.extraTransfer.bytes;
     if (summary.timeToTargetS) {  // Includes the final averaging, as the results and the lessons do.
         m_overview.targetReachedS = summary.timeToTargetS;
     }

@@ -41,7 +41,6 @@ struct RunOverview {
     std::vector<int> slow;
     std::uint64_t steps = 0;
     std::uint64_t bytesSent = 0;
-    std::uint64_t extraBytes = 0;  ///< Those of Summary::extraTransfer, once the run has ended.
     std::uint64_t messagesSent = 0;
     double messageLoss = 0.0;    ///< The network's current message loss probability.
     bool hasLinkFaults = false;  ///< True if individual links are degraded or down.

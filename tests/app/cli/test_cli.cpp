@@ -4,6 +4,7 @@
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 
+#include <gossip/core/format.h>
 #include <gossip/scenario/parser.h>
 
 #include <QDir>
@@ -62,6 +63,7 @@ private Q_SLOTS:
     void listsAreComplete();
     void topologiesListTheirSpectralGap();
     void aRunReportsItsExpectedTraffic();
+    void terminalSummaryAndCsvAgree();
     void aRunReportsTheAccuracyLimitOfOneSite();
     void aRingExchangesWithNeighborsOnly();
     void effectsOfLostMessagesAreReported();
@@ -374,10 +376,43 @@ void TestCli::aRunReportsItsExpectedTraffic()
         R"({"schema_version": 1, "workload": "averaging", "workload_options": {"dimension": 10}, "clock": "simulated",
         "workers": {"count": 2, "step_ms": 10}, "protocol": {"id": "allreduce"}, "stop": {"steps": 200}})";
     idxfiles::write(QDir(m_folder->path()), QStringLiteral("two.json"), scenario);
-    const QString out = cli({"run", "two.json", "--quiet", "--out", "two"}).out;
-    QVERIFY2(out.contains(QStringLiteral("Expected        400 messages, 33.6 kB (computed")), qPrintable(out));
-    QVERIFY(!cli({"run", "two.json", "--quiet", "--out", "alone", "--set", "protocol.id=isolated"})
-                 .out.contains(QStringLiteral("Expected")));
+    QCOMPARE(cli({"run", "two.json", "--quiet", "--out", "two"}).code, 0);
+    const auto summary = jsonFile(QStringLiteral("two/summary.json"));
+    QCOMPARE(summary[QStringLiteral("expected_messages")].toDouble(), 400.0);
+    QCOMPARE(summary[QStringLiteral("expected_bytes")].toDouble(), 33600.0);
+}
+
+void TestCli::terminalSummaryAndCsvAgree()
+{
+    // The classes overlap, so that there are errors to count.
+    user_files::write(QDir(at("parts")), user_files::images("good", 400, 1) + user_files::images("dent", 300, 2, 64));
+    idxfiles::write(QDir(m_folder->path()), QStringLiteral("parts.json"),
+                    R"({"schema_version": 1, "dataset": {"path": "parts"}, "model": {"id": "mlp"}, "clock": "simulated",
+        "protocol": {"id": "gosgd", "probability": 0.1}, "workers": {"count": 4, "step_ms": 10},
+        "stop": {"steps": 200}, "training": {"batch": 8, "learning_rate": 0.05}})");
+    const Ended ended = cli({"run", "parts.json", "--quiet", "--out", "r"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QString out = ended.out.simplified();
+    const auto summary = jsonFile(QStringLiteral("r/summary.json"));
+
+    const qsizetype column =
+        contentOf(QStringLiteral("r/metrics.csv")).split('\n').first().split(',').indexOf("bytes_sent");
+    const double bytes = rowsOf(QStringLiteral("r/metrics.csv")).last().at(column).toDouble();
+    QVERIFY(summary[QStringLiteral("extra_bytes")].toDouble() > 0.0);
+    QCOMPARE(summary[QStringLiteral("final")][QStringLiteral("bytes_sent")].toDouble(), bytes);
+    QVERIFY2(out.contains(QString::fromStdString("Data sent " + gossip::formatBytes(bytes))), qPrintable(out));
+
+    const QJsonValue inspection = summary[QStringLiteral("inspection")];
+    for (const auto& [label, key] :
+         {std::pair("Missed defects", "misses"), std::pair("False alarms", "false_alarms")}) {
+        const QJsonValue errors = inspection[QLatin1String(key)];
+        const QString row = QStringLiteral("%1 %2 of %3 ")
+                                .arg(QLatin1String(label))
+                                .arg(errors[QStringLiteral("count")].toInt())
+                                .arg(errors[QStringLiteral("of")].toInt());
+        QVERIFY2(out.contains(row), qPrintable(row + u'\n' + out));
+    }
+    QVERIFY2(!out.contains(QStringLiteral("precision")), qPrintable(out));  // No table counts them by another rule.
 }
 
 void TestCli::aRunReportsTheAccuracyLimitOfOneSite()
@@ -386,8 +421,8 @@ void TestCli::aRunReportsTheAccuracyLimitOfOneSite()
     const QString classes =
         QStringLiteral("dataset.partition={\"kind\": \"groups\", \"classes\": {\"A\": [0, 1], \"B\": [2, 3]}}");
     const Ended ended = cli({"run", "small.json", "--quiet", "--out", "apart", "--set", groups, "--set", classes});
-    QVERIFY2(ended.out.contains(QStringLiteral("One site alone  at most 50.0 %")), qPrintable(ended.out + ended.err));
-    QVERIFY(!cli({"run", "small.json", "--quiet", "--out", "mixed"}).out.contains(QStringLiteral("One site alone")));
+    QVERIFY2(ended.out.contains(QStringLiteral("Single-site limit   50.0 %")), qPrintable(ended.out + ended.err));
+    QVERIFY(!cli({"run", "small.json", "--quiet", "--out", "mixed"}).out.contains(QStringLiteral("Single-site limit")));
 }
 
 void TestCli::topologiesListTheirSpectralGap()
@@ -503,7 +538,7 @@ void TestCli::aShortRunWritesEveryFile()
     QVERIFY(metrics.last()[1].toInt() >= 400);
     QCOMPARE(rowsOf(results.filePath(QStringLiteral("workers.csv"))).size(), metrics.size() * 4);
     QVERIFY(ended.out.contains(QStringLiteral("deep/results")));
-    QVERIFY(ended.out.contains(QStringLiteral("Test result     accuracy ")));
+    QVERIFY(ended.out.contains(QStringLiteral("The final accuracy is ")));
     QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // Progress is rewritten only on a terminal.
 }
 

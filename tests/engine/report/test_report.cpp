@@ -239,7 +239,7 @@ void TestReport::averagingHasNoAccuracy()
         scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated", "stop": {"steps": 400},
                               "protocol": {"id": "gosgd", "probability": 0.5}, "dataset": {"id": "stripes"}})")));
     QVERIFY(!document.answer.empty());
-    QVERIFY2(document.answer[0].str().find("moved toward consensus") != std::string::npos,
+    QVERIFY2(document.answer[0].str().find("The final consensus distance is ") != std::string::npos,
              document.answer[0].str().c_str());
     QVERIFY(find(document, "Error analysis") == nullptr);
 }

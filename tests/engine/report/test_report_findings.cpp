@@ -3,7 +3,9 @@
 #include "report/findings.h"
 #include "report/report_format.h"
 
+#include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/primary_metric.h>
+#include <gossip/report/run_page.h>
 #include <gossip/scenario/parser.h>
 
 #include <QTest>
@@ -33,14 +35,27 @@ bool containsText(const LocalizedText& message, const char* part)
     return QString::fromStdString(message.str()).contains(QString::fromUtf8(part));
 }
 
+/// Returns the value and the note of a figure, or an empty string if the page has none of that name.
+std::string figureOf(const RunPage& page, const std::string& name)
+{
+    for (const auto& figures : {page.keyFigures, page.otherFigures}) {
+        for (const KeyMetric& figure : figures) {
+            if (figure.name.str() == name) {
+                return figure.value.str() + "|" + figure.note.str();
+            }
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 class TestReportFindings : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aMissedTargetIsANegativeFinding();
-    void trafficIsANegativeFindingUnlessItIsLower();
-    void localModelsAreMentionedOnlyIfWeaker();
+    void thePageSaysWhetherTheTargetWasReached();
+    void thePageKeepsTheFinalAveragingApart();
+    void thePageCountsErrorsAtTheThreshold();
     void aSlowdownOfUpToATenthIsNotWaiting();
     void withoutFaultsThereIsNoFaultFinding();
     void protocolsThatWaitAreNamed();
@@ -48,52 +63,52 @@ private Q_SLOTS:
     void fewImagesAreCalledFew();
     void oneSeedIsNotASpread();
     void aPerfectModelHasNoTopConfusion();
-    void averagingIsJudgedByItsDistance();
     void anAxisOfBytesHasAUnitThatSuitsIt();
 };
 
-void TestReportFindings::aMissedTargetIsANegativeFinding()
+void TestReportFindings::thePageSaysWhetherTheTargetWasReached()
 {
-    TargetMetrics targetMetrics{.targetAccuracy = 0.8, .reachedS = 2.5, .durationS = 4.0, .accuracy = 0.85};
-    QVERIFY(!describeTarget(targetMetrics).isNegative);
-    QCOMPARE(describeTarget(targetMetrics).sentence.str(),
-             std::string("The target of 80 % was reached after 2.50 s of simulated time; "
-                         "the final accuracy is 85.0 %."));
-    targetMetrics.reachedS.reset();
-    QVERIFY(describeTarget(targetMetrics).isNegative);
-    QVERIFY(containsText(describeTarget(targetMetrics).sentence, "not reached within 4.00 s"));
-    targetMetrics.usedValidation = true;
-    QVERIFY(containsText(describeTarget(targetMetrics).sentence, "not reached on the validation set"));
-    targetMetrics.targetAccuracy = 0.0;
-    QVERIFY(!describeTarget(targetMetrics).isNegative);
-    targetMetrics.accuracy.reset();
-    QVERIFY(containsText(describeTarget(targetMetrics).sentence, "before anything was measured"));
+    Summary summary;
+    QCOMPARE(runPage({}, summary).headline.str(), std::string("The run has no test result."));
+    summary.score = 0.85;
+    summary.target = 0.8;
+    QCOMPARE(runPage({}, summary).headline.str(), std::string("The final accuracy is 85.0 %."));
+    QCOMPARE(figureOf(runPage({}, summary), "Time to 80 %"), std::string("not reached|"));
+    summary.timeToTargetS = 2.5;
+    summary.bytesToTarget = 3'000'000;
+    QCOMPARE(figureOf(runPage({}, summary), "Time to 80 %"), std::string("2.50 s|after 3.0 MB sent"));
 }
 
-void TestReportFindings::trafficIsANegativeFindingUnlessItIsLower()
+void TestReportFindings::thePageKeepsTheFinalAveragingApart()
 {
-    QVERIFY(!describeTraffic(0.0, 5e6));
-    QVERIFY(!describeTraffic(5e6, 0.0));
-    QVERIFY(!describeTraffic(1e6, 5e6)->isNegative);
-    QVERIFY(containsText(describeTraffic(1e6, 5e6)->sentence, "1/5"));
-    QVERIFY(describeTraffic(5e6, 5e6)->isNegative);
-    QVERIFY(describeTraffic(10e6, 5e6)->isNegative);
-    QVERIFY(containsText(describeTraffic(10e6, 5e6)->sentence, "2 times"));
+    Summary summary;
+    summary.final.metrics.bytesSent = 21'500'000;
+    summary.extraTransfer = {1.0, 3'300'000};
+    const RunPage page = runPage({}, summary);
+    QCOMPARE(figureOf(page, "Data sent"), std::string("21.5 MB|"));
+    QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
 }
 
-void TestReportFindings::localModelsAreMentionedOnlyIfWeaker()
+void TestReportFindings::thePageCountsErrorsAtTheThreshold()
 {
-    QVERIFY(!describeLocalModels(0.8, 0.79, 0.7));
-    QVERIFY(describeLocalModels(0.8, 0.775, 0.7));
-    QVERIFY(!describeLocalModels(0.8, std::nullopt, std::nullopt));
+    Summary summary;
+    summary.classes = classScores({{100, 0}, {11, 29}}, {"good", "dent"});
+    QCOMPARE(figureOf(runPage({}, summary), "Worst class"), std::string("72.5 %|recall of “dent”"));
+    QVERIFY(runPage({}, summary).needsClassTable);
+
+    const Inspection inspection{"good", {40, 100}, {}, {{0.2, {}, {4, 2}}, {0.5, {}, {11, 0}}}, 0};
+    const RunPage page = runPage({}, summary, inspection);
+    QVERIFY(figureOf(page, "Missed defects").starts_with("4 of 40 "));
+    QVERIFY(figureOf(page, "False alarms").starts_with("2 of 100 "));
+    QCOMPARE(figureOf(page, "Worst class"), std::string("90.0 %|recall of “dent”"));
+    QVERIFY(!page.needsClassTable);
 }
 
 void TestReportFindings::aSlowdownOfUpToATenthIsNotWaiting()
 {
-    QVERIFY(!describeFaults({effectWith(10.0, 9.0)})->isNegative);
+    QVERIFY(containsText(*describeFaults({effectWith(10.0, 9.0)}), "at full speed"));
     const auto slower = describeFaults({effectWith(10.0, 10.0), effectWith(10.0, 8.9)});
-    QVERIFY(slower->isNegative);
-    QVERIFY(containsText(slower->sentence, "89 %"));
+    QVERIFY(containsText(*slower, "89 %"));
     QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 9.0)), "did not wait"));
     QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 5.0)), "slowed from"));
     QVERIFY(containsText(*describeFaultImpact(effectWith(10.0, 1.0)), "stalled"));
@@ -121,9 +136,9 @@ void TestReportFindings::protocolsThatWaitAreNamed()
 void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
 {
     const Scenario scenario = *parseScenario(R"({"schema_version": 1})");
-    QVERIFY(!describeBusiestNode({3, 0.49}, 8, scenario).isNegative);
-    QVERIFY(describeBusiestNode({3, 0.5}, 8, scenario).isNegative);
-    QVERIFY(containsText(describeBusiestNode({kServerNode, 1.0}, 9, scenario).sentence, "server"));
+    QVERIFY(containsText(describeBusiestNode({3, 0.49}, 8, scenario), "no bottleneck"));
+    QVERIFY(containsText(describeBusiestNode({3, 0.5}, 8, scenario), "hot spot"));
+    QVERIFY(containsText(describeBusiestNode({kServerNode, 1.0}, 9, scenario), "server"));
 }
 
 void TestReportFindings::fewImagesAreCalledFew()
@@ -147,17 +162,8 @@ void TestReportFindings::aPerfectModelHasNoTopConfusion()
     QVERIFY(!describeTopConfusion({{5, 0}, {0, 5}}, {"good", "bad"}));
     QCOMPARE(describeTopConfusion({{5, 0}, {2, 3}}, {"good", "bad"})->str(),
              std::string("The most frequent error is “bad” predicted as “good” (2 of 5 samples)."));
-    QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}).sentence, "None of the 20 defects"));
-    QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}).sentence, "Of 20 defects, 1"));
-}
-
-void TestReportFindings::averagingIsJudgedByItsDistance()
-{
-    QVERIFY(!describeConsensus(std::nullopt, 1.0));
-    QVERIFY(!describeConsensus(0.0, 1.0));
-    QVERIFY(describeConsensus(2.0, 2.0)->isNegative);
-    QVERIFY(!describeConsensus(2.0, 1.0)->isNegative);
-    QVERIFY(containsText(describeConsensus(2.0, 1.0)->sentence, "50.0 %"));
+    QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}), "None of the 20 defects"));
+    QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}), "Of 20 defects, 1"));
 }
 
 void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()

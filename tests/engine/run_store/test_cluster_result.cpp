@@ -170,7 +170,7 @@ private Q_SLOTS:
         const Result<report::Document> old = report::buildReport(folder);
         QVERIFY2(bool(old), old ? "" : old.error().str().c_str());
         QVERIFY(joined({old->answer.front()}).contains("only on this PC's test data"));
-        QCOMPARE(joined({old->keyMetrics.back().note}), "on this PC's test data only");
+        QCOMPARE(joined({old->keyMetrics.front().name}), "This PC's data, accuracy");
 
         writeClusterResult(threeSites(), folder);
         const report::Document document = *report::buildReport(folder);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(joined({document.answer.front()}), "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
                                                     "overall and lowest at \"osaka\", with 70.0 %.");
         QVERIFY(joined(document.answer).contains("Of 60 defects, 34 were missed"));
-        QCOMPARE(document.keyMetrics.size(), 3U);
+        QCOMPARE(document.keyMetrics.size(), 2U);
         QCOMPARE(joined({document.keyMetrics[0].value, document.keyMetrics[1].value}), "80.0 %|70.0 %");
         QCOMPARE(std::get<report::Table>(document.sections.at(0).blocks.at(0)).rows.size(), 4U);
         QVERIFY(

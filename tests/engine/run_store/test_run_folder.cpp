@@ -457,7 +457,7 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     QCOMPARE(json.at("bytes_to_target"), Json());
     QCOMPARE(json.at("confusion_matrix"), Json::parse("[[3,1],[1,3]]"));
     QCOMPARE(json.at("classes").at(0).at("precision"), Json(0.75));
-    QCOMPARE(json.at("classes").at(0).at("false_alarm_rate"), Json());
+    QVERIFY(!json.at("classes").at(0).contains("miss_rate"));  // Only the inspection counts misses.
     QCOMPARE(json.at("exchanges"), Json::parse(R"({"pairs":2,"sent":7,"delivered":6,"lost":1,"bytes":896})"));
     QCOMPARE(json.at("bytes_by_node"), Json::parse("[900,901]"));
     QCOMPARE(json.at("busy_s_by_node"), Json::parse("[0.25,1.5]"));

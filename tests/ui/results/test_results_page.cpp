@@ -13,6 +13,7 @@
 #include "ui/session/run_history.h"
 #include "ui/session/workspace.h"
 
+#include <gossip/core/format.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/model_io/provenance.h>
 
@@ -168,7 +169,7 @@ void TestResultsPage::endedRunShowsWhatItsSummarySays()
     QVERIFY(summary.evaluation.has_value());
     const QString texts = allTexts(*m_page);
     QVERIFY2(texts.contains(percentText(summary.score)), qPrintable(texts));
-    QVERIFY2(texts.contains(byteCountText(summary.totalBytes())), qPrintable(texts));
+    QVERIFY2(texts.contains(byteCountText(summary.final.metrics.bytesSent)), qPrintable(texts));
     QVERIFY(texts.contains(protocolText("gosgd")));
     QVERIFY(texts.contains(QStringLiteral("seed 1")));
     int tables = 0;
@@ -303,7 +304,8 @@ void TestResultsPage::averagingShowsSpreadInsteadOfAccuracy()
     for (const auto* table : m_page->findChildren<QTableView*>()) {
         QVERIFY(!table->isVisible());
     }
-    QVERIFY(allTexts(*m_page).contains(numberText(m_workspace->run()->summary()->final.metrics.consensusDistance)));
+    const double distance = *m_workspace->run()->summary()->final.metrics.consensusDistance;
+    QVERIFY(allTexts(*m_page).contains(QString::fromStdString(gossip::formatDistance(distance))));
 }
 
 void TestResultsPage::pageMayGoWhileAnExportIsUnderWay()
@@ -385,6 +387,7 @@ void TestResultsPage::withAGoodClassTheInspectionLeads()
     threshold->setValue(threshold->maximum());
     QVERIFY(shows(counted.curve.back().test.misses));
     QCOMPARE(inspection()->rule().threshold, counted.curve.back().threshold);
+    QVERIFY(allTexts(*m_page).contains(QStringLiteral("Missed defects: %1 of ").arg(counted.curve.back().test.misses)));
     m_page->findChild<QPushButton*>(QStringLiteral("withoutMiss"))->click();
     QVERIFY(shows(0));
 

@@ -231,20 +231,19 @@ void TestOneMetric::theResultsPageShowsItAndNamesPlainAccuracy()
 {
     const auto* page = m_rig.window->findChild<ResultsPage*>();
     const MetricCard* first = page->findChild<MetricCard*>();
-    QCOMPARE(first->title(), QStringLiteral("Averaged model, balanced accuracy"));
+    QCOMPARE(first->title(), QStringLiteral("Balanced accuracy"));
     QCOMPARE(first->valueText(), percent(m_balanced));
-    QCOMPARE(
-        first->note(),
-        QStringLiteral("95 % CI %1–%2\naccuracy %3").arg(percent(m_low).chopped(2), percent(m_high), percent(m_plain)));
+    QCOMPARE(first->note(), QStringLiteral("95 % CI %1–%2").arg(percent(m_low).chopped(2), percent(m_high)));
+    VERIFY_CONTAINS(labelTexts(*page), QStringLiteral("Accuracy: ") + percent(m_plain));
     VERIFY_CONTAINS(labelTexts(*page), QStringLiteral("(Averaged model, balanced accuracy ") + percent(m_balanced));
 }
 
 void TestOneMetric::theCommandLineShowsIt()
 {
     const QString output = commandLineOutput();
-    VERIFY_CONTAINS(output, QStringLiteral("Test result     balanced accuracy %1 (95 % CI %2 to %3)")
-                                .arg(percent(m_balanced), percent(m_low), percent(m_high)));
-    VERIFY_CONTAINS(output, QStringLiteral("For comparison  accuracy ") + percent(m_plain));
+    VERIFY_CONTAINS(output, QStringLiteral("Balanced accuracy   %1 (95 % CI %2–%3)")
+                                .arg(percent(m_balanced), percent(m_low).chopped(2), percent(m_high)));
+    VERIFY_CONTAINS(output, percent(m_plain) + QStringLiteral(" (for comparison)"));
     QVERIFY(!output.contains(QStringLiteral("Time to ")));  // The scenario has no target.
 }
 
@@ -252,7 +251,7 @@ void TestOneMetric::theReportShowsItWithTheSameInterval()
 {
     const QString text = reportText();
     const QString range = percent(m_low).chopped(2) + u'–' + percent(m_high);
-    VERIFY_CONTAINS(text, QStringLiteral("Balanced accuracy (final)|%1|95 % CI %2").arg(percent(m_balanced), range));
+    VERIFY_CONTAINS(text, QStringLiteral("Balanced accuracy|%1|95 % CI %2").arg(percent(m_balanced), range));
     VERIFY_CONTAINS(text, QStringLiteral("test samples. Its 95 % confidence interval is ") + range);
     VERIFY_CONTAINS(text, QStringLiteral("The balanced accuracy was measured on only "));
 }
@@ -299,8 +298,8 @@ void TestOneMetric::trainingAloneHasOneResultToo()
     QCOMPARE(card().title(), QStringLiteral("Separate models, mean balanced accuracy"));
     QCOMPARE(card().valueText(), score);
     QCOMPARE(m_rig.window->findChild<ResultsPage*>()->findChild<MetricCard*>()->valueText(), score);
-    VERIFY_CONTAINS(commandLineOutput(), QStringLiteral("Test result     balanced accuracy ") + score);
-    VERIFY_CONTAINS(reportText(), QStringLiteral("Balanced accuracy (final)|") + score);
+    VERIFY_CONTAINS(commandLineOutput(), QStringLiteral("The final balanced accuracy is ") + score);
+    VERIFY_CONTAINS(reportText(), QStringLiteral("Separate models, mean balanced accuracy|") + score);
 }
 
 QTEST_MAIN(TestOneMetric)

@@ -63,7 +63,7 @@ public:
     void add(const Event& event);
     void add(const Record& record);
     /// Returns the cost of the run so far.
-    /// \param summary  The summary of the ended run, needed for Summary::extraTransfer and the cost to reach the target
+    /// \param summary  The summary of the ended run, needed for Summary::totalBytes() and the cost to reach the target
     /// accuracy. Null while the run is in progress.
     [[nodiscard]] CostEstimate result(const Prices& prices, const Summary* summary) const;
 

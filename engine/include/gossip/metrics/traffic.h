@@ -31,7 +31,4 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
 /// data have no source files and count with their raw size.
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset);
 
-/// Explains Summary::extraTransfer in a few words, or returns nullopt if there is none.
-std::optional<LocalizedText> extraTransferNote(const Scenario& scenario, const Summary& summary);
-
 }  // namespace gossip

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/report/run_page.h>
+
+#include "report/report_format.h"
+
+#include <gossip/core/format.h>
+#include <gossip/core/string_utils.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/primary_metric.h>
+#include <gossip/metrics/threshold.h>
+#include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/run_store/cluster_result_text.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::report {
+
+namespace {
+
+KeyMetric pageFigure(const char* name, LocalizedText value, LocalizedText note = {})
+{
+    return {{name, {}}, std::move(value), std::move(note)};
+}
+
+LocalizedText intervalNote(const ConfidenceInterval& interval)
+{
+    return {GOSSIP_TEXT("95 % CI %1"), {formatPercentRange(interval.low, interval.high)}};
+}
+
+LocalizedText countOutOf(const Proportion& share)
+{
+    return {GOSSIP_TEXT("%1 of %2 (%3)"),
+            {formatCount(share.count), formatCount(share.total), formatPercent(share.rate())}};
+}
+
+/// Adds the headline and every figure about the score of a training run.
+void addPageScore(const Scenario& scenario, const Summary& summary, RunPage& page)
+{
+    const std::optional<RunScore> score = finalScore(scenario, summary);
+    if (!score) {
+        page.headline = {GOSSIP_TEXT("The run has no test result."), {}};
+        return;
+    }
+    const TextArgument metric = translatable(metricName(score->metric));
+    const std::string value = formatPercent(score->value);
+    page.headline = {GOSSIP_TEXT("The final %1 is %2."), {metric, value}};
+    LocalizedText name{metricTitle(score->metric), {}};
+    if (singlePcTestNote(scenario)) {
+        name = {GOSSIP_TEXT("This PC's data, %1"), {metric}};
+    } else if (score->isOfSeparateModels) {
+        name = {GOSSIP_TEXT("Separate models, mean %1"), {metric}};
+    }
+    page.keyFigures.push_back(
+        {name, verbatim(value), score->interval ? intervalNote(*score->interval) : LocalizedText()});
+    if (score->otherValue && formatPercent(*score->otherValue) != value) {
+        page.otherFigures.push_back(pageFigure(metricTitle(score->otherMetric()),
+                                               verbatim(formatPercent(*score->otherValue)),
+                                               {GOSSIP_TEXT("for comparison"), {}}));
+    }
+    const std::optional<double> mean = meanLocalScore(summary.final.metrics, score->metric);
+    const std::optional<double> lowest = lowestLocalScore(summary.final.metrics, score->metric);
+    if (mean && lowest && scenario.workers.count > 1) {
+        page.otherFigures.push_back(pageFigure(GOSSIP_TEXT("Local models"), verbatim(formatPercent(*mean)),
+                                               {GOSSIP_TEXT("mean; lowest: %1"), {formatPercent(*lowest)}}));
+    }
+    if (summary.groupLimit) {
+        page.otherFigures.push_back(pageFigure(GOSSIP_TEXT("Single-site limit"),
+                                               verbatim(formatPercent(*summary.groupLimit)),
+                                               {GOSSIP_TEXT("calculated"), {}}));
+    }
+}
+
+void addPageTarget(const Summary& summary, RunPage& page)
+{
+    if (summary.hasWarning(RunWarning::notLearned)) {  // A constant answer can reach a target, which is no success.
+        page.headline = {GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}};
+        page.keyFigures.insert(page.keyFigures.begin(),
+                               pageFigure(GOSSIP_TEXT("Result"), {GOSSIP_TEXT("not learned"), {}}));
+        return;
+    }
+    if (summary.target <= 0.0) {
+        return;
+    }
+    const LocalizedText name{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(summary.target)}};
+    KeyMetric time{name, {GOSSIP_TEXT("not reached"), {}}, {}};
+    if (summary.timeToTargetS) {
+        time.value = secondsMessage(*summary.timeToTargetS);
+    } else if (summary.outcome == RunState::running) {
+        time.value = verbatim("–");
+    }
+    if (summary.bytesToTarget) {
+        time.note = {GOSSIP_TEXT("after %1 sent"), {formatBytes(double(*summary.bytesToTarget))}};
+    }
+    page.keyFigures.push_back(std::move(time));
+    if (summary.usedValidation) {
+        page.notes.push_back(
+            {GOSSIP_TEXT("The target was measured on the validation set, and the results on the test set."), {}});
+    }
+}
+
+/// Adds the worst class, the missed defects and the false alarms.
+void addPageErrors(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection,
+                   RunPage& page)
+{
+    std::vector<ClassScore> classes = summary.classes;
+    const bool isGoodOrDefective = inspection && classes.size() == 2;
+    page.needsClassTable = !classes.empty() && !isGoodOrDefective;
+    if (isGoodOrDefective) {  // The threshold decides between the two classes.
+        for (ClassScore& each : classes) {
+            const Proportion errors = each.name == inspection->goodClass ? inspection->falseAlarms(inspection->point())
+                                                                         : inspection->misses(inspection->point());
+            each.recall = 1.0 - errors.rate();
+        }
+    }
+    std::erase_if(classes, [](const ClassScore& each) { return !each.recall; });
+    if (const auto worst = std::ranges::min_element(classes, {}, &ClassScore::recall); worst != classes.end()) {
+        page.otherFigures.push_back(
+            pageFigure(GOSSIP_TEXT("Worst class"), verbatim(formatPercent(*worst->recall)),
+                       {GOSSIP_TEXT("recall of “%1”"), {classLabel(worst->name, scenario.dataset.path.empty())}}));
+    }
+    if (!inspection) {
+        return;
+    }
+    const ThresholdPoint& at = inspection->point();
+    for (const auto& [name, errors] :
+         {std::pair<const char*, Proportion>(GOSSIP_TEXT("Missed defects"), inspection->misses(at)),
+          std::pair<const char*, Proportion>(GOSSIP_TEXT("False alarms"), inspection->falseAlarms(at))}) {
+        page.otherFigures.push_back(pageFigure(name, countOutOf(errors), intervalNote(confidenceIntervalOf(errors))));
+    }
+    page.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms are counted at the exported model's threshold, "
+                                      "%1. Accuracy and the confusion matrix use the most probable class."),
+                          {formatThreshold(at.threshold)}});
+}
+
+void addPageTraffic(const Scenario& scenario, const Summary& summary, RunPage& page)
+{
+    const MetricsRow& last = summary.final.metrics;
+    KeyMetric sent = pageFigure(GOSSIP_TEXT("Data sent"), bytesMessage(double(last.bytesSent)));
+    const double model = double(sizeof(float) * summary.modelParameters);
+    const double allReduce = model > 0.0 ? allReduceBytes(scenario.workers.count, model, last.steps) : 0.0;
+    // Messages that a partition prevents are not a saving.
+    if (scenario.workload == Workload::training && last.bytesSent > 0 && allReduce > 0.0 &&
+        summary.final.averagedModelAttainable) {
+        const std::string ratio = formatRatio(double(last.bytesSent) / allReduce);
+        sent.note = {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"),
+                     {ratio}};
+    }
+    page.keyFigures.push_back(std::move(sent));
+    page.keyFigures.push_back(
+        pageFigure(GOSSIP_TEXT("Time"), {GOSSIP_TEXT("%1 s"), {formatElapsedSeconds(last.timeS)}},
+                   {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : "", {}}));
+    if (last.messagesSent > 0) {
+        page.otherFigures.push_back(
+            pageFigure(GOSSIP_TEXT("Messages delivered"), countOutOf({last.messagesDelivered, last.messagesSent})));
+    }
+    if (const Transfer& extra = summary.extraTransfer; extra.bytes > 0) {
+        page.otherFigures.push_back(pageFigure(
+            isPooled(scenario.protocol) ? GOSSIP_TEXT("Data upload") : GOSSIP_TEXT("Final averaging"),
+            bytesMessage(double(extra.bytes)),
+            {GOSSIP_TEXT("%1 s; calculated, in addition to the data sent"), {formatSeconds(extra.seconds)}}));
+    }
+}
+
+void addPageNotes(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
+{
+    for (const std::optional<LocalizedText>& note : {evaluatedWorkerNote(scenario, summary), mergeNote(summary)}) {
+        if (note) {
+            notes.push_back(*note);
+        }
+    }
+    if (summary.sumWeightLost > 0.0 || summary.sumWeightWaiting > 0.0) {
+        notes.push_back({GOSSIP_TEXT("Push-sum weight: %1 was lost, and %2 is waiting to be resent."),
+                         {formatPercent(summary.sumWeightLost), formatPercent(summary.sumWeightWaiting)}});
+    }
+    if (summary.halfExchanges > 0) {
+        notes.push_back(
+            {GOSSIP_TEXT("Exchanges that updated only one side: %1."), {formatCount(summary.halfExchanges)}});
+    }
+    if (!scenario.model.init.empty()) {
+        notes.push_back({GOSSIP_TEXT("Initial weights were loaded. If that model has seen any of the test samples, "
+                                     "the result is too good."),
+                         {}});
+    }
+    if (!summary.assumedClasses.empty()) {
+        notes.push_back({GOSSIP_TEXT("Assumed order of classes: %1."), {formatNameList(summary.assumedClasses)}});
+    }
+}
+
+}  // namespace
+
+RunPage runPage(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection)
+{
+    RunPage page;
+    if (scenario.workload == Workload::training) {
+        addPageScore(scenario, summary, page);
+        addPageTarget(summary, page);
+        addPageErrors(scenario, summary, inspection, page);
+    } else {
+        const std::optional<double> distance = summary.final.metrics.consensusDistance;
+        const std::string value = distance ? formatDistance(*distance) : "–";
+        page.headline = {GOSSIP_TEXT("The final consensus distance is %1."), {value}};
+        page.keyFigures.push_back(pageFigure(GOSSIP_TEXT("Consensus distance"), verbatim(value)));
+    }
+    addPageTraffic(scenario, summary, page);
+    addPageNotes(scenario, summary, page.notes);
+    for (const RunWarning warning : summary.warnings) {
+        page.warnings.push_back(describeWarning(warning, scenario, summary));
+    }
+    return page;
+}
+
+}  // namespace gossip::report
