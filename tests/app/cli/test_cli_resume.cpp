@@ -35,6 +35,7 @@ const char* const kScenario =
 struct Ended {
     int code = -1;
     QString err;
+    QString out = {};
 };
 
 Ended cli(const QStringList& arguments)
@@ -46,7 +47,8 @@ Ended cli(const QStringList& arguments)
         process.waitForFinished();
         return {-1, QStringLiteral("crashed or never ended: ") + QString::fromUtf8(process.readAllStandardError())};
     }
-    return {process.exitCode(), QString::fromUtf8(process.readAllStandardError())};
+    return {process.exitCode(), QString::fromUtf8(process.readAllStandardError()),
+            QString::fromUtf8(process.readAllStandardOutput())};
 }
 
 QByteArray contentOf(const QString& path)
