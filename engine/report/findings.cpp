@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 #include <utility>
 
 namespace gossip::report {
@@ -33,29 +32,6 @@ LocalizedText describeInspectionErrors(const Proportion& misses, const Proportio
     return {GOSSIP_TEXT("Of %1 defects, %2 were missed (%3); %4 of %5 good parts (%6) were false alarms."),
             {formatCount(misses.total), formatCount(misses.count), formatPercent(misses.rate()),
              formatCount(falseAlarms.count), formatCount(falseAlarms.total), formatPercent(falseAlarms.rate())}};
-}
-
-std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                                  const std::vector<TextArgument>& names)
-{
-    std::uint64_t most = 0;
-    std::size_t truth = 0;
-    std::size_t predicted = 0;
-    for (std::size_t row = 0; row < confusion.size(); ++row) {
-        for (std::size_t column = 0; column < confusion[row].size(); ++column) {
-            if (row != column && confusion[row][column] > most) {
-                most = confusion[row][column];
-                truth = row;
-                predicted = column;
-            }
-        }
-    }
-    if (most == 0 || names.size() < confusion.size()) {
-        return std::nullopt;
-    }
-    const std::uint64_t of = std::accumulate(confusion[truth].begin(), confusion[truth].end(), std::uint64_t(0));
-    return LocalizedText{GOSSIP_TEXT("The most frequent error is “%1” predicted as “%2” (%3 of %4 samples)."),
-                         {names[truth], names[predicted], formatCount(most), formatCount(of)}};
 }
 
 std::optional<LocalizedText> describeFaults(const std::vector<FaultImpact>& effects)

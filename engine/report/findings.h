@@ -18,10 +18,6 @@ namespace gossip::report {
 /// Describes the missed defects and the false alarms of an inspection.
 LocalizedText describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms);
 
-/// Names the most frequently confused pair of classes. Returns nullopt if there are no misclassifications.
-std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                                  const std::vector<TextArgument>& names);
-
 /// States whether faults slowed down the unaffected workers. Returns nullopt if there were no faults or their impact
 /// could not be measured.
 std::optional<LocalizedText> describeFaults(const std::vector<FaultImpact>& effects);

@@ -3,7 +3,6 @@
 
 #include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/traffic.h>
 
 #include <algorithm>
 #include <utility>
@@ -55,15 +54,6 @@ RunPage RunReportData::page() const
         soFar.bytesToTarget = reached->bytesSent;
     }
     return runPage(scenario(), soFar);
-}
-
-double RunReportData::allReduceBytes() const
-{
-    const std::optional<double> model =
-        files.summary && files.summary->modelParameters > 0
-            ? std::optional(4.0 * double(files.summary->modelParameters))
-            : modelBytes(scenario(), nullptr, lastMetrics().bytesSent, lastMetrics().messagesSent);
-    return model ? gossip::allReduceBytes(scenario().workers.count, *model, lastMetrics().steps) : 0.0;
 }
 
 LocalizedText seedNote(const std::vector<RunReportData>& runs)

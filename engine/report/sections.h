@@ -39,7 +39,6 @@ struct RunReportData {
     /// Returns the run's page. For a run that has not ended, it covers the records so far.
     [[nodiscard]] RunPage page() const;
     [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
-    [[nodiscard]] double allReduceBytes() const;  ///< Bytes that all-reduce would send in as many steps; 0 if unknown.
 };
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
 Result<RunReportData> readRun(const std::string& folder);

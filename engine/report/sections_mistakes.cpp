@@ -90,10 +90,6 @@ Section errorsSection(const RunReportData& run, const Options& options)
         for (const std::string& name : run.files.classNames) {
             names.push_back(classLabel(name, isBuiltIn));
         }
-        // A defect that is most probably good may still be rejected at the threshold, so that is not called an error.
-        if (const auto worst = describeTopConfusion(evaluation.confusion, names); worst && !run.inspection) {
-            section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*worst}});
-        }
         section.blocks.emplace_back(classScoreTable(run.files.summary->classes, isBuiltIn));
         section.blocks.emplace_back(FigureRow{{confusionFigureOf(evaluation, names)}});
     }

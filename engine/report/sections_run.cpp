@@ -68,23 +68,6 @@ LineFigure runCurve(const RunReportData& run, CurveMetric metric)
     return figure;
 }
 
-BarFigure trafficBars(const RunReportData& run)
-{
-    const auto bar = [](LocalizedText name, ColorRole tone, double bytes) {
-        return Bar{.name = std::move(name), .colorRole = tone, .value = bytes, .label = bytesMessage(bytes)};
-    };
-    const std::string& protocol = run.scenario().protocol.id;
-    BarFigure bars{.title = {GOSSIP_TEXT("Data sent for the same number of steps"), {}},
-                   .x = {},
-                   .bars = {bar(nameMessage(protocolLabel(protocol)), colorRoleOf(protocol),
-                                double(run.lastMetrics().bytesSent))}};
-    if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
-        bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (calculated)"), {}}, ColorRole::allReduce, other));
-    }
-    useByteUnit(bars);
-    return bars;
-}
-
 Table figureTable(const RunPage& page)
 {
     Table table{.title = {},
@@ -153,9 +136,6 @@ Section metricsSection(const RunReportData& run, const RunPage& page)
             FigureRow{{runCurve(run, CurveMetric::loss), runCurve(run, CurveMetric::consensusDistance)}});
     } else if (!run.isTraining()) {
         section.blocks.emplace_back(FigureRow{{runCurve(run, CurveMetric::consensusDistance)}});
-    }
-    if (run.lastMetrics().bytesSent > 0) {
-        section.blocks.emplace_back(FigureRow{{trafficBars(run)}});
     }
     return section;
 }

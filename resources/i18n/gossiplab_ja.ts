@@ -4402,10 +4402,6 @@
         <translation>見逃しは不良品%1個中%2個（%3）、過検出は良品%5個中%4個（%6）です。</translation>
     </message>
     <message>
-        <source>The most frequent error is “%1” predicted as “%2” (%3 of %4 samples).</source>
-        <translation>最も多い誤判定は「%1」を「%2」と判定したもので、%4件中%3件です。</translation>
-    </message>
-    <message>
         <source>During the faults, the unaffected workers kept training at full speed.</source>
         <translation>障害の発生中も、ほかのPCは通常の速度で学習を継続しました。</translation>
     </message>
@@ -4716,14 +4712,6 @@
     <message>
         <source>Local models (mean)</source>
         <translation>各PCのモデル（平均）</translation>
-    </message>
-    <message>
-        <source>Data sent for the same number of steps</source>
-        <translation>同じステップ数での通信量</translation>
-    </message>
-    <message>
-        <source>All-reduce (calculated)</source>
-        <translation>All-reduce（計算値）</translation>
     </message>
     <message>
         <source>Local models</source>
@@ -13248,10 +13236,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1、%2</translation>
     </message>
     <message>
-        <source>None.</source>
-        <translation>ありません。</translation>
-    </message>
-    <message>
         <source>Confusion matrix</source>
         <translation>判定の内訳（混同行列）</translation>
     </message>
@@ -13294,14 +13278,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Per-class metrics appear when the run ends or when you click “Evaluate now”.</source>
         <translation>実行が終了するか、「再評価」をクリックすると、クラス別の指標を表示します。</translation>
-    </message>
-    <message>
-        <source>Most frequent errors</source>
-        <translation>件数の多い誤判定</translation>
-    </message>
-    <message>
-        <source>%1 predicted as %2: %3</source>
-        <translation>%1を%2と判定：%3件</translation>
     </message>
     <message>
         <source>Rows: true class. Columns: predicted (most probable) class.</source>

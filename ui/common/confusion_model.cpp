@@ -21,21 +21,6 @@ std::uint64_t totalImageCount(const std::vector<std::vector<std::uint64_t>>& con
     return images;
 }
 
-std::vector<Confusion> worstConfusions(const std::vector<std::vector<std::uint64_t>>& confusion, std::size_t count)
-{
-    std::vector<Confusion> found;
-    for (std::size_t truth = 0; truth < confusion.size(); ++truth) {
-        for (std::size_t predicted = 0; predicted < confusion[truth].size(); ++predicted) {
-            if (truth != predicted && confusion[truth][predicted] > 0) {
-                found.push_back({int(truth), int(predicted), confusion[truth][predicted]});
-            }
-        }
-    }
-    std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a.images > b.images; });
-    found.resize(std::min(found.size(), count));
-    return found;
-}
-
 void ConfusionModel::setConfusion(const Matrix& confusion, const std::vector<std::string>& classNames)
 {
     if (confusion.size() == m_matrix.size() && classNames == m_classNames) {

@@ -10,18 +10,8 @@
 
 namespace gossip::ui {
 
-/// An off-diagonal entry of a confusion matrix: how many images of one class were predicted as another.
-struct Confusion {
-    int trueClass = 0;
-    int predictedClass = 0;
-    std::uint64_t images = 0;
-};
-
 /// Returns the total number of images counted in a confusion matrix.
 std::uint64_t totalImageCount(const std::vector<std::vector<std::uint64_t>>& confusion);
-
-/// Returns at most \p count of the most frequent misclassifications, in descending order of frequency.
-std::vector<Confusion> worstConfusions(const std::vector<std::vector<std::uint64_t>>& confusion, std::size_t count);
 
 /// Table model of a confusion matrix. Rows are true classes and columns are predicted classes. A cell's background
 /// color shows its fraction of the row.

@@ -32,7 +32,6 @@
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
-#include <QLocale>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTabWidget>
@@ -49,7 +48,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kMetricsRefreshMs = 250;
-constexpr std::size_t kListedConfusions = 3;
 constexpr Px kResultRowHeight(20);
 constexpr Px kMaxResultsWidth(1800);  // On a wider page, related items would be too far apart.
 constexpr int kMaxRowsWithoutScrolling = 16;
@@ -264,9 +262,6 @@ QFrame* ResultsPage::makeScores()
     m_scoreTable->horizontalHeader()->setHighlightSections(false);
     m_scoreTable->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_scoreTable->horizontalHeader()->setSectionResizeMode(ClassScoreModel::Name, QHeaderView::Stretch);
-    m_mistakesTitle = makeRoleLabel(QStringLiteral("title"), frame);
-    m_mistakes = makeRoleLabel(QString(), frame);
-    m_mistakes->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_comparison = makeRoleLabel(QString(), frame);
     m_comparison->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_scoresEmpty = makeRoleLabel(QStringLiteral("muted"), frame);
@@ -276,8 +271,6 @@ QFrame* ResultsPage::makeScores()
     column->addWidget(m_scoresTitle);
     column->addWidget(m_scoresEmpty, 1);
     column->addWidget(m_scoreTable, 1);
-    column->addWidget(m_mistakesTitle);
-    column->addWidget(m_mistakes);
     column->addWidget(m_comparison);
     return frame;
 }
@@ -552,24 +545,14 @@ void ResultsPage::showMistakes()
     m_confusionEmpty->setText(ofFolder ? nothing : tr("Appears when the run ends or when you click “Evaluate now”."));
     m_scoresEmpty->setText(
         ofFolder ? nothing : tr("Per-class metrics appear when the run ends or when you click “Evaluate now”."));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_confusionNote, m_confusionTable, m_scoreTable,
-                                                         m_mistakesTitle, m_mistakes}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_confusionNote, m_confusionTable, m_scoreTable}) {
         part->setVisible(known);
     }
     for (QWidget* part : {m_confusionEmpty, m_scoresEmpty}) {
         part->setVisible(!known);
     }
-    m_mistakesTitle->setText(tr("Most frequent errors"));
-    QStringList lines;
-    const auto name = [this](int label) { return m_confusion->headerData(label, Qt::Vertical).toString(); };
-    for (const Confusion& mistake : worstConfusions(m_evaluation.confusion, kListedConfusions)) {
-        lines << tr("%1 predicted as %2: %3")
-                     .arg(name(mistake.trueClass), name(mistake.predictedClass),
-                          QLocale().toString(qulonglong(mistake.images)));
-    }
     m_comparison->setText(comparisonText());
     m_comparison->setVisible(!m_comparison->text().isEmpty());
-    m_mistakes->setText(lines.isEmpty() ? tr("None.") : lines.join(QLatin1Char('\n')));
 }
 
 /// The confusion matrix uses no threshold, so the note points out when the inspection tab uses one and its counts

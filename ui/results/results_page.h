@@ -114,8 +114,6 @@ private:
     QLabel* m_scoresTitle = nullptr;
     QLabel* m_scoresEmpty = nullptr;
     QTableView* m_scoreTable = nullptr;
-    QLabel* m_mistakesTitle = nullptr;
-    QLabel* m_mistakes = nullptr;
     QLabel* m_comparison = nullptr;
     QLabel* m_confusionTitle = nullptr;
     QLabel* m_confusionNote = nullptr;

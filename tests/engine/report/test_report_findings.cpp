@@ -62,7 +62,7 @@ private Q_SLOTS:
     void aHotSpotIsOneFromTwiceTheEvenShare();
     void fewImagesAreCalledFew();
     void oneSeedIsNotASpread();
-    void aPerfectModelHasNoTopConfusion();
+    void missedDefectsAreCounted();
     void anAxisOfBytesHasAUnitThatSuitsIt();
 };
 
@@ -157,11 +157,8 @@ void TestReportFindings::oneSeedIsNotASpread()
     QVERIFY(containsText(describeSeedCount(2), "2 seeds"));
 }
 
-void TestReportFindings::aPerfectModelHasNoTopConfusion()
+void TestReportFindings::missedDefectsAreCounted()
 {
-    QVERIFY(!describeTopConfusion({{5, 0}, {0, 5}}, {"good", "bad"}));
-    QCOMPARE(describeTopConfusion({{5, 0}, {2, 3}}, {"good", "bad"})->str(),
-             std::string("The most frequent error is “bad” predicted as “good” (2 of 5 samples)."));
     QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}), "None of the 20 defects"));
     QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}), "Of 20 defects, 1"));
 }

@@ -91,7 +91,6 @@ private Q_SLOTS:
     void confusionCellsAreReadable_data();
     void confusionCellsAreReadable();
     void confusionBackgroundFollowsTheShareOfItsRow();
-    void worstConfusionsLeaveOutRightAnswers();
 
 private:
     std::unique_ptr<ThemeStore> m_theme;
@@ -318,17 +317,6 @@ void TestTableModels::confusionBackgroundFollowsTheShareOfItsRow()
     model.setConfusion({{1, 3}, {0, 1000}}, {"a", "b"});
     QCOMPARE(model.index(0, 1).data(Qt::BackgroundRole).value<QColor>().name(), heatColor(0.75).name());
     QCOMPARE(model.index(1, 1).data(Qt::BackgroundRole).value<QColor>().name(), heatColor(1.0).name());
-}
-
-void TestTableModels::worstConfusionsLeaveOutRightAnswers()
-{
-    const auto worst = worstConfusions({{90, 7, 3}, {0, 99, 1}, {9, 0, 91}}, 2);
-    QCOMPARE(worst.size(), std::size_t(2));
-    QCOMPARE(worst[0].trueClass, 2);
-    QCOMPARE(worst[0].predictedClass, 0);
-    QCOMPARE(worst[0].images, std::uint64_t(9));
-    QCOMPARE(worst[1].trueClass, 0);
-    QCOMPARE(worst[1].predictedClass, 1);
 }
 
 QTEST_MAIN(TestTableModels)
