@@ -20,9 +20,7 @@ void addDataCommand(CLI::App& app, int& exitCode);
 void addModelsCommand(CLI::App& app, int& exitCode);
 void addPredictCommand(CLI::App& app, int& exitCode);
 void addExportCommand(CLI::App& app, int& exitCode);
-void addLessonCommand(CLI::App& app, int& exitCode);
 void addClusterCommand(CLI::App& app, int& exitCode);
-void addDiagnosticsCommand(CLI::App& app, int& exitCode);
 void addHelpCommand(CLI::App& app, int& exitCode);
 
 }  // namespace gossip::cli

@@ -29,15 +29,11 @@ std::string systemLanguage()
 
 int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make)
 {
-    if (!ui::hasReportExtension(file)) {
-        return printDiagnostic("\"" + file + "\" must end in .pdf", kExitBadInput);
-    }
-    const std::string chosen = language.empty() ? systemLanguage() : language;
-    const Result<report::Document> document = make(chosen);
+    const Result<report::Document> document = make();
     if (!document) {
         return printDiagnostic(document.error().str(), kExitBadInput);
     }
-    const Result<void> written = ui::writeReport(*document, file, chosen);
+    const Result<void> written = ui::writeReport(*document, file, language.empty() ? systemLanguage() : language);
     return written ? kExitDone : printDiagnostic(written.error().str(), kExitFailed);
 }
 

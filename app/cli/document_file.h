@@ -9,10 +9,9 @@
 
 namespace gossip::cli {
 
-using DocumentFactory = std::function<Result<report::Document>(const std::string& language)>;
+using DocumentFactory = std::function<Result<report::Document>()>;
 
-/// Creates a document with \p make and writes it as PDF. \p make is called only if this build supports reports
-/// and \p file has a supported extension.
+/// Creates a document with \p make and writes it as PDF. \p make is called only if this build supports reports.
 /// \param language  "ja" or "en". If empty, the system language is used.
 /// \return The exit code.
 int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make);

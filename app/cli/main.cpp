@@ -51,9 +51,7 @@ int dispatch(int argc, char** argv)
     addModelsCommand(app, exitCode);
     addPredictCommand(app, exitCode);
     addExportCommand(app, exitCode);
-    addLessonCommand(app, exitCode);
     addClusterCommand(app, exitCode);
-    addDiagnosticsCommand(app, exitCode);
     addHelpCommand(app, exitCode);
     app.set_version_flag("-V,--version", versions())->description("Show the version and exit");
     app.require_subcommand(1);

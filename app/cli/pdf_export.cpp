@@ -29,7 +29,7 @@ Result<report::ImageGrid> imagesOf(const std::string& folder)
 int exportPdf(const std::string& folder, const std::string& file, const std::string& language,
               const PdfOptions& options)
 {
-    return writeDocument(file, language, [&](const std::string&) -> Result<report::Document> {
+    return writeDocument(file, language, [&]() -> Result<report::Document> {
         Result<report::ImageGrid> images = options.images ? imagesOf(folder) : report::ImageGrid();
         GOSSIP_TRY(images);
         return report::buildReport(folder, {.prices = options.prices,

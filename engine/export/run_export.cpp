@@ -5,9 +5,12 @@
 #include "export/xlsx_writer.h"
 #include "run_store/summary_json.h"
 
+#include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/export/support_report.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/run_store/cluster_result_text.h>
+#include <gossip/run_store/run_files.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -33,6 +36,14 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
     return Write(folder, path);
 }
 
+Result<ExportNotes> writeSupportReport(const std::string& folder, const std::string& path)
+{
+    const Result<Scenario> scenario = readFolderScenario(folder);
+    GOSSIP_TRY(scenario);
+    GOSSIP_TRY(platform::writeFileAtomically(path, supportReportText({.folder = folder, .scenario = *scenario})));
+    return ExportNotes();
+}
+
 const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
@@ -40,6 +51,9 @@ const std::vector<ExporterEntry>& exporterTable()
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
         {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},
+        {{".txt", "For a support request: versions, system details, settings and recent log lines, without images or "
+                  "full paths"},
+         writeUntranslated<writeSupportReport>},
     };
     return all;
 }

@@ -61,8 +61,7 @@ _gossiplab_cli()
             COMPREPLY+=($(compgen -W "$(_gossiplab_cli_ids "$1" list scenarios)" -- "$cur"))
             ;;
         sweep) _filedir json ;;  # which also offers folders
-        list) COMPREPLY=($(compgen -W "scenarios keys protocols models topologies datasets" -- "$cur")) ;;
-        lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers typical worksheet guesses" -- "$cur")) || _filedir ;;
+        list) [[ $prev != lessons ]] && COMPREPLY=($(compgen -W "scenarios keys protocols models topologies datasets lessons" -- "$cur")) || _filedir -d ;;
         models)
             case $cword in
                 2) COMPREPLY=($(compgen -W "download install" -- "$cur")) ;;
@@ -77,7 +76,6 @@ _gossiplab_cli()
                 _filedir
             fi
             ;;
-        diagnostics) _filedir -d ;;
         study | data | predict | export) _filedir ;;
     esac
 } && complete -F _gossiplab_cli gossiplab-cli

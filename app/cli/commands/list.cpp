@@ -7,6 +7,7 @@
 #include "cli/report.h"
 #include "cli/scenario_file.h"
 #include "datasets/catalog/catalog.h"
+#include "datasets/catalog/lesson_catalog.h"
 
 #include <gossip/core/format.h>
 #include <gossip/nn/model_catalog.h>
@@ -21,6 +22,7 @@
 
 #include <cctype>
 #include <cmath>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,6 +38,7 @@ struct ListArguments {
     std::string kind;            ///< For example "protocols".
     std::string id;              ///< If not empty, only this entry is printed.
     std::optional<int> workers;  ///< For topologies: also report how well each one mixes with this many workers.
+    bool typical = false;        ///< For one lesson: also measure the typical result of each step.
     bool json = false;
 };
 
@@ -180,6 +183,23 @@ Json keysJson()
     return list;
 }
 
+Json lessonJson(const Lesson& lesson)
+{
+    return {{"id", lesson.id}, {"help", lesson.title.at("en")}, {"steps", lesson.steps.size()}};
+}
+
+/// Leaves out invalid lessons. The user learns what is wrong with one by asking for it.
+Json lessonsJson()
+{
+    Json list = Json::array();
+    for (const std::filesystem::path& folder : datasets::lessonFolders()) {
+        if (const Result<Lesson> lesson = readLesson(folder.string())) {
+            list.push_back(lessonJson(*lesson));
+        }
+    }
+    return list;
+}
+
 Json catalogJson(const std::string& kind, std::optional<int> workers)
 {
     if (kind == "scenarios") {
@@ -193,6 +213,9 @@ Json catalogJson(const std::string& kind, std::optional<int> workers)
     }
     if (kind == "models") {
         return modelsJson();
+    }
+    if (kind == "lessons") {
+        return lessonsJson();
     }
     return kind == "topologies" ? topologiesJson(workers) : datasetsJson();
 }
@@ -263,11 +286,42 @@ std::string protocolNamesText(const Json& list)
     return text;
 }
 
+/// Validates one lesson, which may also be given by its folder, and prints it. Returns the exit code.
+int printLesson(const ListArguments& arguments)
+{
+    const Result<Lesson> lesson = datasets::findLesson(arguments.id);
+    if (!lesson) {
+        return printDiagnostic(lesson.error().str(), kExitBadInput);
+    }
+    Json entry = lessonJson(*lesson);
+    std::string text =
+        "\"" + lesson->title.at("en") + "\" is valid: " + std::to_string(lesson->steps.size()) + " steps\n";
+    if (arguments.typical) {
+        const auto loadQuietly = [](const Scenario& scenario) { return loadData(scenario, /*quiet=*/true); };
+        const auto results = computeTypicalResults(*lesson, {.load = loadQuietly});
+        if (!results) {
+            return printDiagnostic(results.error().str(), kExitFailed);
+        }
+        for (const auto& [step, result] : *results) {
+            entry["typical"][step] = {result.minimum, result.median, result.maximum};
+            text += padded(step, 16) + "\"typical\": [" + formatFixed(result.minimum, 4) + ", " +
+                    formatFixed(result.median, 4) + ", " + formatFixed(result.maximum, 4) + "]\n";
+        }
+    }
+    return printOutput(arguments.json ? Json::array({entry}).dump(2) + "\n" : text);
+}
+
 /// Prints one of the catalogs. Returns the exit code.
 int listCommand(const ListArguments& arguments)
 {
     if (arguments.workers && arguments.kind != "topologies") {
         return printDiagnostic("--workers applies only to list topologies", kExitBadInput);
+    }
+    if (arguments.kind == "lessons" && !arguments.id.empty()) {
+        return printLesson(arguments);
+    }
+    if (arguments.typical) {
+        return printDiagnostic("--typical applies only to list lessons with one lesson", kExitBadInput);
     }
     Json list = Json::array();
     for (const Json& entry : catalogJson(arguments.kind, arguments.workers)) {
@@ -295,20 +349,23 @@ void addListCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ListArguments>();
     CLI::App* list = app.add_subcommand(
-        "list", "List the bundled scenarios, scenario keys, protocols, models, topologies or datasets");
-    list->add_option("KIND", arguments->kind, "scenarios, keys, protocols, models, topologies or datasets")
+        "list", "List the bundled scenarios, scenario keys, protocols, models, topologies, datasets or lessons");
+    list->add_option("KIND", arguments->kind, "scenarios, keys, protocols, models, topologies, datasets or lessons")
         ->required()
         ->type_name("")
-        ->check(CLI::IsMember({"scenarios", "keys", "protocols", "models", "topologies", "datasets"}).description(""));
+        ->check(CLI::IsMember({"scenarios", "keys", "protocols", "models", "topologies", "datasets", "lessons"})
+                    .description(""));
     list->add_option("ID", arguments->id, "Show only this entry; for a protocol, with its description and parameters");
     addNumberOption(*list, "--workers", arguments->workers, kListWorkersRange,
                     "For topologies: show the spectral gap with this number of workers");
+    list->add_flag("--typical", arguments->typical,
+                   "For one lesson: run each step with 20 seeds and show the minimum, median and maximum");
     list->add_flag("--json", arguments->json, "Print JSON");
     list->footer(
         "list keys shows the keys that take a single value. The keys under protocol and topology are listed with their "
         "protocol or topology; lists such as faults, model.layers and workers.speed are described in the manual. "
         "list models shows the architectures for model.id; for pretrained backbones, see gossiplab-cli "
-        "models.\n"
+        "models. list lessons FOLDER validates a lesson that you have written.\n"
         "\n"
         "Examples:\n"
         "  gossiplab-cli list scenarios\n"

@@ -57,7 +57,8 @@ private Q_SLOTS:
     void aFullDiskIsReportedAndFailsTheRun();
     void aFailedRunSuggestsAFix();
     void aModelThatCallsEverythingGoodGetsAWarning();
-    void diagnosticsDescribeARunWithoutItsPath();
+    void aSupportReportDescribesARunWithoutItsPath();
+    void lessonsAreListedAndValidated();
     void helpAndVersionContainNoBuildPaths();
     void listsAreComplete_data();
     void listsAreComplete();
@@ -309,16 +310,24 @@ void TestCli::aModelThatCallsEverythingGoodGetsAWarning()
     QCOMPARE(remedies.value(0), QStringLiteral("--set training.sampling=balanced"));
 }
 
-void TestCli::diagnosticsDescribeARunWithoutItsPath()
+void TestCli::aSupportReportDescribesARunWithoutItsPath()
 {
     QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "r", "--set", "stop.steps=4"}).code, 0);
-    const Ended ended = cli({"diagnostics", QDir::current().absoluteFilePath(QStringLiteral("r"))});
-    QCOMPARE(ended.code, 0);
-    QVERIFY2(ended.out.contains(QStringLiteral("run.ended")), qPrintable(ended.out));
-    QVERIFY2(ended.out.contains(QStringLiteral("\"steps\":4")), qPrintable(ended.out));
-    QVERIFY2(!ended.out.contains(m_folder->path()), qPrintable(ended.out));
-    QCOMPARE(cli({"diagnostics", "nowhere"}).code, 2);
-    QCOMPARE(cli({"diagnostics"}).code, 0);
+    QCOMPARE(cli({"export", QDir::current().absoluteFilePath(QStringLiteral("r")), "support.txt"}).code, 0);
+    const QString report = QString::fromUtf8(contentOf(QStringLiteral("support.txt")));
+    QVERIFY2(report.contains(QStringLiteral("run.ended")), qPrintable(report));
+    QVERIFY2(report.contains(QStringLiteral("\"steps\":4")), qPrintable(report));
+    QVERIFY2(!report.contains(m_folder->path()), qPrintable(report));
+    QCOMPARE(cli({"export", "nowhere", "support.txt"}).code, 2);
+}
+
+void TestCli::lessonsAreListedAndValidated()
+{
+    QVERIFY(cli({"list", "lessons"}).out.contains("06-gossip"));
+    QVERIFY(cli({"list", "lessons", GOSSIP_SOURCE_DIR "/resources/lessons/03-push"}).out.contains("is valid"));
+    QVERIFY(QDir().mkdir(QStringLiteral("empty-lesson")));
+    QCOMPARE(cli({"list", "lessons", "empty-lesson"}).code, 2);
+    QCOMPARE(cli({"list", "lessons", "--typical"}).code, 2);
 }
 
 void TestCli::helpAndVersionContainNoBuildPaths()

@@ -3,8 +3,6 @@
 #include "tests/support/programs.h"
 #include "tests/support/random_backbone.h"
 
-#include <gossip/lesson/classroom.h>
-
 #include <QDir>
 #include <QImage>
 #include <QRandomGenerator>
@@ -42,7 +40,6 @@ private Q_SLOTS:
     void initTestCase();
     void aServerMakesReportsInBothLanguages();
     void aMissingJapaneseFontIsAnError();
-    void aLessonIsExportedAndItsGuessesAreCounted();
     void aSweepsFolderGivesAReport();
     void aRunWithABackboneShowsItsMistakes();
     void invalidReportArgumentsAreRejected();
@@ -95,23 +92,6 @@ void TestCliReports::aMissingJapaneseFontIsAnError()
     QVERIFY(!QFile::exists(pdf));
     QCOMPARE(cli({"export", m_run, pdf, "--language", "en"}, latinOnly).code, 0);
     QCOMPARE(cli({"export", m_run, pdf, "--language", "ja"}, server("C")).code, 0);
-}
-
-void TestCliReports::aLessonIsExportedAndItsGuessesAreCounted()
-{
-    const QString pdf = m_folder.filePath(QStringLiteral("sheet.pdf"));
-    for (const bool isTeachers : {false, true}) {
-        QCOMPARE(
-            cli({"lesson", isTeachers ? "answers" : "worksheet", "03-push", pdf, "--language", "ja"}, server("C")).code,
-            0);
-        QVERIFY(textOf(pdf).contains("問2"));
-        QCOMPARE(textOf(pdf).contains("解答例"), isTeachers);
-    }
-    const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
-    QCOMPARE(cli(count).code, 2);
-    const auto lesson = gossip::readLesson(GOSSIP_SOURCE_DIR "/resources/lessons/03-push");
-    QVERIFY(gossip::submitGuesses(*lesson, {"a", {{"weights", {0, 0.0}}}}, m_folder.path().toStdString()));
-    QVERIFY(cli(count).out.contains("1  Less than 1 % off  <- measured"));
 }
 
 void TestCliReports::aSweepsFolderGivesAReport()

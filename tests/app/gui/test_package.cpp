@@ -124,7 +124,7 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
     for (const char* command : {"study", "run", "race", "sweep", "list", "data", "models", "predict", "export",
-                                "lesson", "cluster invite", "cluster node", "cluster observe", "cluster start"}) {
+                                "cluster invite", "cluster node", "cluster observe", "cluster start"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
@@ -160,7 +160,7 @@ void TestPackage::completionAsksTheProgram()
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("study run race sweep list data models predict export lesson cluster diagnostics help"));
+             QStringLiteral("study run race sweep list data models predict export cluster help"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),
              QStringLiteral("training.learning_rate="));

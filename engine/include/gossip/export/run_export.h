@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-/// Exports the contents of a run directory in formats for other programs. Each file embeds its provenance (see
-/// provenanceJson()).
+/// Exports the contents of a run directory in formats for other programs. All but plain text files embed their
+/// provenance (see provenanceJson()).
 namespace gossip {
 
 /// A file format that exportFolder() can write.
