@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/export/run_export.h>
 
+#include "core/files.h"
+#include "experiment/sweep_names.h"
 #include "export/tensorboard_writer.h"
 #include "export/xlsx_writer.h"
+#include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/experiment/experiment.h>
 #include <gossip/export/support_report.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/run_store/cluster_result_text.h>
@@ -36,6 +40,22 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
     return Write(folder, path);
 }
 
+/// Copies the main table of the folder: the metrics of a run, or the runs of an experiment.
+Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
+{
+    constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
+    const std::optional<ExperimentKind> kind = experimentKindOf(folder);
+    const std::string name = kind ? std::string(nameOf(*kind)) + ".csv" : io::metricsTable().fileName;
+    std::optional<std::string> table =
+        platform::readFile((std::filesystem::path(folder) / name).string(), kMaxTableBytes);
+    if (!table) {
+        return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
+    }
+    table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
+    GOSSIP_TRY(platform::writeFileAtomically(path, *table));
+    return ExportNotes();
+}
+
 Result<ExportNotes> writeSupportReport(const std::string& folder, const std::string& path)
 {
     const Result<Scenario> scenario = readFolderScenario(folder);
@@ -48,6 +68,8 @@ const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
+        {{".csv", "The metrics of a run over time, or one row per run of a comparison or study"},
+         writeUntranslated<writeMainTable>},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
         {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},

@@ -59,6 +59,7 @@ private Q_SLOTS:
     void aModelThatCallsEverythingGoodGetsAWarning();
     void aSupportReportDescribesARunWithoutItsPath();
     void lessonsAreListedAndValidated();
+    void aRunIsExportedAsCsvWithoutAnIncompleteLine();
     void helpAndVersionContainNoBuildPaths();
     void listsAreComplete_data();
     void listsAreComplete();
@@ -319,6 +320,17 @@ void TestCli::aSupportReportDescribesARunWithoutItsPath()
     QVERIFY2(report.contains(QStringLiteral("\"steps\":4")), qPrintable(report));
     QVERIFY2(!report.contains(m_folder->path()), qPrintable(report));
     QCOMPARE(cli({"export", "nowhere", "support.txt"}).code, 2);
+}
+
+void TestCli::aRunIsExportedAsCsvWithoutAnIncompleteLine()
+{
+    QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "killed", "--set", "stop.steps=4"}).code, 0);
+    QFile metrics(QStringLiteral("killed/metrics.csv"));
+    const QByteArray complete = contentOf(metrics.fileName());
+    QVERIFY(metrics.open(QIODevice::Append) && metrics.write("9.5,1") > 0 && metrics.flush());
+    QCOMPARE(cli({"export", "killed", "table.csv"}).code, 0);
+    QCOMPARE(contentOf(QStringLiteral("table.csv")), complete);
+    QCOMPARE(cli({"export", "nowhere", "table.csv"}).code, 2);
 }
 
 void TestCli::lessonsAreListedAndValidated()
