@@ -57,7 +57,7 @@ MaybeNumber trafficShare(const Scenario& scenario, const Summary& summary)
 {
     const MetricsRow& last = summary.final.metrics;
     const double model = 4.0 * double(summary.modelParameters);
-    return ratio(double(last.bytesSent), allReduceBytes(scenario.workers.count, model, last.steps));
+    return ratio(double(last.bytesSent), allReduceBytes(scenario, scenario.workers.count, model, last.steps));
 }
 
 Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,

@@ -8,6 +8,7 @@
 #include <gossip/data/augment.h>
 #include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/protocols/protocol.h>
 
 #include <algorithm>
 
@@ -19,6 +20,14 @@ namespace {
 double linkSeconds(const NetworkSpec& network, double bytes)
 {
     return network.latencyMs * 1e-3 + (network.bandwidthMbps > 0.0 ? bytes * 8e-6 / network.bandwidthMbps : 0.0);
+}
+
+/// Returns the size of a model in the messages of \p scenario, relative to its size in f32.
+double compressedShare(Scenario scenario)
+{
+    constexpr std::size_t kValues = 1024;
+    applyProtocolOverrides(scenario);  // Some protocols ignore network.compression.
+    return double(wireBytes(kValues, scenario.network.compression)) / double(wireBytes(kValues, Compression::none));
 }
 
 }  // namespace
@@ -41,15 +50,12 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
         return std::nullopt;
     }
     // Messages may be compressed, but the model is not.
-    constexpr std::size_t kValues = 1024;
-    const double expansion =
-        double(wireBytes(kValues, Compression::none)) / double(wireBytes(kValues, scenario.network.compression));
-    return expansion * (double(bytesSent) / double(messagesSent) - kHeaderBytes);
+    return (double(bytesSent) / double(messagesSent) - kHeaderBytes) / compressedShare(scenario);
 }
 
-double allReduceBytes(int workers, double modelBytes, std::uint64_t steps)
+double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps)
 {
-    return 2.0 * (workers - 1.0) * (modelBytes / workers + kHeaderBytes) * double(steps);
+    return 2.0 * (workers - 1.0) * (compressedShare(scenario) * modelBytes / workers + kHeaderBytes) * double(steps);
 }
 
 Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters)

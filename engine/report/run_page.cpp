@@ -140,7 +140,7 @@ void addPageTraffic(const Scenario& scenario, const Summary& summary, RunPage& p
     const MetricsRow& last = summary.final.metrics;
     KeyMetric sent = pageFigure(GOSSIP_TEXT("Data sent"), bytesMessage(double(last.bytesSent)));
     const double model = double(sizeof(float) * summary.modelParameters);
-    const double allReduce = model > 0.0 ? allReduceBytes(scenario.workers.count, model, last.steps) : 0.0;
+    const double allReduce = model > 0.0 ? allReduceBytes(scenario, scenario.workers.count, model, last.steps) : 0.0;
     // Messages that a partition prevents are not a saving.
     if (scenario.workload == Workload::training && last.bytesSent > 0 && allReduce > 0.0 &&
         summary.final.averagedModelAttainable) {

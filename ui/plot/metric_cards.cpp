@@ -293,7 +293,8 @@ void MetricCards::showWorkers()
 void MetricCards::showTraffic()
 {
     const auto model = gossip::modelBytes(m_scenario, m_dataset, m_overview.bytesSent, m_overview.messagesSent);
-    const double computed = model ? gossip::allReduceBytes(m_overview.workers, *model, m_overview.steps) : 0.0;
+    const double computed =
+        model ? gossip::allReduceBytes(m_scenario, m_overview.workers, *model, m_overview.steps) : 0.0;
     const std::uint64_t total = m_overview.bytesSent;
     const QString sent = byteCountText(total);
     // Messages that a partition prevents are not a saving.

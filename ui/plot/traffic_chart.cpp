@@ -33,7 +33,7 @@ void TrafficChart::appendData(const gossip::RunUpdate& update)
         m_sent.buffer.append(row.timeS, double(row.bytesSent) / kMegabyte);
         const auto model = gossip::modelBytes(scenario(), m_dataset, row.bytesSent, row.messagesSent);
         if (model && scenario().workers.count > 1) {
-            const double computed = gossip::allReduceBytes(scenario().workers.count, *model, row.steps);
+            const double computed = gossip::allReduceBytes(scenario(), scenario().workers.count, *model, row.steps);
             m_allReduce.buffer.append(row.timeS, computed / kMegabyte);
         }
     }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 
@@ -12,14 +14,39 @@ class TestTraffic : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void allReduceSendsTwoChunksLessThanTwoModelsAStep();
+    void compressionLeavesTheRatioToAllReduceUnchanged_data();
+    void compressionLeavesTheRatioToAllReduceUnchanged();
     void modelSizeComesFromTheMessagesWhereTheDataAreUnknown();
 };
 
 void TestTraffic::allReduceSendsTwoChunksLessThanTwoModelsAStep()
 {
     // 8 workers, one step each, a model of 8000 bytes: 8 · 14 chunks of 1000 + 64 bytes.
-    QCOMPARE(allReduceBytes(8, 8000.0, 8), 8.0 * 14.0 * 1064.0);
-    QCOMPARE(allReduceBytes(1, 8000.0, 8), 0.0);
+    QCOMPARE(allReduceBytes(Scenario(), 8, 8000.0, 8), 8.0 * 14.0 * 1064.0);
+    QCOMPARE(allReduceBytes(Scenario(), 1, 8000.0, 8), 0.0);
+}
+
+void TestTraffic::compressionLeavesTheRatioToAllReduceUnchanged_data()
+{
+    QTest::addColumn<QString>("protocol");
+    QTest::newRow("uses compression") << QStringLiteral("gosgd");
+    QTest::newRow("ignores compression") << QStringLiteral("allreduce");
+}
+
+void TestTraffic::compressionLeavesTheRatioToAllReduceUnchanged()
+{
+    QFETCH(QString, protocol);
+    constexpr std::size_t kParameters = 100'000;
+    Scenario scenario = *parseScenario(R"({"schema_version": 1})");
+    scenario.protocol.id = protocol.toStdString();
+    scenario.protocol.parameters.clear();
+    const auto ratio = [&scenario] {
+        return expectedTraffic(scenario, kParameters).bytes /
+               allReduceBytes(scenario, scenario.workers.count, 4.0 * kParameters, 1);
+    };
+    const double uncompressed = ratio();
+    scenario.network.compression = Compression::int8;
+    QVERIFY(qAbs(ratio() / uncompressed - 1.0) < 0.03);
 }
 
 void TestTraffic::modelSizeComesFromTheMessagesWhereTheDataAreUnknown()

@@ -21,7 +21,10 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 
 /// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
 /// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
-double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
+/// \param scenario  The run to compare with. The chunks have the precision of its messages, so that a ratio of traffic
+///                  shows what the protocol saves, and not what network.compression does.
+/// \param modelBytes  The size of the model in f32.
+double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps);
 
 /// Returns the cost of averaging the models of M \p workers exactly, in f32, over the links of \p network. That takes
 /// 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster.
