@@ -45,15 +45,16 @@ public:
     AppendFile(AppendFile&& other) noexcept;
     AppendFile& operator=(AppendFile&& other) noexcept;
 
-    /// Fails without writing if the file has a length that this object did not give it.
+    /// Fails without writing if checkSoleWriter() does.
     Result<void> append(std::string_view bytes);
     /// Flushes everything appended so far to disk, so that it survives a power failure.
     Result<void> sync();
+    /// Fails if the file has a length that this object did not give it.
+    [[nodiscard]] Result<void> checkSoleWriter() const;
     [[nodiscard]] const FileMark& mark() const { return m_mark; }  ///< The end of the last completely written chunk.
 
 private:
     AppendFile(std::string path, std::intptr_t handle, const FileMark& mark = {});
-    [[nodiscard]] Result<void> checkSoleWriter() const;
 
     std::string m_path;
     std::intptr_t m_handle;  ///< Operating system file handle.

@@ -73,6 +73,7 @@ struct RunFolder::Impl {
     bool hasLedger = false;
     CsvBuilder csv;  // Reused to avoid an allocation per record.
     std::optional<Error> failure;
+    bool isTakenOver = false;  // True once another process has written to one of the tables.
 
     std::string file(const std::string& name) const { return (fs::path(folder) / name).string(); }
 
@@ -80,8 +81,21 @@ struct RunFolder::Impl {
     {
         if (!result && !failure) {
             failure = result.error();
+            detectTakeover();
         }
         return failure ? Result<void>(*failure) : Result<void>();
+    }
+
+    /// Without file locks, a second process can resume the run. Everything in the folder then belongs to that one.
+    void detectTakeover()
+    {
+        for (const CsvFile& csvFile : files()) {
+            const Result<void> owned = *csvFile.file ? (*csvFile.file)->checkSoleWriter() : Result<void>();
+            if (!owned) {
+                failure = owned.error();
+                isTakenOver = true;
+            }
+        }
     }
 
     /// Describes one append-only CSV file.
@@ -255,7 +269,9 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
 
 Result<void> RunFolder::append(const Record& record)
 {
-    m_impl->log->add(record.metrics);
+    if (!m_impl->isTakenOver) {
+        m_impl->log->add(record.metrics);
+    }
     if (m_impl->failure) {
         return *m_impl->failure;
     }
@@ -290,7 +306,9 @@ Result<void> RunFolder::appendDiagnostics(const Diagnostics& diagnostics)
 
 Result<void> RunFolder::append(const Event& event)
 {
-    m_impl->log->add(event);
+    if (!m_impl->isTakenOver) {
+        m_impl->log->add(event);
+    }
     if (m_impl->failure) {
         return *m_impl->failure;
     }
@@ -308,6 +326,10 @@ Result<void> RunFolder::writeSummary(const Scenario& resolved, const Summary& su
                                      const std::vector<std::string>& classNames,
                                      const std::optional<Inspection>& inspection)
 {
+    m_impl->detectTakeover();
+    if (m_impl->isTakenOver) {
+        return *m_impl->failure;
+    }
     m_impl->log->addSummary(summary);
     return m_impl->latchError(platform::writeFileAtomically(m_impl->file("summary.json"),
                                                             summaryJson(resolved, summary, classNames, inspection)));
@@ -315,6 +337,7 @@ Result<void> RunFolder::writeSummary(const Scenario& resolved, const Summary& su
 
 Result<void> RunFolder::writeFile(const std::string& name, const std::string& bytes)
 {
+    m_impl->detectTakeover();
     if (m_impl->failure) {
         return *m_impl->failure;
     }

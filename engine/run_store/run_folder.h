@@ -59,6 +59,7 @@ public:
     Result<void> append(const Event& event);    ///< Appends to events.csv. The log is written even after an error.
     Result<void> writeExchanges(const std::vector<ExchangeRow>& rows);
     /// Writes summary.json. This is attempted even after an error, so that the directory records why the run failed.
+    /// Nothing is written, not even the log, once another process has taken over the directory.
     Result<void> writeSummary(const Scenario& resolved, const Summary& summary,
                               const std::vector<std::string>& classNames,
                               const std::optional<Inspection>& inspection = {});

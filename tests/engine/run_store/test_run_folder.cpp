@@ -110,6 +110,7 @@ private Q_SLOTS:
     void unwritableFolderIsRefusedAndLeavesNothing();
     void firstFailureIsReturnedByEveryLaterCall();
     void aRemovedFileIsAFailure();
+    void nothingIsWrittenAfterAnotherProcessHasTakenOver();
     void killedWriterLeavesWholeLinesButForTheLast();
     void tablesReadWhatTheyWrite();
     void resumingTruncatesTheLedger();
@@ -286,6 +287,21 @@ void TestRunFolder::firstFailureIsReturnedByEveryLaterCall()
         QVERIFY(!later);
         QCOMPARE(later.error().str(), first.error().str());
     }
+}
+
+void TestRunFolder::nothingIsWrittenAfterAnotherProcessHasTakenOver()
+{
+    const auto folder = create();
+    QVERIFY(folder);
+    QFile other(file("metrics.csv"));
+    QVERIFY(other.open(QIODevice::Append) && other.write("a row of another process\n") > 0 && other.flush());
+    const QByteArray log = content("log.jsonl");
+    QVERIFY(!folder->writeFile("model.onnx", "bytes"));
+    QVERIFY(!folder->append(Event{}));
+    QVERIFY(!folder->writeSummary({}, {}, {}));
+    QVERIFY(!QFile::exists(file("model.onnx")));
+    QVERIFY(!QFile::exists(file("summary.json")));
+    QCOMPARE(content("log.jsonl"), log);
 }
 
 void TestRunFolder::aRemovedFileIsAFailure()
