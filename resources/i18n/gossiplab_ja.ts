@@ -7182,10 +7182,6 @@
         <translation>すべての画素が同じ値で、何も写っていません。カメラを確認してください</translation>
     </message>
     <message>
-        <source>Japanese text cannot be drawn, because no Japanese font is installed. Install the package fonts-noto-cjk, or choose English.</source>
-        <translation>日本語フォントがインストールされていないため、日本語を描画できません。fonts-noto-cjkパッケージをインストールするか、英語を選んでください。</translation>
-    </message>
-    <message>
         <source>The outputs of the initial weights were assumed to be in the order %1, but torchvision&apos;s ImageFolder sorts these names differently. If the accuracy at the start is low, reorder the rows of the last layer.</source>
         <translation>初期の重みの出力は%1の順と仮定しましたが、torchvisionのImageFolderではこれらの名前の並び順が異なります。学習開始時の正解率が低い場合は、最後の層の行を並べ替えてください。</translation>
     </message>
@@ -7300,6 +7296,10 @@
     <message>
         <source>The final consensus distance is %1.</source>
         <translation>最終的なコンセンサス距離は%1です。</translation>
+    </message>
+    <message>
+        <source>Japanese text cannot be drawn, because no Japanese font is installed. Install the package fonts-noto-cjk.</source>
+        <translation>日本語フォントがインストールされていないため、日本語を描画できません。fonts-noto-cjkパッケージをインストールしてください。</translation>
     </message>
 </context>
 <context>

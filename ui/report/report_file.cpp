@@ -39,12 +39,12 @@ bool endsWith(const std::string& path, const char* ending)
 }
 
 /// Fails if the text of a file would be drawn as boxes. SVG uses the fonts of the PC that shows it.
-Result<void> checkFontFor(const std::string& path, const std::string& language)
+Result<void> checkFontFor(const std::string& path, bool hasJapanese)
 {
     const bool usesViewerFonts = endsWith(path, ".svg");
-    if (language == "ja" && !usesViewerFonts && QFontDatabase::families(QFontDatabase::Japanese).isEmpty()) {
+    if (hasJapanese && !usesViewerFonts && QFontDatabase::families(QFontDatabase::Japanese).isEmpty()) {
         return error(QT_TRANSLATE_NOOP("engine", "Japanese text cannot be drawn, because no Japanese font is "
-                                                 "installed. Install the package fonts-noto-cjk, or choose English."));
+                                                 "installed. Install the package fonts-noto-cjk."));
     }
     return {};
 }
@@ -71,7 +71,7 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
             QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run, comparison or sweep."));
     }
     const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
-    GOSSIP_TRY(checkFontFor(path, language));
+    GOSSIP_TRY(checkFontFor(path, language == "ja"));
     const ReportLanguage texts(language, document.names);
     QString caption = texts.text(document.conditions);
     for (const LocalizedText& part : document.chartContext) {
@@ -89,7 +89,6 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)
 {
     const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
-    GOSSIP_TRY(checkFontFor(path, language));
     const QString name = QString::fromStdString(path);
     QSaveFile file(name);
     bool written = file.open(QIODevice::WriteOnly);
@@ -97,6 +96,7 @@ Result<void> writeReport(const report::Document& document, const std::string& pa
         const ReportLanguage reportLanguage(language, document.names);
         const std::string provenance = provenanceJson(document.scenario, QFileInfo(name).absolutePath().toStdString());
         const QByteArray bytes = renderPdf(document, reportLanguage, provenance);
+        GOSSIP_TRY(checkFontFor(path, reportLanguage.hasReturnedJapanese()));
         written = !bytes.isEmpty() && file.write(bytes) == bytes.size();
         written = written && file.commit();  // Without commit(), the old file is kept.
     }

@@ -90,7 +90,19 @@ QString ReportLanguage::text(const gossip::LocalizedText& message) const
     if (m_code == QLatin1String("ja")) {
         result = withJapanesePercentSigns(result);
     }
-    return result.replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
+    result.replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
+    return noteScript(result);
+}
+
+QString ReportLanguage::noteScript(QString text) const
+{
+    for (const char32_t character : text.toUcs4()) {
+        const QChar::Script script = QChar::script(character);
+        if (script == QChar::Script_Han || script == QChar::Script_Hiragana || script == QChar::Script_Katakana) {
+            m_hasReturnedJapanese = true;
+        }
+    }
+    return text;
 }
 
 QString ReportLanguage::text(const std::vector<gossip::LocalizedText>& sentences) const
@@ -106,10 +118,10 @@ QString ReportLanguage::text(const gossip::report::TextByLanguage& texts) const
 {
     for (const std::string& wanted : {m_code.toStdString(), std::string("en")}) {
         if (const auto found = texts.find(wanted); found != texts.end()) {
-            return QString::fromStdString(found->second);
+            return noteScript(QString::fromStdString(found->second));
         }
     }
-    return texts.empty() ? QString() : QString::fromStdString(texts.begin()->second);
+    return texts.empty() ? QString() : noteScript(QString::fromStdString(texts.begin()->second));
 }
 
 QString ReportLanguage::titleOf(const gossip::report::Document& document) const

@@ -53,14 +53,18 @@ public:
     [[nodiscard]] QString titleOf(const gossip::report::Document& document) const;
     /// Returns the document's conditions, followed by its date.
     [[nodiscard]] QString datedConditionsOf(const gossip::report::Document& document) const;
+    /// Returns true if a text returned so far has Japanese characters, which in any language may come from the user.
+    [[nodiscard]] bool hasReturnedJapanese() const { return m_hasReturnedJapanese; }
 
 private:
+    [[nodiscard]] QString noteScript(QString text) const;
     [[nodiscard]] QString sentenceSeparator() const;
     [[nodiscard]] QString translated(const std::string& text) const;
 
     QString m_code;
     gossip::SettingLabelMap m_names;
     QTranslator m_translator;
+    mutable bool m_hasReturnedJapanese = false;
 };
 
 }  // namespace gossip::ui

@@ -92,6 +92,15 @@ void TestCliReports::aMissingJapaneseFontIsAnError()
     QVERIFY(!QFile::exists(pdf));
     QCOMPARE(cli({"export", m_run, pdf, "--language", "en"}, latinOnly).code, 0);
     QCOMPARE(cli({"export", m_run, pdf, "--language", "ja"}, server("C")).code, 0);
+
+    const QString titled = m_folder.filePath("titled");
+    const QString title = QStringLiteral(R"(title={"en": "外観検査"})");
+    QCOMPARE(
+        cli({"run", "averaging", "--clock", "simulated", "--set", "stop.steps=200", "--set", title, "--out", titled})
+            .code,
+        0);
+    const Ended english = cli({"export", titled, pdf, "--language", "en"}, latinOnly);
+    QVERIFY2(english.code > 0 && english.err.contains("fonts-noto-cjk"), qPrintable(english.err));
 }
 
 void TestCliReports::aSweepsFolderGivesAReport()
