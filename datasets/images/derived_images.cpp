@@ -57,7 +57,7 @@ ImageLook lookOf(const std::vector<std::uint8_t>& file)
             bright += row[i] > kWhite - kTolerance ? 1.0 : 0.0;
         }
     }
-    const bool hasEightBits = (*opened)->facts().type == PixelType::uint8;  // Other types have no fixed white.
+    const bool hasEightBits = (*opened)->properties().type == PixelType::uint8;  // Other types have no fixed white.
     if (hasEightBits && dark > 0.0 && bright > 0.0 && dark + bright >= 0.97 * all && pure >= 0.4 * all) {
         return ImageLook::blackAndWhite;
     }

@@ -43,7 +43,7 @@ struct CacheHeader {
     std::int32_t has16BitImages = 0;  ///< It takes four bytes, so that the header has no indeterminate padding.
 };
 
-/// ImageMetadata without the rejection reason and the PixelFacts, which are rare and stored in the JSON part.
+/// ImageMetadata without the rejection reason and the PixelProperties, which are rare and stored in the JSON part.
 struct CachedImageRecord {
     std::uint64_t contentHash = 0;
     std::int32_t height = 0;
@@ -103,17 +103,17 @@ std::string serializeCacheJson(const DecodedImages& images)
             refusals.push_back({i, refusal.text, arguments});
         }
     }
-    nlohmann::json pixelFacts = nlohmann::json::array();
+    nlohmann::json pixelProperties = nlohmann::json::array();
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
-        if (const PixelFacts& facts = images.metadata[i].pixels; facts != PixelFacts()) {
-            pixelFacts.push_back({i, facts.type, facts.hasUnusedContent, facts.hasMissingPixels, facts.isClipped,
-                                  facts.isFlattened, facts.isDominated});
+        if (const PixelProperties& properties = images.metadata[i].pixels; properties != PixelProperties()) {
+            pixelProperties.push_back({i, properties.type, properties.hasUnusedContent, properties.hasMissingPixels,
+                                       properties.isClipped, properties.isFlattened, properties.isDominated});
         }
     }
     const std::array levels{images.levels.black, images.levels.white, images.fullLevels.black, images.fullLevels.white};
     return nlohmann::json{{"preprocessing", images.preprocessing},
                           {"refusals", refusals},
-                          {"pixel_facts", pixelFacts},
+                          {"pixel_properties", pixelProperties},
                           {"levels", levels}}
         .dump();
 }
@@ -124,16 +124,17 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
     const nlohmann::json json = nlohmann::json::parse(text);
     json.at("preprocessing").get_to(images.preprocessing);
     for (const nlohmann::json& refusal : json.at("refusals")) {
-        ImageMetadata& facts = images.metadata.at(jsonUnsigned(refusal.at(0)));
-        facts.rejection = {refusal.at(1).get<std::string>(), {}};
+        ImageMetadata& metadata = images.metadata.at(jsonUnsigned(refusal.at(0)));
+        metadata.rejection = {refusal.at(1).get<std::string>(), {}};
         for (const nlohmann::json& argument : refusal.at(2)) {
-            facts.rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable = argument.at(1);
+            metadata.rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable =
+                argument.at(1);
         }
     }
-    for (const nlohmann::json& facts : json.at("pixel_facts")) {
-        const auto type = PixelType(jsonUnsigned(facts.at(1)) % kPixelTypeNames.size());
-        images.metadata.at(jsonUnsigned(facts.at(0))).pixels = {type,        facts.at(2), facts.at(3),
-                                                                facts.at(4), facts.at(5), facts.at(6)};
+    for (const nlohmann::json& entry : json.at("pixel_properties")) {
+        const auto type = PixelType(jsonUnsigned(entry.at(1)) % kPixelTypeNames.size());
+        images.metadata.at(jsonUnsigned(entry.at(0))).pixels = {type,        entry.at(2), entry.at(3),
+                                                                entry.at(4), entry.at(5), entry.at(6)};
     }
     const auto levels = json.at("levels").get<std::array<double, 4>>();
     images.levels = {levels[0], levels[1]};
@@ -202,8 +203,9 @@ void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& 
     head.width = images.shape.width;
     head.has16BitImages = images.has16BitImages ? 1 : 0;
     std::vector<CachedImageRecord> records(images.metadata.size());
-    std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& facts) {
-        return CachedImageRecord{facts.contentHash, facts.height, facts.width, facts.brightness, facts.sharpness};
+    std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& metadata) {
+        return CachedImageRecord{metadata.contentHash, metadata.height, metadata.width, metadata.brightness,
+                                 metadata.sharpness};
     });
     ChecksummedFile pieces(file);
     pieces.write(std::span<const CacheHeader>(&head, 1));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/images/pixel_facts.h"
+#include "datasets/images/pixel_properties.h"
 
 #include <gossip/core/result.h>
 
@@ -42,7 +42,7 @@ public:
     /// Returns the size of the decoded pixels, which is smaller than size() for large photographs that are downscaled
     /// while decoding. This and the following functions are valid only after decode().
     [[nodiscard]] virtual ImageSize decodedSize() const = 0;
-    [[nodiscard]] virtual PixelFacts facts() const = 0;
+    [[nodiscard]] virtual PixelProperties properties() const = 0;
     /// Writes one row of the upright image in planar order: red, green, then blue. Transparent pixels are composited
     /// over white.
     /// \param planes  Receives 3 × width finite values: 0 to 255 for PixelType::uint8, else those of the file.

@@ -55,7 +55,7 @@ void PngDecoder::readBytes(png_structp png, png_bytep to, std::size_t count)
 
 Result<void> PngDecoder::open()
 {
-    const ContainerFacts container = containerFacts(ImageFileFormat::png, m_unread);
+    const ContainerProperties container = containerProperties(ImageFileFormat::png, m_unread);
     m_png = png_create_read_struct(
         PNG_LIBPNG_VER_STRING, nullptr, [](png_structp png, png_const_charp) { png_longjmp(png, 1); },
         [](png_structp, png_const_charp) {});

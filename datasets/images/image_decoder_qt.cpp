@@ -116,7 +116,7 @@ public:
     QtImageDecoder(ImageFileFormat kind, Bytes file)
         : m_kind(kind),
           m_file(QByteArray::fromRawData(reinterpret_cast<const char*>(file.data()), qsizetype(file.size()))),
-          m_container(containerFacts(kind, file))
+          m_container(containerProperties(kind, file))
     {
         if (kind == ImageFileFormat::jpeg) {
             m_layout = jpegLayout(file);
@@ -133,7 +133,7 @@ public:
     [[nodiscard]] std::uint64_t requiredMemory() const override { return m_memory; }
     Result<void> decode() override;
     [[nodiscard]] ImageSize decodedSize() const override { return {m_image.height(), m_image.width()}; }
-    [[nodiscard]] PixelFacts facts() const override { return {.hasUnusedContent = m_container.isAnimated}; }
+    [[nodiscard]] PixelProperties properties() const override { return {.hasUnusedContent = m_container.isAnimated}; }
     void readRow(int row, std::span<double> planes) const override;
 
 private:
@@ -142,7 +142,7 @@ private:
 
     ImageFileFormat m_kind;
     QByteArray m_file;
-    ContainerFacts m_container;
+    ContainerProperties m_container;
     JpegLayout m_layout;
     QSize m_scaled;  ///< Size to decode at; empty for the original size.
     ImageSize m_size;

@@ -213,25 +213,25 @@ std::string unsupportedVariant(ImageFileFormat kind, Bytes file)
     return {};
 }
 
-ContainerFacts containerFacts(ImageFileFormat kind, Bytes file)
+ContainerProperties containerProperties(ImageFileFormat kind, Bytes file)
 {
-    ContainerFacts facts;
+    ContainerProperties properties;
     const bool isPng = kind == ImageFileFormat::png;
     if (!isPng && kind != ImageFileFormat::webp) {
-        return facts;
+        return properties;
     }
     int frames = 0;
     for (std::size_t at = isPng ? 8 : 12; at + 8 <= file.size();) {
         const std::size_t name = isPng ? at + 4 : at;
         const std::size_t size = std::min(readUnsigned(file, isPng ? at : at + 4, 4, isPng), file.size() - at - 8);
         if (hasBytesAt(file, name, isPng ? "eXIf" : "EXIF")) {
-            facts.orientation = exifOrientation(file.subspan(at + 8, size));
+            properties.orientation = exifOrientation(file.subspan(at + 8, size));
         }
         frames += hasBytesAt(file, name, isPng ? "fcTL" : "ANMF") ? 1 : 0;
         at += 8 + size + (isPng ? 4 : size % 2);  // PNG has a checksum, and WebP pads to an even size.
     }
-    facts.isAnimated = frames > 1;
-    return facts;
+    properties.isAnimated = frames > 1;
+    return properties;
 }
 
 // ITU-T T.81, annex B.

@@ -26,12 +26,12 @@ inline bool swapsAxes(int orientation)
 }
 
 /// Properties that the chunks of a PNG or WebP file state, and that the decoding libraries do not apply.
-struct ContainerFacts {
+struct ContainerProperties {
     int orientation = 1;  ///< As in EXIF, from 1 to 8.
     bool isAnimated = false;
 };
 /// Returns the defaults for all other formats.
-ContainerFacts containerFacts(ImageFileFormat kind, std::span<const std::uint8_t> file);
+ContainerProperties containerProperties(ImageFileFormat kind, std::span<const std::uint8_t> file);
 
 /// Properties of a JPEG file, read from its marker segments.
 struct JpegLayout {

@@ -184,7 +184,7 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     SharpnessAccumulator sharpness(decoded.width);
     FastHash content;
     content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
-    const PixelType type = image.facts().type;
+    const PixelType type = image.properties().type;
     content.add(type == PixelType::uint8 ? 0 : 1);
     std::vector<std::uint16_t> hashed;
     ExtremesAccumulator extremes;
@@ -216,7 +216,7 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     result.metadata.contentHash = content.value();
     result.metadata.brightness = float(sharpness.brightness());
     result.metadata.sharpness = float(sharpness.variance());
-    result.metadata.pixels = image.facts();
+    result.metadata.pixels = image.properties();
     result.extremes = extremes.extremes();
     const Planes values = scaled.values();
     result.scaled = toScaledImage(isAllGray ? values.first(values.size() / 3) : values, type, frame, size);

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
-#include "datasets/images/pixel_facts.h"
 #include "datasets/images/pixel_levels.h"
+#include "datasets/images/pixel_properties.h"
 #include "datasets/io/image_files.h"
 
 #include <gossip/data/dataset.h>
@@ -20,7 +20,7 @@ struct ImageMetadata {
     std::uint64_t contentHash = 0;
     float brightness = 0.0F;  ///< Mean brightness, 0–1.
     float sharpness = 0.0F;   ///< Variance of the Laplacian of the brightness (0–1).
-    PixelFacts pixels = {};
+    PixelProperties pixels = {};
 };
 
 /// All images of a source, decoded to one size.

@@ -162,13 +162,13 @@ LocalizedText describeIncompleteImage(ImageSize size, std::span<const std::uint8
 /// Returns why a prediction for the image may be unreliable, or an empty text.
 LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePreprocessing& settings)
 {
-    const PixelFacts& facts = image.metadata.pixels;
+    const PixelProperties& properties = image.metadata.pixels;
     if (hasUnfamiliarType(image, settings)) {
         return {GOSSIP_TEXT("The image is saved with another bit depth (%1) than the training images; set the camera "
                             "or its software to the pixel format that was used for training"),
-                {translatable(describePixelType(facts.type))}};
+                {translatable(describePixelType(properties.type))}};
     }
-    if (facts.type != PixelType::uint8) {
+    if (properties.type != PixelType::uint8) {
         // Hot pixels and a remote constant for saturation or "no data" are clipped, as they were in training.
         const PixelLevels& levels = settings.levels;
         const auto end = [&levels](const PixelPeaks& peaks) {
@@ -188,10 +188,10 @@ LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePr
                      formatPixelValue(levels.black), formatPixelValue(levels.white)}};
         }
     }
-    if (facts.hasUnusedContent) {
+    if (properties.hasUnusedContent) {
         return {GOSSIP_TEXT("The file has further pages, frames or channels; only its first image was judged"), {}};
     }
-    if (facts.hasMissingPixels && !settings.hasMissingPixels) {
+    if (properties.hasMissingPixels && !settings.hasMissingPixels) {
         return {GOSSIP_TEXT("Some pixels have no value (NaN or infinite)"), {}};
     }
     return {};

@@ -83,7 +83,7 @@ Result<void> RasterDecoder::replaceMissingValues(std::vector<Value>& values)
             lowest = std::min(lowest, double(value));
             highest = std::max(highest, double(value));
         } else {
-            m_facts.hasMissingPixels = true;
+            m_properties.hasMissingPixels = true;
         }
     });
     if (lowest > highest) {
@@ -101,11 +101,11 @@ Result<void> RasterDecoder::decode()
     const std::size_t count = std::size_t(size().height) * std::size_t(size().width) * m_layout.channels;
     std::visit([count](auto& values) { values.assign(count, 0); }, m_values);
     GOSSIP_TRY(readValues(m_values));
-    m_facts.type = pixelTypeOf(m_layout);
-    m_white = m_facts.type == PixelType::uint8 ? 255.0 : std::ldexp(1.0, m_layout.bits) - 1.0;
+    m_properties.type = pixelTypeOf(m_layout);
+    m_white = m_properties.type == PixelType::uint8 ? 255.0 : std::ldexp(1.0, m_layout.bits) - 1.0;
     return std::visit(
         [this]<class Value>(std::vector<Value>& values) -> Result<void> {
-            m_facts.hasUnusedContent = m_layout.hasMorePages || hasUnusedChannel(values, m_layout);
+            m_properties.hasUnusedContent = m_layout.hasMorePages || hasUnusedChannel(values, m_layout);
             if constexpr (std::is_floating_point_v<Value>) {
                 return replaceMissingValues(values);
             } else {

@@ -36,7 +36,7 @@ public:
     [[nodiscard]] std::uint64_t requiredMemory() const final { return m_memory; }
     Result<void> decode() final;
     [[nodiscard]] ImageSize decodedSize() const final { return size(); }
-    [[nodiscard]] PixelFacts facts() const final { return m_facts; }
+    [[nodiscard]] PixelProperties properties() const final { return m_properties; }
     void readRow(int row, std::span<double> planes) const final;
 
 protected:
@@ -60,7 +60,7 @@ private:
     RasterLayout m_layout;
     std::uint64_t m_memory = 0;
     Values m_values;
-    PixelFacts m_facts;
+    PixelProperties m_properties;
     double m_white = 0.0;  ///< The background of transparent pixels.
 };
 

@@ -66,8 +66,8 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
         list += (list.empty() ? "" : ", ") + formatCount(count) + " × " + pixelTypeName(type);
     }
     const PixelType usual = std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; })->first;
-    AffectedImages others =
-        findAffectedImages(report, images, [usual](const PixelFacts& facts) { return facts.type != usual; });
+    AffectedImages others = findAffectedImages(
+        report, images, [usual](const PixelProperties& properties) { return properties.type != usual; });
     // A range that the user has chosen may make the types match, whereas a measured one hardly ever does.
     const bool isChosen = options.range == ImportRange::full || !options.pixelRange.empty();
     report.warnings.push_back(
@@ -84,8 +84,9 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
 void addPixelWarnings(ImportReport& report, const DecodedImages& images, const ImportSpec& options)
 {
     using Kind = DataWarning::Kind;
-    const auto having = [&](bool PixelFacts::*property) {
-        return findAffectedImages(report, images, [property](const PixelFacts& facts) { return facts.*property; });
+    const auto having = [&](bool PixelProperties::*property) {
+        return findAffectedImages(report, images,
+                                  [property](const PixelProperties& properties) { return properties.*property; });
     };
     const auto warn = [&](Kind kind, bool serious, LocalizedText text, const AffectedImages& affected) {
         if (!affected.samples.empty()) {
@@ -93,14 +94,14 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
         }
     };
     addMixedTypeWarning(report, images, options);
-    const AffectedImages unused = having(&PixelFacts::hasUnusedContent);
+    const AffectedImages unused = having(&PixelProperties::hasUnusedContent);
     warn(
         Kind::ignoredData, unused.highestShare >= kNotableShare,
         {GOSSIP_TEXT("Files with further pages, frames or channels that are not used: %1. Only the first image of each "
                      "file is read. If a defect shows in the others, save those as files of their own"),
          {unused.count()}},
         unused);
-    const AffectedImages missing = having(&PixelFacts::hasMissingPixels);
+    const AffectedImages missing = having(&PixelProperties::hasMissingPixels);
     warn(Kind::assumed, false,
          {GOSSIP_TEXT("Images with pixels that have no value (NaN or infinite): %1. These pixels get the lowest value "
                       "of their image, or the highest for positive infinity"),
@@ -116,7 +117,7 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
          false,
          {GOSSIP_TEXT("In images of more than 8 bits, the value %1 becomes black and %2 becomes white"),
           {black, white}}});
-    const AffectedImages clipped = having(&PixelFacts::isClipped);
+    const AffectedImages clipped = having(&PixelProperties::isClipped);
     warn(Kind::ignoredData, clipped.marksAClass(),
          {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
                       "clipped to black or white. If the differences among them matter, set dataset.import.pixel_range "
@@ -126,8 +127,8 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
          clipped);
     // In dark-field images, good parts look blank and defects are a few extreme pixels. If every class has such pixels,
     // they are rather a reflection or a flaw of the sensor.
-    const AffectedImages dominated = having(&PixelFacts::isDominated);
-    const AffectedImages flattened = dominated.lowestShare >= 0.5 ? dominated : having(&PixelFacts::isFlattened);
+    const AffectedImages dominated = having(&PixelProperties::isDominated);
+    const AffectedImages flattened = dominated.lowestShare >= 0.5 ? dominated : having(&PixelProperties::isFlattened);
     warn(Kind::ignoredData, flattened.highestDefectShare >= 0.5,
          {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
                       "that all images use the same unit and offset, or set dataset.import.pixel_range"),

@@ -188,18 +188,18 @@ Result<void> CsvBuilder::nameColumns()
     const std::vector<std::string> names = headerNames(m_grid, m_found);
     const std::size_t filled = commonWidth(m_grid, m_found.rows, &CellGrid::filledCount);
     const std::size_t named = std::max(names.size(), m_grid.writtenCount(*m_found.header));
-    const std::vector<TextArgument> facts{m_source, std::to_string(m_grid.number(*m_found.header)),
-                                          std::to_string(named), std::to_string(filled)};
+    const std::vector<TextArgument> arguments{m_source, std::to_string(m_grid.number(*m_found.header)),
+                                              std::to_string(named), std::to_string(filled)};
     // Workbooks do not store the empty cells at the end of a row.
     if (named < filled && m_table.sheet.empty()) {
         return error(GOSSIP_TEXT("%1, row %2 names %3 columns, but most rows below it have %4; name every column"),
-                     facts);
+                     arguments);
     }
     const auto isShorter = [&](std::uint32_t row) { return m_grid.filledCount(row) < named; };
     if (m_table.separator == ' ' && filled > 0 && std::ranges::all_of(m_found.rows, isShorter)) {
         return error(GOSSIP_TEXT("%1, row %2 has %3 words, but the rows below it have %4; put quotes around column "
                                  "names that contain spaces, or save the table as CSV"),
-                     facts);
+                     arguments);
     }
     m_margin = std::min(m_grid.firstFilled(*m_found.header),
                         m_grid.firstFilled(m_found.groupHeader.value_or(*m_found.header)));

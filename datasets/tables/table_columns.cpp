@@ -99,13 +99,13 @@ CellCensus takeCellCensus(const CsvTable& table, std::size_t column, std::span<c
     return census;
 }
 
-bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::string_view name)
+bool holdsMeasurements(const CellCensus& census, const ColumnStats& stats, std::string_view name)
 {
     constexpr std::size_t kMaxGrades = 10;
     constexpr std::size_t kMinSerialRows = 100;  // Fewer measurements may all differ by chance.
     const std::size_t texts = census.distinctTexts.size();
     // An instrument that fails more often than not still writes only a few different words.
-    const bool hasManyValues = facts.distinct > kMaxGrades + 2 * texts;
+    const bool hasManyValues = stats.distinct > kMaxGrades + 2 * texts;
     if (census.numbers <= census.texts && !hasManyValues) {
         return false;
     }
@@ -121,9 +121,9 @@ bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::
     for (const auto& [other, cells] : census.units) {
         withOtherLetters += other.empty() || related.contains(other) ? 0 : cells;
     }
-    const bool hasGrades = facts.distinct <= kMaxGrades;
-    const bool hasFewValues = facts.distinct <= kMaxCategories;
-    const bool isSerial = (facts.distinct == facts.filled && facts.filled >= kMinSerialRows) ||
+    const bool hasGrades = stats.distinct <= kMaxGrades;
+    const bool hasFewValues = stats.distinct <= kMaxCategories;
+    const bool isSerial = (stats.distinct == stats.filled && stats.filled >= kMinSerialRows) ||
                           keywordScore(name, ColumnKeyword::identifier) > 0;
     const bool areWordsCodes = isFrequent(census.texts) && hasGrades;
     const bool areLettersCodes =
@@ -133,7 +133,7 @@ bool holdsMeasurements(const CellCensus& census, const ColumnStats& facts, std::
     return !areWordsCodes && !areLettersCodes && !arePaddedCodes;
 }
 
-void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t column)
+void addNumericStats(ColumnStats& stats, const CsvTable& table, std::size_t column)
 {
     const char decimal = table.decimalOf(column).separator;
     std::vector<Measurement> parsed;
@@ -142,22 +142,22 @@ void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t colu
         parsed.push_back(parseMeasurement(table.cell(row, column), decimal));
     }
     const CellCensus census = takeCellCensus(table, column, parsed);
-    facts.isBlank = census.numbers == 0 && census.texts == census.formulaErrors;
-    facts.isNumber = census.numbers > 0 && holdsMeasurements(census, facts, table.columns[column]);
-    facts.numbers.format.decimal = decimal;
-    if (!facts.isNumber) {
+    stats.isBlank = census.numbers == 0 && census.texts == census.formulaErrors;
+    stats.isNumber = census.numbers > 0 && holdsMeasurements(census, stats, table.columns[column]);
+    stats.numbers.format.decimal = decimal;
+    if (!stats.isNumber) {
         return;
     }
-    facts.numbers = detectNumberFormat(parsed, decimal);
+    stats.numbers = detectNumberFormat(parsed, decimal);
     std::vector<double> numbers;
     for (Measurement& each : parsed) {
-        if (const Measurement cell = facts.numbers.format.convert(std::move(each)); cell.hasValue()) {
+        if (const Measurement cell = stats.numbers.format.convert(std::move(each)); cell.hasValue()) {
             numbers.push_back(cell.value);
         }
     }
-    facts.missing = table.rowCount() - numbers.size();
-    facts.isInteger = !census.hasFractions && facts.numbers.unit.empty();
-    facts.isCounter = isRowCounter(numbers);
+    stats.missing = table.rowCount() - numbers.size();
+    stats.isInteger = !census.hasFractions && stats.numbers.unit.empty();
+    stats.isCounter = isRowCounter(numbers);
 }
 
 /// Returns true if \p numbers differ so little, relative to their size, that a float could hardly tell them apart.
@@ -233,11 +233,11 @@ bool ColumnStats::isIdentifier() const
 
 ColumnStats computeColumnStats(const CsvTable& table, std::size_t column)
 {
-    ColumnStats facts;
+    ColumnStats stats;
     ValueCounts counts;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
         const std::string_view cell = table.cell(row, column);
-        facts.filled += cell.empty() ? 0 : 1;
+        stats.filled += cell.empty() ? 0 : 1;
         const auto known = cell.empty() ? counts.end() : counts.find(cell);
         if (known != counts.end()) {
             ++known->second;
@@ -245,13 +245,13 @@ ColumnStats computeColumnStats(const CsvTable& table, std::size_t column)
             counts.emplace(cell, 1);
         }
     }
-    facts.distinct = counts.size();
-    facts.missing = table.rowCount() - facts.filled;
-    addNumericStats(facts, table, column);
+    stats.distinct = counts.size();
+    stats.missing = table.rowCount() - stats.filled;
+    addNumericStats(stats, table, column);
     for (const auto& [text, count] : mostFrequent(counts)) {
-        facts.inCategories += count;
+        stats.inCategories += count;
     }
-    return facts;
+    return stats;
 }
 
 std::vector<std::size_t> allRows(const CsvTable& table)

@@ -130,13 +130,13 @@ TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string&
 Result<void> TableSampleBuilder::checkLabelsAreClasses() const
 {
     constexpr std::size_t kMaxNumericClasses = 20;  // More distinct numbers suggest a continuous quantity.
-    const ColumnStats& facts = m_roles.stats[m_roles.label.first];
-    const bool isAmount = facts.isNumber && facts.distinct > kMaxNumericClasses && facts.distinct * 2 > facts.filled;
-    if (facts.distinct > kMaxTableClasses || facts.isIdentifier() || isAmount) {
+    const ColumnStats& stats = m_roles.stats[m_roles.label.first];
+    const bool isAmount = stats.isNumber && stats.distinct > kMaxNumericClasses && stats.distinct * 2 > stats.filled;
+    if (stats.distinct > kMaxTableClasses || stats.isIdentifier() || isAmount) {
         return error(GOSSIP_TEXT("%1: the column \"%2\" has %3 distinct values in %4 rows. Gossip Lab predicts "
                                  "classes, not quantities; add a column that assigns each row to one of a few classes"),
-                     {m_source, m_table.columns[m_roles.label.first], std::to_string(facts.distinct),
-                      std::to_string(facts.filled)});
+                     {m_source, m_table.columns[m_roles.label.first], std::to_string(stats.distinct),
+                      std::to_string(stats.filled)});
     }
     return {};
 }
@@ -236,8 +236,8 @@ void TableSampleBuilder::describeColumns()
 {
     constexpr std::size_t kFirstRows = 10;
     for (std::size_t column = 0; column < m_table.columns.size(); ++column) {
-        const ColumnStats& facts = m_roles.stats[column];
-        ColumnReport report{m_table.columns[column], m_roles.roles[column], facts.missing, facts.distinct, {}};
+        const ColumnStats& stats = m_roles.stats[column];
+        ColumnReport report{m_table.columns[column], m_roles.roles[column], stats.missing, stats.distinct, {}};
         for (std::size_t row = 0; row < std::min(kFirstRows, m_table.rowCount()); ++row) {
             report.examples.emplace_back(m_table.cell(row, column));
         }
@@ -286,8 +286,8 @@ void TableSampleBuilder::warnAboutFeatures()
         m_result.warnings.push_back(flags->warning);
     }
     for (std::size_t column = 0; column < m_table.columns.size(); ++column) {
-        const ColumnStats& facts = m_roles.stats[column];
-        if (facts.isNumber || facts.distinct > kMaxCategories || m_roles.roles[column] == ColumnReport::Role::label) {
+        const ColumnStats& stats = m_roles.stats[column];
+        if (stats.isNumber || stats.distinct > kMaxCategories || m_roles.roles[column] == ColumnReport::Role::label) {
             continue;
         }
         if (std::optional<DataWarning> warning = findMixedUnits(samples, column, m_columns)) {

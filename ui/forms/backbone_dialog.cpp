@@ -70,8 +70,8 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
         m_progress->setVisible(isBusy);
     });
 
-    auto* facts = new QGridLayout;
-    facts->setColumnStretch(1, 1);
+    auto* details = new QGridLayout;
+    details->setColumnStretch(1, 1);
     for (const auto& [name, value] :
          {std::pair(tr("Size"), byteCountText(m_backbone.bytes)),
           std::pair(tr("Source URL"), QString::fromStdString(gossip::downloadUrl(m_backbone))),
@@ -79,9 +79,9 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
         QLabel* heading = makeRoleLabel(QStringLiteral("muted"), this);
         heading->setWordWrap(false);
         heading->setText(name);
-        const int row = facts->count() / 2;
-        facts->addWidget(heading, row, 0, Qt::AlignTop);
-        facts->addWidget(makeSelectableLabel(value, this), row, 1);
+        const int row = details->count() / 2;
+        details->addWidget(heading, row, 0, Qt::AlignTop);
+        details->addWidget(makeSelectableLabel(value, this), row, 1);
     }
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_useFile);
@@ -96,7 +96,7 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
                                              "fewer of your images and finishes sooner.")
                                               .arg(QString::fromStdString(m_backbone.label)),
                                           this));
-    column->addLayout(facts);
+    column->addLayout(details);
     column->addWidget(makeSelectableLabel(tr("None of your data is sent. Without internet access, download the file on "
                                              "another PC and click “Use a file…”."),
                                           this));

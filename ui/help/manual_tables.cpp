@@ -67,18 +67,18 @@ QString choicesHtml(const gossip::FieldInfo& info)
 }
 
 /// Returns a line with the field's key in the scenario file, its allowed range and its default value.
-QString factsHtml(const FormField& field, const gossip::Scenario& scenario)
+QString detailsHtml(const FormField& field, const gossip::Scenario& scenario)
 {
     const gossip::FieldInfo& info = field.info;
-    QStringList facts{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(field.keyInFile()))};
+    QStringList details{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(field.keyInFile()))};
     if (info.type == Type::number || info.type == Type::integer) {
-        facts << FieldEditor::rangeText(field).toHtmlEscaped();
+        details << FieldEditor::rangeText(field).toHtmlEscaped();
     }
     if (const std::string value = formValue(scenario, info.path); !value.empty() && value != "\"\"") {
-        facts
+        details
             << ManualTablesTr::tr("default: %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
     }
-    return QStringLiteral("<p class=\"facts\">%1</p>").arg(facts.join(QStringLiteral(" · ")));
+    return QStringLiteral("<p class=\"details\">%1</p>").arg(details.join(QStringLiteral(" · ")));
 }
 
 /// \param heading The heading's tag name, such as "h3".
@@ -86,7 +86,7 @@ QString entryHtml(const FormField& field, const gossip::Scenario& scenario, cons
 {
     return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5%6\n")
         .arg(heading, id, engineText(field.info.label).toHtmlEscaped(), engineText(field.info.help).toHtmlEscaped(),
-             choicesHtml(field.info), factsHtml(field, scenario));
+             choicesHtml(field.info), detailsHtml(field, scenario));
 }
 
 QString settingsHtml(const QStringList& prefixes)
@@ -113,7 +113,7 @@ QString protocolHtml(const QString& id)
     }
     QString source = QString::fromStdString(info->source).toHtmlEscaped();
     source.replace(paper, QStringLiteral("<a href=\"https://arxiv.org/abs/\\1\">arXiv \\1</a>"));
-    return QStringLiteral("<h3 id=\"%1\">%2</h3>\n<p>%3</p>\n<p class=\"facts\"><code>%1</code>%4</p>\n")
+    return QStringLiteral("<h3 id=\"%1\">%2</h3>\n<p>%3</p>\n<p class=\"details\"><code>%1</code>%4</p>\n")
         .arg(id, engineText(info->label).toHtmlEscaped(), engineText(info->help).toHtmlEscaped(),
              source.isEmpty() ? source : QStringLiteral(" · ") + ManualTablesTr::tr("Source: %1").arg(source));
 }

@@ -60,7 +60,7 @@ QString manualStyleSheet(const Theme& theme)
                           "a { color: %1; text-decoration: none; }"
                           "th { text-align: left; color: %2; padding: 3px 18px 3px 0; }"
                           "td { padding: 3px 18px 3px 0; }"
-                          ".facts { color: %2; }"
+                          ".details { color: %2; }"
                           ".rule { margin-left: 24px; }")
         .arg(theme.primary.name(), theme.muted.name());
 }

@@ -100,11 +100,11 @@ void ImportImages::showClasses(const ImportSession::ImportPtr& found, const QStr
     refresh();
 }
 
-void ImportImages::showWarning(const ImportSession::ImportPtr& found, std::size_t concern)
+void ImportImages::showWarning(const ImportSession::ImportPtr& found, std::size_t index)
 {
     m_result = found;
-    m_warningKind = found->report.warnings[concern].kind;
-    m_warningIndex = concern;
+    m_warningKind = found->report.warnings[index].kind;
+    m_warningIndex = index;
     m_subject = Subject::warning;
     refresh();
 }
@@ -149,10 +149,10 @@ void ImportImages::refresh()
     if (m_subject == Subject::nearDuplicates) {
         m_gallery->setSamples(m_result, nearestPairs(m_result->report, m_toleranceSlider->value()), true);
     } else if (m_subject == Subject::warning) {
-        const DataWarning& concern = m_result->report.warnings[m_warningIndex];
-        const bool pairs = concern.kind == DataWarning::Kind::copies || concern.kind == DataWarning::Kind::conflict ||
-                           concern.kind == DataWarning::Kind::leak || concern.kind == DataWarning::Kind::nearCopies;
-        m_gallery->setSamples(m_result, concern.samples, pairs);
+        const DataWarning& warning = m_result->report.warnings[m_warningIndex];
+        const bool pairs = warning.kind == DataWarning::Kind::copies || warning.kind == DataWarning::Kind::conflict ||
+                           warning.kind == DataWarning::Kind::leak || warning.kind == DataWarning::Kind::nearCopies;
+        m_gallery->setSamples(m_result, warning.samples, pairs);
     } else {
         std::vector<std::size_t> samples;
         for (std::size_t i = 0; i < m_result->report.samples.size(); ++i) {

@@ -20,7 +20,7 @@ public:
 
     void showClasses(const ImportSession::ImportPtr& found, const QString& title,
                      const std::vector<std::string>& classes);
-    void showWarning(const ImportSession::ImportPtr& found, std::size_t concern);
+    void showWarning(const ImportSession::ImportPtr& found, std::size_t index);
     void showNearDuplicates(const ImportSession::ImportPtr& found);
     /// Switches to a new import result and shows the same subject, as far as it still exists.
     void updateImport(const ImportSession::ImportPtr& found);

@@ -178,12 +178,12 @@ private:
         const double width = m_width / double(count);
         std::vector<TextLayout> texts;
         double noteHeight = 0.0;
-        for (const rep::KeyMetric& fact : m_document.keyMetrics) {
-            texts.emplace_back(m_language.text(fact.name), width - 14.0,
+        for (const rep::KeyMetric& metric : m_document.keyMetrics) {
+            texts.emplace_back(m_language.text(metric.name), width - 14.0,
                                TextLayout::Style{.size = 8.5, .color = QStringLiteral("muted")});
-            texts.emplace_back(m_language.text(fact.value), width - 14.0,
+            texts.emplace_back(m_language.text(metric.value), width - 14.0,
                                TextLayout::Style{.size = 23.0, .isBold = true});
-            texts.emplace_back(m_language.text(fact.note), width - 14.0,
+            texts.emplace_back(m_language.text(metric.note), width - 14.0,
                                TextLayout::Style{.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.35});
             noteHeight = std::max(noteHeight, texts.back().height());
         }

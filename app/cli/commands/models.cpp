@@ -31,8 +31,8 @@ struct ModelsArguments {
     bool json = false;
 };
 
-/// Formats a fact that is not wrapped, so that it can be copied.
-std::string backboneFactLine(const std::string& label, const std::string& text)
+/// Formats a detail that is not wrapped, so that it can be copied.
+std::string backboneDetailLine(const std::string& label, const std::string& text)
 {
     return padded("  " + label, 12) + text + "\n";
 }
@@ -40,8 +40,9 @@ std::string backboneFactLine(const std::string& label, const std::string& text)
 /// Formats what the user must see before downloading.
 std::string backboneText(const PretrainedBackbone& backbone)
 {
-    return backbone.id + " (" + backbone.label + ")\n" + backboneFactLine("Size", formatBytes(double(backbone.bytes))) +
-           backboneFactLine("Source", downloadUrl(backbone)) + labeledText("  License", backbone.licenseNote, 12);
+    return backbone.id + " (" + backbone.label + ")\n" +
+           backboneDetailLine("Size", formatBytes(double(backbone.bytes))) +
+           backboneDetailLine("Source", downloadUrl(backbone)) + labeledText("  License", backbone.licenseNote, 12);
 }
 
 int listBackbones(bool asJson)
@@ -62,8 +63,8 @@ int listBackbones(bool asJson)
                         {"status", status},
                         {"path", path.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(path)}});
         const std::string remedy = status == "installed" ? "" : "; run gossiplab-cli models download " + backbone.id;
-        text += backboneText(backbone) + backboneFactLine("Status", status + remedy) +
-                (path.empty() ? "" : backboneFactLine("File", path));
+        text += backboneText(backbone) + backboneDetailLine("Status", status + remedy) +
+                (path.empty() ? "" : backboneDetailLine("File", path));
     }
     return printOutput(asJson ? list.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n" : text);
 }

@@ -290,9 +290,9 @@ void NodeService::poll()
     }
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
     if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {
-        const Result<DatasetProfile> facts = m_guard.audited(*proposal, prepare(*proposal));
-        m_agent.replyToProposal(facts ? distributed::ProposalReply{*facts, m_guard.privateSteps(*proposal)}
-                                      : distributed::ProposalReply{facts.error().message});
+        const Result<DatasetProfile> profile = m_guard.audited(*proposal, prepare(*proposal));
+        m_agent.replyToProposal(profile ? distributed::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
+                                        : distributed::ProposalReply{profile.error().message});
     }
     notifyChanges();
 }
@@ -305,21 +305,21 @@ void NodeService::notifyChanges()
     }
     m_lastNotifiedS = transport::steadyS();
     const ClusterStatus status = m_agent.status();
-    std::vector<LocalizedText> facts = status.problems;
+    std::vector<LocalizedText> conditions = status.problems;
     for (const PcStatus& pc : status.pcs) {
         if (pc.name == m_name) {
-            facts.push_back(pc.metrics.problem);
+            conditions.push_back(pc.metrics.problem);
             for (const auto& [why, count] : pc.metrics.refused) {
-                facts.push_back({GOSSIP_TEXT("Connections or messages were refused: %1"), {why}});
+                conditions.push_back({GOSSIP_TEXT("Connections or messages were refused: %1"), {why}});
             }
         } else if (pc.heardAgoS) {
-            facts.push_back({GOSSIP_TEXT("%1: %2"), {pc.name, translatable(pcStateLabel(pc.metrics.state).text)}});
+            conditions.push_back({GOSSIP_TEXT("%1: %2"), {pc.name, translatable(pcStateLabel(pc.metrics.state).text)}});
         }
     }
     const std::set<std::string> before = std::exchange(m_notified, {});
-    for (const LocalizedText& fact : facts) {
-        if (m_notified.insert(fact.str()); !fact.text.empty() && !before.contains(fact.str())) {
-            m_options.notify(fact);
+    for (const LocalizedText& condition : conditions) {
+        if (m_notified.insert(condition.str()); !condition.text.empty() && !before.contains(condition.str())) {
+            m_options.notify(condition);
         }
     }
 }

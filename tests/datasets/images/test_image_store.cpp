@@ -90,12 +90,12 @@ std::vector<std::uint8_t> sampleAt(const DecodedImages& images, std::size_t numb
 
 bool areEqual(const DecodedImages& a, const DecodedImages& b)
 {
-    const auto sameFacts = [](const datasets::ImageMetadata& x, const datasets::ImageMetadata& y) {
+    const auto sameMetadata = [](const datasets::ImageMetadata& x, const datasets::ImageMetadata& y) {
         return x.rejection.str() == y.rejection.str() && x.height == y.height && x.width == y.width &&
                x.contentHash == y.contentHash && x.brightness == y.brightness && x.sharpness == y.sharpness;
     };
     return a.shape == b.shape && a.pixels == b.pixels && a.preprocessing == b.preprocessing &&
-           std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameFacts);
+           std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameMetadata);
 }
 
 /// Returns images of various formats and names, and one file that is not an image.
@@ -257,11 +257,11 @@ void TestImageStore::duplicatesAreDetectedByPixelHash()
     files.add("c.tif", written(gray.convertToFormat(QImage::Format_ARGB32), "tiff"));
     files.add("changed.png", written(changed, "png"));
     files.add("cut.png", written(gray.copy(0, 0, 40, 50), "png"));
-    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
-    QCOMPARE(facts[1].contentHash, facts[0].contentHash);
-    QCOMPARE(facts[2].contentHash, facts[0].contentHash);
-    QVERIFY(facts[3].contentHash != facts[0].contentHash);
-    QVERIFY(facts[4].contentHash != facts[0].contentHash);
+    const std::vector<datasets::ImageMetadata> metadata = decoded(files).metadata;
+    QCOMPARE(metadata[1].contentHash, metadata[0].contentHash);
+    QCOMPARE(metadata[2].contentHash, metadata[0].contentHash);
+    QVERIFY(metadata[3].contentHash != metadata[0].contentHash);
+    QVERIFY(metadata[4].contentHash != metadata[0].contentHash);
 }
 
 void TestImageStore::brightnessAndSharpnessMatchKnownValues()
@@ -277,11 +277,11 @@ void TestImageStore::brightnessAndSharpnessMatchKnownValues()
     MemoryFiles files;
     files.add("board", written(board, "png"));
     files.add("flat", written(flat, "png"));
-    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
-    QCOMPARE(facts[0].brightness, 0.5F);
-    QCOMPARE(facts[0].sharpness, 16.0F);  // the Laplacian is 4 and −4 by turns
-    QCOMPARE(facts[1].brightness, 0.2F);
-    QVERIFY(facts[1].sharpness < 1e-9F);
+    const std::vector<datasets::ImageMetadata> metadata = decoded(files).metadata;
+    QCOMPARE(metadata[0].brightness, 0.5F);
+    QCOMPARE(metadata[0].sharpness, 16.0F);  // the Laplacian is 4 and −4 by turns
+    QCOMPARE(metadata[1].brightness, 0.2F);
+    QVERIFY(metadata[1].sharpness < 1e-9F);
 }
 
 void TestImageStore::unreadableFilesDoNotStopDecoding()
@@ -292,7 +292,7 @@ void TestImageStore::unreadableFilesDoNotStopDecoding()
     QCOMPARE(images.metadata[1].rejection.str(), std::string("The file is gone"));
     QVERIFY(!images.metadata[5].rejection.text.empty());
     QCOMPARE(std::count_if(images.metadata.begin(), images.metadata.end(),
-                           [](const auto& facts) { return facts.rejection.text.empty(); }),
+                           [](const auto& metadata) { return metadata.rejection.text.empty(); }),
              5);
     QVERIFY(cacheFilePath().isEmpty());  // the lost file may be back next time
 }

@@ -70,8 +70,8 @@ void TestImageVariants::pixelsAreThoseOfOtherLibraries()
     const Result<void> decoded = (*image)->decode();
     QVERIFY2(decoded, decoded ? "" : decoded.error().str().c_str());
     QCOMPARE((*image)->decodedSize(), size);
-    QCOMPARE((*image)->facts().hasUnusedContent, name.contains("fourth channel"));
-    QCOMPARE((*image)->facts().hasMissingPixels, name.contains("holes"));
+    QCOMPARE((*image)->properties().hasUnusedContent, name.contains("fourth channel"));
+    QCOMPARE((*image)->properties().hasMissingPixels, name.contains("holes"));
     std::vector<double> planes(3 * std::size_t(size.width));
     auto wanted = expected.begin() + 3;
     for (int row = 0; row < size.height; ++row) {

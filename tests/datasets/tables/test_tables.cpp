@@ -80,9 +80,9 @@ QString columnsFor(const TableSamples& samples, ColumnReport::Role role)
 std::vector<std::string> warningTextsOf(const TableSamples& samples, DataWarning::Kind kind)
 {
     std::vector<std::string> texts;
-    for (const DataWarning& concern : samples.warnings) {
-        if (concern.kind == kind) {
-            texts.push_back(concern.text.str());
+    for (const DataWarning& warning : samples.warnings) {
+        if (warning.kind == kind) {
+            texts.push_back(warning.text.str());
         }
     }
     return texts;

@@ -222,18 +222,18 @@ private Q_SLOTS:
     void pooledScalingIsThatOfAllImages()
     {
         LabeledSamples all;
-        std::vector<DatasetProfile> facts;
+        std::vector<DatasetProfile> profiles;
         for (const DatasetPtr& set : {images(30, 60), images(100, 256)}) {
-            facts.push_back(profileDataset(*set, {}));
+            profiles.push_back(profileDataset(*set, {}));
             all.pixels.insert(all.pixels.end(), set->train.pixels.begin(), set->train.pixels.end());
         }
-        all.labels.resize(mergeProfiles(facts).samples);
-        const data::Standardization expected = data::computeStandardization(all, facts[0].shape);
-        QCOMPARE(mergeProfiles(facts).scaling.mean[0], expected.mean[0]);
-        QCOMPARE(mergeProfiles(facts).scaling.deviation[0], expected.deviation[0]);
-        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], {0, endless(), true}));
-        facts[1].layout = 1;
-        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], {0, endless(), true}));
+        all.labels.resize(mergeProfiles(profiles).samples);
+        const data::Standardization expected = data::computeStandardization(all, profiles[0].shape);
+        QCOMPARE(mergeProfiles(profiles).scaling.mean[0], expected.mean[0]);
+        QCOMPARE(mergeProfiles(profiles).scaling.deviation[0], expected.deviation[0]);
+        QVERIFY(checkCompatible("A", profiles[0], "B", profiles[1], {0, endless(), true}));
+        profiles[1].layout = 1;
+        QVERIFY(!checkCompatible("A", profiles[0], "B", profiles[1], {0, endless(), true}));
     }
 
     void aLogEntryWaitsForItsPredecessor()

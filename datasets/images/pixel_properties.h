@@ -22,14 +22,14 @@ inline const char* pixelTypeName(PixelType type)
 inline constexpr double kMaxPixelValue = 1e15;
 
 /// What a sample does not show of its file.
-struct PixelFacts {
+struct PixelProperties {
     PixelType type = PixelType::uint8;
     bool hasUnusedContent = false;  ///< Further pages, frames or channels.
     bool hasMissingPixels = false;  ///< NaN or infinite values, which were replaced.
     bool isClipped = false;         ///< Known only after the import: the sample has values beyond the levels.
     bool isFlattened = false;       ///< Known only after the import: the levels leave the sample almost no contrast.
     bool isDominated = false;       ///< Known only after the import: a few extreme pixels take nearly all gray levels.
-    bool operator==(const PixelFacts&) const = default;
+    bool operator==(const PixelProperties&) const = default;
 };
 
 }  // namespace gossip::datasets
