@@ -19,6 +19,7 @@ private Q_SLOTS:
     void initTestCase();
     void theAnswerNamesTheSitesAndTheCheaperUpload();
     void theFolderIsPrintedAgainAndEqualsItsJson();
+    void itsRunsAreExportedAsCsv();
     void pricesAreStoredWithTheStudy();
     void aFinishedStudyCannotBeChanged();
 
@@ -75,6 +76,14 @@ void TestCliStudy::theFolderIsPrintedAgainAndEqualsItsJson()
     QCOMPARE(cli({"study", m_study, "--resume", "--quiet"}).out, m_answer);
     QCOMPARE(cli({"study", m_study, "--json"}).out.toUtf8(), contentOf(m_study + "/study.json"));
     QCOMPARE(jsonFile(m_study + "/study.json")["seeds"].toArray(), (QJsonArray{1, 2, 3}));
+}
+
+void TestCliStudy::itsRunsAreExportedAsCsv()
+{
+    const QString table = m_folder.filePath("exported.csv");
+    QCOMPARE(cli({"export", m_study, table}).code, 0);
+    QVERIFY(contentOf(table).count('\n') > 3);
+    QCOMPARE(contentOf(table), contentOf(m_study + "/study.csv"));
 }
 
 void TestCliStudy::pricesAreStoredWithTheStudy()
