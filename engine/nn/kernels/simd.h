@@ -15,8 +15,6 @@ struct Lanes {
     using Floats [[gnu::vector_size(N * sizeof(float)), gnu::may_alias]] = float;
     using Ints [[gnu::vector_size(N * sizeof(std::int32_t))]] = std::int32_t;
     using Shorts [[gnu::vector_size(N * sizeof(std::uint16_t)), gnu::may_alias]] = std::uint16_t;
-
-    static constexpr std::size_t kCount = N;
 };
 
 /// The widest SIMD instruction set that the processor supports and ONEDNN_MAX_CPU_ISA allows. That environment variable
