@@ -103,16 +103,9 @@ std::string RunProgressPrinter::qualityText() const
         return ", consensus distance " + formatFixed(*m_latestEvaluation->metrics.consensusDistance, 4);
     }
     const Metric metric = m_scenario.evaluation.metric;
-    std::string text = std::string(", ") + metricName(metric);
-    if (m_latestEvaluation->averagedModelAttainable || m_latestEvaluation->groups.empty()) {
-        return text + " " + formatPercent(scoreOf(m_latestEvaluation->metrics, metric).value_or(0.0));
-    }
-    // During a network partition the averaged model cannot be formed, so show the score of each island.
-    text += ", partitioned:";
-    for (const GroupRow& group : m_latestEvaluation->groups) {
-        text += " " + group.group + " " + formatPercent(scoreOf(group, metric).value_or(0.0));
-    }
-    return text;
+    const MetricsRow& row = m_latestEvaluation->metrics;
+    return std::string(", ") + metricName(metric) + " " + formatPercent(scoreOf(row, metric).value_or(0.0)) +
+           " (lowest " + formatPercent(lowestLocalScore(row, metric).value_or(0.0)) + ")";
 }
 
 }  // namespace gossip::cli

@@ -89,10 +89,9 @@ std::size_t proposedSteps(const Scenario& scenario, std::size_t samples)
     return stepsForEpochs > kMinStepsPerWorker ? kMaxStepsPerWorker : kMinStepsPerWorker;
 }
 
-/// Sets the length of the training to \p steps and \p pushes per worker, and how often the workers are evaluated.
+/// Sets the length of the training to \p steps and \p pushes per worker.
 void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
 {
-    constexpr double kEvaluations = 20.0;
     constexpr double kStepMs = 10.0;  // In simulated time.
     // In perfect lockstep, which real PCs never are, regular pushes repeat one pattern for the whole run. That can give
     // one site twice the sum-weight of another, whose classes then lose.
@@ -102,7 +101,6 @@ void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
     scenario.protocol.parameters["probability"] = double(pushes) / double(steps);
     scenario.workers.stepMs = kStepMs;
     scenario.workers.stepJitter = kStepJitter;
-    scenario.evaluation.everyS = double(steps) * kStepMs / 1000.0 / kEvaluations;
 }
 
 /// Keeps the most frequent image size, unless that is more than the backbone was trained on or the features of so many

@@ -211,7 +211,6 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
     for (std::size_t i = 0; i < result.living.size() && m_nodes.work->samplesPerStep() == 0; ++i) {
         result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
     }
-    result.averagedModelCouldExist = result.islands.size() <= 1;
     MetricsRow& metrics = result.metrics;
     metrics.timeS = nowS;
     metrics.steps = stepsDone();
@@ -239,16 +238,24 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
 
 std::vector<int> ClusterView::workersOfOutputModel() const
 {
-    std::vector<int> all(m_nodes.workerReplicas().size());
-    std::iota(all.begin(), all.end(), 0);
-    std::erase_if(all, [this](int worker) {
+    const auto isElsewhere = [this](int worker) {
         const Replica& replica = m_nodes.at(worker);
         const Lock lock(replica.mutex);
         return replica.x.empty();
-    });
-    std::vector<int> living;
-    std::copy_if(all.begin(), all.end(), std::back_inserter(living), [this](int worker) { return isAlive(worker); });
-    return living.empty() ? all : living;
+    };
+    std::vector<int> largest;
+    for (std::vector<int>& island : islands()) {
+        std::erase_if(island, isElsewhere);
+        if (island.size() > largest.size()) {
+            largest = std::move(island);
+        }
+    }
+    if (largest.empty()) {
+        largest.resize(m_nodes.workerReplicas().size());
+        std::iota(largest.begin(), largest.end(), 0);
+        std::erase_if(largest, isElsewhere);
+    }
+    return largest;
 }
 
 void ClusterView::copyParameters(int id, FlatArray& out) const

@@ -21,7 +21,6 @@ struct ClusterSnapshot {
     std::vector<WorkerRow> rows;        ///< One row per worker; distance and accuracy are not filled in yet.
     MetricsRow metrics;                 ///< Counters, and the loss and staleness since the previous snapshot.
     std::vector<std::vector<int>> islands;
-    bool averagedModelCouldExist = true;  ///< False if the workers form more than one island.
     bool isComplete = true;  ///< False if the parameters of some live nodes are in another process and missing here.
 };
 
@@ -80,7 +79,8 @@ public:
 
     /// Copies parameters and metrics, and starts a new measurement interval.
     ClusterSnapshot snapshot(double nowS);
-    /// Returns the live workers whose parameters are available locally, or all such workers if none is alive.
+    /// Of the workers whose parameters are available locally, returns those of the island that has the most, or all of
+    /// them if none is alive. The first of equally large islands is chosen.
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
     /// Copies one node's parameters. For a remote node these are the last ones received, or empty.
     void copyParameters(int node, FlatArray& out) const;

@@ -12,6 +12,7 @@
 #include <gossip/core/string_utils.h>
 #include <gossip/experiment/experiment.h>
 #include <gossip/export/support_report.h>
+#include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/run_files.h>
@@ -152,6 +153,9 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     const auto file = io::readSummaryFile(folder);
     if (file && file->summary.hasWarning(RunWarning::notLearned)) {
         notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
+    }
+    if (file && file->summary.hasWarning(RunWarning::partialAveraging)) {
+        notes.push_back(describeWarning(RunWarning::partialAveraging, {}, file->summary));
     }
     const std::optional<ClusterResult> sites = readClusterResult(folder);
     if (const auto partial = sites ? describeClusterResult(*sites).warning : std::nullopt) {

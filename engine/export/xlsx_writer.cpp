@@ -120,11 +120,9 @@ void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, 
     worksheet_set_column(page, 0, 0, kWidth, nullptr);
     worksheet_write_string(page, 0, 0, metricTitle(score.metric), heading);
     worksheet_write_number(page, 0, 1, score.value, percent);
-    if (score.isOfSeparateModels) {
-        worksheet_write_string(page, 0, 2, "mean of the local models", nullptr);
-    }
+    worksheet_write_string(page, 0, 2, "mean of the local models", nullptr);
     if (isOfThisPc) {
-        worksheet_write_string(page, 0, score.isOfSeparateModels ? 5 : 2, "on this PC's test data only", heading);
+        worksheet_write_string(page, 0, 5, "on this PC's test data only", heading);
     }
     if (score.interval) {
         worksheet_write_string(page, 1, 0, "95 % confidence interval", nullptr);

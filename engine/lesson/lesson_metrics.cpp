@@ -102,8 +102,8 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
     const MetricsRow& last = summary.final.metrics;
     const bool isTraining = scenario.workload == Workload::training;
     const std::pair<const char*, MaybeNumber> all[] = {
-        {lesson::kAccuracy, scoreOf(last, scenario.evaluation.metric)},
-        {lesson::kAccuracyMean, meanLocalScore(last, scenario.evaluation.metric)},
+        {lesson::kAccuracy, averagedScore(last, scenario.evaluation.metric)},
+        {lesson::kAccuracyMean, scoreOf(last, scenario.evaluation.metric)},
         {lesson::kAccuracyWorst, lowestLocalScore(last, scenario.evaluation.metric)},
         {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
         {lesson::kTimeToTarget, summary.timeToTargetS},

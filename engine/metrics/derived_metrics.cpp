@@ -2,6 +2,7 @@
 #include <gossip/metrics/derived_metrics.h>
 
 #include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
@@ -174,10 +175,9 @@ bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scen
     return std::none_of(groups.begin(), groups.end(), [](int group) { return group == kNoGroup; });
 }
 
-EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages)
+int evaluationSampleCount(const EvaluationSpec& evaluation, int testSamples)
 {
-    const auto capped = [testImages](int samples) { return samples == 0 ? testImages : std::min(samples, testImages); };
-    return {capped(evaluation.samples), capped(evaluation.workerSamples)};
+    return evaluation.samples == 0 ? testSamples : std::min(evaluation.samples, testSamples);
 }
 
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
@@ -218,7 +218,7 @@ TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
 void TargetAccuracyMonitor::add(const Record& record)
 {
     const std::optional<double> accuracy =
-        record.metrics.validationScore ? attainableValidationScore(record) : attainableAccuracy(record, m_metric);
+        record.metrics.validationScore ? record.metrics.validationScore : scoreOf(record.metrics, m_metric);
     if (!accuracy) {
         return;
     }

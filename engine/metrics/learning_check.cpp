@@ -133,7 +133,22 @@ bool separatesDefects(const Inspection& inspection)
 
 LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, const Summary& summary)
 {
+    const MetricsRow& end = summary.final.metrics;
     switch (warning) {
+    case RunWarning::undelivered:
+        return {
+            GOSSIP_TEXT("Only %1 of %2 messages were delivered. Reduce the message loss, or send less than the links "
+                        "can carry."),
+            {formatCount(end.messagesDelivered), formatCount(end.messagesSent)}};
+    case RunWarning::partialAveraging:
+        if (summary.averagedWorkers == 1) {
+            return {GOSSIP_TEXT("The final averaging failed, because no two workers were connected at the end. The "
+                                "exported model is that of one worker."),
+                    {}};
+        }
+        return {GOSSIP_TEXT("The final averaging reached only %1 of %2 workers, because the network was split at the "
+                            "end. The exported model lacks what the others learned."),
+                {std::to_string(summary.averagedWorkers), std::to_string(end.workersAlive)}};
     case RunWarning::notLearned:
         return describeNotLearned(scenario, summary);
     case RunWarning::seenTestImages:

@@ -65,12 +65,12 @@ std::optional<double> scoreOf(const WorkerRow& row, Metric metric)
 
 std::optional<double> scoreOf(const GroupRow& row, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? row.balancedAccuracy : std::optional(row.testAccuracy);
+    return metric == Metric::balancedAccuracy ? row.balancedAccuracy : row.testAccuracy;
 }
 
-std::optional<double> meanLocalScore(const MetricsRow& row, Metric metric)
+std::optional<double> averagedScore(const MetricsRow& row, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? row.workerBalancedAccuracyMean : row.workerAccuracyMean;
+    return metric == Metric::balancedAccuracy ? row.averagedBalancedAccuracy : row.averagedAccuracy;
 }
 
 std::optional<double> lowestLocalScore(const MetricsRow& row, Metric metric)
@@ -107,38 +107,34 @@ ConfidenceInterval scoreInterval(const std::vector<std::vector<std::uint64_t>>& 
     return meanOfRatesInterval(counts);
 }
 
-ConfidenceInterval meanScoreInterval(double mean, const std::vector<std::vector<std::uint64_t>>& confusion,
-                                     Metric metric)
-{
-    const std::vector<Proportion> recalls = recallCounts(confusion);
-    if (metric == Metric::accuracy || recalls.empty()) {
-        return wilsonInterval(mean, double(pooledCounts(recalls).total));
-    }
-    return wilsonInterval(mean,
-                          double(recalls.size()) * double(std::ranges::min(recalls, {}, &Proportion::total).total));
-}
-
 std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summary)
 {
+    const MetricsRow& last = summary.final.metrics;
     RunScore score;
     score.metric = scenario.evaluation.metric;
-    // Failed runs have no score, but their last record may have an evaluation.
-    const std::optional<double> value = summary.score ? summary.score : attainableAccuracy(summary.final, score.metric);
+    const std::optional<double> value = scoreOf(last, score.metric);
     if (!value) {
         return std::nullopt;
     }
     score.value = *value;
-    score.isOfSeparateModels = !summary.final.averagedModelAttainable && !summary.final.groups.empty();
-    if (!summary.evaluation) {
-        return score;
+    score.lowest = lowestLocalScore(last, score.metric);
+    score.averaged = averagedScore(last, score.metric);
+    score.otherValue = scoreOf(last, score.otherMetric());
+    // A mean over models varies from sample to sample at most as much as one model with the same recalls does.
+    std::vector<std::pair<double, double>> counts;
+    for (const ClassScore& each : summary.classes) {
+        if (!each.localRecall || each.samples == 0) {
+            continue;
+        }
+        counts.emplace_back(std::clamp(*each.localRecall, 0.0, 1.0) * double(each.samples), double(each.samples));
+        score.samples += each.samples;
+        if (!score.worstClass || each.localRecall < score.worstClass->localRecall) {
+            score.worstClass = each;
+        }
     }
-    const auto& confusion = summary.evaluation->confusion;
-    score.samples = pooledCounts(recallCounts(confusion)).total;
-    if (score.samples > 0 && score.isOfSeparateModels) {
-        score.interval = meanScoreInterval(score.value, confusion, score.metric);
-    } else if (score.samples > 0) {
-        score.interval = scoreInterval(confusion, score.metric);
-        score.otherValue = scoreOf(confusion, score.otherMetric());
+    if (score.samples > 0) {
+        score.interval = score.metric == Metric::accuracy ? wilsonInterval(score.value, double(score.samples))
+                                                          : meanOfRatesInterval(counts);
     }
     return score;
 }

@@ -23,8 +23,10 @@ struct EnumNames<RunState> {
 
 template <>
 struct EnumNames<RunWarning> {
-    static constexpr std::array<std::pair<RunWarning, const char*>, 4> kAll{
-        {{RunWarning::notLearned, "not-learned"},
+    static constexpr std::array<std::pair<RunWarning, const char*>, 6> kAll{
+        {{RunWarning::undelivered, "undelivered"},
+         {RunWarning::partialAveraging, "partial-averaging"},
+         {RunWarning::notLearned, "not-learned"},
          {RunWarning::seenTestImages, "seen-test-images"},
          {RunWarning::droppedClasses, "dropped-classes"},
          {RunWarning::classOrder, "class-order"}}};

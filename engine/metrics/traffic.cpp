@@ -11,6 +11,7 @@
 #include <gossip/protocols/protocol.h>
 
 #include <algorithm>
+#include <cmath>
 
 namespace gossip {
 
@@ -60,6 +61,7 @@ double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, 
 
 Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters)
 {
+    constexpr double kMaxLoss = 0.999999;  // Keeps the result finite.
     if (workers < 2) {
         return {};
     }
@@ -68,7 +70,9 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
     const std::uint64_t oneWay = others * (model + kHeaderBytes);
     const double chunk = double(model) / workers + kHeaderBytes;
     const double ringS = double(others) * linkSeconds(network, chunk);
-    return {2.0 * std::min(ringS, linkSeconds(network, double(oneWay))), 2 * oneWay};
+    const double attempts = 1.0 / (1.0 - std::min(network.loss, kMaxLoss));
+    return {2.0 * attempts * std::min(ringS, linkSeconds(network, double(oneWay))),
+            std::uint64_t(std::llround(2.0 * attempts * double(oneWay)))};
 }
 
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)

@@ -2,6 +2,7 @@
 #include "report/fault_impact.h"
 
 #include <gossip/metrics/outage_tracker.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/network/active_faults.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/spec/fault_kinds.h>
@@ -23,7 +24,7 @@ std::optional<double> accuracyAt(const RunFiles& run, double timeS)
         if (record.metrics.timeS > timeS) {
             break;
         }
-        if (const auto accuracy = attainableAccuracy(record, run.scenario.evaluation.metric)) {
+        if (const auto accuracy = scoreOf(record.metrics, run.scenario.evaluation.metric)) {
             newest = accuracy;
         }
     }

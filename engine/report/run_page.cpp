@@ -48,10 +48,12 @@ void addPageScore(const Scenario& scenario, const Summary& summary, RunPage& pag
     const std::string value = formatPercent(score->value);
     page.headline = {GOSSIP_TEXT("The final %1 is %2."), {metric, value}};
     LocalizedText name{metricTitle(score->metric), {}};
+    if (effectiveWorkerCount(scenario) > 1) {
+        page.headline = {GOSSIP_TEXT("The mean %1 of the workers' own models is %2 (lowest: %3)."),
+                         {metric, value, formatPercent(score->lowest.value_or(score->value))}};
+    }
     if (singlePcTestNote(scenario)) {
         name = {GOSSIP_TEXT("This PC's data, %1"), {metric}};
-    } else if (score->isOfSeparateModels) {
-        name = {GOSSIP_TEXT("Separate models, mean %1"), {metric}};
     }
     page.keyFigures.push_back(
         {name, verbatim(value), score->interval ? intervalNote(*score->interval) : LocalizedText()});
@@ -60,11 +62,11 @@ void addPageScore(const Scenario& scenario, const Summary& summary, RunPage& pag
                                                verbatim(formatPercent(*score->otherValue)),
                                                {GOSSIP_TEXT("for comparison"), {}}));
     }
-    const std::optional<double> mean = meanLocalScore(summary.final.metrics, score->metric);
-    const std::optional<double> lowest = lowestLocalScore(summary.final.metrics, score->metric);
-    if (mean && lowest && scenario.workers.count > 1) {
-        page.otherFigures.push_back(pageFigure(GOSSIP_TEXT("Local models"), verbatim(formatPercent(*mean)),
-                                               {GOSSIP_TEXT("mean; lowest: %1"), {formatPercent(*lowest)}}));
+    if (score->averaged && effectiveWorkerCount(scenario) > 1) {
+        const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
+        page.otherFigures.push_back(pageFigure(
+            protocol != nullptr && protocol->hasServer ? GOSSIP_TEXT("Server's model") : GOSSIP_TEXT("Averaged model"),
+            verbatim(formatPercent(*score->averaged)), {GOSSIP_TEXT("the model that is exported"), {}}));
     }
     if (summary.groupLimit) {
         page.otherFigures.push_back(pageFigure(GOSSIP_TEXT("Single-site limit"),
@@ -105,21 +107,14 @@ void addPageTarget(const Summary& summary, RunPage& page)
 void addPageErrors(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection,
                    RunPage& page)
 {
-    std::vector<ClassScore> classes = summary.classes;
-    const bool isGoodOrDefective = inspection && classes.size() == 2;
-    page.needsClassTable = !classes.empty() && !isGoodOrDefective;
-    if (isGoodOrDefective) {  // The threshold decides between the two classes.
-        for (ClassScore& each : classes) {
-            const Proportion errors = each.name == inspection->goodClass ? inspection->falseAlarms(inspection->point())
-                                                                         : inspection->misses(inspection->point());
-            each.recall = 1.0 - errors.rate();
-        }
-    }
-    std::erase_if(classes, [](const ClassScore& each) { return !each.recall; });
-    if (const auto worst = std::ranges::min_element(classes, {}, &ClassScore::recall); worst != classes.end()) {
-        page.otherFigures.push_back(
-            pageFigure(GOSSIP_TEXT("Worst class"), verbatim(formatPercent(*worst->recall)),
-                       {GOSSIP_TEXT("recall of “%1”"), {classLabel(worst->name, scenario.dataset.path.empty())}}));
+    const bool isGoodOrDefective = inspection && summary.classes.size() == 2;
+    page.needsClassTable = !summary.classes.empty() && !isGoodOrDefective;
+    if (const std::optional<RunScore> score = finalScore(scenario, summary);
+        page.needsClassTable && score && score->worstClass) {
+        page.otherFigures.push_back(pageFigure(GOSSIP_TEXT("Worst class"),
+                                               verbatim(formatPercent(*score->worstClass->localRecall)),
+                                               {GOSSIP_TEXT("recall of “%1” in the local models"),
+                                                {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
     }
     if (!inspection) {
         return;
@@ -156,7 +151,8 @@ void addPageTraffic(const Scenario& scenario, const Summary& summary, RunPage& p
         page.otherFigures.push_back(
             pageFigure(GOSSIP_TEXT("Messages delivered"), countOutOf({last.messagesDelivered, last.messagesSent})));
     }
-    if (const Transfer& extra = summary.extraTransfer; extra.bytes > 0) {
+    if (const Transfer& extra = isPooled(scenario.protocol) ? summary.dataUpload : summary.finalAveraging;
+        extra.bytes > 0) {
         page.otherFigures.push_back(pageFigure(
             isPooled(scenario.protocol) ? GOSSIP_TEXT("Data upload") : GOSSIP_TEXT("Final averaging"),
             bytesMessage(double(extra.bytes)),

@@ -34,7 +34,7 @@ struct RunReportData {
     [[nodiscard]] double targetAccuracy() const { return isTraining() ? scenario().effectiveTargetAccuracy() : 0.0; }
     [[nodiscard]] double durationS() const;
     [[nodiscard]] Metric metric() const { return scenario().evaluation.metric; }
-    /// Returns the run's result or, if it did not end with an evaluation, the latest attainable score.
+    /// Returns the run's result or, if it did not end with an evaluation, the latest score.
     [[nodiscard]] std::optional<RunScore> score() const;
     /// Returns the run's page. For a run that has not ended, it covers the records so far.
     [[nodiscard]] RunPage page() const;

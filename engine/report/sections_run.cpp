@@ -26,28 +26,27 @@ LineFigure accuracyLines(const RunReportData& run)
     std::vector<Point> own;
     std::vector<Point> validation;
     for (const Record& record : run.files.records) {
-        if (const auto score = attainableValidationScore(record)) {
+        if (const auto score = record.metrics.validationScore) {
             validation.push_back({record.metrics.timeS, *score});
         }
-        if (const auto accuracy = attainableAccuracy(record, scenario.evaluation.metric)) {
+        if (const auto accuracy = averagedScore(record.metrics, run.metric())) {
             averaged.push_back({record.metrics.timeS, *accuracy});
         }
-        if (const auto local = meanLocalScore(record.metrics, run.metric())) {
+        if (const auto local = scoreOf(record.metrics, run.metric())) {
             own.push_back({record.metrics.timeS, *local});
         }
     }
-    LineFigure figure{
-        .title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
-        .x = timeAxis(scenario),
-        .y = accuracyAxis(scenario),
-        .lines = {{{trainsAlone(scenario) ? GOSSIP_TEXT("Local only (mean)") : GOSSIP_TEXT("Averaged model"), {}},
-                   colorRoleOf(scenario.protocol.id),
-                   downsamplePoints(averaged),
-                   false,
-                   dashPatternOf(scenario.protocol.id)}},
-        .faultSpans = faultSpansOf(run)};
-    if (!own.empty() && scenario.workers.count > 1) {
-        figure.lines.push_back({{GOSSIP_TEXT("Local models (mean)"), {}}, ColorRole::running, downsamplePoints(own)});
+    LineFigure figure{.title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
+                      .x = timeAxis(scenario),
+                      .y = accuracyAxis(scenario),
+                      .lines = {{{GOSSIP_TEXT("Local models (mean)"), {}},
+                                 colorRoleOf(scenario.protocol.id),
+                                 downsamplePoints(own),
+                                 false,
+                                 dashPatternOf(scenario.protocol.id)}},
+                      .faultSpans = faultSpansOf(run)};
+    if (!averaged.empty() && scenario.workers.count > 1) {
+        figure.lines.push_back({{GOSSIP_TEXT("Averaged model"), {}}, ColorRole::running, downsamplePoints(averaged)});
     }
     if (run.targetAccuracy() > 0.0) {
         figure.targetLine = {targetAccuracyLabel(run.targetAccuracy()), run.targetAccuracy()};

@@ -219,12 +219,6 @@ Section limitationsSection(const LimitationsInput& input)
                                                        "size. On real links, large messages are affected more."),
                                            {}});
     }
-    if (input.run != nullptr && !input.run->files.records.back().averagedModelAttainable) {
-        add(GOSSIP_TEXT("Network partition."),
-            {GOSSIP_TEXT("The network was still partitioned at the end, so each part has its own model. The %1 is the "
-                         "mean over these models."),
-             {translatable(metricName(input.run->metric()))}});
-    }
     return section;
 }
 

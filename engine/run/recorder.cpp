@@ -2,6 +2,7 @@
 #include "run/recorder.h"
 
 #include "metrics/consensus.h"
+#include "run/evaluation_interval.h"
 
 #include <gossip/metrics/primary_metric.h>
 
@@ -13,6 +14,10 @@
 namespace gossip {
 
 namespace {
+
+/// Of more live workers than this, an evenly spaced subset is evaluated.
+constexpr std::size_t kMaxScoredWorkers = 16;
+constexpr std::size_t kMaxScoredWorkersAtEnd = 128;
 
 /// Returns the first multiple of \p everyS after \p nowS, rounded to the simulated clock's nanosecond.
 double nextMultiple(double nowS, double everyS)
@@ -41,23 +46,46 @@ FlatArray measureConsensus(const std::vector<int>& workers, const std::vector<Fl
     return mean;
 }
 
-/// Computes the mean and minimum of both metrics over the workers that were evaluated.
-void summarizeWorkerAccuracy(Record& record)
-{
-    const auto summarize = [&record](Metric metric, std::optional<double>& mean, std::optional<double>& lowest) {
-        double sum = 0.0;
-        int count = 0;
-        for (const WorkerRow& row : record.workers) {
-            if (const std::optional<double> score = scoreOf(row, metric)) {
-                sum += *score;
-                mean = sum / ++count;
-                lowest = std::min(lowest.value_or(1.0), *score);
-            }
+/// The mean and the minimum of the values that were measured.
+class MeanAndLowest {
+public:
+    void add(std::optional<double> value)
+    {
+        if (value) {
+            // The running mean of equal values is exactly that value.
+            mean = mean.value_or(0.0) + (*value - mean.value_or(0.0)) / ++m_count;
+            lowest = std::min(lowest.value_or(*value), *value);
         }
+    }
+    std::optional<double> mean;
+    std::optional<double> lowest;
+
+private:
+    int m_count = 0;
+};
+
+/// Computes the scores of the whole run and of each island from those of the workers that were evaluated.
+void summarizeWorkerScores(Record& record)
+{
+    const auto summarize = [&record](const std::vector<int>& workers, Metric metric) {
+        MeanAndLowest scores;
+        for (const int worker : workers) {
+            scores.add(scoreOf(record.workers[std::size_t(worker)], metric));
+        }
+        return scores;
     };
-    MetricsRow& metrics = record.metrics;
-    summarize(Metric::accuracy, metrics.workerAccuracyMean, metrics.workerAccuracyMin);
-    summarize(Metric::balancedAccuracy, metrics.workerBalancedAccuracyMean, metrics.workerBalancedAccuracyMin);
+    std::vector<int> all(record.workers.size());
+    std::iota(all.begin(), all.end(), 0);
+    const MeanAndLowest plain = summarize(all, Metric::accuracy);
+    const MeanAndLowest balanced = summarize(all, Metric::balancedAccuracy);
+    record.metrics.testAccuracy = plain.mean;
+    record.metrics.workerAccuracyMin = plain.lowest;
+    record.metrics.balancedAccuracy = balanced.mean;
+    record.metrics.workerBalancedAccuracyMin = balanced.lowest;
+    for (GroupRow& island : record.groups) {
+        island.testAccuracy = summarize(island.workers, Metric::accuracy).mean;
+        island.balancedAccuracy = summarize(island.workers, Metric::balancedAccuracy).mean;
+    }
 }
 
 void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
@@ -77,7 +105,7 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
     if (!workers.empty() && int(workers.size()) == record.metrics.workersAlive) {
         measureConsensus(workers, sketches, record);
     }
-    summarizeWorkerAccuracy(record);
+    summarizeWorkerScores(record);
 }
 
 }  // namespace
@@ -104,9 +132,9 @@ void Recorder::recordStart()
         m_nextRecordS = m_scheduler.now();
         return;  // The record is now due and is taken once the other nodes have replied.
     }
-    takeRecord(0.0, true);
+    takeRecord(0.0, Scope::subset);
     m_nextRecordS = nextMultiple(0.0, m_scenario.recordingEveryS);
-    m_nextEvaluationS = nextMultiple(0.0, m_scenario.evaluation.everyS);
+    scheduleEvaluation({});
 }
 
 Result<void> Recorder::poll()
@@ -122,13 +150,20 @@ Result<void> Recorder::poll()
     const bool evaluate = isDue && pollRemoteSnapshot();
     const bool waits = isDue && !evaluate;
     if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
-        takeRecord(nowS, evaluate);
+        takeRecord(nowS, evaluate ? Scope::subset : Scope::none);
         // Missed records are skipped, because their instants have passed.
         m_nextRecordS = nextMultiple(nowS, m_scenario.recordingEveryS);
-        m_nextEvaluationS = waits ? m_nextEvaluationS : nextMultiple(nowS, m_scenario.evaluation.everyS);
+        if (nowS >= m_nextEvaluationS && !waits) {
+            scheduleEvaluation(m_pending.back().record.metrics);
+        }
     }
     publish(m_scheduler.isCallerDriven());
     return m_writeStatus;
+}
+
+void Recorder::scheduleEvaluation(const MetricsRow& latest)
+{
+    m_nextEvaluationS = nextMultiple(latest.timeS, evaluationIntervalS(m_scenario, latest, m_lastCostS));
 }
 
 bool Recorder::pollRemoteSnapshot()
@@ -137,16 +172,17 @@ bool Recorder::pollRemoteSnapshot()
     return !m_coordinator || m_remoteSnapshot;
 }
 
-Record Recorder::finish()
+Record Recorder::finish(const std::function<std::optional<FlatArray>()>& outputModel)
 {
     constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
     const double nowS = m_scheduler.now();
-    const bool isTaken = nowS <= m_lastRecordS && (m_lastRecordEvaluated || !m_net) && !m_coordinator;
+    const bool isTaken = nowS <= m_lastRecordS && !m_net && !m_coordinator;
     while (!pollRemoteSnapshot()) {
         m_scheduler.runPendingWork();
     }
     if (!isTaken) {
-        takeRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, true);
+        takeRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, Scope::whole,
+                   m_net ? outputModel() : std::nullopt);
     }
     publish(true);
     if (isTaken) {  // The record may come from the files of a run killed at its end, which lack waiting times.
@@ -158,11 +194,13 @@ Record Recorder::finish()
     return *m_lastRecord;
 }
 
-void Recorder::resume(const Record& newest)
+void Recorder::resume(const std::vector<Record>& past)
 {
-    m_lastRecord = newest;
-    m_lastRecordS = newest.metrics.timeS;
-    m_lastRecordEvaluated = newest.metrics.testAccuracy.has_value();
+    m_lastRecord = past.back();
+    m_lastRecordS = past.back().metrics.timeS;
+    for (const Record& record : past) {
+        m_lastScores = record.metrics.testAccuracy ? record.metrics : m_lastScores;
+    }
 }
 
 ClusterSnapshot Recorder::snapshotAt(double nowS)
@@ -217,88 +255,107 @@ double Recorder::conservedMean(const ClusterSnapshot& taken) const
     return mean + toCome / double(taken.living.size());
 }
 
-void Recorder::takeRecord(double nowS, bool evaluate)
+void Recorder::takeRecord(double nowS, Scope scope, std::optional<FlatArray> finalOutput)
 {
-    ClusterSnapshot snapshot = snapshotAt(nowS);
+    const ClusterSnapshot snapshot = snapshotAt(nowS);
     PendingRecord pending;
     pending.record.metrics = snapshot.metrics;
     pending.record.workers = snapshot.rows;
-    pending.record.averagedModelAttainable = snapshot.averagedModelCouldExist;
-    if (evaluate && m_net && !snapshot.living.empty()) {
-        pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
-    }
+    pending.record.averagedModelAttainable = snapshot.islands.size() <= 1;
+    pending.scope = scope;
+    pending.isComplete = snapshot.isComplete;
     const std::optional<RemoteSnapshot> remote = std::exchange(m_remoteSnapshot, std::nullopt);
     if (remote) {
         pending.record.weights = remote->weights;
         pending.record.metrics.valueMean = remote->valueMean;
     }
-    if (snapshot.isComplete && !snapshot.living.empty()) {
-        FlatArray mean = measureConsensus(snapshot.living, snapshot.parameters, pending.record);
+    const bool hasAllModels = snapshot.isComplete && !snapshot.living.empty();
+    if (hasAllModels) {
+        const FlatArray mean = measureConsensus(snapshot.living, snapshot.parameters, pending.record);
         pending.record.diagnostics =
-            m_diagnostics.sample(snapshot, mean, pending.record.metrics.consensusDistance, evaluate);
-        if (pending.job) {
-            pending.isAlone = m_cluster.isTrainingAlone();
-            if (pending.isAlone) {  // The average of unrelated models means nothing.
-                mean = snapshot.parameters.front();
-                snapshot.server.reset();
-            }
-            planOutputModels(snapshot, std::move(mean), pending);
-        }
+            m_diagnostics.sample(snapshot, mean, pending.record.metrics.consensusDistance, scope != Scope::none);
     } else if (remote) {
         estimateFromSketches(*remote, pending.record);
     }
-    if (pending.job) {
-        planWorkers(std::move(snapshot), pending);
-        launch(pending.job);
+    if (scope != Scope::none && m_net && (!snapshot.living.empty() || finalOutput)) {
+        pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
+        planWorkers(snapshot, pending);
+        if (hasAllModels) {
+            planOutputModel(snapshot, pending);
+        }
+        if (finalOutput) {
+            pending.output = planModel(-1, std::move(*finalOutput), pending);
+        }
+        launch(pending.job, evaluationIntervalS(m_scenario, snapshot.metrics, m_lastCostS));
+    }
+    if (!m_scheduler.isCallerDriven() && (pending.job || !m_pending.empty())) {
+        m_updates.onPreview(pending.record);
     }
     m_pending.push_back(std::move(pending));
     m_lastRecordS = nowS;
-    m_lastRecordEvaluated = evaluate;
 }
 
-void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, PendingRecord& pending)
+Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, PendingRecord& pending) const
 {
-    const EvaluateOptions options{.samples = m_scenario.evaluation.samples};
-    const EvaluateOptions onValidation{.samples = m_scenario.evaluation.samples, .onValidation = true};
-    if (m_usesValidation) {
-        pending.outputModelOnValidation = pending.job->add(snapshot.server ? *snapshot.server : mean, onValidation);
+    const bool isFinal = pending.scope == Scope::whole;
+    EvaluateOptions options{.samples = isFinal ? 0 : m_scenario.evaluation.samples, .probabilities = isFinal};
+    PlannedModel planned{worker, pending.job->add(parameters, options)};
+    if (m_usesValidation && (isFinal || worker >= 0)) {
+        options.onValidation = true;
+        planned.validation = pending.job->add(std::move(parameters), options);
     }
-    if (snapshot.server) {
-        pending.averagedModel = pending.job->add(std::move(mean), options);
-        pending.outputModel = pending.job->add(std::move(*snapshot.server), options);
-    } else {
-        pending.outputModel = pending.job->add(std::move(mean), options);
-    }
-    const auto indexOf = [&](int worker) {
-        return std::size_t(std::lower_bound(snapshot.living.begin(), snapshot.living.end(), worker) -
-                           snapshot.living.begin());
-    };
-    // An island's model substitutes for the output model, so it is evaluated on the same samples, even for a single
-    // worker.
-    if (snapshot.islands.size() > 1) {
-        for (const std::vector<int>& island : snapshot.islands) {
-            std::vector<std::size_t> members;
-            std::transform(island.begin(), island.end(), std::back_inserter(members), indexOf);
-            FlatArray model = metrics::averageModels(snapshot.parameters, members);
-            if (m_usesValidation) {
-                pending.groupsOnValidation.push_back(pending.job->add(model, onValidation));
+    return planned;
+}
+
+/// Plans the output model as it would be if the run ended now, and lists the islands if there are several.
+void Recorder::planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& pending) const
+{
+    std::vector<std::size_t> largest;  // Indices into snapshot.living.
+    for (const std::vector<int>& island : snapshot.islands) {
+        if (snapshot.islands.size() > 1) {
+            pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island});
+        }
+        if (island.size() > largest.size()) {
+            largest.clear();
+            for (const int worker : island) {
+                largest.push_back(
+                    std::size_t(std::ranges::lower_bound(snapshot.living, worker) - snapshot.living.begin()));
             }
-            pending.groups.emplace_back(pending.record.groups.size(), pending.job->add(std::move(model), options));
-            pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island, 0.0});
         }
     }
-}
-
-void Recorder::planWorkers(ClusterSnapshot snapshot, PendingRecord& pending)
-{
-    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
-        pending.workers.emplace_back(
-            std::size_t(snapshot.living[i]),
-            pending.job->add(std::move(snapshot.parameters[i]), {.samples = m_scenario.evaluation.workerSamples}));
+    if (largest.empty()) {  // On the live clock, all workers may have restarted since the islands were computed.
+        return;
+    }
+    const bool isAlone = m_cluster.isTrainingAlone();
+    FlatArray model =
+        snapshot.server && !isAlone ? *snapshot.server : metrics::averageModels(snapshot.parameters, largest);
+    if (m_usesValidation && (pending.record.averagedModelAttainable || isAlone)) {
+        pending.bestCandidate =
+            pending.job->add(model, {.samples = m_scenario.evaluation.samples, .onValidation = true});
+    }
+    if (!isAlone && pending.scope == Scope::subset) {
+        pending.output = planModel(-1, std::move(model), pending);
     }
 }
 
-void Recorder::launch(const std::shared_ptr<EvaluationJob>& job)
+void Recorder::planWorkers(const ClusterSnapshot& snapshot, PendingRecord& pending) const
+{
+    const std::size_t living = snapshot.living.size();
+    const std::size_t count =
+        std::min(living, pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : kMaxScoredWorkers);
+    const FlatArray* previous = nullptr;
+    for (std::size_t i = 0; i < count; ++i) {
+        const int worker = snapshot.living[i * living / count];
+        const FlatArray& model = snapshot.parameters[i * living / count];
+        // The workers of a synchronous protocol hold the same model, which is evaluated only once.
+        const bool isSame = previous != nullptr && model == *previous;
+        pending.workers.push_back(isSame ? pending.workers.back() : planModel(worker, model, pending));
+        pending.workers.back().worker = worker;
+        previous = &model;
+    }
+}
+
+void Recorder::launch(const std::shared_ptr<EvaluationJob>& job, double intervalS)
 {
     // Each chain processes one chunk and then yields to a worker. If rendering or other programs make the job fall
     // behind, it processes several chunks in a row.
@@ -318,7 +375,7 @@ void Recorder::launch(const std::shared_ptr<EvaluationJob>& job)
         }
     };
     for (int chain = 0; chain < m_scheduler.threads(); ++chain) {
-        m_scheduler.enqueue(Chain{m_scheduler, job, m_scheduler.now(), m_scenario.evaluation.everyS});
+        m_scheduler.enqueue(Chain{m_scheduler, job, m_scheduler.now(), intervalS});
     }
 }
 
@@ -327,59 +384,50 @@ void Recorder::complete(PendingRecord& pending)
     if (!pending.job) {
         return;
     }
-    m_evaluationCpuSeconds += pending.job->cpuSeconds();
-    for (const auto& [row, number] : pending.workers) {
-        const Evaluation own = pending.job->result(number);
-        pending.record.workers[row].testAccuracy = own.accuracy;
-        pending.record.workers[row].balancedAccuracy = own.balancedAccuracy;
+    const EvaluationJob& job = *pending.job;
+    m_evaluationCpuSeconds += job.cpuSeconds();
+    const auto scored = [&job](const PlannedModel& model) {
+        return ScoredModel{model.worker, job.result(model.test),
+                           model.validation ? job.result(*model.validation) : Evaluation()};
+    };
+    Record& record = pending.record;
+    FinalModels models;
+    MeanAndLowest loss;
+    MeanAndLowest onValidation;
+    for (const PlannedModel& planned : pending.workers) {
+        const ScoredModel& own = models.local.emplace_back(scored(planned));
+        record.workers[std::size_t(own.worker)].testAccuracy = own.test.accuracy;
+        record.workers[std::size_t(own.worker)].balancedAccuracy = own.test.balancedAccuracy;
+        loss.add(own.test.loss);
+        if (planned.validation) {
+            onValidation.add(scoreOf(own.validation, m_scenario.evaluation.metric));
+        }
     }
-    summarizeWorkerAccuracy(pending.record);
-    if (!pending.outputModel) {
-        m_lastEvaluation.reset();
-        return;
+    summarizeWorkerScores(record);
+    record.metrics.testLoss = loss.mean;
+    record.metrics.validationScore = onValidation.mean;
+    if (pending.output) {
+        models.output = scored(*pending.output);
+        record.metrics.averagedAccuracy = models.output->test.accuracy;
+        record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
     }
-    MetricsRow& metrics = pending.record.metrics;
-    m_lastEvaluation = pending.job->result(*pending.outputModel);
-    if (pending.averagedModel) {
-        m_averagedModelAccuracy = pending.job->result(*pending.averagedModel).accuracy;
+    if (pending.bestCandidate) {
+        keepIfBest(job, *pending.bestCandidate);
     }
-    metrics.testLoss = m_lastEvaluation->loss;
-    metrics.testAccuracy = m_lastEvaluation->accuracy;
-    metrics.balancedAccuracy = m_lastEvaluation->balancedAccuracy;
-    double groupLossSum = 0.0;
-    for (const auto& [row, number] : pending.groups) {
-        const Evaluation own = pending.job->result(number);
-        groupLossSum += own.loss;
-        pending.record.groups[row].testAccuracy = own.accuracy;
-        pending.record.groups[row].balancedAccuracy = own.balancedAccuracy;
+    if (pending.isComplete) {  // One PC cannot decide from its own workers that the run has reached the target.
+        m_target.add(record);
     }
-    if (pending.outputModelOnValidation) {
-        completeValidation(pending);
+    if (pending.scope == Scope::whole) {
+        m_finalModels = std::move(models);
     }
-    if (pending.isAlone && !pending.groups.empty()) {  // Every worker is a group of its own.
-        metrics.testLoss = groupLossSum / double(pending.groups.size());
-        metrics.testAccuracy = attainableAccuracy(pending.record, Metric::accuracy);
-        metrics.balancedAccuracy = attainableAccuracy(pending.record, Metric::balancedAccuracy);
-        metrics.validationScore = attainableValidationScore(pending.record);
-    }
-    m_target.add(pending.record);
 }
 
-/// Writes the validation scores into the record, and keeps the output model if it is the best so far.
-void Recorder::completeValidation(PendingRecord& pending)
+void Recorder::keepIfBest(const EvaluationJob& job, std::size_t model)
 {
-    const Metric metric = m_scenario.evaluation.metric;
-    for (std::size_t row = 0; row < pending.groupsOnValidation.size(); ++row) {
-        pending.record.groups[row].validationScore =
-            scoreOf(pending.job->result(pending.groupsOnValidation[row]), metric);
-    }
-    const std::size_t model = *pending.outputModelOnValidation;
-    const Evaluation evaluation = pending.job->result(model);
-    m_lastValidationScore = scoreOf(evaluation, metric);
-    pending.record.metrics.validationScore = m_lastValidationScore;
-    const bool exists = pending.record.averagedModelAttainable || pending.isAlone;
-    if (exists && std::isfinite(evaluation.loss) && !isPastBest()) {
-        auto now = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, pending.job->parameters(model)});
+    const Evaluation evaluation = job.result(model);
+    m_lastValidationScore = scoreOf(evaluation, m_scenario.evaluation.metric);
+    if (std::isfinite(evaluation.loss) && !isPastBest()) {
+        auto now = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, job.parameters(model)});
         const Lock lock(m_bestMutex);
         m_best = std::move(now);
     }
@@ -409,7 +457,8 @@ void Recorder::publish(bool wait)
         }
         complete(first);
         if (first.job) {  // Cool down for as long as the evaluation took, so that evaluations cannot starve training.
-            m_cooldownUntilS = 2.0 * m_scheduler.now() - first.record.metrics.timeS;
+            m_lastCostS = m_scheduler.now() - first.record.metrics.timeS;
+            m_cooldownUntilS = m_scheduler.now() + m_lastCostS;
         }
         const bool evaluated = first.job != nullptr;
         m_lastRecord = std::move(first.record);
@@ -422,8 +471,14 @@ void Recorder::publish(bool wait)
 
 void Recorder::write(const Record& record, bool evaluated)
 {
+    m_lastScores = record.metrics.testAccuracy ? record.metrics : m_lastScores;
     if (m_folder && m_writeStatus) {
-        m_writeStatus = m_folder->append(record);
+        Record written = record;
+        if (!record.metrics.testAccuracy && m_lastScores.testAccuracy && record.metrics.workersAlive > 0) {
+            written.metrics = withScoresOf(record.metrics, m_lastScores);
+            written.metrics.repeatsScores = true;
+        }
+        m_writeStatus = m_folder->append(written);
     }
     // The totals are rewritten periodically, so that a killed run leaves recent values.
     if (m_folder && m_writeStatus && evaluated) {
@@ -450,31 +505,11 @@ void Recorder::serialize(Archive& archive)
     archive.section("recorder");
     archive(m_target, m_consensusRate, m_diagnostics);
     archive.seconds(m_nextRecordS, m_nextEvaluationS, m_cooldownUntilS, m_evaluationCpuSeconds);
-    archive.paddedOptional(m_averagedModelAccuracy, [&](double& accuracy) { archive.bounded(accuracy, 0.0, 1.0); });
-    archive.optional(m_lastEvaluation, [&](Evaluation& last) {
-        archive.require(m_net != nullptr);
-        if (archive.isLoading() && m_net) {
-            const auto classes = std::size_t(m_net->classes());
-            last.confusion.assign(classes, std::vector<std::uint64_t>(classes));
-        }
-        archive.anyNumber(last.loss);
-        archive.bounded(last.accuracy, 0.0, 1.0);
-        archive.bounded(last.balancedAccuracy, 0.0, 1.0);
-        for (auto& row : last.confusion) {
-            for (std::uint64_t& count : row) {
-                archive(count);
-            }
-        }
-        serializeValidation(archive);
-    });
-}
-
-void Recorder::serializeValidation(Archive& archive)
-{
     archive.bounded(m_lastValidationScore, 0.0, 1.0);
     const std::shared_ptr<const BestModel> saved = best();
     std::optional<BestModel> kept = saved ? std::optional(*saved) : std::nullopt;
     archive.optional(kept, [&](BestModel& model) {
+        archive.require(m_usesValidation);
         if (archive.isLoading()) {
             model.parameters = FlatArray(m_cluster.work().flatSize());
         }

@@ -7,11 +7,13 @@
 #include "run/diagnostics_sampler.h"
 #include "run/evaluation_job.h"
 #include "run/run_coordinator.h"
+#include "run/scored_model.h"
 #include "run/update_queue.h"
 #include "run_store/run_folder.h"
 
 #include <algorithm>
 #include <deque>
+#include <functional>
 #include <memory>
 
 namespace gossip {
@@ -19,7 +21,7 @@ namespace gossip {
 /// Measures a running cluster. It takes a record every `recording.every_s` and at each evaluation, and publishes the
 /// records in time order to the UpdateQueue and the run folder. On the live clock, evaluations run as jobs alongside
 /// the workers' steps, one at a time, each followed by an equally long break; an evaluation that falls due meanwhile is
-/// skipped. The simulated clock waits for each evaluation.
+/// skipped. The simulated clock waits for each evaluation. All models of one evaluation are scored on the same samples.
 ///
 /// Threading: used by the thread that calls Scheduler::advance(), which must call poll() after each advance.
 class Recorder {
@@ -45,10 +47,15 @@ public:
     void flush() { publish(true); }
     /// Loading replaces recordStart() in a resumed run, and must be followed by resume().
     void serialize(Archive& archive);
-    /// Continues after \p newest, the last record before the checkpoint.
-    void resume(const Record& newest);
-    /// Takes the final record, with an evaluation, and blocks until it is done. The cluster must have ended.
-    Record finish();
+    /// Continues after \p past, the records up to the checkpoint, of which there must be at least one.
+    void resume(const std::vector<Record>& past);
+    /// Takes the final record, with an evaluation on all samples, and blocks until it is done. The cluster must have
+    /// ended.
+    /// \param outputModel  Returns the run's output model, if it has one. It is called once the models of other PCs
+    /// have arrived.
+    Record finish(const std::function<std::optional<FlatArray>()>& outputModel);
+    /// Returns the models that finish() evaluated, with their probabilities.
+    [[nodiscard]] const FinalModels& finalModels() const { return m_finalModels; }
     /// Returns the first write error, or success if everything so far was written.
     [[nodiscard]] const Result<void>& writeStatus() const { return m_writeStatus; }
 
@@ -57,10 +64,6 @@ public:
 
     [[nodiscard]] const metrics::TargetTracker& target() const { return m_target; }
     [[nodiscard]] const metrics::ConsensusRate& consensusRate() const { return m_consensusRate; }
-    [[nodiscard]] const std::optional<Evaluation>& lastEvaluation() const { return m_lastEvaluation; }
-    /// Returns the accuracy of the workers' averaged model at the latest evaluation, if the output model is the
-    /// server's.
-    [[nodiscard]] std::optional<double> averagedModelAccuracy() const { return m_averagedModelAccuracy; }
     /// Returns true if evaluations include the validation set. May be called from any thread.
     [[nodiscard]] bool usesValidation() const { return m_usesValidation; }
     /// The output model with the best validation score so far, or the latest of equally good ones.
@@ -75,28 +78,34 @@ public:
     [[nodiscard]] double evaluationCpuSeconds() const { return m_evaluationCpuSeconds; }
 
 private:
-    /// A record that awaits its evaluation, with the indices of its models in the job.
+    enum class Scope { none, subset, whole };  ///< Which samples and workers an evaluation covers.
+    /// The indices in an EvaluationJob of one model on the test set and on the validation set.
+    struct PlannedModel {
+        int worker = -1;
+        std::size_t test = 0;
+        std::optional<std::size_t> validation = {};
+    };
+    /// A record that awaits its evaluation.
     struct PendingRecord {
         Record record;
+        Scope scope = Scope::none;
         std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
-        bool isAlone = false;                ///< If true, the first worker's model stands in for the output model.
-        std::optional<std::size_t> outputModel;
-        std::optional<std::size_t> averagedModel;                  ///< Set only if the output model is the server's.
-        std::vector<std::pair<std::size_t, std::size_t>> workers;  ///< (row in record.workers, index in the job).
-        std::vector<std::pair<std::size_t, std::size_t>> groups;   ///< (row in record.groups, index in the job).
-        std::optional<std::size_t> outputModelOnValidation;
-        std::vector<std::size_t> groupsOnValidation;  ///< One per row in record.groups, or empty.
+        bool isComplete = true;              ///< See ClusterSnapshot::isComplete.
+        std::vector<PlannedModel> workers;
+        std::optional<PlannedModel> output;
+        std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
     };
     [[nodiscard]] ClusterSnapshot snapshotAt(double nowS);
     [[nodiscard]] double conservedMean(const ClusterSnapshot& taken) const;
     [[nodiscard]] bool pollRemoteSnapshot();
-    void takeRecord(double nowS, bool evaluate);
-    void planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, PendingRecord& pending);
-    void planWorkers(ClusterSnapshot snapshot, PendingRecord& pending);
-    void launch(const std::shared_ptr<EvaluationJob>& job);
+    void takeRecord(double nowS, Scope scope, std::optional<FlatArray> finalOutput = {});
+    void scheduleEvaluation(const MetricsRow& latest);
+    [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
+    void planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& pending) const;
+    void planWorkers(const ClusterSnapshot& snapshot, PendingRecord& pending) const;
+    void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     void complete(PendingRecord& pending);
-    void completeValidation(PendingRecord& pending);
-    void serializeValidation(Archive& archive);
+    void keepIfBest(const EvaluationJob& job, std::size_t model);
     void publish(bool wait);
     void write(const Record& record, bool evaluated);
     [[nodiscard]] std::string nameOfIsland(const std::vector<int>& island) const;
@@ -118,15 +127,15 @@ private:
     double m_nextEvaluationS = 0.0;
     double m_cooldownUntilS = 0.0;
     double m_evaluationCpuSeconds = 0.0;
-    std::optional<Evaluation> m_lastEvaluation;
-    std::optional<double> m_averagedModelAccuracy;
+    double m_lastCostS = 0.0;  ///< How long the latest evaluation took on the run's clock.
+    FinalModels m_finalModels;
     const bool m_usesValidation;
-    double m_lastValidationScore = 0.0;
+    double m_lastValidationScore = 0.0;  ///< Of the output model.
     mutable Mutex m_bestMutex;
     std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);
     std::optional<Record> m_lastRecord;
     double m_lastRecordS = -1.0;  ///< Time of the latest record taken.
-    bool m_lastRecordEvaluated = false;
+    MetricsRow m_lastScores;      ///< The latest published row that has scores.
     Result<void> m_writeStatus;
 };
 

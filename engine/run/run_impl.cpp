@@ -95,7 +95,7 @@ Result<void> Run::Impl::restoreHistory(const Checkpoint& checkpoint)
     Result<RunFiles> past = readRunFolder(folder);
     GOSSIP_TRY(past);
     if (!past->records.empty()) {
-        m_recorder.resume(past->records.back());
+        m_recorder.resume(past->records);
     }
     m_updates.prependHistory(std::move(past->records), std::move(past->events));
     return {};

@@ -7,7 +7,6 @@
 #include "model_io/model_export.h"
 
 #include <gossip/backbone/pretrained.h>
-#include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
@@ -53,10 +52,10 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
 
 void Run::Impl::finalize(const Result<void>& recorded)
 {
-    m_summary.final = m_recorder.finish();
+    m_summary.final = m_recorder.finish([this] { return finalOutputModel(); });
     m_summary.weights = m_summary.final.weights;
     if (m_coordinator && m_coordinator->isObserver()) {
-        exchangeTestCounts({});
+        exchangeTestCounts(nullptr);
         m_coordinator->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
     }
     Result<void> outcome = recorded ? m_recorder.writeStatus() : recorded;
@@ -65,22 +64,22 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.busySByNode = m_cluster.network().busyByNode(m_summary.final.metrics.timeS);
     m_summary.usedValidation = m_recorder.usesValidation();
     m_summary.target = m_recorder.target().target();
-    m_summary.extraTransfer = extraTransfer();
+    accountForTransfers();
     if (const auto reached = m_recorder.target().reached()) {
-        m_summary.timeToTargetS = reached->timeS + m_summary.extraTransfer.seconds;
-        m_summary.bytesToTarget = reached->bytesSent + m_summary.extraTransfer.bytes;
+        m_summary.timeToTargetS = reached->timeS + m_summary.dataUpload.seconds;
+        m_summary.bytesToTarget = reached->bytesSent + m_summary.dataUpload.bytes;
         m_summary.stepsToTarget = reached->steps;
         m_summary.messagesToTarget = reached->messagesSent;
     }
     if (m_setup.scenario.workload == Workload::averaging) {
         m_summary.consensusContraction = m_recorder.consensusRate().perRound();
     }
-    // The answers of a diverged model mean nothing, and an earlier evaluation would pass for its own.
-    m_summary.evaluation = hasOutputModelDiverged() ? std::nullopt : m_recorder.lastEvaluation();
-    if (m_summary.evaluation && m_cluster.isTrainingAlone()) {
-        m_summary.evaluatedWorker = m_cluster.workersOfOutputModel().front();
+    const FinalModels& models = m_recorder.finalModels();
+    if (models.exported() != nullptr && !hasOutputModelDiverged()) {  // The answers of a diverged model mean nothing.
+        m_summary.evaluation = models.exported()->test;
+        m_summary.evaluatedWorker = models.output ? std::nullopt : std::optional(models.exported()->worker);
+        m_summary.classes = classScoresOf(models, classNames());
     }
-    m_summary.meanModelAccuracy = m_recorder.averagedModelAccuracy();
     m_summary.wallSeconds = m_checkpointer.wallSeconds();
     m_summary.evaluationShare = m_recorder.evaluationCpuSeconds() / (m_summary.wallSeconds * m_setup.threads);
     m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_coordinator ? m_coordinator->rejectedElsewhere() : 0);
@@ -100,35 +99,20 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_summary.threads = m_setup.threads;
     m_summary.data = m_setup.fingerprint.str();
     setOutcome(outcome);
-    std::vector<ScoredModel> scored = evaluateFinalModels();
+    const ScoredModel* exported = m_summary.outcome == RunState::failed ? nullptr : models.exported();
     if (m_coordinator && !m_coordinator->isObserver()) {
-        exchangeTestCounts(scored);
+        exchangeTestCounts(exported);
     }
     std::optional<Inspection> inspected;
-    if (!scored.empty()) {
-        const ScoredModel& output = scored.back();
-        m_summary.evaluation = output.test;
-        if (const std::optional<int> good = goodClass()) {
-            // All PCs get the same model, so its threshold is not tuned on the data of one.
-            inspected = computeInspection(*m_setup.data->dataset, *good, output.test,
-                                          m_coordinator ? Evaluation() : output.validation);
-        }
-        if (scored.size() > 1) {
-            scored.pop_back();  // The islands' models are the ones that exist.
-        }
+    if (const std::optional<int> good = goodClass(); good && exported != nullptr) {
+        // All PCs get the same model, so its threshold is not tuned on the data of one.
+        inspected = computeInspection(*m_setup.data->dataset, *good, exported->test,
+                                      m_coordinator ? Evaluation() : exported->validation);
     }
-    if (m_summary.evaluation) {
-        m_summary.classes = classScores(m_summary.evaluation->confusion, classNames());
-    }
-    m_summary.score = meanScore(scored, &ScoredModel::test, m_setup.scenario.evaluation.metric);
-    m_summary.validationScore = meanScore(scored, &ScoredModel::validation, m_setup.scenario.evaluation.metric);
-    if (m_summary.score && std::ranges::none_of(scored, [this](const ScoredModel& model) {
-            return hasLearned(model, *m_setup.data->dataset, goodClass());
-        })) {
-        m_summary.warnings.push_back(RunWarning::notLearned);
-    }
-    if (m_summary.score) {
-        addInitialModelWarnings(m_setup, m_summary);
+    if (m_summary.outcome != RunState::failed) {
+        m_summary.score = scoreOf(m_summary.final.metrics, m_setup.scenario.evaluation.metric);
+        m_summary.validationScore = m_summary.final.metrics.validationScore;
+        addWarnings();
     }
     logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
            : m_summary.outcome == RunState::stalled ? EventKind::stalled
@@ -136,7 +120,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
                                                     : EventKind::stopped,
            "by=" + m_summary.stoppedBy);
     if (outcome) {
-        outcome = writeResults(inspected, scored);
+        outcome = writeResults(inspected);
         if (!outcome) {
             setOutcome(outcome);
         }
@@ -154,14 +138,14 @@ void Run::Impl::finalize(const Result<void>& recorded)
     m_changed.notifyAll();
 }
 
-void Run::Impl::exchangeTestCounts(const std::vector<ScoredModel>& scored)
+void Run::Impl::exchangeTestCounts(const ScoredModel* exported)
 {
     if (!m_setup.net) {
         return;
     }
     const std::optional<int> good = goodClass();
     std::vector<ClassCounts> counts =
-        scored.empty() ? std::vector<ClassCounts>() : testCountsOf(scored.back(), *m_setup.data->dataset, good);
+        exported == nullptr ? std::vector<ClassCounts>() : testCountsOf(*exported, *m_setup.data->dataset, good);
     std::vector<SiteResult> sites = m_coordinator->exchangeTestCounts(std::move(counts));
     for (SiteResult& site : sites) {
         site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);
@@ -246,7 +230,8 @@ bool Run::Impl::hasOutputModelDiverged() const
     }
     const MetricsRow& end = m_summary.final.metrics;
     const Result<FlatArray> parameters = parametersOf({});
-    return (parameters && !allFinite(*parameters)) || !std::isfinite(end.testLoss.value_or(0.0)) ||
+    const ScoredModel* exported = m_recorder.finalModels().exported();
+    return (parameters && !allFinite(*parameters)) || (exported != nullptr && !std::isfinite(exported->test.loss)) ||
            !std::isfinite(end.consensusDistance.value_or(0.0));
 }
 
@@ -274,76 +259,61 @@ bool Run::Impl::hasDiverged() const
     return hasOutputModelDiverged() || (!wasAttacked && countDivergedWorkers() > 0);
 }
 
-Transfer Run::Impl::extraTransfer() const
+/// Returns nullopt if the workers train alone or no model is left.
+std::optional<FlatArray> Run::Impl::finalOutputModel() const
+{
+    // A PC may have got the common model although none of its own workers is left.
+    const bool hasSurvivor = !m_cluster.islands().empty() || m_cluster.server() || m_coordinator;
+    Result<FlatArray> model = parametersOf({});
+    return model && hasSurvivor && !m_cluster.isTrainingAlone() ? std::optional(std::move(*model)) : std::nullopt;
+}
+
+/// Computes the communication that the run needs besides the protocol's messages.
+void Run::Impl::accountForTransfers()
 {
     const Scenario& scenario = m_setup.scenario;
-    if (!m_setup.data) {
-        return {};
+    if (!m_setup.data || m_cluster.isTrainingAlone() || m_cluster.server()) {
+        return;
     }
     if (isPooled(scenario.protocol)) {
-        return dataUpload(scenario.network, *m_setup.data->dataset);
+        m_summary.dataUpload = dataUpload(scenario.network, *m_setup.data->dataset);
+        return;
     }
-    const bool exists = m_cluster.isTrainingAlone() || m_cluster.server() ||
-                        findProtocol(scenario.protocol.id)->family == ProtocolFamily::allReduce;
-    if (exists) {
-        return {};
+    for (const std::vector<int>& island : m_cluster.islands()) {
+        m_summary.averagedWorkers = std::max(m_summary.averagedWorkers, int(island.size()));
     }
-    const std::size_t parameters = m_setup.work->parameterCount();
-    if (m_summary.final.groups.empty()) {
-        return finalAveraging(scenario.network, m_summary.final.metrics.workersAlive, parameters);
+    if (m_summary.final.metrics.consensusDistance != 0.0) {  // Workers that hold the same model have nothing to send.
+        m_summary.finalAveraging = finalAveraging(m_cluster.activeFaults()->network(), m_summary.averagedWorkers,
+                                                  m_setup.work->parameterCount());
     }
-    Transfer total;  // Each island averages its own models, all at the same time.
-    for (const GroupRow& island : m_summary.final.groups) {
-        const Transfer own = finalAveraging(scenario.network, int(island.workers.size()), parameters);
-        total = {std::max(total.seconds, own.seconds), total.bytes + own.bytes};
-    }
-    return total;
 }
 
-/// Evaluates the model of each island, if there are several, and last the output model, on all threads. Returns none if
-/// the run has failed or no model is left.
-std::vector<ScoredModel> Run::Impl::evaluateFinalModels()
+/// Adds the warnings, the most serious first.
+void Run::Impl::addWarnings()
 {
-    const bool hasSurvivor = m_summary.final.metrics.workersAlive > 0 || m_cluster.server();
-    // A node has evaluated only its own workers so far, and may have got the common model without any of them.
-    const bool hasModel = m_coordinator ? m_setup.net && parametersOf({}) : m_summary.evaluation && hasSurvivor;
-    if (m_summary.outcome == RunState::failed || !hasModel) {
-        return {};
-    }
-    std::vector<ScoredModel> scored;
-    for (const GroupRow& island : m_summary.final.groups) {
-        scored.emplace_back().workers = island.workers;
-    }
-    scored.emplace_back().workers = {m_summary.evaluatedWorker.value_or(ModelChoice::kOutput)};
-    const auto job = std::make_shared<EvaluationJob>(m_setup.net, m_setup.data);
-    std::vector<std::pair<Evaluation*, std::size_t>> places;  // Where each result of the job belongs.
-    for (ScoredModel& model : scored) {
-        const Result<FlatArray> parameters =
-            &model == &scored.back() ? parametersOf({}) : Result<FlatArray>(averageOf(model.workers));
-        if (!parameters) {
-            return {};
+    const FinalModels& models = m_recorder.finalModels();
+    if (models.exported() != nullptr) {
+        const auto learned = [this](const ScoredModel& model) {
+            return hasLearned(model, *m_setup.data->dataset, goodClass());
+        };
+        const bool areSeparate = !m_summary.final.averagedModelAttainable;
+        if (!learned(*models.exported()) && !(areSeparate && std::ranges::any_of(models.local, learned))) {
+            m_summary.warnings.push_back(RunWarning::notLearned);
         }
-        places.emplace_back(&model.test, job->add(*parameters, {.probabilities = true}));
-        if (!m_setup.data->validationOrder.empty()) {
-            places.emplace_back(&model.validation,
-                                job->add(*parameters, {.onValidation = true, .probabilities = true}));
-        }
+        addInitialModelWarnings(m_setup, m_summary);
     }
-    for (int thread = 0; thread < m_scheduler->threads(); ++thread) {
-        m_scheduler->enqueue([job](nn::ExecutionSlot* slot) {
-            while (job->runChunk(*slot)) {}
-        });
+    constexpr std::uint64_t kMinMessages = 10;  // Fewer may all be on their way when a short run ends.
+    const MetricsRow& end = m_summary.final.metrics;
+    if (end.messagesSent >= kMinMessages && 2 * end.messagesDelivered < end.messagesSent) {
+        m_summary.warnings.push_back(RunWarning::undelivered);
     }
-    while (!job->isDone()) {
-        m_scheduler->runPendingWork();
+    // A run on several PCs averages over the real network, and its result names the sites that are missing.
+    if (!m_coordinator && m_summary.averagedWorkers > 0 && m_summary.averagedWorkers < end.workersAlive) {
+        m_summary.warnings.push_back(RunWarning::partialAveraging);
     }
-    for (const auto& [evaluation, index] : places) {
-        *evaluation = job->result(index);
-    }
-    return scored;
 }
 
-Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected, const std::vector<ScoredModel>& scored)
+Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected)
 {
     if (!m_folder) {
         return {};
@@ -367,9 +337,10 @@ Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected,
             GOSSIP_TRY(m_folder->writeFile(name, contents));
         }
     }
-    if (m_writesPredictions && !scored.empty()) {
-        GOSSIP_TRY(m_folder->writeFile("predictions.csv",
-                                       predictionsCsv(predictionsOf(scored, *m_setup.data->dataset, goodClass()))));
+    if (m_writesPredictions && m_summary.score && m_summary.evaluation) {
+        GOSSIP_TRY(m_folder->writeFile(
+            "predictions.csv",
+            predictionsCsv(predictionsOf(m_recorder.finalModels(), *m_setup.data->dataset, goodClass()))));
     }
     GOSSIP_TRY(m_folder->writeExchanges(m_summary.exchanges));
     return m_folder->writeSummary(m_setup.scenario, m_summary, classNames(), inspected);
@@ -420,13 +391,12 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
         return *m_commonModel;
     }
     const bool isAlone = m_cluster.isTrainingAlone();
-    std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_cluster.workersOfOutputModel();
+    const std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_cluster.workersOfOutputModel();
     FlatArray model;
     if (choice.worker < 0 && !isAlone && m_cluster.server()) {
         m_cluster.copyParameters(*m_cluster.server(), model);
     } else if (!workers.empty()) {
-        workers.resize(isAlone ? 1 : workers.size());
-        model = averageOf(workers);
+        model = averageOf(isAlone ? std::vector{workers.front()} : workers);
     }
     return model.empty() ? error(GOSSIP_TEXT("That model is on another PC, and was not sent here."))
                          : Result<FlatArray>(std::move(model));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run/scored_model.h"
 
+#include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/learning_check.h>
-#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -33,17 +33,27 @@ SplitPredictions splitPredictionsOf(const Evaluation& evaluation, const LabeledS
 
 }  // namespace
 
-std::optional<double> meanScore(const std::vector<ScoredModel>& models, Evaluation ScoredModel::*split, Metric metric)
+const ScoredModel* FinalModels::exported() const
 {
-    double sum = 0.0;
-    std::size_t workers = 0;
-    for (const ScoredModel& model : models) {
-        if (const Evaluation& own = model.*split; !own.confusion.empty()) {
-            sum += scoreOf(own, metric) * double(model.workers.size());
-            workers += model.workers.size();
+    if (output) {
+        return &*output;
+    }
+    return local.empty() ? nullptr : &local.front();
+}
+
+std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vector<std::string>& classNames)
+{
+    std::vector<ClassScore> scores = classScores(models.exported()->test.confusion, classNames);
+    for (std::size_t k = 0; k < scores.size(); ++k) {
+        std::uint64_t correct = 0;
+        for (const ScoredModel& model : models.local) {
+            correct += model.test.confusion[k][k];
+        }
+        if (const std::uint64_t answers = scores[k].samples * models.local.size(); answers > 0) {
+            scores[k].localRecall = double(correct) / double(answers);
         }
     }
-    return workers == 0 ? std::nullopt : std::optional(sum / double(workers));
+    return scores;
 }
 
 bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass)
@@ -69,17 +79,18 @@ std::vector<ClassCounts> testCountsOf(const ScoredModel& model, const Dataset& d
     return counts;
 }
 
-std::vector<ModelPredictions> predictionsOf(const std::vector<ScoredModel>& models, const Dataset& data,
+std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dataset& data,
                                             std::optional<int> goodClass)
 {
     std::vector<ModelPredictions> all;
-    for (const ScoredModel& model : models) {
-        for (const int worker : model.workers) {
-            all.push_back({worker, splitPredictionsOf(model.test, data.test, goodClass),
-                           splitPredictionsOf(model.validation, data.validation, goodClass)});
-        }
+    const auto add = [&](const ScoredModel& model) {
+        all.push_back({model.worker, splitPredictionsOf(model.test, data.test, goodClass),
+                       splitPredictionsOf(model.validation, data.validation, goodClass)});
+    };
+    if (models.output) {
+        add(*models.output);
     }
-    std::ranges::sort(all, {}, &ModelPredictions::worker);
+    std::ranges::for_each(models.local, add);
     return all;
 }
 

@@ -5,23 +5,31 @@
 #include <gossip/metrics/records.h>
 #include <gossip/run_store/cluster_result.h>
 #include <gossip/run_store/predictions.h>
-#include <gossip/spec/scenario.h>
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace gossip {
 
-/// A model that exists at the end of a run, evaluated on the whole test and validation sets.
+/// A model at the end of a run, evaluated on the whole test and validation sets.
 struct ScoredModel {
-    /// The workers that end up with this model: an island, one worker that trained alone, or -1 for the output model.
-    std::vector<int> workers;
+    int worker = -1;  ///< The worker that holds the model, or -1 for the output model.
     Evaluation test;
     Evaluation validation;  ///< Empty if there is no validation set.
 };
 
-/// Returns the mean score of the models, weighted by their numbers of workers, or nullopt if \p split is empty.
-std::optional<double> meanScore(const std::vector<ScoredModel>& models, Evaluation ScoredModel::*split, Metric metric);
+/// The models at the end of a run.
+struct FinalModels {
+    std::vector<ScoredModel> local;     ///< Before the final averaging, ordered by worker.
+    std::optional<ScoredModel> output;  ///< Unset if the workers train alone or no model is left.
+
+    /// Returns the model that is exported and described in detail, or null if there is none.
+    [[nodiscard]] const ScoredModel* exported() const;
+};
+
+/// Returns the scores of the exported model for each class, with the local models' mean recall beside them.
+std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vector<std::string>& classNames);
 
 /// Applies the rule of learning_check.h. The evaluations must include probabilities.
 bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
@@ -29,8 +37,8 @@ bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int
 /// Returns how the model did on the test samples of each class. The evaluation must include probabilities.
 std::vector<ClassCounts> testCountsOf(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
 
-/// Returns the answers of each worker's model, ordered by worker. The evaluations must include probabilities.
-std::vector<ModelPredictions> predictionsOf(const std::vector<ScoredModel>& models, const Dataset& data,
+/// Returns the answers of the output model and then of each local model. The evaluations must include probabilities.
+std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dataset& data,
                                             std::optional<int> goodClass);
 
 }  // namespace gossip

@@ -44,6 +44,13 @@ void UpdateQueue::onRecord(const Record& record)
 {
     const Lock lock(m_mutex);
     m_records.push_back(record);
+    std::erase_if(m_previews, [&](const Record& each) { return each.metrics.timeS <= record.metrics.timeS; });
+}
+
+void UpdateQueue::onPreview(const Record& record)
+{
+    const Lock lock(m_mutex);
+    m_previews.push_back(record);
 }
 
 void UpdateQueue::prependHistory(std::vector<Record> records, std::vector<Event> events)
@@ -58,6 +65,7 @@ void UpdateQueue::drain(RunUpdate& update)
 {
     const Lock lock(m_mutex);
     update.delta.records = std::exchange(m_records, {});
+    update.delta.previews = std::exchange(m_previews, {});
     update.delta.events = std::exchange(m_events, {});
     // Swap so that the buffers are reused and the steady state needs no allocation.
     update.delta.losses.clear();

@@ -20,6 +20,7 @@ public:
     void onMessage(const MessageTrace& trace) override;
     void onLoss(const LossSample& sample) override;
     void onRecord(const Record& record);
+    void onPreview(const Record& record);  ///< See RunDelta::previews.
     /// Prepends the history of a resumed run for observers; it is not written to the folder again. Call it before any
     /// other member.
     void prependHistory(std::vector<Record> records, std::vector<Event> events);
@@ -36,6 +37,7 @@ public:
 private:
     mutable Mutex m_mutex;
     std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<Record> m_previews GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_events GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_unwritten GOSSIP_GUARDED_BY(m_mutex);
     std::vector<LossSample> m_losses GOSSIP_GUARDED_BY(m_mutex);

@@ -146,7 +146,7 @@ private:
             if (valid) {
                 lastS = row->timeS;
                 ++lines;
-                addDownsampled(*row);
+                addDownsampled(row->repeatsScores ? withScoresOf(*row, {}) : *row);
             }
         }
         if (!valid || reader.isMalformed()) {

@@ -132,7 +132,7 @@ void RunLog::add(const Event& event)
 
 void RunLog::add(const MetricsRow& row)
 {
-    if (row.testAccuracy) {
+    if (row.testAccuracy && !row.repeatsScores) {
         m_impl->write(level_enum::debug, {{"time_s", row.timeS},
                                           {"what", "evaluation"},
                                           {"steps", row.steps},

@@ -60,7 +60,7 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"test_loss", &MetricsRow::testLoss},
                     {"test_accuracy", &MetricsRow::testAccuracy},
                     {"worker_accuracy_min", &MetricsRow::workerAccuracyMin},
-                    {"worker_accuracy_mean", &MetricsRow::workerAccuracyMean},
+                    {"averaged_model_accuracy", &MetricsRow::averagedAccuracy},
                     {"consensus_distance", &MetricsRow::consensusDistance},
                     {"relative_consensus_distance", &MetricsRow::relativeConsensusDistance},
                     {"messages_sent", &MetricsRow::messagesSent},
@@ -74,7 +74,8 @@ const CsvTable<MetricsRow>& metricsTable()
                     {"value_mean", &MetricsRow::valueMean},
                     {"validation_score", &MetricsRow::validationScore},
                     {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
-                    {"worker_balanced_accuracy_mean", &MetricsRow::workerBalancedAccuracyMean}}};
+                    {"averaged_model_balanced_accuracy", &MetricsRow::averagedBalancedAccuracy},
+                    {"repeats_scores", &MetricsRow::repeatsScores}}};
     return table;
 }
 
@@ -116,8 +117,7 @@ const CsvTable<GroupRow>& groupsTable()
                                                       {"group", &GroupRow::group},
                                                       groupMembersColumn("workers"),
                                                       {"test_accuracy", &GroupRow::testAccuracy},
-                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy},
-                                                      {"validation_score", &GroupRow::validationScore}}};
+                                                      {"balanced_accuracy", &GroupRow::balancedAccuracy}}};
     return table;
 }
 

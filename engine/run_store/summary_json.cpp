@@ -63,6 +63,13 @@ void classScoreFields(JsonArchive& json, ClassScore& score)
     json.field("samples", score.samples);
     json.field("precision", score.precision);
     json.field("recall", score.recall);
+    json.field("local_recall", score.localRecall);
+}
+
+void transferFields(JsonArchive& json, Transfer& transfer)
+{
+    json.field("seconds", transfer.seconds);
+    json.field("bytes", transfer.bytes);
 }
 
 void sumWeightFields(JsonArchive& json, WeightAccount& account)
@@ -78,6 +85,14 @@ Json scoreIntervalJson(const Scenario& scenario, const Summary& summary)
     const std::optional<RunScore> score = summary.score ? finalScore(scenario, summary) : std::nullopt;
     return score && score->interval
                ? Json{{"low", score->interval->low}, {"high", score->interval->high}, {"samples", score->samples}}
+               : Json();
+}
+
+Json worstClassJson(const Scenario& scenario, const Summary& summary)
+{
+    const std::optional<RunScore> score = summary.score ? finalScore(scenario, summary) : std::nullopt;
+    return score && score->worstClass
+               ? Json{{"name", score->worstClass->name}, {"recall", *score->worstClass->localRecall}}
                : Json();
 }
 
@@ -151,8 +166,10 @@ void scoreFields(JsonArchive& json, const Scenario& scenario, Summary& summary)
     json.field("score", summary.score);
     json.derived("score_interval", [&] { return scoreIntervalJson(scenario, summary); });
     json.field("validation_score", summary.validationScore);
-    json.field("extra_seconds", summary.extraTransfer.seconds);
-    json.field("extra_bytes", summary.extraTransfer.bytes);
+    json.derived("worst_class", [&] { return worstClassJson(scenario, summary); });
+    json.field("data_upload", summary.dataUpload, transferFields);
+    json.field("final_averaging", summary.finalAveraging, transferFields);
+    json.field("averaged_workers", summary.averagedWorkers);
     json.field("used_validation", summary.usedValidation);
     json.field("target", summary.target);
     json.derived("target_metric", scenario.evaluation.metric);
@@ -163,7 +180,6 @@ void scoreFields(JsonArchive& json, const Scenario& scenario, Summary& summary)
     json.field("evaluation", summary.evaluation, evaluationFields);
     json.field("evaluated_worker", summary.evaluatedWorker);
     json.derived("topology", [&] { return topologySummaryJson(scenario, summary); });
-    json.optionalField("mean_model_accuracy", summary.meanModelAccuracy);
 }
 
 /// Lists the time that each worker spent waiting for others. Only the mean is kept when reading.
@@ -183,9 +199,7 @@ void classFields(JsonArchive& json, SummaryFile& file)
 {
     Summary& summary = file.summary;
     json.field("class_names", file.classNames);
-    if (!json.isReading()) {  // The reader computes the scores from the matrix.
-        json.field("classes", summary.classes, classScoreFields);
-    }
+    json.field("classes", summary.classes, classScoreFields);
     if (summary.evaluation) {
         json.field("confusion_matrix", summary.evaluation->confusion);
     } else {
@@ -241,8 +255,12 @@ void completeEvaluation(SummaryFile& file)
     const auto fits = [&file](const auto& list) { return !list.empty() && list.size() == file.classNames.size(); };
     std::optional<Evaluation>& evaluation = file.summary.evaluation;
     if (evaluation && fits(evaluation->confusion) && std::ranges::all_of(evaluation->confusion, fits)) {
-        file.summary.classes = classScores(evaluation->confusion, file.classNames);
+        const auto stored = std::exchange(file.summary.classes, classScores(evaluation->confusion, file.classNames));
+        for (std::size_t k = 0; fits(stored) && k < stored.size(); ++k) {
+            file.summary.classes[k].localRecall = stored[k].localRecall;
+        }
     } else {
+        file.summary.classes.clear();
         evaluation.reset();
     }
 }

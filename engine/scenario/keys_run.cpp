@@ -167,20 +167,16 @@ void addEvaluationKeys(Keys& keys)
                      "trajectories to separate CSV files.")},
         [](auto& s) -> auto& { return s.recordInstruments; }));
     keys.push_back(valueKey(
-        "evaluation.every_s", {0.01, 3600},
-        {GOSSIP_TEXT("Evaluation interval"), GOSSIP_TEXT("Time between two evaluations of the models on the test set."),
+        "evaluation.every_s", {0, 3600},
+        {GOSSIP_TEXT("Evaluation interval"),
+         GOSSIP_TEXT("Time between two evaluations of the models on the test set. 0 fits it to the length of the run."),
          "s"},
         [](auto& s) -> auto& { return s.evaluation.everyS; }));
     keys.push_back(valueKey(
         "evaluation.samples", {0, 1e8},
-        {GOSSIP_TEXT("Test samples (averaged model)"),
-         GOSSIP_TEXT("Number of test samples used to evaluate the averaged model. 0 uses all.")},
+        {GOSSIP_TEXT("Test samples"), GOSSIP_TEXT("Number of test samples on which the models are evaluated during the "
+                                                  "run. 0 uses all, as the final evaluation does.")},
         [](auto& s) -> auto& { return s.evaluation.samples; }));
-    keys.push_back(valueKey(
-        "evaluation.worker_samples", {0, 1e8},
-        {GOSSIP_TEXT("Test samples (local models)"),
-         GOSSIP_TEXT("Number of test samples used to evaluate each local model. 0 uses all.")},
-        [](auto& s) -> auto& { return s.evaluation.workerSamples; }));
     keys.push_back(valueKey(
         "evaluation.goal", {0, 1},
         {GOSSIP_TEXT("Target accuracy"),

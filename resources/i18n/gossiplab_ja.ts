@@ -4702,24 +4702,12 @@
         <translation>障害終了時</translation>
     </message>
     <message>
-        <source>Local only (mean)</source>
-        <translation>各拠点のみで学習（平均）</translation>
-    </message>
-    <message>
         <source>Averaged model</source>
         <translation>共同モデル</translation>
     </message>
     <message>
         <source>Local models (mean)</source>
         <translation>各PCのモデル（平均）</translation>
-    </message>
-    <message>
-        <source>Local models</source>
-        <translation>各PCのモデル</translation>
-    </message>
-    <message>
-        <source>mean; lowest: %1</source>
-        <translation>平均値。最低は%1</translation>
     </message>
     <message>
         <source>Metric</source>
@@ -4816,14 +4804,6 @@
     <message>
         <source>Every message is lost with the same probability, whatever its size. On real links, large messages are affected more.</source>
         <translation>メッセージはサイズにかかわらず同じ確率で欠落すると仮定しています。実際の回線では、大きいメッセージほど影響を受けます。</translation>
-    </message>
-    <message>
-        <source>Network partition.</source>
-        <translation>ネットワーク分断：</translation>
-    </message>
-    <message>
-        <source>The network was still partitioned at the end, so each part has its own model. The %1 is the mean over these models.</source>
-        <translation>終了時点でネットワークが分断されていたため、モデルはグループごとに異なります。%1はその平均です。</translation>
     </message>
     <message>
         <source>Each site&apos;s column counts its training data. The results are measured on the test data.</source>
@@ -5912,26 +5892,6 @@
     <message>
         <source>Evaluation interval</source>
         <translation>評価間隔</translation>
-    </message>
-    <message>
-        <source>Time between two evaluations of the models on the test set.</source>
-        <translation>テストデータでモデルを評価する間隔です。</translation>
-    </message>
-    <message>
-        <source>Test samples (averaged model)</source>
-        <translation>評価データ数（共同モデル）</translation>
-    </message>
-    <message>
-        <source>Number of test samples used to evaluate the averaged model. 0 uses all.</source>
-        <translation>共同モデルの評価に使うテストデータの数です。0ですべて使用します。</translation>
-    </message>
-    <message>
-        <source>Test samples (local models)</source>
-        <translation>評価データ数（各PCのモデル）</translation>
-    </message>
-    <message>
-        <source>Number of test samples used to evaluate each local model. 0 uses all.</source>
-        <translation>各PCのモデルの評価に使うテストデータの数です。0ですべて使用します。</translation>
     </message>
     <message>
         <source>Target accuracy</source>
@@ -7214,10 +7174,6 @@
         <translation>このPCのデータでの%1</translation>
     </message>
     <message>
-        <source>Separate models, mean %1</source>
-        <translation>個別モデルの%1（平均）</translation>
-    </message>
-    <message>
         <source>for comparison</source>
         <translation>参考値</translation>
     </message>
@@ -7240,10 +7196,6 @@
     <message>
         <source>Worst class</source>
         <translation>再現率が最も低いクラス</translation>
-    </message>
-    <message>
-        <source>recall of “%1”</source>
-        <translation>「%1」の再現率</translation>
     </message>
     <message>
         <source>Missed defects and false alarms are counted at the exported model&apos;s threshold, %1. Accuracy and the confusion matrix use the most probable class.</source>
@@ -7300,6 +7252,42 @@
     <message>
         <source>Japanese text cannot be drawn, because no Japanese font is installed. Install the package fonts-noto-cjk.</source>
         <translation>日本語フォントがインストールされていないため、日本語を描画できません。fonts-noto-cjkパッケージをインストールしてください。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered. Reduce the message loss, or send less than the links can carry.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。メッセージの欠落を減らすか、送信量を回線の容量以下にしてください。</translation>
+    </message>
+    <message>
+        <source>The final averaging failed, because no two workers were connected at the end. The exported model is that of one worker.</source>
+        <translation>終了時に通信できるPCがなかったため、最終平均化に失敗しました。エクスポートされるのは1台のPCのモデルです。</translation>
+    </message>
+    <message>
+        <source>The final averaging reached only %1 of %2 workers, because the network was split at the end. The exported model lacks what the others learned.</source>
+        <translation>終了時にネットワークが分断されていたため、最終平均化できたのは%2台中%1台だけです。エクスポートされるモデルには、残りのPCの学習結果が含まれません。</translation>
+    </message>
+    <message>
+        <source>The mean %1 of the workers&apos; own models is %2 (lowest: %3).</source>
+        <translation>各PCのモデルの%1は平均%2（最低%3）です。</translation>
+    </message>
+    <message>
+        <source>Server&apos;s model</source>
+        <translation>サーバーのモデル</translation>
+    </message>
+    <message>
+        <source>the model that is exported</source>
+        <translation>エクスポートされるモデル</translation>
+    </message>
+    <message>
+        <source>recall of “%1” in the local models</source>
+        <translation>各PCのモデルでの「%1」の再現率</translation>
+    </message>
+    <message>
+        <source>Time between two evaluations of the models on the test set. 0 fits it to the length of the run.</source>
+        <translation>テストデータでモデルを評価する間隔です。0の場合は実行の長さに合わせます。</translation>
+    </message>
+    <message>
+        <source>Number of test samples on which the models are evaluated during the run. 0 uses all, as the final evaluation does.</source>
+        <translation>実行中の評価に使うテストデータの件数です。0の場合は、最後の評価と同じくすべて使います。</translation>
     </message>
 </context>
 <context>
@@ -7491,10 +7479,6 @@
     <message>
         <source>Shows the consensus distance, which measures how far the local models are apart. The scale is logarithmic.</source>
         <translation>各PCのモデルのばらつきを、コンセンサス距離で表示します。縦軸は対数目盛です。</translation>
-    </message>
-    <message>
-        <source>Shows the training loss, averaged over the workers, and the test loss of the averaged model. Thin lines are single workers.</source>
-        <translation>全台の平均の学習損失と、共同モデルのテスト損失を表示します。細い線は各PCの値です。</translation>
     </message>
     <message>
         <source>Shows the total data sent so far. The reference line is what All-reduce SGD would send for the same steps.</source>
@@ -7868,6 +7852,10 @@
         <source>Stops comparing the models and keeps the one that is shown. You can still change it afterwards.</source>
         <translation>モデルの比較を中止し、表示中のモデルを使います。モデルは後から変更できます。</translation>
     </message>
+    <message>
+        <source>Shows the training loss, averaged over the workers, and the test loss of the local models. Thin lines are single workers.</source>
+        <translation>全PCの学習損失の平均と、各PCのモデルのテスト損失の平均を表示します。細線は各PCの値です。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AccuracyChart</name>
@@ -7888,10 +7876,6 @@
         <translation>共同モデル</translation>
     </message>
     <message>
-        <source>Separate models</source>
-        <translation>個別モデル</translation>
-    </message>
-    <message>
         <source>Local models</source>
         <translation>各PCのモデル</translation>
     </message>
@@ -7906,10 +7890,6 @@
     <message>
         <source>Single-site limit</source>
         <translation>1拠点の上限</translation>
-    </message>
-    <message>
-        <source>thick line: moving median of 5</source>
-        <translation>太線は5点の移動中央値</translation>
     </message>
     <message>
         <source>Start a run to see the accuracy.</source>
@@ -9525,8 +9505,8 @@ Predicted for communication alone: %2</source>
         <translation>結果フォルダー：%1</translation>
     </message>
     <message>
-        <source>Check the data before you use this model</source>
-        <translation>このモデルを使う前にデータを確認してください</translation>
+        <source>Check this before you use the model</source>
+        <translation>モデルを使う前に確認してください</translation>
     </message>
 </context>
 <context>
@@ -10100,16 +10080,8 @@ Restart it first, or select another worker.</source>
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Separate models, mean %1</source>
-        <translation>個別モデルの%1（平均）</translation>
-    </message>
-    <message>
         <source>This PC&apos;s data, %1</source>
         <translation>このPCのデータでの%1</translation>
-    </message>
-    <message>
-        <source>This PC&apos;s data, mean %1</source>
-        <translation>このPCのデータでの%1（平均）</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -10119,10 +10091,6 @@ Restart it first, or select another worker.</source>
     <message>
         <source>%1 (synthetic data)</source>
         <translation>%1（合成データ）</translation>
-    </message>
-    <message>
-        <source>Averaged model, %1</source>
-        <translation>共同モデルの%1</translation>
     </message>
     <message numerus="yes">
         <source>%1 · %Ln samples</source>
@@ -10154,6 +10122,10 @@ Restart it first, or select another worker.</source>
     <message>
         <source>Site %1</source>
         <translation>拠点%1</translation>
+    </message>
+    <message>
+        <source>Local models, %1</source>
+        <translation>各PCのモデルの%1</translation>
     </message>
 </context>
 <context>
@@ -11813,10 +11785,6 @@ in production %2 to %3</source>
         <translation>%1で到達</translation>
     </message>
     <message>
-        <source>Lowest %1</source>
-        <translation>最低%1</translation>
-    </message>
-    <message>
         <source>%1 / %2</source>
         <comment>running of all workers</comment>
         <translation>%1 / %2台</translation>
@@ -11866,10 +11834,6 @@ Lowest %2</source>
         <translation>1拠点の上限%1</translation>
     </message>
     <message>
-        <source>Local models (mean)</source>
-        <translation>各PCのモデル（平均）</translation>
-    </message>
-    <message>
         <source>Mean value</source>
         <translation>値の平均</translation>
     </message>
@@ -11908,6 +11872,14 @@ Lowest %2</source>
     <message>
         <source>reached at %1 s</source>
         <translation>%1秒で到達</translation>
+    </message>
+    <message>
+        <source>Averaged model %1</source>
+        <translation>共同モデル %1</translation>
+    </message>
+    <message>
+        <source>Lowest local model</source>
+        <translation>最も低いPCのモデル</translation>
     </message>
 </context>
 <context>
@@ -12181,16 +12153,6 @@ The data recorded so far has been kept.</source>
         <translation>学習した内容は、ほかのPCのモデルに残ります。</translation>
     </message>
     <message>
-        <source>The averaged model has reached %1 at %2.</source>
-        <translation>共同モデルが目標の%1に到達しました（%2）。</translation>
-    </message>
-    <message>
-        <source>The averaged model beats the single-site limit (%1).
-Only models were sent, though they can reveal some data.</source>
-        <translation>共同モデルが1拠点の上限（%1）を超えました。
-送信はモデルのみです（データ推測の余地はあります）。</translation>
-    </message>
-    <message>
         <source>%1 of the messages are being lost.
 The run continues with those that arrive.</source>
         <translation>メッセージの%1が欠落しています。
@@ -12231,6 +12193,16 @@ The run continues with those that arrive.</source>
     <message>
         <source>Reconnected at %1.</source>
         <translation>%1に再接続。</translation>
+    </message>
+    <message>
+        <source>The local models have reached %1 at %2.</source>
+        <translation>各PCのモデルが%2に%1に達しました。</translation>
+    </message>
+    <message>
+        <source>The local models beat the single-site limit (%1).
+Only models were sent, though they can reveal some data.</source>
+        <translation>各PCのモデルが1拠点での上限（%1）を超えました。
+送信したのはモデルだけですが、データの一部が推測される可能性はあります。</translation>
     </message>
 </context>
 <context>
@@ -13256,10 +13228,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>共同モデル</translation>
     </message>
     <message>
-        <source>Hypothetical average</source>
-        <translation>全PCを集めた場合（仮定）</translation>
-    </message>
-    <message>
         <source>Per-class metrics (%1)</source>
         <translation>クラス別の指標（%1）</translation>
     </message>
@@ -13324,24 +13292,16 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>各クラスの指標</translation>
     </message>
     <message>
-        <source>Some workers cannot reach each other, so the averaged model cannot be formed now. The accuracy shown is the mean over their separate models.</source>
-        <translation>通信できないPCがあるため、現在は共同モデルを作成できません。表示中の正解率は、分断されたそれぞれのモデルの平均値です。</translation>
-    </message>
-    <message>
-        <source>The run ended with workers disconnected, so the result is the mean over their separate models. The analysis, the cost of errors and the export below use a hypothetical average of all workers.</source>
-        <translation>切断したまま終了したため、結果は個別モデルの平均です。以下の分析、誤判定の費用、エクスポートは、全PCのモデルを平均できたと仮定したものです。</translation>
-    </message>
-    <message>
-        <source>The run ended with workers disconnected, so there is no averaged model and the result is the mean over their separate models. To get an averaged model, reconnect before the run ends. An exported model is only a hypothetical average of all workers and may be much less accurate.</source>
-        <translation>切断したまま終了したため共同モデルはなく、結果は個別モデルの平均です。再接続してから終了すると、共同モデルが作成されます。エクスポートされるのは全PCのモデルを仮に平均したもので、正解率が大きく下がることがあります。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Partial average</source>
+        <translation>一部のPCの平均</translation>
     </message>
 </context>
 <context>
@@ -13531,18 +13491,6 @@ Past faults cannot be edited.</source>
         <translation>%1の再接続以降、各PCのモデルは%2から%3に向上しました。</translation>
     </message>
     <message>
-        <source>%2 went down at %1. The averaged model kept its level: %3 before, %4 after.</source>
-        <translation>%1に%2が停止しました。共同モデルは水準を維持しています（%3 → %4）。</translation>
-    </message>
-    <message>
-        <source>%2 went down at %1. The averaged model has since fallen from %3 to %4.</source>
-        <translation>%1に%2が停止しました。その後、共同モデルは%3から%4に低下しました。</translation>
-    </message>
-    <message>
-        <source>Since the network changed at %1, %2 of the messages have been lost. Averaged model: %3 before, %4 after.</source>
-        <translation>%1に回線の条件が変わってから、メッセージの%2が欠落しました。共同モデルは%3から%4になりました。</translation>
-    </message>
-    <message>
         <source>Since the partition at %1, the models have drifted apart: the divergence rose from %2 to %3.</source>
         <translation>%1の分断以降、パラメータのばらつきが%2から%3に増加しました。</translation>
     </message>
@@ -13567,20 +13515,32 @@ Past faults cannot be edited.</source>
         <translation>%1に%2が低速になり、ほかのPCも遅くなりました（毎秒%3 → %4ステップ）。</translation>
     </message>
     <message>
-        <source>The averaged model reached the target of %1 at %2, after %3 of traffic.</source>
-        <translation>共同モデルが%2に目標の%1に到達しました。それまでの通信量は%3です。</translation>
-    </message>
-    <message>
-        <source>At %2 the averaged model passed %1, the best possible with one site&apos;s classes: it has learned from the other sites.</source>
-        <translation>%2に共同モデルが、1拠点のクラスだけで得られる上限の%1を超えました。ほかの拠点の学習結果が反映されています。</translation>
-    </message>
-    <message>
         <source>%1 diverged at %2. It has stopped and is excluded from the average.</source>
         <translation>%2に%1が発散しました。このPCは停止し、平均から除外されています。</translation>
     </message>
     <message>
         <source>%1 rejected corrupt data from %3 at %2, so its model is unaffected.</source>
         <translation>%2に%1が%3からの異常データを拒否しました。モデルへの影響はありません。</translation>
+    </message>
+    <message>
+        <source>%2 went down at %1. The local models kept their level: %3 before, %4 after.</source>
+        <translation>%1に%2が停止しました。各PCのモデルは水準を保っています（停止前%3、停止後%4）。</translation>
+    </message>
+    <message>
+        <source>%2 went down at %1. The local models have since fallen from %3 to %4.</source>
+        <translation>%1に%2が停止しました。その後、各PCのモデルは%3から%4に低下しました。</translation>
+    </message>
+    <message>
+        <source>Since the network changed at %1, %2 of the messages have been lost. Local models: %3 before, %4 after.</source>
+        <translation>%1に回線の状態が変わってから、メッセージの%2が欠落しました。各PCのモデルは変更前%3、変更後%4です。</translation>
+    </message>
+    <message>
+        <source>The local models reached the target of %1 at %2, after %3 of traffic.</source>
+        <translation>各PCのモデルが%2に目標の%1に達しました。それまでの通信量は%3です。</translation>
+    </message>
+    <message>
+        <source>At %2 the local models passed %1, the best possible with one site&apos;s classes: each has learned from the other sites.</source>
+        <translation>%2に各PCのモデルが、1拠点のクラスだけで到達できる上限の%1を超えました。ほかの拠点から学習できています。</translation>
     </message>
 </context>
 <context>

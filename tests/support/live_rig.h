@@ -23,7 +23,7 @@ inline Scenario liveScenario(const std::string& protocol)
     Scenario scenario = scenarioFrom(R"({"schema_version": 1, "clock": "live", "dataset": {"id": "stripes"},
         "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]}, "workers": {"count": 8}, "protocol": {"id": ")" +
                                      protocol + R"(", "timeout_s": 0.05}, "stop": {"epochs": 100000},
-        "training": {"clip_norm": 0, "batch": 16, "learning_rate": 0.1}, "evaluation": {"every_s": 2, "samples": 200, "worker_samples": 20}, "recording": {"every_s": 0.05}})");
+        "training": {"clip_norm": 0, "batch": 16, "learning_rate": 0.1}, "evaluation": {"every_s": 2, "samples": 200}, "recording": {"every_s": 0.05}})");
     if (protocol == "eamsgd" || protocol == "downpour") {
         scenario.training.learningRate *= 0.1;  // Momentum or eight workers' pushes add up many steps.
     }

@@ -70,6 +70,6 @@ inline QJsonObject jsonFile(const QString& path)
 inline constexpr const char* kSmallRun =
     R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"}, "model": {"id": "mlp"},
     "workers": {"count": 4}, "protocol": {"id": "gosgd", "probability": 0.2}, "stop": {"steps": 400},
-    "recording": {"every_s": 0.05}, "evaluation": {"every_s": 0.2, "samples": 100, "worker_samples": 50}})";
+    "recording": {"every_s": 0.05}, "evaluation": {"every_s": 0.2, "samples": 100}})";
 
 }  // namespace gossip::test

@@ -26,7 +26,7 @@ inline constexpr const char* kTraining = R"({"dataset": {"id": "stripes"}, "cloc
     "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
     "workers": {"count": 8, "step_jitter": 0.2, "speed": [1, 1, 0.5, 2, 1, 1, 1, 1]}, "protocol": {"probability": 0.2},
     "training": {"clip_norm": 0, "batch": 8, "momentum": 0.5}, "network": {"latency_ms": 3, "jitter_ms": 2, "bandwidth_mbps": 200, "loss": 0.1},
-    "stop": {"seconds": 3}, "recording": {"every_s": 0.25}, "evaluation": {"every_s": 0.5, "worker_samples": 50}})";
+    "stop": {"seconds": 3}, "recording": {"every_s": 0.25}, "evaluation": {"every_s": 0.5, "samples": 50}})";
 
 inline void compare(const CsvFiles& actual, const CsvFiles& expected)
 {

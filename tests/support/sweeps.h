@@ -17,7 +17,7 @@ namespace gossip::test {
 inline const std::string kSmallScenario =
     R"({"name": "small", "dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "workers": {"count": 4},
     "protocol": {"probability": 0.2}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.05}, "stop": {"steps": 200},
-    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
+    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "goal": 0.5}})";
 
 /// Returns a sweep specification for kSmallScenario with the JSON members \p rest, such as "keys". It has one
 /// seed unless they say otherwise.

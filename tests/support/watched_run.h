@@ -34,7 +34,7 @@ inline Scenario training(const char* overrides = "")
     const std::string json = std::string(R"({"schema_version": 1, "dataset": {"id": "stripes"},
         "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
         "workers": {"count": 4}, "protocol": {"id": "gosgd", "probability": 0.2}, "training": {"clip_norm": 0, "batch": 16, "learning_rate": 0.1},
-        "evaluation": {"every_s": 0.1, "worker_samples": 100}, "recording": {"every_s": 0.05})") +
+        "evaluation": {"every_s": 0.1, "samples": 100}, "recording": {"every_s": 0.05})") +
                              overrides + "}";
     Result<Scenario> parsed = parseScenario(json);
     if (!parsed) {

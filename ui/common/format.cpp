@@ -109,13 +109,9 @@ QString scoreText(std::optional<double> score, gossip::Metric metric)
     return FormatTr::tr("%1 %2", "a score").arg(metricNameText(metric), percentText(score));
 }
 
-QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric, bool isOfSeparateModels)
+QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric)
 {
-    if (gossip::singlePcTestNote(scenario)) {
-        return (isOfSeparateModels ? FormatTr::tr("This PC's data, mean %1") : FormatTr::tr("This PC's data, %1"))
-            .arg(metricNameText(metric));
-    }
-    return (isOfSeparateModels ? FormatTr::tr("Separate models, mean %1") : FormatTr::tr("Averaged model, %1"))
+    return (gossip::singlePcTestNote(scenario) ? FormatTr::tr("This PC's data, %1") : FormatTr::tr("Local models, %1"))
         .arg(metricNameText(metric));
 }
 

@@ -33,7 +33,7 @@ QString metricTitleText(gossip::Metric metric);
 QString scoreText(std::optional<double> score, gossip::Metric metric);
 /// Returns the title of a card that shows a run's score; see gossip::RunScore. If each site has its own data, the
 /// title says that the score is this PC's.
-QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric, bool isOfSeparateModels);
+QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric);
 /// Formats a target and names its metric unless that is plain accuracy, such as "80 % (balanced accuracy)".
 QString targetAccuracyText(double fraction, gossip::Metric metric);
 

@@ -158,7 +158,7 @@ const QHash<QString, const char*> kViewHelpTexts = {
          "Shows the consensus distance, which measures how far the local models are apart. The scale is logarithmic.")},
     {QStringLiteral("lossChart"),
      QT_TRANSLATE_NOOP("explain", "Shows the training loss, averaged over the workers, and the test loss of the "
-                                  "averaged model. Thin lines are single workers.")},
+                                  "local models. Thin lines are single workers.")},
     {QStringLiteral("trafficChart"),
      QT_TRANSLATE_NOOP(
          "explain",

@@ -167,9 +167,6 @@ gossip::Scenario ImportProposal::scenario() const
         // An override that the latest import no longer allows is skipped.
         if (auto changed = withField(scenario, path, json)) {
             scenario = std::move(*changed);
-            if (path.starts_with("stop.")) {
-                fitEvaluationInterval(scenario);
-            }
         }
     }
     return scenario;
@@ -205,9 +202,6 @@ gossip::Scenario ImportProposal::appliedTo(const gossip::Scenario& document) con
         for (const std::string& path : fields->fieldPaths()) {
             (void)gossip::setFieldValue(next, path, gossip::fieldValue(shown, path));
         }
-    }
-    if (next.stop.steps != document.stop.steps || next.stop.epochs != document.stop.epochs) {
-        fitEvaluationInterval(next);
     }
     const auto checked = gossip::checkScenario(next);
     return checked ? *checked : shown;

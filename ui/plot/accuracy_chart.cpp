@@ -17,29 +17,16 @@ QColor islandCurveColor()
 {
     return theme().ink;
 }
-QColor localModelsColor()
-{
-    return theme().running;
-}
-QColor separateModelsColor()
-{
-    return theme().resting;
-}
 
 }  // namespace
 
 AccuracyChart::AccuracyChart(TimeAxis* axis, QWidget* parent)
     : TimeChart(axis, parent),
-      m_workerBand(addBand(localModelsColor, 0.13)),
-      m_raw(addLine(QString(), {[this] { return protocolColor(); }, 1.0, Qt::SolidLine, 0.35})),
-      m_local(addLine(QString(), {localModelsColor, 2.0})),
-      m_separate(addLine(QString(), {separateModelsColor, 3.0})),
-      m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
+      m_workerBand(addBand([this] { return protocolColor(); }, 0.13)),
+      m_local(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
+      m_averaged(addLine(QString(), {[] { return theme().muted; }, 1.5})),
       m_validation(addLine(QString(), {[this] { return protocolColor(); }, 2.0, Qt::DashLine}))
 {
-    m_averaged.rawValues = m_separate.rawValues = &m_rawMean;
-    m_raw.showEndLabel = false;
-    m_raw.showInHover = false;
     for (const Qt::PenStyle pen : kIslandPens) {
         m_islands.push_back(&addLine(QString(), {islandCurveColor, 2.0, pen}));
     }
@@ -62,7 +49,6 @@ void AccuracyChart::setReferencesShown(bool shown)
 void AccuracyChart::configure()
 {
     m_averaged.label = tr("Averaged model");
-    m_separate.label = tr("Separate models");
     m_local.label = tr("Local models");
     m_validation.label = tr("Validation");
     nameColumns();
@@ -77,8 +63,8 @@ void AccuracyChart::nameColumns()
 {
     const bool isBalanced = primaryMetric() == gossip::Metric::balancedAccuracy;
     const QString name = isBalanced ? QStringLiteral("balanced_accuracy") : QStringLiteral("accuracy");
-    m_raw.column = isBalanced ? QStringLiteral("balanced_accuracy_percent") : QStringLiteral("test_accuracy_percent");
-    m_local.column = QStringLiteral("worker_%1_mean_percent").arg(name);
+    m_local.column = isBalanced ? QStringLiteral("balanced_accuracy_percent") : QStringLiteral("test_accuracy_percent");
+    m_averaged.column = QStringLiteral("averaged_model_%1_percent").arg(name);
     for (std::size_t i = 0; i < m_islands.size(); ++i) {
         m_islands[i]->column = QStringLiteral("island_%1_%2_percent").arg(i + 1).arg(name);
     }
@@ -112,35 +98,14 @@ void AccuracyChart::appendData(const gossip::RunUpdate& update)
 
 void AccuracyChart::appendAveraged(const gossip::Record& record)
 {
-    const std::optional<double> score = gossip::attainableAccuracy(record, primaryMetric());
-    if (!score) {
-        return;
-    }
-    m_rawMean.append(record.metrics.timeS, 100.0 * *score);
-    const bool isOutputModel = record.averagedModelAttainable || gossip::trainsAlone(scenario());
-    m_raw.buffer.append(record.metrics.timeS, isOutputModel ? 100.0 * *score : NAN);
-    m_medianMean.append(record.metrics.timeS, NAN);
-    m_attainable.push_back(record.averagedModelAttainable);
-
-    // The last two medians may still change. A segment between an attainable and an unattainable point is gray.
-    const std::size_t count = m_rawMean.size();
-    for (std::size_t i = count > 3 ? count - 3 : 0; i < count; ++i) {
-        m_medianMean.setValue(i, medianOfFive(m_rawMean, i));
-    }
-    const double timeS = m_rawMean.at(count - 1).x();
-    m_averaged.buffer.append(timeS, NAN);
-    m_separate.buffer.append(timeS, NAN);
-    for (std::size_t i = count > 4 ? count - 4 : 0; i < count; ++i) {
-        const bool grayHere = !m_attainable[i];
-        const bool grayBeside = (i > 0 && !m_attainable[i - 1]) || (i + 1 < count && !m_attainable[i + 1]);
-        m_averaged.buffer.setValue(i, grayHere ? NAN : m_medianMean.at(i).y());
-        m_separate.buffer.setValue(i, grayHere || grayBeside ? m_medianMean.at(i).y() : NAN);
+    if (const std::optional<double> score = gossip::averagedScore(record.metrics, primaryMetric())) {
+        m_averaged.buffer.append(record.metrics.timeS, record.averagedModelAttainable ? 100.0 * *score : NAN);
     }
 }
 
 void AccuracyChart::appendValidation(const gossip::Record& record)
 {
-    const auto score = gossip::attainableValidationScore(record);
+    const auto score = record.metrics.validationScore;
     if (score && scenario().effectiveTargetAccuracy() > 0.0) {
         m_validation.buffer.append(record.metrics.timeS, 100.0 * *score);
     }
@@ -150,7 +115,6 @@ void AccuracyChart::appendWorkers(const gossip::Record& record)
 {
     double lowest = NAN;
     double highest = NAN;
-    double sum = 0.0;
     int count = 0;
     for (const gossip::WorkerRow& row : record.workers) {
         const std::optional<double> score = gossip::scoreOf(row, primaryMetric());
@@ -160,17 +124,14 @@ void AccuracyChart::appendWorkers(const gossip::Record& record)
         const double value = 100.0 * *score;
         lowest = count == 0 ? value : std::min(lowest, value);
         highest = count == 0 ? value : std::max(highest, value);
-        sum += value;
         ++count;
     }
     const gossip::MetricsRow& metrics = record.metrics;
     if (count > 0) {
         m_workerBand.append(metrics.timeS, lowest, highest);
     }
-    if (const std::optional<double> mean = gossip::meanLocalScore(metrics, primaryMetric())) {
+    if (const std::optional<double> mean = gossip::scoreOf(metrics, primaryMetric())) {
         m_local.buffer.append(metrics.timeS, 100.0 * *mean);
-    } else if (count > 0) {
-        m_local.buffer.append(metrics.timeS, sum / count);
     }
 }
 
@@ -181,9 +142,6 @@ void AccuracyChart::appendIslands(const gossip::Record& record)
     }
     // With more islands than dash styles (in `isolated` every worker is an island), only the workers' band shows them.
     const bool drawable = record.groups.size() <= m_islands.size();
-    // Where every island is one worker, the local models are the separate models, and one label is enough.
-    m_local.showEndLabel = record.averagedModelAttainable || gossip::trainsAlone(scenario()) ||
-                           int(record.groups.size()) != scenario().workers.count;
     std::vector<bool> present(m_islands.size(), false);
     const std::vector<std::string> names = gossip::islandNames(record.groups, scenario());
     for (std::size_t island = 0; drawable && island < names.size(); ++island) {
@@ -224,9 +182,6 @@ QString AccuracyChart::islandLabel(const std::string& name) const
 
 void AccuracyChart::clearData()
 {
-    m_rawMean.clear();
-    m_medianMean.clear();
-    m_attainable.clear();
     m_islandNames.clear();
     setFixedRange(0.0, 100.0, {0.0, 25.0, 50.0, 75.0, 100.0});
 }
@@ -234,12 +189,6 @@ void AccuracyChart::clearData()
 QString AccuracyChart::title() const
 {
     return tr("%1 [%]").arg(metricTitleText(primaryMetric()));
-}
-
-QString AccuracyChart::note() const
-{
-    // The first and the last point are never smoothed.
-    return m_rawMean.size() > 2 ? tr("thick line: moving median of 5") : QString();
 }
 
 QString AccuracyChart::emptyText() const
@@ -257,7 +206,7 @@ QString AccuracyChart::valueText(double value) const
 
 QStringList AccuracyChart::labelsToReserve() const
 {
-    QStringList labels{m_averaged.label, m_separate.label, m_local.label};
+    QStringList labels{m_averaged.label, m_local.label};
     for (const auto& [name, workers] : scenario().workers.groups) {
         labels.append(islandLabel(name));
     }

@@ -9,11 +9,9 @@
 
 namespace gossip::ui {
 
-/// Plots the run's primary metric over time for the averaged model, the local models and, during a network partition,
-/// each island's averaged model.
-///
-/// While the workers cannot form the average of all models, a gray curve shows the mean score of the islands' models
-/// instead. The average would look healthy although no site has such a model.
+/// Plots the run's primary metric over time: the mean and the range of the local models and, during a network
+/// partition, the mean of each island. The averaged model is a thin line, with a gap while the workers could not form
+/// it.
 class AccuracyChart : public TimeChart {
     Q_OBJECT
 public:
@@ -33,7 +31,6 @@ protected:
     void appendData(const gossip::RunUpdate& update) override;
     void clearData() override;
     [[nodiscard]] QString title() const override;
-    [[nodiscard]] QString note() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] bool isMeasured() const override { return scenario().workload == gossip::Workload::training; }
     [[nodiscard]] QString valueText(double value) const override;
@@ -51,13 +48,8 @@ private:
 
     gossip::DatasetPtr m_dataset;
     bool m_referencesShown = true;
-    SeriesBuffer m_rawMean;  // The attainable score at every evaluation.
-    SeriesBuffer m_medianMean;
-    std::vector<bool> m_attainable;  // Parallel to m_rawMean.
     ChartBand& m_workerBand;
-    ChartLine& m_raw;
     ChartLine& m_local;
-    ChartLine& m_separate;
     ChartLine& m_averaged;
     ChartLine& m_validation;  ///< Used only if a target is judged on the validation set.
     std::vector<ChartLine*> m_islands;

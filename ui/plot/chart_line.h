@@ -47,8 +47,6 @@ public:
     QString label;   ///< Shown at the curve's end and in the hover readout; may be empty.
     LineStyle style;
     bool showEndLabel = true;
-    bool showInHover = true;
-    const SeriesBuffer* rawValues = nullptr;  ///< If the curve is smoothed, the measured values at the same times.
     int maxPoints = SeriesBuffer::kMaxPoints;
 
     /// Adds the curve to the chart, in front of everything attached earlier.

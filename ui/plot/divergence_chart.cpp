@@ -25,16 +25,14 @@ void DivergenceChart::configure()
     m_predicted.label = m_contractionFactor ? tr("Slowest mode") : QString();
 }
 
-void DivergenceChart::appendData(const gossip::RunUpdate& update)
+void DivergenceChart::appendMeasurement(const gossip::Record& record, const gossip::RunStatus& status)
 {
-    for (const gossip::Record& record : update.delta.records) {
-        if (record.metrics.consensusDistance) {
-            m_distance.buffer.append(record.metrics.timeS, *record.metrics.consensusDistance);
-            const auto& faults = update.status.faults;
-            if (m_contractionFactor &&
-                (!faults || faults->all().empty() || record.metrics.timeS <= faults->all().front().fault.atS)) {
-                predict(record.metrics);
-            }
+    if (record.metrics.consensusDistance) {
+        m_distance.buffer.append(record.metrics.timeS, *record.metrics.consensusDistance);
+        const auto& faults = status.faults;
+        if (m_contractionFactor &&
+            (!faults || faults->all().empty() || record.metrics.timeS <= faults->all().front().fault.atS)) {
+            predict(record.metrics);
         }
     }
 }

@@ -14,7 +14,7 @@ public:
 
 protected:
     void configure() override;
-    void appendData(const gossip::RunUpdate& update) override;
+    void appendMeasurement(const gossip::Record& record, const gossip::RunStatus& status) override;
     void clearData() override { m_initialDistance.reset(); }
     [[nodiscard]] QString title() const override;
     [[nodiscard]] QString note() const override;

@@ -4,11 +4,6 @@
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/primary_metric.h>
-
-#include <cmath>
-
 namespace gossip::ui {
 
 LossChart::LossChart(TimeAxis* axis, QWidget* parent)
@@ -24,11 +19,9 @@ void LossChart::configure()
 
 void LossChart::appendData(const gossip::RunUpdate& update)
 {
-    WorkersChart::appendData(update);
     for (const gossip::Record& record : update.delta.records) {
         if (record.metrics.testLoss) {
-            const bool exists = record.averagedModelAttainable || gossip::trainsAlone(scenario());
-            m_test.buffer.append(record.metrics.timeS, exists ? *record.metrics.testLoss : NAN);
+            m_test.buffer.append(record.metrics.timeS, *record.metrics.testLoss);
         }
     }
 }

@@ -230,27 +230,19 @@ QString MetricCards::targetNote() const
 
 void MetricCards::showAccuracy()
 {
-    if (const std::optional<gossip::RunScore>& result = m_overview.result) {
-        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, result->metric, result->isOfSeparateModels),
-                                    int(result->samples), percentText(result->value),
-                                    result->isOfSeparateModels ? islandsText(m_overview.islands, m_scenario)
-                                                               : targetNote());
-    } else if (m_overview.averagedModelAttainable) {
-        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_overview.metric, false),
-                                    m_overview.testImageCounts.outputModel, percentText(m_overview.accuracy),
-                                    targetNote());
-    } else {
-        m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_overview.metric, true),
-                                    m_overview.testImageCounts.outputModel, percentText(m_overview.attainableAccuracy),
-                                    islandsText(m_overview.islands, m_scenario));
-    }
+    const int samples = m_overview.result ? int(m_overview.result->samples) : m_overview.testImages;
+    m_cards[0]->displayAccuracy(scoreCaption(m_scenario, m_overview.metric), samples, percentText(m_overview.accuracy),
+                                m_overview.islands.empty() ? targetNote()
+                                                           : islandsText(m_overview.islands, m_scenario));
     QStringList note;
-    note << tr("Lowest %1").arg(percentText(m_overview.workerAccuracyMin));
+    if (m_overview.averagedAccuracy && m_overview.averagedModelAttainable) {
+        note << tr("Averaged model %1").arg(percentText(m_overview.averagedAccuracy));
+    }
     if (m_overview.singleSiteLimit) {
         note << tr("Single-site limit %1").arg(compactPercentText(*m_overview.singleSiteLimit));
     }
-    m_cards[1]->displayAccuracy(tr("Local models (mean)"), m_overview.testImageCounts.localModels,
-                                percentText(m_overview.workerAccuracyMean), note.join(QLatin1Char('\n')));
+    m_cards[1]->displayAccuracy(tr("Lowest local model"), samples, percentText(m_overview.workerAccuracyMin),
+                                note.join(QLatin1Char('\n')));
 }
 
 void MetricCards::showDistance()

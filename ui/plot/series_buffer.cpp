@@ -156,21 +156,4 @@ std::optional<QPointF> SeriesBuffer::newest() const
     return m_points.back();
 }
 
-double medianOfFive(const SeriesBuffer& raw, std::size_t index)
-{
-    if (std::isnan(raw.at(index).y())) {
-        return raw.at(index).y();
-    }
-    const std::size_t reach = std::min({std::size_t(2), index, raw.size() - 1 - index});
-    std::vector<double> values;
-    for (std::size_t i = index - reach; i <= index + reach; ++i) {
-        if (!std::isnan(raw.at(i).y())) {
-            values.push_back(raw.at(i).y());
-        }
-    }
-    std::sort(values.begin(), values.end());
-    const std::size_t middle = values.size() / 2;
-    return values.size() % 2 == 1 ? values[middle] : 0.5 * (values[middle - 1] + values[middle]);
-}
-
 }  // namespace gossip::ui

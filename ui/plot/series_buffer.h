@@ -50,8 +50,4 @@ private:
     std::vector<QPointF> m_points;
 };
 
-/// Returns the median of the values from index - 2 to index + 2. The window shrinks near the ends, so the latest point
-/// keeps its raw value. Neighboring gaps are ignored; if the value itself is a gap, the result is NaN.
-double medianOfFive(const SeriesBuffer& raw, std::size_t index);
-
 }  // namespace gossip::ui

@@ -93,7 +93,15 @@ void TimeChart::apply(const gossip::RunUpdate& update)
     m_isIdle = atRest;
     m_axis->setNewest(update.status.timeS, isTerminalRunState(update.status.state));
     appendData(update);
-    m_linesStale |= !update.delta.records.empty();
+    for (const auto* records : {&update.delta.records, &update.delta.previews}) {
+        for (const gossip::Record& record : *records) {
+            m_linesStale = true;
+            if (record.metrics.timeS > m_measuredS) {
+                m_measuredS = record.metrics.timeS;
+                appendMeasurement(record, update.status);
+            }
+        }
+    }
     scheduleRefresh();
 }
 
@@ -103,6 +111,7 @@ void TimeChart::clear()
     m_outages = gossip::OutageTracker(m_scenario);
     m_bands.clear();
     m_marks.clear();
+    m_measuredS = -1.0;
     m_started = false;
     m_range.clear();
     for (const auto& line : m_lines) {
@@ -334,13 +343,12 @@ std::vector<HoverValue> TimeChart::hoverValues(double timeS) const
         return values;
     }
     for (const auto& line : m_lines) {
-        const auto point = line->showInHover && !line->label.isEmpty() ? line->buffer.asOf(timeS) : std::nullopt;
+        const auto point = line->label.isEmpty() ? std::nullopt : line->buffer.asOf(timeS);
         if (!point || std::isnan(m_frame.heightFraction(point->y()))) {
             continue;
         }
-        const auto measured = line->rawValues != nullptr ? line->rawValues->asOf(timeS) : point;
         //: %1 is a line's name, %2 its value at the pointer
-        values.push_back({tr("%1: %2").arg(line->label, valueText(measured.value_or(*point).y())),
+        values.push_back({tr("%1: %2").arg(line->label, valueText(point->y())),
                           line->pen(lineScale()),
                           {m_frame.x(point->x()), m_frame.y(point->y())}});
     }

@@ -79,7 +79,9 @@ protected:
     [[nodiscard]] QColor protocolColor() const;
 
     virtual void configure() = 0;  ///< Sets up labels and references after a change of scenario or language.
-    virtual void appendData(const gossip::RunUpdate& update) = 0;  ///< Appends the update's values to the curves.
+    virtual void appendData(const gossip::RunUpdate& /*update*/) {}  ///< Appends the update's values to the curves.
+    /// Appends the values that do not wait for an evaluation. It is called once per record, which may lack its scores.
+    virtual void appendMeasurement(const gossip::Record& /*record*/, const gossip::RunStatus& /*status*/) {}
     virtual void clearData() {}  ///< Clears any state that the subclass keeps besides the curves' buffers.
     [[nodiscard]] virtual QString title() const = 0;
     /// Returns a remark for the title row, such as how the curves are smoothed, or an empty string.
@@ -140,6 +142,7 @@ private:
     double m_lineScale = 1.0;
     double m_dragX = -1.0;  ///< In pixels; negative while not dragging.
     bool m_compact = false;
+    double m_measuredS = -1.0;  ///< The time of the latest record passed to appendMeasurement().
     bool m_started = false;
     bool m_isIdle = false;
     bool m_linesStale = true;  ///< True if the series no longer match the curves' data.

@@ -58,38 +58,36 @@ void WorkersChart::selectWorker(int worker)
     invalidateLines();
 }
 
-void WorkersChart::appendData(const gossip::RunUpdate& update)
+void WorkersChart::appendMeasurement(const gossip::Record& record, const gossip::RunStatus& /*status*/)
 {
-    for (const gossip::Record& record : update.delta.records) {
-        const double timeS = record.metrics.timeS;
-        if (const std::optional<double> mean = meanOf(record.metrics)) {
-            m_mean.buffer.append(timeS, *mean);
+    const double timeS = record.metrics.timeS;
+    if (const std::optional<double> mean = meanOf(record.metrics)) {
+        m_mean.buffer.append(timeS, *mean);
+    }
+    std::vector<double> values;
+    for (const gossip::WorkerRow& row : record.workers) {
+        if (row.worker < 0 || std::size_t(row.worker) >= m_histories.size()) {
+            continue;
         }
-        std::vector<double> values;
-        for (const gossip::WorkerRow& row : record.workers) {
-            if (row.worker < 0 || std::size_t(row.worker) >= m_histories.size()) {
-                continue;
-            }
-            const std::optional<double> known = valueOf(row);
-            // A live worker that has not stepped since the last record leaves no gap; a worker that is down does.
-            if (!known && row.alive) {
-                continue;
-            }
-            const double value = known.value_or(NAN);
-            m_histories[std::size_t(row.worker)].append(timeS, value);
-            if (row.worker == m_selected) {
-                m_selectedLine.buffer.append(timeS, value);
-            }
-            if (m_histories.size() <= kMaxWorkerCurves) {
-                m_workerLines[std::size_t(row.worker)]->buffer.append(timeS, value);
-            }
-            if (std::isfinite(value)) {
-                values.push_back(value);
-            }
+        const std::optional<double> known = valueOf(row);
+        // A live worker that has not stepped since the last record leaves no gap; a worker that is down does.
+        if (!known && row.alive) {
+            continue;
         }
-        if (m_histories.size() > kMaxWorkerCurves) {
-            appendBands(timeS, std::move(values));
+        const double value = known.value_or(NAN);
+        m_histories[std::size_t(row.worker)].append(timeS, value);
+        if (row.worker == m_selected) {
+            m_selectedLine.buffer.append(timeS, value);
         }
+        if (m_histories.size() <= kMaxWorkerCurves) {
+            m_workerLines[std::size_t(row.worker)]->buffer.append(timeS, value);
+        }
+        if (std::isfinite(value)) {
+            values.push_back(value);
+        }
+    }
+    if (m_histories.size() > kMaxWorkerCurves) {
+        appendBands(timeS, std::move(values));
     }
 }
 

@@ -23,7 +23,7 @@ protected:
     WorkersChart(TimeAxis* axis, const QString& mean, const QString& single, QWidget* parent);
 
     void configure() override;
-    void appendData(const gossip::RunUpdate& update) override;
+    void appendMeasurement(const gossip::Record& record, const gossip::RunStatus& status) override;
     void clearData() override;
     [[nodiscard]] virtual QString meanLabel() const = 0;
     [[nodiscard]] virtual std::optional<double> meanOf(const gossip::MetricsRow& row) const = 0;

@@ -432,9 +432,6 @@ void PreparePage::showNotes()
 void PreparePage::apply(const std::string& path, const std::string& json)
 {
     auto changed = (m_isAdvanced ? withField : withSimpleField)(m_workspace->document()->scenario(), path, json);
-    if (changed && !m_isAdvanced && path == durationPath(*changed)) {
-        fitEvaluationInterval(*changed);
-    }
     FieldEditor* origin = editor(path);
     if (!changed) {
         if (origin != nullptr) {

@@ -54,7 +54,7 @@ void FailurePanel::refresh()
         m_remedies = failure->remedies;
         const bool hasNotLearned = failure->isWarning() && m_run->summary()->hasWarning(gossip::RunWarning::notLearned);
         m_title->setText(hasNotLearned               ? tr("Do not use this model")
-                         : failure->isWarning()      ? tr("Check the data before you use this model")
+                         : failure->isWarning()      ? tr("Check this before you use the model")
                          : failure->folder.isEmpty() ? tr("The run could not start")
                                                      : tr("The run failed"));
         m_errorLabel->setText(engineText(failure->what));

@@ -74,7 +74,9 @@ gossip::Summary summarySoFar(const RunOverview& overview)
     summary.final.metrics.consensusDistance = overview.consensusDistance;
     summary.final.groups = overview.islands;
     summary.final.averagedModelAttainable = overview.averagedModelAttainable;
-    summary.score = overview.attainableAccuracy;
+    summary.final.metrics.testAccuracy = summary.final.metrics.balancedAccuracy = overview.accuracy;
+    summary.final.metrics.workerAccuracyMin = summary.final.metrics.workerBalancedAccuracyMin =
+        overview.workerAccuracyMin;
     summary.target = overview.targetAccuracy;
     summary.timeToTargetS = overview.targetReachedS;
     return summary;
@@ -150,7 +152,6 @@ QWidget* ResultsPage::makeContentPage()
     auto* page = new QWidget(this);
     m_conditions = makeRoleLabel(QStringLiteral("muted"), page);
     m_conditions->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_partitionWarning = makeRoleLabel(QStringLiteral("warning"), page);
     makeTabs();
     auto* frame = makePanel(page);
     m_exports = new ExportPanel(m_run, frame);
@@ -187,7 +188,6 @@ QWidget* ResultsPage::makeContentPage()
     about->addWidget(m_compare, 0, Qt::AlignTop);
     about->addWidget(m_report, 0, Qt::AlignTop);
     column->addLayout(about);
-    column->addWidget(m_partitionWarning);
     m_siteScores = new SiteScoresPanel(m_run, page);
     connect(m_siteScores, &SiteScoresPanel::studyRequested, this, &ResultsPage::studyRequested);
     column->addWidget(m_siteScores);
@@ -312,9 +312,8 @@ void ResultsPage::connectRun()
     connect(m_run, &RunSession::phaseChanged, m_exports, &ExportPanel::refresh);
     connect(m_run, &RunSession::phaseChanged, this, &ResultsPage::showMetrics);
     connect(m_run, &RunSession::failureChanged, this, &ResultsPage::showFailure);
-    connect(m_exports, &ExportPanel::evaluated, this, [this](const gossip::Evaluation& evaluation, int worker) {
-        showEvaluation(evaluation, worker, m_overview.components.size() <= 1);
-    });
+    connect(m_exports, &ExportPanel::evaluated, this,
+            [this](const gossip::Evaluation& evaluation, int worker) { showEvaluation(evaluation, worker); });
 }
 
 /// Hides the results if the run never started or its model diverged, because there are no meaningful metrics then.
@@ -331,7 +330,6 @@ void ResultsPage::onRunStarted()
     m_overview = m_history->newestOverview();
     m_evaluation = {};
     m_evaluatedWorker = -1;
-    m_evaluatedModelCouldExist = true;
     m_scores->setScores({});
     m_confusion->setConfusion({}, {});
     m_inspection->clear();
@@ -354,7 +352,7 @@ void ResultsPage::onRunEnded()
         m_clusterResult->setResult(gossip::readClusterResult(m_run->folder().toStdString()));
     }
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluation) {
-        showEvaluation(*summary->evaluation, -1, m_overview.averagedModelAttainable);
+        showEvaluation(*summary->evaluation, -1);
     }
     m_exports->refresh();
     showMetrics();
@@ -371,20 +369,6 @@ void ResultsPage::showMetrics()
     m_singlePcNote->setText(singlePcNote ? engineText(*singlePcNote) : QString());
     m_singlePcNote->setVisible(singlePcNote.has_value());
     showPage();
-    m_partitionWarning->setText(
-        m_run->isActive() ? tr("Some workers cannot reach each other, so the averaged model cannot be formed now. The "
-                               "accuracy shown is the mean over their separate models.")
-        : m_isAdvanced
-            ? tr("The run ended with workers disconnected, so the result is the mean over their separate models. "
-                 "The analysis, the cost of errors and the export below use a hypothetical average of all workers.")
-            : tr("The run ended with workers disconnected, so there is no averaged model and the result is the mean "
-                 "over their separate models. To get an averaged model, reconnect before the run ends. An exported "
-                 "model is only a hypothetical average of all workers and may be much less accurate."));
-    const bool isPartitioned =
-        m_run->isActive() ? m_overview.components.size() > 1 : !m_overview.averagedModelAttainable;
-    const gossip::Summary* summary = m_run->summary();
-    const bool isAlone = summary != nullptr ? summary->evaluatedWorker.has_value() : isTrainingAlone();
-    m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training && !isAlone);
     showConditions();
 }
 
@@ -445,11 +429,10 @@ void ResultsPage::makeReport()
     dialog->open();
 }
 
-void ResultsPage::showEvaluation(const gossip::Evaluation& evaluation, int worker, bool couldExist)
+void ResultsPage::showEvaluation(const gossip::Evaluation& evaluation, int worker)
 {
     m_evaluation = evaluation;
     m_evaluatedWorker = worker;
-    m_evaluatedModelCouldExist = couldExist;
     std::vector<std::string> names;
     if (const auto dataset = m_run->dataset()) {
         names = dataset->classNames;
@@ -477,8 +460,7 @@ QString ResultsPage::comparisonText() const
     }
     const gossip::McNemarResult models =
         gossip::mcNemarTest(*summary->evaluation, m_evaluation, m_run->dataset()->test);
-    return engineText(gossip::describeMcNemarResult(models,
-                                                    outputModelName(m_overview.averagedModelAttainable).toStdString(),
+    return engineText(gossip::describeMcNemarResult(models, outputModelName().toStdString(),
                                                     workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
 }
 
@@ -499,15 +481,7 @@ bool ResultsPage::isTrainingAlone() const
     return gossip::trainsAlone(m_run->scenario()) && !m_overview.exchanges;
 }
 
-bool ResultsPage::isEvaluatedModelHypothetical() const
-{
-    const gossip::Summary* summary = m_run->summary();
-    const bool isOfOneWorker =
-        m_evaluatedWorker >= 0 || (summary != nullptr ? summary->evaluatedWorker.has_value() : isTrainingAlone());
-    return !m_evaluatedModelCouldExist && !isOfOneWorker;
-}
-
-QString ResultsPage::outputModelName(bool couldExist) const
+QString ResultsPage::outputModelName() const
 {
     const gossip::Summary* summary = m_run->summary();
     if (summary != nullptr && summary->evaluatedWorker) {
@@ -516,22 +490,20 @@ QString ResultsPage::outputModelName(bool couldExist) const
     if (summary == nullptr && isTrainingAlone()) {
         return tr("First worker's model");
     }
-    return couldExist ? tr("Averaged model") : tr("Hypothetical average");
+    return m_overview.averagedModelAttainable ? tr("Averaged model") : tr("Partial average");
 }
 
 QString ResultsPage::evaluatedModelName() const
 {
-    return m_evaluatedWorker < 0 ? outputModelName(m_evaluatedModelCouldExist)
-                                 : workerText(m_run->scenario(), m_evaluatedWorker);
+    return m_evaluatedWorker < 0 ? outputModelName() : workerText(m_run->scenario(), m_evaluatedWorker);
 }
 
 void ResultsPage::showMistakes()
 {
     const bool known = !m_evaluation.confusion.empty();
     const QString model = evaluatedModelName();
-    const bool isAnalyzed = m_isAdvanced || !isEvaluatedModelHypothetical();
-    m_tabs->setVisible(isAnalyzed && m_run->scenario().workload == gossip::Workload::training);
-    m_siteScores->setModelName(isAnalyzed ? model : QString());
+    m_tabs->setVisible(m_run->scenario().workload == gossip::Workload::training);
+    m_siteScores->setModelName(model);
     const int images = int(totalImageCount(m_evaluation.confusion));
     const gossip::Metric metric = m_run->scenario().evaluation.metric;
     const QString about = withTestCount(

@@ -70,13 +70,11 @@ private:
     void showPage();
     void showConditions();
     void makeReport();
-    /// \param couldExist True if the workers could have formed the averaged model when it was evaluated.
-    void showEvaluation(const gossip::Evaluation& evaluation, int worker, bool couldExist);
+    void showEvaluation(const gossip::Evaluation& evaluation, int worker);
     void showMistakes();
     [[nodiscard]] QString evaluatedModelName() const;
-    [[nodiscard]] QString outputModelName(bool couldExist) const;
+    [[nodiscard]] QString outputModelName() const;
     [[nodiscard]] bool isTrainingAlone() const;
-    [[nodiscard]] bool isEvaluatedModelHypothetical() const;
     void showConfusionNote();
     [[nodiscard]] QString comparisonText() const;
     void retranslate();
@@ -89,8 +87,7 @@ private:
     RunOverview m_overview;  ///< Describes the last run, even if another scenario has been opened since.
     gossip::Evaluation m_evaluation;
     int m_evaluatedWorker = -1;  ///< -1 for the averaged model.
-    bool m_evaluatedModelCouldExist = true;
-    ClassScoreModel* m_scores;  ///< The models are child objects, because the views are destroyed after the members.
+    ClassScoreModel* m_scores;   ///< The models are child objects, because the views are destroyed after the members.
     ConfusionModel* m_confusion;
     QElapsedTimer m_sinceRefresh;
     QStackedWidget* m_stack = nullptr;
@@ -104,7 +101,6 @@ private:
     QPushButton* m_report = nullptr;
     QPushButton* m_compare = nullptr;
     CostPanel* m_costs = nullptr;
-    QLabel* m_partitionWarning = nullptr;
     SiteScoresPanel* m_siteScores = nullptr;
     QTabWidget* m_tabs;
     /// Switch to the inspection tab when it has results, unless the user picks a tab first.

@@ -119,8 +119,7 @@ QString Narrator::describeEnd(const gossip::Scenario& scenario, const RunOvervie
         return finished;
     }
     return finished + QLatin1Char('\n') +
-           tr("%1: %2").arg(scoreCaption(scenario, overview.result->metric, overview.result->isOfSeparateModels),
-                            percentText(overview.result->value));
+           tr("%1: %2").arg(scoreCaption(scenario, overview.result->metric), percentText(overview.result->value));
 }
 
 QString Narrator::describePartition(const gossip::Scenario& scenario, const RunOverview& overview)
@@ -139,12 +138,12 @@ QString Narrator::describeReconnection(const gossip::Scenario& scenario, const R
     const QString first = overview.down.empty() ? tr("Reconnected at %1; all exchange models again.").arg(time)
                                                 : tr("Reconnected at %1.").arg(time) + QLatin1Char(' ') +
                                                       listAffectedWorkers(scenario, overview);
-    if (!overview.workerAccuracyMeanAtHeal || !overview.workerAccuracyMean) {
+    if (!overview.accuracyAtHeal || !overview.accuracy) {
         return first;
     }
     return first + QLatin1Char('\n') +
            tr("Local models: %1 at reconnection, now %2.")
-               .arg(percentText(overview.workerAccuracyMeanAtHeal), percentText(overview.workerAccuracyMean));
+               .arg(percentText(overview.accuracyAtHeal), percentText(overview.accuracy));
 }
 
 QString Narrator::describeIslands(const gossip::Scenario& scenario, const std::vector<std::vector<int>>& parts)
@@ -221,14 +220,13 @@ QString Narrator::describeWorkerFaults(const gossip::Scenario& scenario, const R
 QString Narrator::describeNormalRun(const gossip::Scenario& scenario, const RunOverview& overview)
 {
     // On imbalanced data a constant answer can reach the target, but its balanced accuracy is at most one half.
-    const bool isConvincing =
-        overview.averagedBalancedAccuracy.value_or(1.0) >= std::min(overview.targetAccuracy, 0.55);
+    const bool isConvincing = overview.balancedAccuracy.value_or(1.0) >= std::min(overview.targetAccuracy, 0.55);
     if (isConvincing && isRecentEvent(overview.targetReachedS, overview.timeS - 2.0)) {
-        return tr("The averaged model has reached %1 at %2.")
+        return tr("The local models have reached %1 at %2.")
             .arg(targetAccuracyText(overview.targetAccuracy, overview.metric), timeText(*overview.targetReachedS));
     }
     if (isRecentEvent(overview.singleSiteLimitPassedS, overview.timeS)) {
-        return tr("The averaged model beats the single-site limit (%1).\nOnly models were sent, though they can reveal "
+        return tr("The local models beat the single-site limit (%1).\nOnly models were sent, though they can reveal "
                   "some data.")
             .arg(compactPercentText(*overview.singleSiteLimit));
     }

@@ -338,7 +338,7 @@ void RunPage::resetViews()
     m_axis->setExpectedDuration(scenario.clock == gossip::Clock::simulated ? plannedDurationS(scenario) : 0.0);
     m_map->setScenario(scenario);
     updateLinksEditable();
-    m_map->setTestImageCount(m_history->overview().testImageCounts.localModels);
+    m_map->setTestImageCount(m_history->overview().testImages);
     m_accuracy->setDataset(m_history->dataset());
     m_accuracy->setScenario(scenario);
     m_values->setScenario(scenario);

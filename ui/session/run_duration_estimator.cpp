@@ -40,18 +40,6 @@ double plannedDurationS(const gossip::Scenario& scenario)
     return firstS < std::numeric_limits<double>::infinity() ? firstS : 0.0;
 }
 
-void fitEvaluationInterval(gossip::Scenario& scenario)
-{
-    constexpr double kEvaluations = 20.0;
-    constexpr double kMaxIntervalS = 3600.0;
-    const double durationS = plannedDurationS(scenario);
-    if (durationS > 0.0 && scenario.clock == gossip::Clock::simulated &&
-        scenario.workload == gossip::Workload::training) {
-        const double hundredths = std::max(1.0, std::round(100.0 * durationS / kEvaluations));
-        scenario.evaluation.everyS = std::min(hundredths / 100.0, kMaxIntervalS);
-    }
-}
-
 void RunDurationEstimator::reset(const gossip::Scenario& scenario)
 {
     const double planned = plannedDurationS(scenario);

@@ -12,9 +12,6 @@ namespace gossip::ui {
 /// determine it.
 [[nodiscard]] double plannedDurationS(const gossip::Scenario& scenario);
 
-/// Sets the evaluation interval so that a simulated training run of known duration has about 20 evaluations.
-void fitEvaluationInterval(gossip::Scenario& scenario);
-
 /// Estimates the total duration of a run in seconds of its clock: at first from the scenario, later from the measured
 /// progress toward the stop conditions. The class has no GUI dependencies.
 class RunDurationEstimator {

@@ -61,8 +61,8 @@ void RunOverviewTracker::start(const gossip::Scenario& scenario, const gossip::D
     if (dataset) {
         const int limit = scenario.dataset.testLimit;
         const int images = int(dataset->test.count());
-        m_overview.testImageCounts =
-            gossip::evaluationSampleCounts(scenario.evaluation, limit > 0 ? std::min(limit, images) : images);
+        m_overview.testImages =
+            gossip::evaluationSampleCount(scenario.evaluation, limit > 0 ? std::min(limit, images) : images);
     }
     m_overview.singleSiteLimit = gossip::singleSiteAccuracyLimit(scenario, dataset);
 }
@@ -103,12 +103,11 @@ void applyRecord(const gossip::Record& record, RunOverview& overview)
             known = value;
         }
     };
-    const std::optional<double> localMean = gossip::meanLocalScore(row, overview.metric);
+    const std::optional<double> localMean = gossip::scoreOf(row, overview.metric);
     const bool isSinceHeal = localMean && overview.healedS && row.timeS > *overview.healedS;
-    if (isSinceHeal && !overview.workerAccuracyMeanAtHeal) {
-        overview.workerAccuracyMeanAtHeal = overview.workerAccuracyMean;
+    if (isSinceHeal && !overview.accuracyAtHeal) {
+        overview.accuracyAtHeal = overview.accuracy;
     }
-    updateIfSet(overview.workerAccuracyMean, localMean);
     updateIfSet(overview.workerAccuracyMin, gossip::lowestLocalScore(row, overview.metric));
     updateIfSet(overview.consensusDistance, row.consensusDistance);
     updateIfSet(overview.relativeDistance, row.relativeConsensusDistance);
@@ -118,9 +117,9 @@ void applyRecord(const gossip::Record& record, RunOverview& overview)
         return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
     overview.accuracy = gossip::scoreOf(row, overview.metric);
-    overview.attainableAccuracy = gossip::attainableAccuracy(record, overview.metric);
+    overview.averagedAccuracy = gossip::averagedScore(row, overview.metric);
     overview.usedValidation = row.validationScore.has_value();
-    overview.averagedBalancedAccuracy = row.balancedAccuracy;
+    overview.balancedAccuracy = row.balancedAccuracy;
     overview.averagedModelAttainable = record.averagedModelAttainable;
     if (!record.groups.empty() || record.averagedModelAttainable) {
         overview.islands = record.groups;
@@ -175,7 +174,7 @@ void RunOverviewTracker::applyPartition(const gossip::RunUpdate& update)
             return;  // The partition is still active; one side is entirely down, or no worker is sending.
         }
         m_overview.healedS = partitionEndS(update.status, sinceS);
-        m_overview.workerAccuracyMeanAtHeal.reset();
+        m_overview.accuracyAtHeal.reset();
     }
 }
 

@@ -21,17 +21,15 @@ struct RunOverview {
     gossip::RunState state = gossip::RunState::running;
     double timeS = 0.0;
     int workers = 0;
-    std::optional<double> accuracy;  ///< The latest test accuracy of the averaged model.
-    /// Like `accuracy`, but during a network partition the mean over the islands' own models.
-    std::optional<double> attainableAccuracy;
-    std::optional<double> averagedBalancedAccuracy;  ///< The latest balanced accuracy of the averaged model.
-    std::optional<double> workerAccuracyMean;
+    std::optional<double> accuracy;          ///< The latest mean over the local models.
+    std::optional<double> averagedAccuracy;  ///< That of the output model.
+    std::optional<double> balancedAccuracy;  ///< Like `accuracy`.
     std::optional<double> workerAccuracyMin;
     std::optional<double> consensusDistance;
     std::optional<double> relativeDistance;
     std::optional<double> valueMean;  ///< The mean of the workers' values, for workloads without data.
     std::optional<double> samplesPerSecond;
-    /// True if the workers could really have formed the model that `accuracy` refers to.
+    /// True if the workers could really have formed the model that `averagedAccuracy` refers to.
     bool averagedModelAttainable = true;
     /// Per-island results of the latest evaluation; empty while all workers are connected.
     std::vector<gossip::GroupRow> islands;
@@ -42,12 +40,11 @@ struct RunOverview {
     std::uint64_t steps = 0;
     std::uint64_t bytesSent = 0;
     std::uint64_t messagesSent = 0;
-    double messageLoss = 0.0;    ///< The network's current message loss probability.
-    bool hasLinkFaults = false;  ///< True if individual links are degraded or down.
-    bool exchanges = true;       ///< True if the protocol communicates and its current probability is not zero.
-    /// The numbers of test images behind the accuracies; 0 if unknown.
-    gossip::EvaluationSampleCounts testImageCounts;
-    double targetAccuracy = 0.0;                       ///< 0 if there is no target.
+    double messageLoss = 0.0;     ///< The network's current message loss probability.
+    bool hasLinkFaults = false;   ///< True if individual links are degraded or down.
+    bool exchanges = true;        ///< True if the protocol communicates and its current probability is not zero.
+    int testImages = 0;           ///< The number behind the accuracies during the run; 0 if unknown.
+    double targetAccuracy = 0.0;  ///< 0 if there is no target.
     gossip::Metric metric = gossip::Metric::accuracy;  ///< The run's primary metric.
     std::optional<gossip::RunScore> result;            ///< Set once the run has ended with an evaluation.
     /// True once an evaluation has included the validation set, on which the target is then judged.
@@ -60,7 +57,7 @@ struct RunOverview {
     std::optional<double> partitionedSinceS;  ///< Set while the live workers cannot all reach each other.
     std::optional<double> healedS;            ///< The time at which the latest partition ended.
     /// The last value before the partition ended; set once a later evaluation exists.
-    std::optional<double> workerAccuracyMeanAtHeal;
+    std::optional<double> accuracyAtHeal;
     bool hasNotLearned = false;  ///< True once the run has ended with RunWarning::notLearned.
 
     [[nodiscard]] int alive() const { return workers - int(down.size()); }

@@ -26,7 +26,6 @@ gossip::Scenario shortenedForDemo(gossip::Scenario example)
     example.stop.steps = 1500;
     example.training.batch = 8;
     example.training.learningRate = 0.07;
-    fitEvaluationInterval(example);
     return example;
 }
 

@@ -2,6 +2,7 @@
 #include "distributed/session/distributed_session.h"
 
 #include "cluster/live_scheduler.h"
+#include "run/evaluation_interval.h"
 
 #include <algorithm>
 
@@ -65,7 +66,8 @@ void DistributedSession::attach(Attachment run, std::set<std::uint64_t> appliedI
     m_appliedIds = std::move(appliedIds);
     ModelCodec codec(run.setup.effective, run.setup.net);
     m_run.emplace(AttachedRun{std::move(run), std::move(codec)});
-    m_snapshots.emplace(m_sender, cluster(), m_run->codec, m_commandLog->run.scenario.evaluation.everyS / 2);
+    m_snapshots.emplace(m_sender, cluster(), m_run->codec,
+                        evaluationIntervalS(m_commandLog->run.scenario, {}, 0.0) / 2);
     if (m_run->setup.net) {
         m_averaging.emplace(m_sender, m_run->codec, m_role.host);
     }

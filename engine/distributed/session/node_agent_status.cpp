@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/distributed/node_agent.h>
 
+#include "run/evaluation_interval.h"
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -72,7 +74,7 @@ Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& 
 
 std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS)
 {
-    if (scenario.clock != Clock::distributed || firstS <= scenario.evaluation.everyS) {
+    if (scenario.clock != Clock::distributed || firstS <= evaluationIntervalS(scenario, {}, 0.0)) {
         return std::nullopt;
     }
     return LocalizedText{GOSSIP_TEXT("Recording began %1 s into the run: the target accuracy may have been reached "

@@ -74,7 +74,8 @@ void limitEvaluations(Scenario& scenario, std::size_t trainingSamples)
     const double steps =
         stop.steps > 0 ? double(stop.steps) : stop.epochs * double(trainingSamples) / scenario.training.batch;
     const double seconds = steps / scenario.workers.count * scenario.workers.stepMs / 1000.0;
-    scenario.evaluation.everyS = std::max(scenario.evaluation.everyS, seconds / kStudyEvaluations);
+    constexpr double kMaxIntervalS = 3600.0;  // The limit of the key.
+    scenario.evaluation.everyS = std::clamp(seconds / kStudyEvaluations, scenario.evaluation.everyS, kMaxIntervalS);
 }
 
 std::vector<std::uint64_t> countByClass(const LabeledSamples& split, std::size_t classes)
@@ -136,7 +137,6 @@ Scenario studyScenario(Scenario scenario)
     if (scenario.dataset.split.validationShare <= 0.0) {
         scenario.dataset.split.validationShare = sweep::kDefaultValidationShare;
     }
-    scenario.evaluation.samples = 0;
     scenario.evaluation.goal = 0.0;
     return scenario;
 }

@@ -8,6 +8,7 @@
 
 #include <gossip/experiment/study.h>
 #include <gossip/metrics/learning_check.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/protocol.h>
 #include <gossip/run_store/predictions.h>
 #include <gossip/run_store/prices_file.h>
@@ -156,17 +157,25 @@ private:
         for (const Trial& trial : trials) {
             const std::string folder = trialFolder(m_folder, trial);
             const std::optional<io::SummaryFile> file = io::readSummaryFile(folder);
-            const Result<std::vector<ModelPredictions>> models = readPredictions(folder);
+            Result<std::vector<ModelPredictions>> models = readPredictions(folder);
             GOSSIP_TRY(models);
-            if (!file || !fitsStudy(*models) || !measureModels(arm, trial.seed, *models, file->summary)) {
+            // The sites use the model that they form together at the end or, if they cannot, their own.
+            const bool isShared =
+                models->front().worker < 0 && file && !file->summary.hasWarning(RunWarning::partialAveraging);
+            std::erase_if(*models,
+                          [isShared](const ModelPredictions& model) { return isShared == (model.worker >= 0); });
+            if (!file || models->empty() || !fitsStudy(*models) ||
+                !measureModels(arm, trial.seed, *models, file->summary)) {
                 return error(GOSSIP_TEXT("The results in %1 do not belong to this study; delete that folder and resume "
                                          "the study."),
                              {folder});
             }
             m_study.initialModelWarnings = initialModelWarnings(result.scenario, file->summary);
             notLearned += file->summary.hasWarning(RunWarning::notLearned) ? 1 : 0;
-            result.seconds += file->summary.totalSeconds() / double(trials.size());
-            result.bytesSent += double(file->summary.totalBytes()) / double(trials.size());
+            result.seconds +=
+                (file->summary.totalSeconds() + file->summary.finalAveraging.seconds) / double(trials.size());
+            result.bytesSent +=
+                double(file->summary.totalBytes() + file->summary.finalAveraging.bytes) / double(trials.size());
         }
         if (2 * notLearned > trials.size()) {
             result.status = StudyArmResult::Status::notLearned;
@@ -234,7 +243,10 @@ private:
         }
         // Rounding can break a tie between two classes differently for one sample.
         const study::Measurement& score = measured.score[seed];
-        return std::abs(score.value - summary.score.value_or(-1.0)) < 1.5 * std::ranges::max(score.weights);
+        const std::optional<double> stated =
+            models.front().worker < 0 ? averagedScore(summary.final.metrics, m_study.scenario.evaluation.metric)
+                                      : summary.score;
+        return std::abs(score.value - stated.value_or(-1.0)) < 1.5 * std::ranges::max(score.weights);
     }
 
     [[nodiscard]] double thresholdOf(const ModelPredictions& model) const

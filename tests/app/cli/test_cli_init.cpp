@@ -42,7 +42,7 @@ private Q_SLOTS:
         QVERIFY(QDir().mkdir("work"));
         std::ofstream("work/next.json")
             << R"({"dataset": {"id": "stripes"}, "clock": "simulated", "stop": {"steps": 200},
-            "model": {"id": "mlp", "init": "first"}, "evaluation": {"samples": 0, "worker_samples": 0}})";
+            "model": {"id": "mlp", "init": "first"}, "evaluation": {"samples": 0}})";
         VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=\"\"", "--out", "work/first"}));
         // A path in a file is relative to that file, and a typed one to the working directory.
         VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=work/first", "--out", "typed"}));

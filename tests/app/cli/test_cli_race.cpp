@@ -20,7 +20,7 @@ constexpr int kPatienceMs = 60000;
 const char* const kSmall =
     R"({"name": "small", "dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "clock": "simulated",
     "workers": {"count": 4}, "protocol": {"probability": 0.2}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.1}, "stop": {"seconds": 1},
-    "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
+    "evaluation": {"every_s": 0.1, "samples": 100, "goal": 0.5}})";
 
 struct Ended {
     int code = -1;

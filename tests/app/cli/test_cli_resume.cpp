@@ -30,7 +30,7 @@ const char* const kScenario =
     "training": {"batch": 8, "learning_rate": 0.05, "momentum": 0.9},
     "faults": [{"at_s": 0.3, "kind": "crash", "workers": [1], "for_s": 0.4}, {"at_s": 0.9, "kind": "partition", "groups": [[0, 1]], "for_s": 0.3}],
     "stop": {"steps": 4000}, "recording": {"every_s": 0.05}, "checkpoint": {"every_s": 0.02},
-    "evaluation": {"every_s": 0.3, "samples": 100, "worker_samples": 50}})";
+    "evaluation": {"every_s": 0.3, "samples": 100}})";
 
 struct Ended {
     int code = -1;

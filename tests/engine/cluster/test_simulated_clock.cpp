@@ -444,7 +444,7 @@ void TestSimulatedClock::manySoftmaxWorkersLearn()
     const Scenario scenario =
         scenarioFrom(R"({"dataset": {"train_limit": 10240, "test_limit": 1000}, "model": {"id": "softmax"},
         "workers": {"count": 256}, "clock": "simulated", "protocol": {"probability": 0.2}, "training": {"clip_norm": 0, "batch": 4, "learning_rate": 0.05},
-        "stop": {"seconds": 1}, "evaluation": {"worker_samples": 20}})");
+        "stop": {"seconds": 1}, "evaluation": {"samples": 20}})");
     if (!datasets::catalog()[0].available) {
         QSKIP("Fashion-MNIST is not on this machine (package dataset-fashion-mnist)");
     }

@@ -147,7 +147,7 @@ void TestSimulatedSchedule::endsAreExact()
     const auto byTarget = startRun(scenarioFrom(kTraining, {"stop.seconds=0", "stop.target_accuracy=0.6"}));
     const Summary& summary = byTarget->wait();
     QCOMPARE(summary.stoppedBy, std::string("target_accuracy"));
-    QCOMPARE(*summary.timeToTargetS - summary.extraTransfer.seconds + 0.5, summary.final.metrics.timeS);
+    QCOMPARE(*summary.timeToTargetS + 0.5, summary.final.metrics.timeS);
 }
 
 void TestSimulatedSchedule::everyInstantHasOneRecord()

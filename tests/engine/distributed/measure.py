@@ -7,7 +7,7 @@ import lan
 from lan import Cluster, until
 
 LENET = {"workers": {"count": 4, "step_ms": 30}, "dataset": {"train_limit": 8000}, "stop": {"seconds": 12},
-         "evaluation": {"every_s": 600, "samples": 100, "worker_samples": 100}}
+         "evaluation": {"every_s": 600, "samples": 100}}
 
 
 def rates(summary):

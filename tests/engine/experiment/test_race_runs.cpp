@@ -28,7 +28,7 @@ const char* const kSmall =
     "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
     "workers": {"count": 4, "step_jitter": 0.2}, "protocol": {"probability": 0.2}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.1},
     "network": {"latency_ms": 2, "bandwidth_mbps": 200}, "stop": {"seconds": 1.5}, "faults": [{"at_s": 0.5, "kind": "crash", "workers": [1], "for_s": 0.3}],
-    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20, "goal": 0.5}})";
+    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "goal": 0.5}})";
 
 const std::vector<std::string> kRacedProtocols = {"gosgd", "easgd", "allreduce", "isolated"};
 
@@ -450,8 +450,8 @@ void TestRaceRuns::localOnlyModelsAreEvaluatedOnTheSameImages()
                                   {.protocols = {"isolated"}, .seeds = {}, .folder = {}, .threads = 1});
         return race->wait().runs[0];
     };
-    const std::vector<CurvePoint> onFew = runWith("evaluation.worker_samples=3").curve;
-    const TrialResult all = runWith("evaluation.worker_samples=100");
+    const std::vector<CurvePoint> onFew = runWith("evaluation.samples=3").curve;
+    const TrialResult all = runWith("evaluation.samples=100");
     const std::vector<CurvePoint>& onAll = all.curve;
     QCOMPARE(onFew.back().accuracy, *all.workerAccuracyMean);
     QVERIFY(!onFew.empty());

@@ -183,10 +183,11 @@ void TestFindings::accuraciesAreMeasuredOnSoManyImages()
 {
     EvaluationSpec evaluation;
     evaluation.samples = 0;
-    evaluation.workerSamples = 1000;
-    QCOMPARE(evaluationSampleCounts(evaluation, 10000).outputModel, 10000);
-    QCOMPARE(evaluationSampleCounts(evaluation, 10000).localModels, 1000);
-    QCOMPARE(evaluationSampleCounts(evaluation, 600).localModels, 600);
+    evaluation.samples = 0;
+    QCOMPARE(evaluationSampleCount(evaluation, 10000), 10000);
+    evaluation.samples = 1000;
+    QCOMPARE(evaluationSampleCount(evaluation, 10000), 1000);
+    QCOMPARE(evaluationSampleCount(evaluation, 600), 600);
 }
 
 QTEST_GUILESS_MAIN(TestFindings)

@@ -25,7 +25,7 @@ using Settings = std::vector<std::string>;
 
 const char* const kScenario = R"({"dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "clock": "simulated",
     "workers": {"count": 4}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.02}, "stop": {"steps": 200},
-    "evaluation": {"samples": 0, "worker_samples": 0}})";
+    "evaluation": {"samples": 0}})";
 
 template <class T>
 QString refusalOf(const Result<T>& result)

@@ -27,7 +27,7 @@ const char* const kVectors = R"({"schema_version": 1, "workload": "averaging", "
 const char* const kBarrier =
     R"({"schema_version": 1, "dataset": {"id": "stripes"}, "workers": {"count": 4, "step_ms": 10},
     "model": {"id": "softmax"}, "training": {"clip_norm": 0, "batch": 8}, "protocol": {"id": "allreduce"}, "clock": "simulated",
-    "evaluation": {"every_s": 1, "samples": 50, "worker_samples": 20}, "stop": {"steps": 100000}})";
+    "evaluation": {"every_s": 1, "samples": 50}, "stop": {"steps": 100000}})";
 
 Fault partitionAt(double atS, std::optional<double> forS = {})
 {

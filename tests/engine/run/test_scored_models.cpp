@@ -2,9 +2,9 @@
 #include "run_store/summary_json.h"
 #include "tests/support/run_files.h"
 
-#include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
+#include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/run_store/predictions.h>
 #include <gossip/run_store/run_files.h>
@@ -14,6 +14,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdint>
 #include <memory>
@@ -59,7 +60,7 @@ Scenario smallScenario(const Settings& settings)
     return scenarioFrom(R"({"schema_version": 1, "dataset": {"id": "stripes"}, "clock": "simulated",
         "model": {"id": "softmax"}, "workers": {"count": 4, "step_ms": 70}, "training": {"batch": 4},
         "network": {"latency_ms": 2, "bandwidth_mbps": 1}, "recording": {"every_s": 0.05},
-        "evaluation": {"every_s": 0.25, "worker_samples": 20, "goal": 0.6}, "stop": {"steps": 120}})",
+        "evaluation": {"every_s": 0.25, "samples": 20, "goal": 0.6}, "stop": {"steps": 120}})",
                         settings);
 }
 
@@ -119,11 +120,17 @@ class TestScoredModels : public QObject {
 private Q_SLOTS:
     void scoresCanBeRecomputedFromThePredictions();
     void trainingAloneReportsNothingOfTheAverage();
-    void localSgdPaysForAnAverageThatItNeverFormed();
+    void theFinalAveragingIsASeparateCost();
     void aModelThatExistsCostsNothingExtra();
     void onlyWorkersThatReachEachOtherAverage();
+    void aSplitNetworkLimitsTheFinalAveraging();
+    void lostMessagesAreWarnedAboutAndSentAgain();
+    void theWorstClassIsThatOfTheLocalModels();
+    void everyRunHasAboutFortyEvaluations();
+    void manyWorkersAreSampledOnlyDuringTheRun();
+    void theAccuracyColumnHasNoGaps();
     void deadWorkersHaveNoScore();
-    void theConfusionMatrixIsThatOfTheScore();
+    void theConfusionMatrixIsThatOfTheAveragedModel();
     void theFinalAveragingTakesTheFasterWay();
     void centralizedTrainingPaysForTheUpload();
     void damagedPredictionsAreRefused();
@@ -134,24 +141,32 @@ private Q_SLOTS:
 
 void TestScoredModels::scoresCanBeRecomputedFromThePredictions()
 {
-    for (const auto& [setting, workers] : {std::pair<std::string, std::vector<int>>{"protocol.id=gosgd", {-1}},
-                                           {"protocol.id=easgd", {-1}},
-                                           {"protocol.id=isolated", {0, 1, 2, 3}},
-                                           {kPartition, {0, 1, 2, 3}}}) {
+    for (const auto& [setting, hasOutput] : {std::pair<std::string, bool>{"protocol.id=gosgd", true},
+                                             {"protocol.id=easgd", true},
+                                             {"protocol.id=isolated", false},
+                                             {kPartition, true}}) {
         const SmallRun run({setting});
-        const auto models = readPredictions(run.folder);
+        auto models = readPredictions(run.folder);
         QVERIFY(models);
-        QVERIFY(std::ranges::equal(*models, workers, {}, &ModelPredictions::worker));
+        const MetricsRow& last = run.files.records.back().metrics;
+        QCOMPARE(last.averagedAccuracy.has_value(), hasOutput);
+        if (hasOutput) {
+            QCOMPARE(models->front().worker, -1);
+            QVERIFY(isClose(run.summary.final.metrics.averagedAccuracy,
+                            meanAccuracy({models->front()}, &ModelPredictions::test)));
+            models->erase(models->begin());
+        }
+        QVERIFY(std::ranges::equal(*models, std::vector{0, 1, 2, 3}, {}, &ModelPredictions::worker));
         QCOMPARE(models->front().test.labels, brightDefects()->test.labels);
         QVERIFY(isClose(run.summary.score, meanAccuracy(*models, &ModelPredictions::test)));
-        QVERIFY(isClose(run.summary.score, *attainableAccuracy(run.summary.final, Metric::accuracy)));
+        QVERIFY(std::abs(*run.summary.score - *last.testAccuracy) < 1e-6);
         QVERIFY(isClose(run.summary.validationScore, meanAccuracy(*models, &ModelPredictions::validation)));
         QCOMPARE(run.files.summary->score, run.summary.score);
         QCOMPARE(run.files.summary->validationScore, run.summary.validationScore);
 
-        const Evaluation last = *run.engine->evaluate({workers.back()}, {.probabilities = true});
-        for (std::size_t row = 0; row < last.sampleIndices.size(); ++row) {
-            QVERIFY(models->back().test.defectScores[last.sampleIndices[row]] == last.probabilities[2 * row + 1]);
+        const Evaluation own = *run.engine->evaluate({3}, {.probabilities = true});
+        for (std::size_t row = 0; row < own.sampleIndices.size(); ++row) {
+            QVERIFY(models->back().test.defectScores[own.sampleIndices[row]] == own.probabilities[2 * row + 1]);
         }
     }
 }
@@ -183,30 +198,28 @@ void TestScoredModels::trainingAloneReportsNothingOfTheAverage()
     }
 }
 
-void TestScoredModels::localSgdPaysForAnAverageThatItNeverFormed()
+void TestScoredModels::theFinalAveragingIsASeparateCost()
 {
-    const SmallRun run({"protocol.id=local-sgd", "network.compression=int8"});
-    QCOMPARE(run.summary.final.metrics.bytesSent, std::uint64_t{0});
+    const SmallRun run({"protocol.id=local-sgd", "protocol.tau=7"});
     const Summary& saved = *run.files.summary;
-    QCOMPARE(saved.extraTransfer.bytes, 6 * (kModelBytes + kHeader));
-    QCOMPARE(saved.bytesToTarget, std::optional(saved.extraTransfer.bytes));
+    QCOMPARE(saved.finalAveraging.bytes, 6 * (kModelBytes + kHeader));
+    QVERIFY(saved.finalAveraging.seconds > 0.0);
+    QCOMPARE(saved.averagedWorkers, 4);
+    QCOMPARE(saved.totalBytes(), run.files.records.back().metrics.bytesSent);
     TargetAccuracyMonitor monitor(run.scenario);
-    CostEstimator costs(run.scenario);
     for (const Record& record : run.files.records) {
         monitor.add(record);
-        costs.add(record);
     }
-    QVERIFY(saved.extraTransfer.seconds > 0.0);
-    QVERIFY(isClose(saved.timeToTargetS, monitor.reached()->timeS + saved.extraTransfer.seconds));
-    QVERIFY(isClose(costs.result({}, &saved).gigabytes, 1.2e-6));
+    QVERIFY(isClose(saved.timeToTargetS, monitor.reached()->timeS));
+    QCOMPARE(saved.bytesToTarget, std::optional(monitor.reached()->bytesSent));
 }
 
 void TestScoredModels::aModelThatExistsCostsNothingExtra()
 {
     for (const char* setting : {"protocol.id=allreduce", "protocol.id=easgd", "workers.count=1"}) {
         const SmallRun run({setting, "stop.steps=8"});
-        QCOMPARE(run.summary.extraTransfer.bytes, std::uint64_t{0});
-        QCOMPARE(run.summary.extraTransfer.seconds, 0.0);
+        QCOMPARE(run.summary.finalAveraging.bytes, std::uint64_t{0});
+        QCOMPARE(run.summary.finalAveraging.seconds, 0.0);
     }
 }
 
@@ -215,23 +228,103 @@ void TestScoredModels::onlyWorkersThatReachEachOtherAverage()
     // Three workers take four transfers, whether the fourth worker is cut off or has crashed.
     const std::string crash = R"(faults=[{"at_s": 0.35, "kind": "crash", "workers": [3]}])";
     for (const std::string& fault : {kPartition, crash}) {
-        QCOMPARE(SmallRun({fault}).summary.extraTransfer.bytes, 4 * (kModelBytes + kHeader));
+        QCOMPARE(SmallRun({fault}).summary.finalAveraging.bytes, 4 * (kModelBytes + kHeader));
     }
+}
+
+void TestScoredModels::aSplitNetworkLimitsTheFinalAveraging()
+{
+    QVERIFY(SmallRun({"protocol.id=gosgd"}).summary.warnings.empty());
+
+    const SmallRun split({R"(faults=[{"at_s": 0.35, "kind": "partition", "groups": [[0], [1, 2, 3]]},
+        {"at_s": 0.35, "kind": "corrupt", "workers": [0], "mode": "label-flip"}])",
+                          "stop.steps=400"});
+    QVERIFY(split.files.summary->hasWarning(RunWarning::partialAveraging));
+    QCOMPARE(split.summary.averagedWorkers, 3);
+    const RunScore score = *finalScore(split.scenario, *split.files.summary);
+    QVERIFY(score.lowest < 0.4);
+    QVERIFY(score.averaged > score.value + 0.1);  // The worker that was cut off is not part of the average.
+
+    const SmallRun dead({"network.loss=1", "protocol.probability=0.5"});
+    QVERIFY(dead.summary.hasWarning(RunWarning::partialAveraging));
+    QCOMPARE(dead.summary.finalAveraging.bytes, std::uint64_t{0});
+    QCOMPARE(dead.summary.evaluation->loss, dead.engine->evaluate({0}, {})->loss);
+}
+
+void TestScoredModels::lostMessagesAreWarnedAboutAndSentAgain()
+{
+    const SmallRun lossy({"network.loss=0.9", "protocol.probability=0.5"});
+    QVERIFY(lossy.files.summary->hasWarning(RunWarning::undelivered));
+    QCOMPARE(lossy.summary.finalAveraging.bytes, 10 * 6 * (kModelBytes + kHeader));
+    QVERIFY(!SmallRun({"network.loss=0.2", "protocol.probability=0.5"}).summary.hasWarning(RunWarning::undelivered));
+}
+
+void TestScoredModels::theWorstClassIsThatOfTheLocalModels()
+{
+    const SmallRun run({"protocol.id=gosgd"});
+    std::array<double, 2> recalls{};
+    for (int worker = 0; worker < 4; ++worker) {
+        const auto confusion = run.engine->evaluate({worker}, {})->confusion;
+        recalls[0] += double(confusion[0][0]) / 48 / 4;
+        recalls[1] += double(confusion[1][1]) / 48 / 4;
+    }
+    const RunScore score = *finalScore(run.scenario, *run.files.summary);
+    QCOMPARE(score.worstClass->name, std::string(recalls[1] < recalls[0] ? "defect" : "good"));
+    QVERIFY(isClose(score.worstClass->localRecall, std::min(recalls[0], recalls[1])));
+}
+
+void TestScoredModels::everyRunHasAboutFortyEvaluations()
+{
+    // The last run waits for its slow links most of the time, which its settings do not show.
+    for (const Settings& length :
+         {Settings{"stop.steps=400"}, Settings{"stop.steps=40000"}, Settings{"stop={\"seconds\": 30}"},
+          Settings{"stop={\"epochs\": 50}", "protocol.id=allreduce", "network.latency_ms=900"}}) {
+        Settings settings{"evaluation.every_s=0", "recording.every_s=3600"};
+        settings.insert(settings.end(), length.begin(), length.end());
+        const std::size_t evaluations = SmallRun(settings).files.records.size();
+        QVERIFY2(evaluations >= 40 && evaluations <= 70, std::to_string(evaluations).c_str());
+    }
+}
+
+void TestScoredModels::manyWorkersAreSampledOnlyDuringTheRun()
+{
+    const SmallRun run({"workers.count=24", "training.batch=2", "stop.steps=480"});
+    const auto scoredWorkers = [](const Record& record) {
+        return int(
+            std::ranges::count_if(record.workers, [](const WorkerRow& row) { return row.testAccuracy.has_value(); }));
+    };
+    QCOMPARE(scoredWorkers(run.files.records.front()), 16);
+    QCOMPARE(scoredWorkers(run.files.records.back()), 24);
+}
+
+void TestScoredModels::theAccuracyColumnHasNoGaps()
+{
+    const SmallRun run({"protocol.id=gosgd"});
+    const QByteArrayList lines = contentOf(run.folder + "/metrics.csv").trimmed().split('\n');
+    const qsizetype column = lines.front().split(',').indexOf("test_accuracy");
+    for (const QByteArray& line : lines) {
+        QVERIFY(!line.split(',').at(column).isEmpty());
+    }
+    // The repeated values do not come back as evaluations.
+    for (const Record& record : run.files.records) {
+        QCOMPARE(record.metrics.testAccuracy.has_value(), record.workers.front().testAccuracy.has_value());
+    }
+    QVERIFY(!run.files.records.at(1).metrics.testAccuracy);
 }
 
 void TestScoredModels::deadWorkersHaveNoScore()
 {
     const SmallRun run({R"(faults=[{"at_s": 0.6, "kind": "crash", "workers": [0, 1, 2, 3]}])"});
     QVERIFY(!run.summary.score);
-    QCOMPARE(run.summary.extraTransfer.bytes, std::uint64_t{0});
+    QCOMPARE(run.summary.finalAveraging.bytes, std::uint64_t{0});
 }
 
-void TestScoredModels::theConfusionMatrixIsThatOfTheScore()
+void TestScoredModels::theConfusionMatrixIsThatOfTheAveragedModel()
 {
     const SmallRun run({"evaluation.samples=30"});
     const auto& confusion = run.summary.evaluation->confusion;
     QCOMPARE(confusion[0][0] + confusion[0][1] + confusion[1][0] + confusion[1][1], std::uint64_t{96});
-    QVERIFY(isClose(run.summary.score, double(confusion[0][0] + confusion[1][1]) / 96.0));
+    QVERIFY(isClose(run.summary.final.metrics.averagedAccuracy, double(confusion[0][0] + confusion[1][1]) / 96.0));
 }
 
 void TestScoredModels::theFinalAveragingTakesTheFasterWay()
@@ -250,7 +343,7 @@ void TestScoredModels::centralizedTrainingPaysForTheUpload()
     const SmallRun run({"protocol.id=pooled"});
     QCOMPARE(run.summary.totalBytes(), std::uint64_t{(96 + 64) * 16});
     QCOMPARE(run.summary.bytesToTarget, std::optional(run.summary.totalBytes()));
-    QVERIFY(isClose(run.summary.extraTransfer.seconds, 0.002 + 2560 * 8e-6));
+    QVERIFY(isClose(run.summary.dataUpload.seconds, 0.002 + 2560 * 8e-6));
     Dataset fromFiles = *brightDefects();
     fromFiles.sourceBytes = 12345;
     QCOMPARE(dataUpload({}, fromFiles).bytes, std::uint64_t{12345});

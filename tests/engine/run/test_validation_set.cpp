@@ -27,7 +27,7 @@ const char* const kQuickRun = R"({"dataset": {"id": "stripes"}, "clock": "simula
     "workers": {"count": 2, "step_ms": 10}, "protocol": {"probability": 0.5},
     "training": {"clip_norm": 0, "batch": 16, "learning_rate": 0.1},
     "stop": {"seconds": 1}, "recording": {"every_s": 0.1}, "checkpoint": {"every_s": 0},
-    "evaluation": {"every_s": 0.1, "samples": 100, "worker_samples": 20}})";
+    "evaluation": {"every_s": 0.1, "samples": 100}})";
 
 /// Returns stripes whose validation set is a copy of the test set. The split \p mislabeled, if any, gets wrong labels,
 /// so that its score falls as the model learns.
@@ -140,8 +140,7 @@ void TestValidationSet::islandsAreJudgedByTheirOwnModels()
     bool differs = false;
     for (const Record& record : files.records) {  // The two splits are equal, so their scores must be.
         QCOMPARE(record.metrics.validationScore, record.metrics.balancedAccuracy);
-        QCOMPARE(attainableValidationScore(record), attainableAccuracy(record, Metric::balancedAccuracy));
-        differs = differs || attainableValidationScore(record) != record.metrics.validationScore;
+        differs = differs || record.metrics.validationScore != record.metrics.averagedBalancedAccuracy;
     }
     QVERIFY(differs);
     // After the start, nobody had the average of the two, so it cannot be the best model.

@@ -161,10 +161,10 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
     QVERIFY(folder->writeExchanges({}));
     QCOMPARE(
         content("metrics.csv"),
-        QByteArray("time_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,worker_accuracy_mean,"
+        QByteArray("time_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,averaged_model_accuracy,"
                    "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
                    "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
-                   "validation_score,worker_balanced_accuracy_min,worker_balanced_accuracy_mean\n"));
+                   "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores\n"));
     QCOMPARE(content("workers.csv"),
              QByteArray("time_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
                         "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
@@ -409,7 +409,6 @@ void TestRunFolder::summaryReadsBack()
     summary.final.metrics.workersAlive = 3;
     summary.final.metrics.testAccuracy = 0.1 + 0.2;
     summary.bytesToTarget = 12345678901234567ULL;
-    summary.meanModelAccuracy = 0.5;
     summary.modelParameters = 99;
     summary.evaluation = Evaluation{0.25, 0.75, {{2, 0}, {1, 1}}};
     summary.evaluation->balancedAccuracy = 0.625;

@@ -150,7 +150,7 @@ void TestRunReader::aFolderWithOtherColumnsIsRefused()
 {
     const ObservedRun observedRun(scenarioWithFaults());
     QByteArray metrics = contentOf(observedRun.folder + "/metrics.csv");
-    observedRun.write("metrics.csv", metrics.replace(",worker_balanced_accuracy_mean\n", "\n"));
+    observedRun.write("metrics.csv", metrics.replace(",repeats_scores\n", "\n"));
     const auto read = readRunFolder(observedRun.folder);
     QVERIFY(!read && read.error().str().find("has no valid metrics.csv") != std::string::npos);
 }

@@ -99,7 +99,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
         "faults": [], "clock": "live",
         "stop": {"epochs": 10, "seconds": 0, "steps": 0, "target_accuracy": 0},
         "recording": {"every_s": 0.5, "instruments": false},
-        "evaluation": {"every_s": 2, "samples": 0, "worker_samples": 1000, "goal": 0.8, "metric": "accuracy"},
+        "evaluation": {"every_s": 0, "samples": 500, "goal": 0.8, "metric": "accuracy"},
         "checkpoint": {"every_s": 30}
     })");
     for (const char* text : {R"({"schema_version": 1})", "{}", R"({"stop": {}, "protocol": {}})"}) {
@@ -145,7 +145,7 @@ void TestScenario::everyValueOfADocumentArrives()
                    {"at_s": 4, "kind": "corrupt", "workers": [1], "mode": "noise"},
                    {"at_s": 5, "kind": "probability", "probability": 0.5}],
         "clock": "simulated", "stop": {"epochs": 1, "seconds": 2, "steps": 3, "target_accuracy": 0.5}, "recording": {"every_s": 0.25, "instruments": true},
-        "evaluation": {"every_s": 4, "samples": 5, "worker_samples": 6, "goal": 0.75}, "checkpoint": {"every_s": 12}})");
+        "evaluation": {"every_s": 4, "samples": 5, "goal": 0.75}, "checkpoint": {"every_s": 12}})");
     QCOMPARE(s.name, std::string("n"));
     QCOMPARE(s.seed, std::uint64_t(7));
     QCOMPARE(s.dimension, 5);
@@ -219,7 +219,6 @@ void TestScenario::everyValueOfADocumentArrives()
     QVERIFY(s.recordInstruments);
     QVERIFY(s.evaluation.everyS == 4);
     QVERIFY(s.evaluation.samples == 5);
-    QVERIFY(s.evaluation.workerSamples == 6);
     QVERIFY(s.evaluation.goal == 0.75);
     QVERIFY(s.checkpointEveryS == 12);
 }

@@ -516,7 +516,7 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     m_window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(currentWorkspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
     const gossip::Summary& summary = *currentWorkspace().run()->summary();
-    QCOMPARE(*summary.timeToTargetS, targetMonitor.reached()->timeS + summary.extraTransfer.seconds);
+    QCOMPARE(*summary.timeToTargetS, targetMonitor.reached()->timeS);
     QVERIFY(!wasInterrupted(runFolderState(folder)));
 }
 

@@ -232,7 +232,7 @@ void TestLessons::theBarShowsTheErrorAndExplanationThenAdvances()
         QCOMPARE(find<QPushButton>("lessonNext")->isVisible(), step.explanation.empty());
         mark().setValue(2);
         runToTheEnd();
-        const int measured = qRound(100.0 * *workspace().run()->summary()->final.metrics.workerAccuracyMean);
+        const int measured = qRound(100.0 * *workspace().run()->summary()->final.metrics.testAccuracy);
         QCOMPARE(bar().heading(),
                  QStringLiteral("%1 points higher than you predicted: %2 %, not 2 %.").arg(measured - 2).arg(measured));
         QCOMPARE(bar().text() == textInCurrentLanguage(step.question), step.explanation.empty());

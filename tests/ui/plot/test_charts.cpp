@@ -77,7 +77,6 @@ private Q_SLOTS:
     void nanSplitsALineAndNothingBridgesIt();
     void manyGapsStayWithinThePointBudget();
     void nearestValueIsNotInventedInAGap();
-    void medianOfFiveFollowsTheRawValueAtTheEnd();
     void stepsAreOneTwoFive();
     void atMostFiveLinesAndAllData_data();
     void atMostFiveLinesAndAllData();
@@ -187,18 +186,6 @@ void TestCharts::nearestValueIsNotInventedInAGap()
     QVERIFY(!buffer.asOf(1.9));  // The next value is not known yet.
     QCOMPARE(buffer.asOf(2.1)->y(), 3.0);
     QCOMPARE(buffer.lastValue(1.9)->y(), 1.0);
-}
-
-void TestCharts::medianOfFiveFollowsTheRawValueAtTheEnd()
-{
-    SeriesBuffer raw;
-    for (const double value : {1.0, 9.0, 3.0, 2.0, 4.0, 8.0}) {
-        raw.append(double(raw.size()), value);
-    }
-    QCOMPARE(medianOfFive(raw, 2), 3.0);  // of 1 9 3 2 4
-    QCOMPARE(medianOfFive(raw, 4), 4.0);  // of 2 4 8
-    QCOMPARE(medianOfFive(raw, 5), 8.0);
-    QCOMPARE(medianOfFive(raw, 0), 1.0);
 }
 
 void TestCharts::stepsAreOneTwoFive()
@@ -687,7 +674,7 @@ void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
     QVERIFY(csv.open(QIODevice::ReadOnly));
     const QList<QByteArray> lines = csv.readAll().trimmed().split('\n');
     QCOMPARE(lines.size(), 31);
-    QVERIFY(lines[0].startsWith("time_s,test_accuracy_percent,worker_accuracy_mean_percent"));
+    QVERIFY(lines[0].startsWith("time_s,test_accuracy_percent,averaged_model_accuracy_percent"));
     QCOMPARE(lines[3].split(',')[0], QByteArray("2"));
 }
 

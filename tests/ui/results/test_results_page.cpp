@@ -82,7 +82,7 @@ private Q_SLOTS:
     void theGoodClassIsChosenHereAndCanBeTakenBack();
     void anOpenedFolderStillHasItsCurve();
     void theCostBesideTheSliderFollowsIt();
-    void simpleModeDoesNotAnalyzeAModelThatNoWorkerHas();
+    void aFailedFinalAveragingIsShown();
     void anOpenedFolderKeepsTheUsersClassName();
     void aWorkerIsComparedWithTheAveragedModel();
     void wronglyLabelledImagesAreLeftOutByTheScenario();
@@ -134,7 +134,7 @@ void TestResultsPage::open(const std::vector<std::string>& overrides)
 {
     const auto scenario = gossip::parseScenario(R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"},
         "model": {"id": "softmax"}, "workers": {"count": 2}, "training": {"batch": 16},
-        "evaluation": {"every_s": 0.2, "worker_samples": 50}})",
+        "evaluation": {"every_s": 0.2, "samples": 50}})",
                                                 overrides);
     QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
     m_workspace->document()->setScenario(*scenario);
@@ -458,7 +458,7 @@ void TestResultsPage::theCostBesideTheSliderFollowsIt()
     QVERIFY(!cost->text().startsWith(yearly));
 }
 
-void TestResultsPage::simpleModeDoesNotAnalyzeAModelThatNoWorkerHas()
+void TestResultsPage::aFailedFinalAveragingIsShown()
 {
     open({"stop.epochs=1", R"(workers.groups={"A": [0], "B": [1]})"});
     gossip::Scenario scenario = m_workspace->document()->scenario();
@@ -466,16 +466,7 @@ void TestResultsPage::simpleModeDoesNotAnalyzeAModelThatNoWorkerHas()
     scenario.faults[0].atS = 0.0;
     m_workspace->document()->setScenario(scenario);
     runToTheEnd();
-    const auto* tabs = m_page->findChild<QTabWidget*>(QStringLiteral("resultTabs"));
-    QVERIFY(tabs->isVisible());
-    m_page->setAdvanced(false);
-    QVERIFY(!tabs->isVisible());
-    QVERIFY(allTexts(*m_page).contains(QStringLiteral("there is no averaged model")));
-    QVERIFY(allTexts(*m_page).contains(QStringLiteral("An exported model is only a hypothetical average")));
-
-    open({"stop.epochs=1"});
-    runToTheEnd();
-    QVERIFY(tabs->isVisible());
+    QVERIFY(allTexts(*m_page).contains(QStringLiteral("The final averaging failed")));
 }
 
 void TestResultsPage::anOpenedFolderKeepsTheUsersClassName()

@@ -140,7 +140,7 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     for (gossip::GroupRow& site : record.groups) {
         site.balancedAccuracy = site.testAccuracy;
     }
-    const auto expected = gossip::attainableAccuracy(record, gossip::Metric::accuracy);
+    const auto expected = gossip::scoreOf(record.metrics, gossip::Metric::accuracy);
     QVERIFY(expected < 0.63);
     Q_EMIT m_rig.window->workspace().run()->updated(cut);
     moveMouse();

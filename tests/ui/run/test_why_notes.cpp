@@ -49,7 +49,6 @@ public:
         gossip::Record& record = update.delta.records.front();
         record.metrics.testAccuracy = is.accuracy;
         record.metrics.consensusDistance = is.distance;
-        record.metrics.workerAccuracyMean = 0.5 * (is.localAccuracyA + is.localAccuracyB);
         record.metrics.messagesSent = m_sent += is.sent;
         record.metrics.messagesLost = m_lost += is.lost;
         record.metrics.epochs = m_timeS / 7.0;

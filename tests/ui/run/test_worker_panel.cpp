@@ -155,7 +155,7 @@ void TestWorkerPanel::theWorkerEvaluationMatchesTheEngine()
     auto* confusion = answers->findChild<HeatMapView*>();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
     const auto expected = m_workspace->run()->engineRun()->evaluate(
-        {3}, {m_workspace->run()->scenario().evaluation.workerSamples, MistakeGallery::kMaxImages, {}});
+        {3}, {m_workspace->run()->scenario().evaluation.samples, MistakeGallery::kMaxImages, {}});
     QVERIFY(bool(expected));
     QCOMPARE(gallery->count(), int(expected->mistakes.size()));
     QVERIFY2(gallery->count() > 0, "a worker that never saw half of the classes must be wrong somewhere");

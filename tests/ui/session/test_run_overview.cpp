@@ -40,7 +40,7 @@ gossip::RunUpdate evaluatedAt(double timeS, double accuracy, bool meanCouldExist
     gossip::Record record;
     record.metrics.timeS = timeS;
     record.metrics.testAccuracy = accuracy;
-    record.metrics.workerAccuracyMean = accuracy - 0.1;
+    record.metrics.workerAccuracyMin = accuracy - 0.1;
     record.averagedModelAttainable = meanCouldExist;
     update.delta.records = {record};
     return update;
@@ -154,10 +154,10 @@ void TestRunOverview::aValueOnceMeasuredStaysUntilTheNextMeasurement()
 {
     gossip::RunUpdate between = evaluatedAt(11, 0.0);
     between.delta.records.front().metrics.testAccuracy.reset();
-    between.delta.records.front().metrics.workerAccuracyMean.reset();
+    between.delta.records.front().metrics.workerAccuracyMin.reset();
     const RunOverviewTracker tracker = trackerAfter({evaluatedAt(10, 0.7), between});
     QCOMPARE(*tracker.overview().accuracy, 0.7);
-    QCOMPARE(*tracker.overview().workerAccuracyMean, 0.6);
+    QCOMPARE(*tracker.overview().workerAccuracyMin, 0.6);
 }
 
 void TestRunOverview::aPartitionHasABeginningAndAnEnd()

@@ -309,7 +309,7 @@ void TestDisplayedValues::aRunThatEndedPartitionedHasNoAveragedModel()
         texts << label->text();
     }
     const QString all = texts.join(QLatin1Char('\n'));
-    QVERIFY2(all.contains(QStringLiteral("(Hypothetical average, ")), qPrintable(all));
+    QVERIFY2(all.contains(QStringLiteral("(Partial average, ")), qPrintable(all));
     QVERIFY2(!all.contains(QStringLiteral("(Averaged model, ")), qPrintable(all));
 }
 
@@ -323,7 +323,7 @@ void TestDisplayedValues::trainingAloneNamesTheEvaluatedWorker()
         all += label->text() + QLatin1Char('\n');
     }
     QVERIFY2(all.contains(QString::fromStdString("are those of worker " + scenario.workerName(0))), qPrintable(all));
-    QVERIFY2(!all.contains(QStringLiteral("Hypothetical")) && !all.contains(QStringLiteral("(Averaged model")),
+    QVERIFY2(!all.contains(QStringLiteral("Partial")) && !all.contains(QStringLiteral("(Averaged model")),
              qPrintable(all));
 }
 

@@ -202,6 +202,7 @@ void TestMainWindow::aPartitionShowsTheSitesOwnAccuracy()
     RunOverview overview;
     overview.workers = 4;
     overview.accuracy = 0.8;
+    overview.averagedAccuracy = 0.85;
     overview.averagedModelAttainable = true;
     overview.state = gossip::RunState::paused;  // shown at once
     cardsWidget.apply(overview);
@@ -212,12 +213,12 @@ void TestMainWindow::aPartitionShowsTheSitesOwnAccuracy()
         }
         return all;
     };
-    QVERIFY(texts().contains(QStringLiteral("Averaged model, accuracy")));
+    QVERIFY(texts().contains(QStringLiteral("Averaged model 85.0 %")));
     overview.averagedModelAttainable = false;
-    overview.attainableAccuracy = 0.55;
+    overview.accuracy = 0.55;
     overview.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
     cardsWidget.apply(overview);
-    QVERIFY(!texts().contains(QStringLiteral("Averaged model, accuracy")));
+    QVERIFY(!texts().contains(QStringLiteral("Averaged model 85.0 %")));
     QCOMPARE(cardsWidget.card(MetricCards::accuracy).valueText(), QStringLiteral("55.0 %"));
     QVERIFY2(texts().join(QLatin1Char('|')).contains(QStringLiteral("A alone 63.0 %\nB alone 47.0 %")),
              qPrintable(texts().join(QLatin1Char('|'))));

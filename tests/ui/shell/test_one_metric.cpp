@@ -36,7 +36,7 @@ constexpr int kPatienceMs = 120000;
 constexpr const char* kImbalanced = R"({"schema_version": 1, "name": "imbalanced", "clock": "simulated",
     "dataset": {"id": "surface", "surface": {"count": 300, "imbalance": 9}}, "model": {"id": "softmax"},
     "workers": {"count": 2, "step_ms": 10}, "training": {"batch": 16}, "stop": {"steps": 20},
-    "evaluation": {"every_s": 0.1, "worker_samples": 0, "goal": 0, "metric": "balanced_accuracy"}})";
+    "evaluation": {"every_s": 0.1, "samples": 0, "goal": 0, "metric": "balanced_accuracy"}})";
 
 QString percent(double fraction)
 {
@@ -194,7 +194,7 @@ void TestOneMetric::theSummaryNamesTheMetric()
 
 void TestOneMetric::theRunPageShowsIt()
 {
-    QCOMPARE(card().title(), QStringLiteral("Averaged model, balanced accuracy"));
+    QCOMPARE(card().title(), QStringLiteral("Local models, balanced accuracy"));
     QCOMPARE(card().valueText(), percent(m_balanced));
     QCOMPARE(card().note(), QString());  // The scenario has no target.
     const std::vector<QStringList> chart = m_rig.window->runPage().accuracyChart()->table();
@@ -211,10 +211,10 @@ void TestOneMetric::localModelsAreInTheSameMetric()
         model.worker = worker;
         mean += m_rig.workspace().run()->engineRun()->evaluate(model, {})->balancedAccuracy / 2.0;
     }
-    QVERIFY(percent(mean) != percent(*summary.final.metrics.workerAccuracyMean));
-    QCOMPARE(m_rig.window->runPage().metricCards().card(MetricCards::localModels).valueText(), percent(mean));
-    QCOMPARE(percent(m_rig.window->runPage().accuracyChart()->table().back()[2].toDouble() / 100.0), percent(mean));
-    VERIFY_CONTAINS(reportText(), QStringLiteral("Local models|") + percent(mean));
+    QVERIFY(percent(mean) != percent(*summary.final.metrics.testAccuracy));
+    QCOMPARE(m_rig.window->runPage().metricCards().card(MetricCards::accuracy).valueText(), percent(mean));
+    QCOMPARE(percent(m_rig.window->runPage().accuracyChart()->table().back()[1].toDouble() / 100.0), percent(mean));
+    VERIFY_CONTAINS(reportText(), QStringLiteral("own models is ") + percent(mean));
 }
 
 void TestOneMetric::presenterModeShowsIt()
@@ -287,7 +287,7 @@ void TestOneMetric::aReopenedRunShowsIt()
     QSignalSpy ended(m_rig.workspace().run(), &RunSession::ended);
     m_rig.workspace().run()->open(m_folder);
     QVERIFY(!ended.isEmpty() || ended.wait(kPatienceMs));
-    QCOMPARE(card().title(), QStringLiteral("Averaged model, balanced accuracy"));
+    QCOMPARE(card().title(), QStringLiteral("Local models, balanced accuracy"));
     QCOMPARE(card().valueText(), percent(m_balanced));
 }
 

@@ -67,15 +67,15 @@ inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated
         row.steps = record.metrics.steps / std::uint64_t(scenario.workers.count);
         row.trainLoss = *record.metrics.trainLoss + 0.1 * std::sin(timeS * (1.0 + 0.1 * i) + i);
         if (evaluated) {
-            row.testAccuracy = mean * 0.8 + 0.06 * std::sin(double(i) + timeS);
+            row.testAccuracy = mean + 0.06 * std::sin(double(i) + timeS);
         }
         update.status.workers[std::size_t(i)].steps = row.steps;
         record.workers.push_back(row);
     }
     if (evaluated) {
         record.metrics.testAccuracy = mean;
-        record.metrics.workerAccuracyMean = mean * 0.8;
-        record.metrics.workerAccuracyMin = mean * 0.8 - 0.06;
+        record.metrics.averagedAccuracy = mean + 0.05;
+        record.metrics.workerAccuracyMin = mean - 0.06;
     }
     update.delta.records.push_back(record);
     return update;

@@ -165,10 +165,7 @@ void InsightDetector::updateSample(const gossip::Record& record)
     m_latest.lost = row.messagesLost;
     const gossip::Metric metric = m_scenario.evaluation.metric;
     if (const std::optional<double> score = gossip::scoreOf(row, metric)) {
-        m_latest.accuracy = record.averagedModelAttainable ? score : std::nullopt;
-    }
-    if (const std::optional<double> mean = gossip::meanLocalScore(row, metric)) {
-        m_latest.localAccuracyMean = mean;
+        m_latest.accuracy = score;
     }
     if (row.consensusDistance) {
         m_latest.distance = row.consensusDistance;
@@ -256,9 +253,8 @@ void InsightDetector::conclude(const gossip::Record& record, std::vector<Insight
     case PendingChange::Type::partition:
         return concludePartition(record, insights);
     case PendingChange::Type::heal:
-        if (before.localAccuracyMean && m_latest.localAccuracyMean &&
-            *m_latest.localAccuracyMean - *before.localAccuracyMean >= kSignificantAccuracyChange) {
-            report(Insight::Kind::recoveredAfterHeal, before.localAccuracyMean, m_latest.localAccuracyMean);
+        if (means && *m_latest.accuracy - *before.accuracy >= kSignificantAccuracyChange) {
+            report(Insight::Kind::recoveredAfterHeal, before.accuracy, m_latest.accuracy);
         }
         return;
     case PendingChange::Type::crash:

@@ -68,7 +68,6 @@ private:
         double timeS = 0.0;
         double epochs = 0.0;
         std::optional<double> accuracy;  ///< Accuracy of the averaged model, if that model could be formed.
-        std::optional<double> localAccuracyMean;
         std::optional<double> distance;
         std::vector<std::optional<double>> workers;  ///< Accuracy of each worker's local model.
         std::uint64_t sent = 0;

@@ -39,13 +39,13 @@ QString accuracyInsightText(const Insight& insight)
         return RunInsightsTr::tr("Since the reconnection at %1, the local models have risen from %2 to %3.")
             .arg(at, before, after);
     case Insight::Kind::accuracyHeldAfterCrash:
-        return RunInsightsTr::tr("%2 went down at %1. The averaged model kept its level: %3 before, %4 after.")
+        return RunInsightsTr::tr("%2 went down at %1. The local models kept their level: %3 before, %4 after.")
             .arg(at, name, before, after);
     case Insight::Kind::accuracyFellAfterCrash:
-        return RunInsightsTr::tr("%2 went down at %1. The averaged model has since fallen from %3 to %4.")
+        return RunInsightsTr::tr("%2 went down at %1. The local models have since fallen from %3 to %4.")
             .arg(at, name, before, after);
     default:
-        return RunInsightsTr::tr("Since the network changed at %1, %2 of the messages have been lost. Averaged model: "
+        return RunInsightsTr::tr("Since the network changed at %1, %2 of the messages have been lost. Local models: "
                                  "%3 before, %4 after.")
             .arg(at, percentText(insight.fraction, 0), before, after);
     }
@@ -93,10 +93,10 @@ QString insightText(const Insight& insight)
     const QString name = QString::fromStdString(insight.name);
     switch (insight.kind) {
     case Insight::Kind::targetReached:
-        return RunInsightsTr::tr("The averaged model reached the target of %1 at %2, after %3 of traffic.")
+        return RunInsightsTr::tr("The local models reached the target of %1 at %2, after %3 of traffic.")
             .arg(percentText(insight.fraction, 0), at, byteCountText(insight.bytes));
     case Insight::Kind::siteLimitPassed:
-        return RunInsightsTr::tr("At %2 the averaged model passed %1, the best possible with one site's classes: it "
+        return RunInsightsTr::tr("At %2 the local models passed %1, the best possible with one site's classes: each "
                                  "has learned from the other sites.")
             .arg(percentText(insight.fraction, 0), at);
     case Insight::Kind::diverged:

@@ -126,7 +126,7 @@ void WorkerEvaluationView::evaluate()
     const std::shared_ptr<gossip::Run> watched = m_history->run()->engineRun();
     const WorkerResult wanted{m_worker, m_history->run()->latest().status.timeS, nullptr};
     // Use the same test images as the accuracies on the map, so that both agree.
-    const int samples = m_history->scenario().evaluation.workerSamples;
+    const int samples = m_history->scenario().evaluation.samples;
     m_job.start([this, watched, wanted, progress, samples]() -> BackgroundJob::Completion {
         QElapsedTimer clock;
         clock.start();

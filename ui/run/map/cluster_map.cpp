@@ -172,7 +172,7 @@ void ClusterMap::apply(const gossip::RunUpdate& update)
     }
     for (const gossip::Record& record : update.delta.records) {
         recordLevels(record);
-        const std::optional<double> score = gossip::scoreOf(record.metrics, m_scenario.evaluation.metric);
+        const std::optional<double> score = gossip::averagedScore(record.metrics, m_scenario.evaluation.metric);
         if (m_links.server() >= 0 && score) {
             m_levels.back() = *score;  // The score of the server's model.
         }

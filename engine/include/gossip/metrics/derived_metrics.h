@@ -42,14 +42,9 @@ std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const
 /// as groups.
 bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
 
-/// The numbers of test images on which accuracies are measured.
-struct EvaluationSampleCounts {
-    int outputModel = 0;
-    int localModels = 0;
-};
-/// Returns the sample counts that result from \p evaluation.
-/// \param testImages  The number of test images in the dataset, after applying test_limit.
-EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages);
+/// Returns the number of test samples on which the models are evaluated during a run.
+/// \param testSamples  The size of the test set, after applying test_limit.
+int evaluationSampleCount(const EvaluationSpec& evaluation, int testSamples);
 
 /// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
@@ -61,7 +56,7 @@ std::optional<LocalizedText> mergeNote(const Summary& summary);
 LocalizedText targetSplitNote(bool usedValidation);
 
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
-/// does. It judges by attainableValidationScore() or, if the records have none, by attainableAccuracy().
+/// does. It judges by the mean of the local models on the validation set or, if the records have none, on the test set.
 class TargetAccuracyMonitor {
 public:
     /// Creates a monitor without a target, for which reached() is always nullopt.

@@ -18,14 +18,15 @@ const char* metricName(Metric metric);
 /// Like metricName(), for the start of a heading.
 const char* metricTitle(Metric metric);
 
-/// These return the score of one model. The result is unset if the row has no evaluation.
+/// These return the score of one model or, for a row that covers several workers, the mean over their local models. The
+/// result is unset if the row has no evaluation.
 double scoreOf(const Evaluation& evaluation, Metric metric);
 std::optional<double> scoreOf(const MetricsRow& row, Metric metric);
 std::optional<double> scoreOf(const WorkerRow& row, Metric metric);
 std::optional<double> scoreOf(const GroupRow& row, Metric metric);
 
-/// These return the mean and the lowest score of the workers' local models. They are unset as scoreOf() is.
-std::optional<double> meanLocalScore(const MetricsRow& row, Metric metric);
+/// These return the score of the output model and the lowest score of a local model, if they were measured.
+std::optional<double> averagedScore(const MetricsRow& row, Metric metric);
 std::optional<double> lowestLocalScore(const MetricsRow& row, Metric metric);
 
 /// Returns the score that follows from a confusion matrix, indexed by true and then predicted class. Classes without
@@ -36,23 +37,17 @@ double scoreOf(const std::vector<std::vector<std::uint64_t>>& confusion, Metric 
 /// the per-class counts, so that a small class widens it however many samples the others have.
 ConfidenceInterval scoreInterval(const std::vector<std::vector<std::uint64_t>>& confusion, Metric metric);
 
-/// Returns the 95 % interval for \p mean, the mean score of several models on the same samples. It uses the largest
-/// variance that the class sizes allow: for balanced accuracy, that of classes that are all as small as the smallest.
-/// \param confusion  That of any model on these samples. Only its class sizes are used.
-ConfidenceInterval meanScoreInterval(double mean, const std::vector<std::vector<std::uint64_t>>& confusion,
-                                     Metric metric);
-
 /// The result of a run on the test set.
 struct RunScore {
     Metric metric = Metric::accuracy;
-    double value = 0.0;
-    /// True if the workers ended without a common model, so that `value` is a mean over their separate models.
-    bool isOfSeparateModels = false;
-    std::uint64_t samples = 0;                   ///< The number of test samples; 0 if it is not known.
-    std::optional<ConfidenceInterval> interval;  ///< Set if `samples` is known.
-    /// The same model's value in the metric that is not the primary one. Unset for separate models, and if it was
-    /// not measured on the same samples.
-    std::optional<double> otherValue;
+    double value = 0.0;              ///< The mean over the local models, before the final averaging.
+    std::optional<double> lowest;    ///< The score of the worst local model.
+    std::optional<double> averaged;  ///< The score of the output model. Unset if the workers train alone.
+    std::uint64_t samples = 0;       ///< The number of test samples; 0 if it is not known.
+    /// The 95 % interval of `value` on other samples from the same source. Set if `samples` is known.
+    std::optional<ConfidenceInterval> interval;
+    std::optional<ClassScore> worstClass;  ///< The class with the lowest ClassScore::localRecall.
+    std::optional<double> otherValue;      ///< Like `value`, in the metric that is not the primary one.
 
     [[nodiscard]] Metric otherMetric() const
     {

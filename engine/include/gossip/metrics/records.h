@@ -19,17 +19,18 @@
 /// Accuracies and message loss rates range from 0 to 1.
 namespace gossip {
 
-/// One row of metrics.csv. An unset optional means that the value was not measured.
+/// One row of metrics.csv. An unset optional means that the value was not measured. The test loss and the scores are
+/// means over the local models, which the workers really hold, unless their names say otherwise.
 struct MetricsRow {
     double timeS = 0.0;
     std::uint64_t steps = 0;  ///< Summed over all workers.
     double epochs = 0.0;
     std::optional<double> trainLoss;  ///< Mean cross-entropy, in nats, of the steps since the previous row.
     std::optional<double> testLoss;
-    /// Accuracy of the protocol's output model or, if the workers train alone, the mean over their own models.
     std::optional<double> testAccuracy;
     std::optional<double> workerAccuracyMin;
-    std::optional<double> workerAccuracyMean;
+    /// Accuracy of the output model; see ModelChoice::kOutput. Unset if the workers train alone.
+    std::optional<double> averagedAccuracy;
     std::optional<double> consensusDistance;  ///< √((1/M) Σ‖xᵢ − x̄‖²) over the live workers.
     std::optional<double> relativeConsensusDistance;
     std::uint64_t messagesSent = 0;  ///< Cumulative, like all message and byte counts in this row.
@@ -45,10 +46,15 @@ struct MetricsRow {
     /// This is the quantity that communication conserves. It is weighted for protocols with sum-weights.
     std::optional<double> valueMean;
     std::optional<double> workerBalancedAccuracyMin;
-    std::optional<double> workerBalancedAccuracyMean;
-    /// The output model's `evaluation.metric` on the validation set, if the data have one. Choices are made by it.
+    std::optional<double> averagedBalancedAccuracy;
+    /// `evaluation.metric` on the validation set, if the data have one. Choices are made by it.
     std::optional<double> validationScore;
+    /// Only in metrics.csv, where a row without an evaluation repeats the latest one so that a plot has no gaps.
+    bool repeatsScores = false;
 };
+
+/// Returns \p row with the test loss and the scores of \p source, not marked as repeated.
+MetricsRow withScoresOf(MetricsRow row, const MetricsRow& source);
 
 /// One row of workers.csv.
 struct WorkerRow {
@@ -63,21 +69,20 @@ struct WorkerRow {
     bool alive = true;
     double speed = 1.0;  ///< Relative speed; a straggler that is 4 times slower has 0.25.
     std::optional<double> log2SumWeight;
-    std::optional<double> testAccuracy;      ///< Measured at evaluations, on evaluation.worker_samples images.
+    std::optional<double> testAccuracy;      ///< Measured at evaluations, on evaluation.samples samples.
     double waitedS = 0.0;                    ///< Cumulative time spent waiting for other nodes.
     std::optional<double> probability;       ///< Current exchange probability, if the protocol has one.
     std::optional<double> value;             ///< For workloads without data: the first element of the worker's vector.
     std::optional<double> balancedAccuracy;  ///< Like testAccuracy, but the mean of the per-class recalls.
 };
 
-/// One row of groups.csv: the accuracy of the averaged model of a set of workers that can currently reach each other.
+/// One row of groups.csv: a set of workers that can currently reach each other, and the mean over their local models.
 struct GroupRow {
     double timeS = 0.0;
     std::string group;  ///< A group's name, or the workers' names joined by "+".
     std::vector<int> workers;
-    double testAccuracy = 0.0;
+    std::optional<double> testAccuracy = {};      ///< Unset if none of its workers was evaluated.
     std::optional<double> balancedAccuracy = {};  ///< The mean of the per-class recalls.
-    std::optional<double> validationScore = {};   ///< See MetricsRow::validationScore.
 };
 
 /// The consensus distance of the workers within one layer.
@@ -138,14 +143,6 @@ struct Record {
     std::optional<WeightAccount> weights = {};
 };
 
-/// Returns the accuracy of a model that was actually available at the time of \p record, on the test set. It is the
-/// accuracy of the output model or, during a network partition, the mean accuracy of the islands' models weighted by
-/// their numbers of workers.
-/// \param metric  The `evaluation.metric` of the run's scenario.
-/// \return nullopt if the record has no evaluation.
-std::optional<double> attainableAccuracy(const Record& record, Metric metric);
-/// Like attainableAccuracy(), but on the validation set. Returns nullopt also if the run has none.
-std::optional<double> attainableValidationScore(const Record& record);
 /// Returns true if the run that made \p records used a validation set. Unlike Summary::usedValidation, this is also
 /// known for a run that has not ended.
 bool hasValidationScores(const std::vector<Record>& records);
@@ -187,6 +184,8 @@ struct ClassScore {
     std::optional<double> recall;
     std::optional<double> falseAlarmRate;  ///< Fraction of the other classes' images that are predicted as this class.
     std::optional<double> missRate;        ///< 1 − recall
+    /// In a Summary: the mean recall of the local models. The other rates are those of Summary::evaluation.
+    std::optional<double> localRecall = {};
 };
 
 /// A misclassified test image.
@@ -214,13 +213,15 @@ enum class RunState { running, paused, stopping, finished, stopped, stalled, fai
 
 /// A reason not to trust the result of a run that did not fail. describeWarning() explains it.
 enum class RunWarning {
-    notLearned,      ///< The final model is no better than guessing, or answers one class for nearly everything.
-    seenTestImages,  ///< The model of `model.init` was trained on some of the test images.
-    droppedClasses,  ///< The model of `model.init` has classes that the data lacks.
-    classOrder       ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
+    undelivered,       ///< Most of the messages that were sent did not arrive.
+    partialAveraging,  ///< The network did not connect all live workers for the final averaging.
+    notLearned,        ///< The final model is no better than guessing, or answers one class for nearly everything.
+    seenTestImages,    ///< The model of `model.init` was trained on some of the test images.
+    droppedClasses,    ///< The model of `model.init` has classes that the data lacks.
+    classOrder         ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
 };
 
-/// Communication that a scored model needs besides the protocol's own messages.
+/// Communication besides the protocol's own messages. It is computed, not simulated.
 struct Transfer {
     double seconds = 0.0;
     std::uint64_t bytes = 0;
@@ -255,8 +256,6 @@ struct Summary {
     /// Set if the workers trained alone. They then have no common model, so `evaluation`, `classes`, the inspection
     /// results and the exported model are those of this worker.
     std::optional<int> evaluatedWorker;
-    /// Accuracy of the workers' averaged model, if the output model is a server's.
-    std::optional<double> meanModelAccuracy;
     std::vector<ClassScore> classes;
     double evaluationShare = 0.0;  ///< Fraction of the cores' time spent on evaluations (live clock).
     double wallSeconds = 0.0;
@@ -283,17 +282,19 @@ struct Summary {
     /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
     std::string data;
     int threads = 0;
-    /// What it takes for the output model to exist: the final averaging of the workers' models or, for centralized
-    /// training, the upload of the source files. The time and traffic to the target include it; `final` does not.
-    Transfer extraTransfer;
-    /// The run's result in `evaluation.metric` on the test set: that of the output model or, if the workers never
-    /// communicate, the mean over their own models. Unset if the run failed or trains no model.
+    /// Centralized training first uploads the source files. The time and traffic to the target include this.
+    Transfer dataUpload;
+    /// What it takes to form the output model after the run. No other time or traffic includes this.
+    Transfer finalAveraging;
+    int averagedWorkers = 0;  ///< How many workers the final averaging reached; 0 if the run needs none.
+    /// The run's result: the mean `evaluation.metric` of the local models on the whole test set, before the final
+    /// averaging. It equals that of `final`, but is unset if the run failed.
     std::optional<double> score;
     std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
 
-    /// Return the time and the traffic of the whole run, including `extraTransfer`.
-    [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + extraTransfer.seconds; }
-    [[nodiscard]] std::uint64_t totalBytes() const { return final.metrics.bytesSent + extraTransfer.bytes; }
+    /// Return the time and the traffic of the run, including `dataUpload`.
+    [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + dataUpload.seconds; }
+    [[nodiscard]] std::uint64_t totalBytes() const { return final.metrics.bytesSent + dataUpload.bytes; }
 
     [[nodiscard]] bool hasWarning(RunWarning warning) const
     {

@@ -40,7 +40,10 @@ struct RunStatus {
 /// What a run has produced between two calls of Run::drain().
 struct RunDelta {
     std::vector<Record> records;  ///< Never dropped.
-    std::vector<Event> events;    ///< Never dropped.
+    /// Records that wait for an evaluation, without their scores, so that loss and divergence can be shown at once.
+    /// Each comes again in `records`, in a later delta.
+    std::vector<Record> previews;
+    std::vector<Event> events;  ///< Never dropped.
     /// If the queue is not drained in time, the newest samples are dropped and counted.
     std::vector<LossSample> losses;
     std::vector<MessageTrace> messages;  ///< Dropped and counted in the same way as `losses`.

@@ -27,7 +27,8 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps);
 
 /// Returns the cost of averaging the models of M \p workers exactly, in f32, over the links of \p network. That takes
-/// 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster.
+/// 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster. Lost messages
+/// are sent again.
 Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters);
 
 /// Returns the cost of sending the training and validation samples to one machine over a link of \p network. Built-in

@@ -46,8 +46,8 @@ struct RunOptions {
 
 /// Selects one of the models of a run for export or evaluation.
 struct ModelChoice {
-    /// The protocol's output model: for gossip the average of the live workers, and for training alone the model of the
-    /// first live worker.
+    /// The output model: the server's if there is one, and otherwise the average of the largest set of live workers
+    /// that can reach each other. For training alone, that is the model of the first live worker.
     static constexpr int kOutput = -1;
     static constexpr int kBest = -2;  ///< The output model with the best validation score so far.
     int worker = kOutput;             ///< A worker index, kOutput or kBest.

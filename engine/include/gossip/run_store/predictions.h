@@ -19,8 +19,7 @@ struct SplitPredictions {
 };
 
 struct ModelPredictions {
-    /// The worker that ends up with this model, or -1 for the run's output model. Under a network partition, every
-    /// worker is listed with the model of its island.
+    /// The worker that holds this model, or -1 for the run's output model.
     int worker = -1;
     SplitPredictions test;
     SplitPredictions validation;

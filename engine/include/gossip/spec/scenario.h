@@ -56,10 +56,9 @@ struct StopSpec {
 
 /// How often and on how many test images the models are evaluated (`evaluation`).
 struct EvaluationSpec {
-    double everyS = 2.0;
-    int samples = 0;           ///< Number of test images for the output model; 0 uses all.
-    int workerSamples = 1000;  ///< Number of test images for each worker's local model.
-    double goal = 0.8;         ///< Target accuracy (0 to 1) that is plotted and timed but does not stop the run.
+    double everyS = 0.0;  ///< 0 fits the interval to the length of the run, for at least 40 evaluations.
+    int samples = 500;    ///< The number of test samples during the run; 0 uses all, as the final evaluation does.
+    double goal = 0.8;    ///< Target accuracy (0 to 1) that is plotted and timed but does not stop the run.
     Metric metric = Metric::accuracy;  ///< The metric used for target accuracies and races.
 };
 

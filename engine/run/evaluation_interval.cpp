@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run/evaluation_interval.h"
+
+#include <gossip/run/time_left.h>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip {
+
+namespace {
+
+constexpr double kEvaluationsPerRun = 40.0;
+constexpr double kShortestIntervalS = 0.001;
+constexpr double kWatchedIntervalS = 1.0;
+constexpr double kMaxEvaluationShare = 0.1;
+
+/// Round intervals give runs of about the same length the same evaluation times.
+double roundedDownInterval(double seconds)
+{
+    const double unit = std::pow(10.0, std::floor(std::log10(seconds)));
+    for (const double factor : {8.0, 6.0, 5.0, 4.0, 3.0, 2.5, 2.0, 1.5, 1.2}) {
+        if (factor * unit <= seconds * (1.0 + 1e-9)) {
+            return factor * unit;
+        }
+    }
+    return unit;
+}
+
+}  // namespace
+
+double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, double lastCostS)
+{
+    if (scenario.evaluation.everyS > 0.0) {
+        return std::max(scenario.evaluation.everyS, kShortestIntervalS);
+    }
+    if (scenario.clock == Clock::distributed || scenario.workload != Workload::training) {
+        return kFixedEvaluationIntervalS;
+    }
+    RunStatus progress;
+    progress.timeS = latest.timeS;
+    progress.steps = latest.steps;
+    progress.epochs = latest.epochs;
+    // The pace of the first steps says little, so the interval never exceeds the time that has passed.
+    double seconds = latest.timeS;
+    if (const double done = shareDone(scenario.stop, progress); done > 0.0) {
+        seconds = std::min(seconds, latest.timeS / done / kEvaluationsPerRun);
+    }
+    if (scenario.clock == Clock::live) {
+        seconds = std::min(seconds, std::max(kWatchedIntervalS, lastCostS / kMaxEvaluationShare));
+    }
+    return roundedDownInterval(std::max({seconds, scenario.workers.stepMs * 1e-3, kShortestIntervalS}));
+}
+
+}  // namespace gossip
