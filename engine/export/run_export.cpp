@@ -2,15 +2,12 @@
 #include <gossip/export/run_export.h>
 
 #include "core/files.h"
-#include "experiment/sweep_names.h"
 #include "export/tensorboard_writer.h"
 #include "export/xlsx_writer.h"
-#include "run_store/run_tables.h"
 #include "run_store/summary_json.h"
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/string_utils.h>
-#include <gossip/experiment/experiment.h>
 #include <gossip/export/support_report.h>
 #include <gossip/metrics/learning_check.h>
 #include <gossip/model_io/model_file.h>
@@ -45,16 +42,15 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
 {
     constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
-    const std::optional<ExperimentKind> kind = experimentKindOf(folder);
-    const std::string name = kind ? std::string(nameOf(*kind)) + ".csv" : io::metricsTable().fileName;
-    std::optional<std::string> table =
-        platform::readFile((std::filesystem::path(folder) / name).string(), kMaxTableBytes);
-    if (!table) {
-        return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
+    for (const char* name : {"metrics.csv", "runs.csv", "study.csv"}) {
+        const std::string source = (std::filesystem::path(folder) / name).string();
+        if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
+            table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
+            GOSSIP_TRY(platform::writeFileAtomically(path, *table));
+            return ExportNotes();
+        }
     }
-    table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
-    GOSSIP_TRY(platform::writeFileAtomically(path, *table));
-    return ExportNotes();
+    return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
 }
 
 Result<ExportNotes> writeSupportReport(const std::string& folder, const std::string& path)
