@@ -98,7 +98,7 @@ void addBackboneMetadata(const TrainedModel& model, Metadata& metadata)
     metadata["pixel_statistics"] =
         dumpCompactJson({{"mean", model.pixelStatistics.mean}, {"deviation", model.pixelStatistics.deviation}});
     if (model.backboneSource.empty()) {
-        metadata["backbone_layers"] = scenario::writeLayers(backbone.layers).dump();
+        metadata["backbone_layers"] = scenario::layersFormat().write(backbone.layers).dump();
         metadata["backbone_stages"] = dumpCompactJson(backbone.stageEnds);
     } else {
         metadata["backbone_source"] = model.backboneSource;
@@ -132,7 +132,7 @@ std::string applyBackboneMetadata(const Metadata& metadata, TrainedModel& model,
         return canBeShown(model.backboneSource) ? "" : "backbone_source";
     }
     const Result<scenario::Json> list = scenario::parseStrictJson(metadataValue(metadata, "backbone_layers"));
-    const auto layers = list ? scenario::readLayers(*list, "backbone_layers") : list.error();
+    const auto layers = list ? scenario::layersFormat().read(*list, "backbone_layers") : list.error();
     if (!layers) {
         return "backbone_layers";
     }

@@ -4,110 +4,55 @@
 #include "nn/layer_descriptor.h"
 
 #include <gossip/core/philox.h>
-#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <variant>
 
 namespace gossip::scenario {
 
 namespace {
 
-constexpr std::size_t kMaxScheduleEpochs = 100;
-
-/// The values of a layer's key "init", in the order of Initialization.
-const std::vector<std::string>& initializationNames()
+ObjectFields<LayerSpec> layerFields(const nn::LayerDescriptor& descriptor)
 {
-    static const std::vector<std::string> names{"uniform", "he", "zeros"};
-    return names;
+    struct NamedInitialization {
+        Initialization kind;
+        const char* name;
+    };
+    static const std::vector<NamedInitialization> kInitializations{
+        {Initialization::uniform, "uniform"}, {Initialization::he, "he"}, {Initialization::zeros, "zeros"}};
+    ObjectFields<LayerSpec> fields{{"kind", &LayerSpec::kind, kindFrom(nn::layerDescriptors())}};
+    for (const nn::LayerField& field : descriptor.fields) {
+        const auto add = [&]<class T>(T LayerSpec::*member) {
+            fields.emplace_back(field.key, member, numberIn<T>(field.minimum, field.maximum));
+        };
+        std::visit(add, field.member);
+    }
+    if (descriptor.hasParameters) {
+        // The default is left out to keep lists of layers short.
+        fields.emplace_back("init", &LayerSpec::init, kindFrom(kInitializations).omittedAt(Initialization::uniform));
+    }
+    return fields;
 }
 
 Json writeLayer(const LayerSpec& layer)
 {
-    const nn::LayerDescriptor& descriptor = nn::descriptorOf(layer.kind);
-    Json json{{"kind", descriptor.name}};
-    for (const nn::LayerField& field : descriptor.fields) {
-        std::visit([&](auto member) { json[field.key] = layer.*member; }, field.member);
-    }
-    // The default is left out to keep lists of layers short.
-    if (descriptor.hasParameters && layer.init != Initialization::uniform) {
-        json["init"] = initializationNames()[std::size_t(layer.init)];
-    }
-    return json;
-}
-
-Result<const nn::LayerDescriptor*> readLayerKind(const Json& name, const std::string& path)
-{
-    std::vector<std::string> allowed;
-    for (const nn::LayerDescriptor& descriptor : nn::layerDescriptors()) {
-        if (name == descriptor.name) {
-            return &descriptor;
-        }
-        allowed.emplace_back(descriptor.name);
-    }
-    return notAllowed(path, name, allowed);
-}
-
-Result<void> readInitialization(const Json& value, const std::string& path, LayerSpec& layer)
-{
-    const std::vector<std::string>& names = initializationNames();
-    const auto found = std::ranges::find(names, value.is_string() ? value.get<std::string>() : std::string());
-    if (found == names.end()) {
-        return notAllowed(path, value, names);
-    }
-    layer.init = Initialization(found - names.begin());
-    return {};
-}
-
-Result<void> readLayerValue(const Json& value, const std::string& path, const std::string& name, LayerSpec& layer)
-{
-    std::vector<std::string> allowed{"kind"};
-    for (const nn::LayerField& field : nn::descriptorOf(layer.kind).fields) {
-        allowed.emplace_back(field.key);
-        if (name != field.key) {
-            continue;
-        }
-        if (const auto* member = std::get_if<int LayerSpec::*>(&field.member)) {
-            const Result<std::int64_t> number = readInteger(value, pathTo(path, name), field.minimum, field.maximum);
-            GOSSIP_TRY(number);
-            layer.*(*member) = static_cast<int>(*number);
-        } else {
-            const Result<double> number = readNumber(value, pathTo(path, name), field.minimum, field.maximum);
-            GOSSIP_TRY(number);
-            layer.*std::get<double LayerSpec::*>(field.member) = *number;
-        }
-        return {};
-    }
-    if (nn::descriptorOf(layer.kind).hasParameters) {
-        if (name == "init") {
-            return readInitialization(value, pathTo(path, name), layer);
-        }
-        allowed.emplace_back("init");
-    }
-    return unknownKey(pathTo(path, name), name, allowed);
+    return writeFields(layerFields(nn::descriptorOf(layer.kind)), layer);
 }
 
 Result<LayerSpec> readLayer(const Json& json, const std::string& path)
 {
     GOSSIP_TRY(requireObject(json, path));
-    const auto kind = readLayerKind(json.value("kind", Json()), pathTo(path, "kind"));
+    const auto kind = kindFrom(nn::layerDescriptors()).read(json.value("kind", Json()), pathTo(path, "kind"));
     GOSSIP_TRY(kind);
-    const nn::LayerDescriptor& descriptor = **kind;
+    const nn::LayerDescriptor& descriptor = nn::descriptorOf(*kind);
     LayerSpec layer;
-    layer.kind = descriptor.kind;
     for (const nn::LayerField& field : descriptor.fields) {
         if (field.defaultsTo != nullptr) {
             layer.*std::get<int LayerSpec::*>(field.member) = 0;
         }
     }
-    for (const auto& [name, value] : json.items()) {
-        if (name == "kind") {
-            continue;
-        }
-        GOSSIP_TRY(readLayerValue(value, path, name, layer));
-    }
+    GOSSIP_TRY(readFields(layerFields(descriptor), json, path, layer));
     for (const nn::LayerField& field : descriptor.fields) {
         const double value = std::visit([&](auto member) { return double(layer.*member); }, field.member);
         if (value < field.minimum) {
@@ -122,143 +67,6 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
     // The defaults are spelled out, so that a scenario survives a write/read round trip unchanged.
     return nn::withDefaults(layer);
 }
-
-Result<std::vector<double>> readNumberList(const Json& list, const std::string& path, double minimum, double maximum)
-{
-    std::vector<double> numbers;
-    for (std::size_t i = 0; i < list.size(); ++i) {
-        const Result<double> number = readNumber(list[i], pathTo(path, i), minimum, maximum);
-        GOSSIP_TRY(number);
-        numbers.push_back(*number);
-    }
-    return numbers;
-}
-
-}  // namespace
-
-Json writeTexts(const TextsByLanguage& texts)
-{
-    return texts.empty() ? Json(Json::value_t::discarded) : Json(texts);
-}
-
-Result<TextsByLanguage> readTexts(const Json& json, const std::string& path, std::size_t maxLength, LineMode lines)
-{
-    GOSSIP_TRY(requireObject(json, path));
-    TextsByLanguage texts;
-    for (const auto& [language, value] : json.items()) {
-        const bool code =
-            language.size() >= 2 && language.size() <= 8 &&
-            std::all_of(language.begin(), language.end(), [](char c) { return (c >= 'a' && c <= 'z') || c == '-'; });
-        if (!code) {
-            return unknownKey(pathTo(path, language), language, {"en", "ja"});
-        }
-        const Result<std::string> text = readText(value, pathTo(path, language), 1, maxLength, lines);
-        GOSSIP_TRY(text);
-        texts[language] = *text;
-    }
-    return texts;
-}
-
-Json writeGroups(const Groups& groups)
-{
-    Json json = Json::object();
-    for (const auto& [name, members] : groups) {
-        json[name] = members;
-    }
-    return json;
-}
-
-Result<Groups> readGroups(const Json& json, const std::string& path, int maximum)
-{
-    GOSSIP_TRY(requireObject(json, path));
-    Groups groups;
-    for (const auto& [name, members] : json.items()) {
-        const std::string where = pathTo(path, truncateForDisplay(name, 100));
-        GOSSIP_TRY(readText(name, where, 1, 100));
-        GOSSIP_TRY(requireList(members, where, std::size_t(kMaxLabel) + 1));
-        if (members.empty()) {
-            return error(GOSSIP_TEXT("%1: the list is empty; it must contain at least one number"), {where});
-        }
-        const Result<std::vector<int>> numbers = readDistinctIntegers(members, where, maximum);
-        GOSSIP_TRY(numbers);
-        groups.emplace_back(name, *numbers);
-    }
-    return groups;
-}
-
-Json writeLayers(const std::vector<LayerSpec>& layers)
-{
-    if (layers.empty()) {
-        return Json(Json::value_t::discarded);
-    }
-    Json json = Json::array();
-    for (const LayerSpec& layer : layers) {
-        json.push_back(writeLayer(layer));
-    }
-    return json;
-}
-
-Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& path)
-{
-    GOSSIP_TRY(requireList(json, path, kMaxLayers));
-    if (json.empty()) {
-        return error(GOSSIP_TEXT("%1: the list is empty; specify 1 to %2 layers, or use a model id instead"),
-                     {path, std::to_string(kMaxLayers)});
-    }
-    std::vector<LayerSpec> layers;
-    for (std::size_t i = 0; i < json.size(); ++i) {
-        const Result<LayerSpec> layer = readLayer(json[i], pathTo(path, i));
-        GOSSIP_TRY(layer);
-        layers.push_back(*layer);
-    }
-    return layers;
-}
-
-Result<std::vector<double>> readStartValues(const Json& json, const std::string& path)
-{
-    GOSSIP_TRY(requireList(json, path, kMaxWorkers));
-    return readNumberList(json, path, -kMaxStartValue, kMaxStartValue);
-}
-
-Result<std::vector<double>> readEpochs(const Json& json, const std::string& path)
-{
-    GOSSIP_TRY(requireList(json, path, kMaxScheduleEpochs));
-    std::vector<double> epochs;
-    for (std::size_t i = 0; i < json.size(); ++i) {
-        const Result<double> epoch = readNumber(json[i], pathTo(path, i), 0.0, 1e6);
-        GOSSIP_TRY(epoch);
-        if (!epochs.empty() && *epoch <= epochs.back()) {
-            return error(GOSSIP_TEXT("%1: %2 is not greater than %3; the epochs must be in ascending order"),
-                         {pathTo(path, i), formatForError(*epoch), formatForError(epochs.back())});
-        }
-        epochs.push_back(*epoch);
-    }
-    return epochs;
-}
-
-Result<std::vector<std::string>> readNames(const Json& json, const std::string& path, std::size_t maxCount,
-                                           std::size_t maxLength)
-{
-    GOSSIP_TRY(requireList(json, path, maxCount));
-    std::vector<std::string> isChoice;
-    std::set<std::string> seen;
-    for (std::size_t i = 0; i < json.size(); ++i) {
-        const Result<std::string> name = readText(json[i], pathTo(path, i), 1, maxLength);
-        GOSSIP_TRY(name);
-        if (!seen.insert(*name).second) {
-            return listedTwice(pathTo(path, i), json[i]);
-        }
-        isChoice.push_back(*name);
-    }
-    return isChoice;
-}
-
-Json writeSpeed(const std::vector<double>& speed)
-{
-    return speed.empty() ? Json(1.0) : Json(speed);
-}
-
-namespace {
 
 Result<std::vector<double>> drawLognormalSpeeds(const Json& json, const std::string& path, int workers,
                                                 std::uint64_t seed)
@@ -277,8 +85,6 @@ Result<std::vector<double>> drawLognormalSpeeds(const Json& json, const std::str
     return speed;
 }
 
-}  // namespace
-
 Result<std::vector<double>> readSpeed(const Json& json, const std::string& path, int workers, std::uint64_t seed)
 {
     if (json.is_object()) {
@@ -295,19 +101,143 @@ Result<std::vector<double>> readSpeed(const Json& json, const std::string& path,
                 "%1: the list has %2 entries for %3 workers; specify one per worker, or a single number for all"),
             {path, std::to_string(json.size()), std::to_string(workers)});
     }
-    return readNumberList(json, path, kMinSpeed, kMaxSpeed);
+    return listOf(numberIn<double>(kMinSpeed, kMaxSpeed), kMaxWorkers).read(json, path);
+}
+
+ObjectFields<Scene> sceneFields()
+{
+    constexpr std::size_t kMaxSentenceLength = 120;  // In characters: one line across the screen.
+    return {{"at_s", &Scene::atS, numberIn<double>(0, kMaxSeconds)},
+            {"for_s", &Scene::forS, numberIn<double>(0, kMaxSeconds)},
+            {"sentence", &Scene::sentence,
+             textsFormat(kMaxSentenceLength, LineMode::singleLine)
+                 .nonEmpty(GOSSIP_TEXT(
+                     "%1: the text is missing; specify one per language, such as {\"en\": …, \"ja\": …}"))}};
+}
+
+Result<Scene> readScene(const Json& json, const std::string& path)
+{
+    Scene scene;
+    GOSSIP_TRY(readFields(sceneFields(), json, path, scene));
+    for (const char* needed : {"at_s", "sentence"}) {
+        if (!json.contains(needed)) {
+            return error(GOSSIP_TEXT("%1: this key is required for a scene"), {pathTo(path, needed)});
+        }
+    }
+    return scene;
+}
+
+Result<void> requireScenesInOrder(const std::vector<Scene>& scenes, const std::string& path)
+{
+    for (std::size_t i = 1; i < scenes.size(); ++i) {
+        if (scenes[i].atS <= scenes[i - 1].atS) {
+            return error(
+                GOSSIP_TEXT("%1: %2 is not later than %3; the times must be in ascending order"),
+                {pathTo(pathTo(path, i), "at_s"), formatForError(scenes[i].atS), formatForError(scenes[i - 1].atS)});
+        }
+    }
+    return {};
+}
+
+Result<void> requireEpochsInOrder(const std::vector<double>& epochs, const std::string& path)
+{
+    for (std::size_t i = 1; i < epochs.size(); ++i) {
+        if (epochs[i] <= epochs[i - 1]) {
+            return error(GOSSIP_TEXT("%1: %2 is not greater than %3; the epochs must be in ascending order"),
+                         {pathTo(path, i), formatForError(epochs[i]), formatForError(epochs[i - 1])});
+        }
+    }
+    return {};
+}
+
+Result<void> requireLanguageCodes(const TextsByLanguage& texts, const std::string& path)
+{
+    const auto isCodeCharacter = [](char c) { return (c >= 'a' && c <= 'z') || c == '-'; };
+    for (const auto& [language, text] : texts) {
+        if (language.size() < 2 || language.size() > 8 || !std::ranges::all_of(language, isCodeCharacter)) {
+            return unknownKey(pathTo(path, language), language, {"en", "ja"});
+        }
+    }
+    return {};
+}
+
+Result<void> requireLayers(const std::vector<LayerSpec>& layers, const std::string& path)
+{
+    if (layers.empty()) {
+        return error(GOSSIP_TEXT("%1: the list is empty; specify 1 to %2 layers, or use a model id instead"),
+                     {path, std::to_string(kMaxLayers)});
+    }
+    return {};
+}
+
+constexpr const char* kNoNumbersMessage = GOSSIP_TEXT("%1: the list is empty; it must contain at least one number");
+constexpr std::size_t kMaxGroupNameLength = 100;
+
+}  // namespace
+
+ValueFormat<TextsByLanguage> textsFormat(std::size_t maxLength, LineMode lines)
+{
+    return mapOf<TextsByLanguage>(textOf(1, maxLength, lines), kMaxGroupNameLength).checkedBy(requireLanguageCodes);
+}
+
+ValueFormat<std::vector<int>> indicesFormat(int maximum)
+{
+    return distinctListOf(numberIn<int>(0, maximum), kMaxWorkers).nonEmpty(kNoNumbersMessage);
+}
+
+ValueFormat<int> nodeFormat(int lastWorker)
+{
+    return {[index = numberIn<int>(0, lastWorker)](const Json& json, const std::string& path) {
+                return json == "server" || json == kServerNode ? Result<int>(kServerNode) : index.read(json, path);
+            },
+            [](int node) { return node == kServerNode ? Json("server") : Json(node); }};
+}
+
+ValueFormat<std::vector<int>> nodesFormat(int lastWorker)
+{
+    return distinctListOf(nodeFormat(lastWorker), kMaxWorkers).nonEmpty(kNoNumbersMessage);
+}
+
+ValueFormat<Groups> groupsFormat(const ValueFormat<std::vector<int>>& members)
+{
+    return mapOf<Groups>(members, kMaxGroupNameLength);
+}
+
+ValueFormat<std::vector<LayerSpec>> layersFormat()
+{
+    return listOf<LayerSpec>({readLayer, writeLayer}, kMaxLayers).checkedBy(requireLayers).omittedIfEmpty();
+}
+
+ValueFormat<std::vector<double>> epochsFormat()
+{
+    constexpr std::size_t kMaxEpochs = 100;
+    return listOf(numberIn<double>(0, 1e6), kMaxEpochs).checkedBy(requireEpochsInOrder);
+}
+
+ValueFormat<std::vector<std::string>> namesFormat(std::size_t maxCount, std::size_t maxLength)
+{
+    return distinctListOf(textOf(1, maxLength), maxCount);
+}
+
+ValueFormat<std::vector<double>> speedFormat(int workers, std::uint64_t seed)
+{
+    return {[=](const Json& json, const std::string& path) { return readSpeed(json, path, workers, seed); },
+            [](const std::vector<double>& speed) { return speed.empty() ? Json(1.0) : Json(speed); }};
+}
+
+ValueFormat<std::vector<Scene>> scenesFormat()
+{
+    constexpr std::size_t kMaxScenes = 200;
+    const auto write = [](const Scene& scene) { return writeFields(sceneFields(), scene); };
+    return listOf<Scene>({readScene, write}, kMaxScenes).checkedBy(requireScenesInOrder).omittedIfEmpty();
 }
 
 Result<double> readParameter(const Json& value, const std::string& path, const ParameterInfo& info)
 {
     if (!info.choices.empty()) {
-        const auto word = value.is_string()
-                              ? std::find(info.choices.begin(), info.choices.end(), value.get_ref<const std::string&>())
-                              : info.choices.end();
-        if (word == info.choices.end()) {
-            return notAllowed(path, value, info.choices);
-        }
-        return double(word - info.choices.begin());
+        const Result<std::size_t> index = readChoice(value, path, info.choices);
+        GOSSIP_TRY(index);
+        return double(*index);
     }
     if (!info.integer) {
         return readNumber(value, path, info.minimum, info.maximum);
@@ -338,11 +268,7 @@ Result<std::map<std::string, double>> readParameters(const Json& json, const std
         GOSSIP_TRY(value);
         parameters[parameter.key] = *value;
     }
-    for (const auto& [key, value] : json.items()) {
-        if (std::find(allowed.begin(), allowed.end(), key) == allowed.end()) {
-            return unknownKey(pathTo(section, key), key, allowed);
-        }
-    }
+    GOSSIP_TRY(requireObject(json, section, allowed));
     return parameters;
 }
 

@@ -71,7 +71,7 @@ Json writeHolders(const std::map<int, std::vector<int>>& holders)
 
 Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std::string& path)
 {
-    const Result<Groups> lists = readGroups(json, path, kMaxWorkers - 1);
+    const Result<Groups> lists = groupsFormat(indicesFormat(kMaxWorkers - 1)).read(json, path);
     GOSSIP_TRY(lists);
     std::map<int, std::vector<int>> holders;
     for (const auto& [key, workers] : *lists) {
@@ -106,13 +106,9 @@ Result<void> readClassWeights(const Json& json, const std::string& path, Trainin
         return notAllowed(path, json, {kClassWeightsNone, kClassWeightsBalanced, "{\"class\": 3, …}"});
     }
     training.classWeights = ClassWeights::byName;
-    for (const auto& [name, value] : json.items()) {
-        const std::string where = pathTo(path, truncateForDisplay(name, 100));
-        GOSSIP_TRY(readText(name, where, 1, 200));
-        const Result<double> weight = readNumber(value, where, kMin, kMax);
-        GOSSIP_TRY(weight);
-        training.classWeightsByName[name] = *weight;
-    }
+    const auto weights = mapOf<std::map<std::string, double>>(numberIn<double>(kMin, kMax), 200).read(json, path);
+    GOSSIP_TRY(weights);
+    training.classWeightsByName = *weights;
     return {};
 }
 

@@ -24,21 +24,33 @@ Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
     return std::pair(static_cast<int>(*from), static_cast<int>(*to));
 }
 
-Result<TopologyChange> readTopologyChange(Json json, const std::string& path, double earliestS)
+Result<TopologyChange> readTopologyChange(Json json, const std::string& path)
 {
     GOSSIP_TRY(requireObject(json, path));
-    const Result<double> atS = readNumber(json["at_s"], pathTo(path, "at_s"), earliestS, kMaxSeconds);
+    const Result<double> atS = readNumber(json["at_s"], pathTo(path, "at_s"), 0.0, kMaxSeconds);
     GOSSIP_TRY(atS);
     json.erase("at_s");
-    const Json id = json["id"];
-    if (!id.is_string() || findTopology(id.get<std::string>()) == nullptr) {
-        return notAllowed(pathTo(path, "id"), id, findKey("topology.id")->info.choices);
-    }
-    const Result<TopologySpec> topology = readTopology(json, id.get<std::string>());
+    GOSSIP_TRY(readChoice(json["id"], pathTo(path, "id"), findKey("topology.id")->info.choices));
+    const Result<TopologySpec> topology = readTopology(json, json["id"].get<std::string>());
     if (!topology) {
         return error(GOSSIP_TEXT("%1: %2"), {path, topology.error().message});
     }
     return TopologyChange{*atS, *topology};
+}
+
+Json writeTopologyChange(const TopologyChange& change)
+{
+    Json json{{"at_s", change.atS}, {"id", change.topology.id}};
+    json.update(writeTopology(change.topology));
+    return json;
+}
+
+Result<void> requireChangesInOrder(const std::vector<TopologyChange>& changes, const std::string& path)
+{
+    for (std::size_t i = 1; i < changes.size(); ++i) {
+        GOSSIP_TRY(readNumber(changes[i].atS, pathTo(pathTo(path, i), "at_s"), changes[i - 1].atS, kMaxSeconds));
+    }
+    return {};
 }
 
 }  // namespace
@@ -62,42 +74,18 @@ Result<TopologySpec> readTopology(const Json& json, const std::string& id)
     }
     const Result<std::map<std::string, double>> parameters = readParameters(json, "topology", allowed, info.parameters);
     GOSSIP_TRY(parameters);
-    TopologySpec topology{id, *parameters, {}};
-    if (!json.contains("edges")) {
-        return topology;
-    }
-    const Json& list = json["edges"];
-    GOSSIP_TRY(requireList(list, "topology.edges", kMaxEdges));
-    for (std::size_t i = 0; i < list.size(); ++i) {
-        const Result<std::pair<int, int>> edge = readEdge(list[i], pathTo("topology.edges", i));
-        GOSSIP_TRY(edge);
-        topology.edges.push_back(*edge);
-    }
-    return topology;
+    const auto edges =
+        listOf<std::pair<int, int>>({readEdge}, kMaxEdges).read(json.value("edges", Json::array()), "topology.edges");
+    GOSSIP_TRY(edges);
+    return TopologySpec{id, *parameters, *edges};
 }
 
-Json writeTopologyChanges(const std::vector<TopologyChange>& changes)
-{
-    Json list = Json::array();
-    for (const TopologyChange& change : changes) {
-        list.push_back({{"at_s", change.atS}, {"id", change.topology.id}});
-        list.back().update(writeTopology(change.topology));
-    }
-    return changes.empty() ? Json(Json::value_t::discarded) : list;
-}
-
-Result<std::vector<TopologyChange>> readTopologyChanges(const Json& json, const std::string& path)
+ValueFormat<std::vector<TopologyChange>> topologyChangesFormat()
 {
     constexpr std::size_t kMaxChanges = 100;
-    GOSSIP_TRY(requireList(json, path, kMaxChanges));
-    std::vector<TopologyChange> changes;
-    for (const Json& each : json) {
-        const Result<TopologyChange> change =
-            readTopologyChange(each, pathTo(path, changes.size()), changes.empty() ? 0.0 : changes.back().atS);
-        GOSSIP_TRY(change);
-        changes.push_back(*change);
-    }
-    return changes;
+    return listOf<TopologyChange>({readTopologyChange, writeTopologyChange}, kMaxChanges)
+        .checkedBy(requireChangesInOrder)
+        .omittedIfEmpty();
 }
 
 }  // namespace gossip::scenario

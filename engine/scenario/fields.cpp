@@ -89,7 +89,7 @@ Result<void> setKeyOrParameter(Scenario& scenario, std::string_view path, const 
     if (key == nullptr) {
         return error(GOSSIP_TEXT("%1: unknown scenario key"), {truncateForDisplay(path, 200)});
     }
-    return scenario::readKey(*key, value, scenario);
+    return key->read(value, scenario);
 }
 
 }  // namespace

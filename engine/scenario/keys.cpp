@@ -5,37 +5,30 @@
 
 namespace gossip::scenario {
 
-FieldInfo makeFieldInfo(std::string path, FieldInfo::Type type, Range range, KeyTexts texts)
+Key asScalarKey(Key key, FieldInfo::Type type, Range range, KeyTexts texts)
 {
-    FieldInfo info;
-    info.path = std::move(path);
-    info.type = type;
-    info.minimum = range.minimum;
-    info.maximum = range.maximum;
-    info.unit = std::move(texts.unit);
-    info.label = std::move(texts.label);
-    info.help = std::move(texts.help);
-    return info;
+    key.isScalar = true;
+    key.info.type = type;
+    key.info.minimum = range.minimum;
+    key.info.maximum = range.maximum;
+    key.info.unit = std::move(texts.unit);
+    key.info.label = std::move(texts.label);
+    key.info.help = std::move(texts.help);
+    return key;
 }
 
 Key stringChoiceKey(const std::string& path, std::vector<std::string> choices, KeyTexts texts,
                     std::function<std::string(const Scenario&)> get,
                     std::function<void(Scenario&, const std::string&)> set)
 {
-    Key key;
-    key.info = makeFieldInfo(path, FieldInfo::Type::choice, {0.0, 0.0}, std::move(texts));
-    key.info.choices = choices;
-    key.write = [get = std::move(get)](const Scenario& scenario) { return Json(get(scenario)); };
-    key.read = [path, choices = std::move(choices), set = std::move(set)](const Json& json,
-                                                                          Scenario& scenario) -> Result<void> {
-        const bool known = json.is_string() && std::find(choices.begin(), choices.end(),
-                                                         json.get_ref<const std::string&>()) != choices.end();
-        if (!known) {
-            return notAllowed(path, json, choices);
-        }
-        set(scenario, json.get_ref<const std::string&>());
+    const auto write = [get = std::move(get)](const Scenario& scenario) { return Json(get(scenario)); };
+    const auto read = [path, choices, set = std::move(set)](const Json& json, Scenario& scenario) -> Result<void> {
+        GOSSIP_TRY(readChoice(json, path, choices));
+        set(scenario, json.get<std::string>());
         return {};
     };
+    Key key = asScalarKey(compoundKey(path, write, read), FieldInfo::Type::choice, {0.0, 0.0}, std::move(texts));
+    key.info.choices = std::move(choices);
     return key;
 }
 
@@ -80,11 +73,6 @@ const Key* findKey(std::string_view path)
     const auto found =
         std::find_if(keys().begin(), keys().end(), [path](const Key& key) { return key.info.path == path; });
     return found == keys().end() ? nullptr : &*found;
-}
-
-Result<void> readKey(const Key& key, const Json& value, Scenario& scenario)
-{
-    return key.read(value, scenario);
 }
 
 }  // namespace gossip::scenario

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "scenario/simple_values.h"
-#include "spec/enum_names.h"
+#include "scenario/value_format.h"
 
 #include <gossip/scenario/fields.h>
 #include <gossip/spec/scenario.h>
@@ -26,8 +25,7 @@ struct Range {
 /// One entry of the key table: the description of a scenario key and the functions that read and write it.
 struct Key {
     FieldInfo info;
-    bool isScalar = true;             ///< False for a list or object, which has its own reader.
-    bool isOmittedAtDefault = false;  ///< True for a newer key, so that the scenarios of older runs stay equal.
+    bool isScalar = true;  ///< False for a list or object, which has its own reader.
     /// Returns the valid range given the scenario's other keys. Set only if that range can be narrower than the one in
     /// `info`.
     std::function<Range(const Scenario&)> effectiveRange = {};
@@ -42,9 +40,6 @@ using Keys = std::vector<Key>;
 /// Returns all keys in document order.
 const Keys& keys();
 const Key* findKey(std::string_view path);
-
-/// Validates \p value against the key's own rules and stores it in \p scenario.
-Result<void> readKey(const Key& key, const Json& value, Scenario& scenario);
 
 // Each of these functions appends the keys of one part of the document to the table.
 void addRunKeys(Keys& keys);  ///< From schema_version to workload_options.
@@ -70,9 +65,37 @@ struct KeyTexts {
     std::string unit = {};
 };
 
-FieldInfo makeFieldInfo(std::string path, FieldInfo::Type type, Range range, KeyTexts texts);
+/// Creates a key for a list or object that has its own writer and reader.
+Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> write,
+                std::function<Result<void>(const Json&, Scenario&)> read);
 
-/// Creates a key for a numeric or boolean field. \p member returns a reference to that field of a scenario.
+/// Creates a key whose format depends on earlier keys. \p formatFor returns the ValueFormat for a scenario, and
+/// \p member a reference to the key's field in it.
+template <class FormatFor, class Member>
+Key dependentKey(const std::string& path, FormatFor formatFor, Member member)
+{
+    const auto write = [=](const Scenario& scenario) { return formatFor(scenario).write(member(scenario)); };
+    const auto read = [=](const Json& json, Scenario& scenario) -> Result<void> {
+        auto value = formatFor(scenario).read(json, path);
+        GOSSIP_TRY(value);
+        member(scenario) = std::move(*value);
+        return {};
+    };
+    return compoundKey(path, write, read);
+}
+
+/// Creates a key that forms do not offer. \p member returns a reference to the key's field in a scenario.
+template <class T, class Member>
+Key formatKey(const std::string& path, const ValueFormat<T>& format, Member member)
+{
+    const auto formatFor = [format](const Scenario&) -> const ValueFormat<T>& { return format; };
+    return dependentKey(path, formatFor, member);
+}
+
+/// Makes \p key one that forms offer.
+Key asScalarKey(Key key, FieldInfo::Type type, Range range, KeyTexts texts);
+
+/// Creates a key for a numeric or boolean field.
 template <class Member>
 Key valueKey(const std::string& path, Range range, KeyTexts texts, Member member)
 {
@@ -81,40 +104,16 @@ Key valueKey(const std::string& path, Range range, KeyTexts texts, Member member
     constexpr Type kType = std::is_same_v<Value, bool> ? Type::boolean
                            : std::is_integral_v<Value> ? Type::integer
                                                        : Type::number;
-    Key key;
-    key.info = makeFieldInfo(path, kType, range, std::move(texts));
-    key.write = [member](const Scenario& scenario) { return Json(member(scenario)); };
-    key.read = [=](const Json& json, Scenario& scenario) -> Result<void> {
-        const auto value = [&] {
-            if constexpr (kType == Type::boolean) {
-                return readBoolean(json, path);
-            } else if constexpr (kType == Type::integer) {
-                return readInteger(json, path, range.minimum, range.maximum);
-            } else {
-                return readNumber(json, path, range.minimum, range.maximum);
-            }
-        }();
-        GOSSIP_TRY(value);
-        member(scenario) = static_cast<Value>(*value);
-        return {};
-    };
-    return key;
+    return asScalarKey(formatKey(path, numberIn<Value>(range.minimum, range.maximum), member), kType, range,
+                       std::move(texts));
 }
 
 /// Creates a key for a string field whose length in characters must lie within \p length.
 template <class Member>
 Key textKey(const std::string& path, Range length, KeyTexts texts, Member member)
 {
-    Key key;
-    key.info = makeFieldInfo(path, FieldInfo::Type::text, length, std::move(texts));
-    key.write = [member](const Scenario& scenario) { return Json(member(scenario)); };
-    key.read = [member, path, length](const Json& json, Scenario& scenario) -> Result<void> {
-        const Result<std::string> text = readText(json, path, std::size_t(length.minimum), std::size_t(length.maximum));
-        GOSSIP_TRY(text);
-        member(scenario) = *text;
-        return {};
-    };
-    return key;
+    const ValueFormat<std::string> format = textOf(std::size_t(length.minimum), std::size_t(length.maximum));
+    return asScalarKey(formatKey(path, format, member), FieldInfo::Type::text, length, std::move(texts));
 }
 
 /// Creates a key whose value is one of the strings in \p choices. \p get returns the current string and \p set stores a
@@ -134,9 +133,6 @@ Key enumKey(const std::string& path, KeyTexts texts, Member member)
         [member](Scenario& scenario, const std::string& name) { member(scenario) = *enumFromName<Value>(name); });
 }
 
-/// Creates a key for a list or object that has its own writer and reader.
-Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> write,
-                std::function<Result<void>(const Json&, Scenario&)> read);
 /// Marks a compound key as a list of names, so that the names need no quotation marks in an override.
 Key asNameList(Key list);
 

@@ -25,18 +25,6 @@ Result<void> readScenarioName(const Json& json, Scenario& scenario)
     return {};
 }
 
-Key textsKey(const std::string& path, TextsByLanguage Scenario::*member, std::size_t maxLength, LineMode lines)
-{
-    return compoundKey(
-        path, [member](const Scenario& s) { return writeTexts(s.*member); },
-        [=](const Json& json, Scenario& s) -> Result<void> {
-            const Result<TextsByLanguage> texts = readTexts(json, path, maxLength, lines);
-            GOSSIP_TRY(texts);
-            s.*member = *texts;
-            return {};
-        });
-}
-
 std::vector<std::string> modelIds()
 {
     std::vector<std::string> ids;
@@ -89,22 +77,12 @@ void addPartitionKeys(Keys& keys)
         {GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to 1 / "
                                                    "(k + 1) raised to this power. 0 gives equal shares.")},
         [](auto& s) -> auto& { return s.dataset.partition.exponent; }));
-    keys.push_back(compoundKey(
-        "dataset.partition.classes", [](const Scenario& s) { return writeGroups(s.dataset.partition.classes); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<Groups> classes = readGroups(json, "dataset.partition.classes", kMaxLabel);
-            GOSSIP_TRY(classes);
-            s.dataset.partition.classes = *classes;
-            return {};
-        }));
-    keys.push_back(compoundKey(
-        "dataset.partition.holders", [](const Scenario& s) { return writeHolders(s.dataset.partition.holders); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::map<int, std::vector<int>>> holders = readHolders(json, "dataset.partition.holders");
-            GOSSIP_TRY(holders);
-            s.dataset.partition.holders = *holders;
-            return {};
-        }));
+    keys.push_back(formatKey(
+        "dataset.partition.classes", groupsFormat(indicesFormat(kMaxLabel)),
+        [](auto& s) -> auto& { return s.dataset.partition.classes; }));
+    keys.push_back(formatKey(
+        "dataset.partition.holders", ValueFormat<std::map<int, std::vector<int>>>{readHolders, writeHolders},
+        [](auto& s) -> auto& { return s.dataset.partition.holders; }));
 }
 
 /// Creates the key `workload_options.start`, whose value is a named pattern or a list with one number per worker.
@@ -126,7 +104,7 @@ Key startValuesKey()
         if (!json.is_array() || json.empty()) {
             return pattern(json, s);
         }
-        const Result<std::vector<double>> values = readStartValues(json, path);
+        const auto values = listOf(numberIn<double>(-kMaxStartValue, kMaxStartValue), kMaxWorkers).read(json, path);
         GOSSIP_TRY(values);
         s.startValues = *values;
         return {};
@@ -138,16 +116,15 @@ Key startValuesKey()
 
 void addRunKeys(Keys& keys)
 {
-    Key version;
-    version.info = makeFieldInfo(
-        "schema_version", FieldInfo::Type::integer, {kSchemaVersion, kSchemaVersion},
-        {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format. This program reads version 1.")});
-    version.write = [](const Scenario&) { return Json(kSchemaVersion); };
-    version.read = [](const Json& json, Scenario&) -> Result<void> {
-        const Result<std::int64_t> number = readInteger(json, "schema_version", kSchemaVersion, kSchemaVersion);
-        return number ? Result<void>() : Result<void>(number.error());
-    };
-    keys.push_back(version);
+    const Key version = compoundKey(
+        "schema_version", [](const Scenario&) { return Json(kSchemaVersion); },
+        [](const Json& json, Scenario&) -> Result<void> {
+            GOSSIP_TRY(readInteger(json, "schema_version", kSchemaVersion, kSchemaVersion));
+            return {};
+        });
+    keys.push_back(asScalarKey(
+        version, FieldInfo::Type::integer, {kSchemaVersion, kSchemaVersion},
+        {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format. This program reads version 1.")}));
 
     Key name = textKey(
         "name", {1, 100},
@@ -155,8 +132,11 @@ void addRunKeys(Keys& keys)
         [](auto& s) -> auto& { return s.name; });
     name.read = readScenarioName;
     keys.push_back(name);
-    keys.push_back(textsKey("title", &Scenario::title, 200, LineMode::singleLine));
-    keys.push_back(textsKey("description", &Scenario::description, 2000, LineMode::multiLine));
+    keys.push_back(formatKey(
+        "title", textsFormat(200, LineMode::singleLine).omittedIfEmpty(), [](auto& s) -> auto& { return s.title; }));
+    keys.push_back(formatKey(
+        "description", textsFormat(2000, LineMode::multiLine).omittedIfEmpty(),
+        [](auto& s) -> auto& { return s.description; }));
     keys.push_back(valueKey(
         "seed", {0, kMaxSafeInteger},
         {GOSSIP_TEXT("Seed"),
@@ -210,14 +190,12 @@ void addModelKeys(Keys& keys)
             s.model.id = choice;
             s.model.layers.clear();
         });
-    id.write = [](const Scenario& s) {
-        return s.model.layers.empty() ? Json(s.model.id) : Json(Json::value_t::discarded);
-    };
+    id.write = [](const Scenario& s) { return s.model.layers.empty() ? Json(s.model.id) : omitted(); };
     keys.push_back(id);
     keys.push_back(compoundKey(
-        "model.layers", [](const Scenario& s) { return writeLayers(s.model.layers); },
+        "model.layers", [](const Scenario& s) { return layersFormat().write(s.model.layers); },
         [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::vector<LayerSpec>> layers = readLayers(json, "model.layers");
+            const Result<std::vector<LayerSpec>> layers = layersFormat().read(json, "model.layers");
             GOSSIP_TRY(layers);
             s.model.id.clear();
             s.model.layers = *layers;
@@ -230,9 +208,7 @@ void addModelKeys(Keys& keys)
              "A frozen network that turns each image into features: resnet18, or the path of a safetensors file "
              "with a ResNet-18. The workers then train and exchange only the model on top of it, the head.")},
         [](auto& s) -> auto& { return s.model.backbone; });
-    backbone.write = [](const Scenario& s) {
-        return s.model.backbone.empty() ? Json(Json::value_t::discarded) : Json(s.model.backbone);
-    };
+    backbone.write = [](const Scenario& s) { return s.model.backbone.empty() ? omitted() : Json(s.model.backbone); };
     keys.push_back(backbone);
     keys.push_back(textKey(
         "model.init", {0, 4096},
@@ -242,7 +218,6 @@ void addModelKeys(Keys& keys)
              "file, relative to the scenario file. The layers must be the same. Leave it empty to start with "
              "random weights.")},
         [](auto& s) -> auto& { return s.model.init; }));
-    keys.back().isOmittedAtDefault = true;
 }
 
 }  // namespace gossip::scenario

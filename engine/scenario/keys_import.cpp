@@ -4,8 +4,8 @@
 #include "scenario/compound_values.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
-#include <optional>
 #include <set>
 
 namespace gossip::scenario {
@@ -16,24 +16,26 @@ constexpr double kMinImportImageSide = 4;  // In pixels.
 constexpr double kMaxImportImageSide = 1024;
 constexpr std::size_t kMaxImportNameLength = 4096;
 constexpr std::size_t kMaxImportNames = 100000;
+constexpr std::size_t kMaxListedClasses = 1000;
 constexpr double kMaxColumnNameLength = 200;
 
-Key nameListKey(const std::string& path, std::vector<std::string> ImportSpec::*member)
+/// Creates a key for a list or object of `dataset.import`.
+template <class T>
+Key importKey(const std::string& name, const ValueFormat<T>& format, T ImportSpec::*member)
 {
-    return asNameList(compoundKey(
-        path, [member](const Scenario& s) { return Json(s.dataset.import.*member); },
-        [=](const Json& json, Scenario& s) -> Result<void> {
-            Result<std::vector<std::string>> names = readNames(json, path, kMaxImportNames, kMaxImportNameLength);
-            GOSSIP_TRY(names);
-            s.dataset.import.*member = std::move(*names);
-            return {};
-        }));
+    return formatKey(
+        "dataset.import." + name, format, [member](auto& s) -> auto& { return s.dataset.import.*member; });
+}
+
+ValueFormat<std::vector<std::string>> importNamesFormat()
+{
+    return namesFormat(kMaxImportNames, kMaxImportNameLength);
 }
 
 Json writeImportSize(const Scenario& s)
 {
     const ImportSpec& importSpec = s.dataset.import;
-    return importSpec.height == 0 ? Json(Json::value_t::discarded) : Json{importSpec.height, importSpec.width};
+    return importSpec.height == 0 ? omitted() : Json{importSpec.height, importSpec.width};
 }
 
 Result<void> readImportSize(const Json& json, Scenario& s)
@@ -49,153 +51,67 @@ Result<void> readImportSize(const Json& json, Scenario& s)
         return error(GOSSIP_TEXT("%1: %2 is not valid; it must be \"auto\" or [height, width] in pixels"),
                      {path, formatForError(json)});
     }
-    const Result<std::int64_t> height = readInteger(json[0], pathTo(path, 0), kMinImportImageSide, kMaxImportImageSide);
-    const Result<std::int64_t> width = readInteger(json[1], pathTo(path, 1), kMinImportImageSide, kMaxImportImageSide);
-    if (!height || !width) {
-        return height ? width.error() : height.error();
-    }
-    importSpec.height = int(*height);
-    importSpec.width = int(*width);
+    const auto sides = listOf(numberIn<int>(kMinImportImageSide, kMaxImportImageSide), 2).read(json, path);
+    GOSSIP_TRY(sides);
+    importSpec.height = sides->front();
+    importSpec.width = sides->back();
     return {};
 }
 
-Json writeMergedClasses(const Scenario& s)
+Result<void> requireDisjointClasses(const MergedClasses& classes, const std::string& path)
 {
-    Json json = Json::object();
-    for (const auto& [name, members] : s.dataset.import.classes) {
-        json[name] = members;
-    }
-    return json;
-}
-
-Result<void> readMergedClasses(const Json& json, Scenario& s)
-{
-    const std::string path = "dataset.import.classes";
-    GOSSIP_TRY(requireObject(json, path));
-    MergedClasses classes;
     std::set<std::string> seen;
-    for (const auto& [name, members] : json.items()) {
-        const std::string where = pathTo(path, name);
-        GOSSIP_TRY(readText(name, where, 1, kMaxImportNameLength));
-        Result<std::vector<std::string>> names = readNames(members, where, kMaxImportNames, kMaxImportNameLength);
-        GOSSIP_TRY(names);
-        if (names->empty()) {
-            return error(GOSSIP_TEXT("%1: the list is empty; it must contain class names as they appear in the data"),
-                         {where});
-        }
-        for (const std::string& each : *names) {
+    for (const auto& [name, members] : classes) {
+        for (const std::string& each : members) {
             if (!seen.insert(each).second) {
-                return error(GOSSIP_TEXT("%1: %2 already belongs to another class"), {where, formatForError(each)});
+                return error(GOSSIP_TEXT("%1: %2 already belongs to another class"),
+                             {pathTo(path, name), formatForError(each)});
             }
         }
-        classes.emplace_back(name, std::move(*names));
     }
-    s.dataset.import.classes = std::move(classes);
     return {};
 }
 
-template <class List>
-Json omitIfEmpty(const List& list)
+ValueFormat<MergedClasses> mergedClassesFormat()
 {
-    return list.empty() ? Json(Json::value_t::discarded) : Json(list);
+    const auto members = importNamesFormat().nonEmpty(
+        GOSSIP_TEXT("%1: the list is empty; it must contain class names as they appear in the data"));
+    return mapOf<MergedClasses>(members, kMaxImportNameLength).checkedBy(requireDisjointClasses);
 }
 
-Result<void> readClassList(const Json& json, Scenario& s)
-{
-    constexpr std::size_t kMaxListedClasses = 1000;
-    const std::string path = "dataset.classes";
-    const Result<std::vector<std::string>> names = readNames(json, path, kMaxListedClasses, kMaxImportNameLength);
-    GOSSIP_TRY(names);
-    s.dataset.classes = *names;
-    return {};
-}
-
-Result<void> readScaling(const Json& json, Scenario& s)
+Result<std::array<double, 2>> readMeanAndDeviation(const Json& json, const std::string& path)
 {
     constexpr double kMaxMagnitude = 1e15;
-    const std::string path = "dataset.scaling";
-    GOSSIP_TRY(requireList(json, path, kMaxImportNames));
-    s.dataset.scaling.clear();
-    for (const Json& pair : json) {
-        const std::string where = pathTo(path, s.dataset.scaling.size());
-        if (!pair.is_array() || pair.size() != 2) {
-            return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [mean, standard deviation]"),
-                         {where, formatForError(pair)});
-        }
-        const Result<double> mean = readNumber(pair[0], pathTo(where, 0), -kMaxMagnitude, kMaxMagnitude);
-        const Result<double> deviation =
-            mean ? readNumber(pair[1], pathTo(where, 1), 1 / kMaxMagnitude, kMaxMagnitude) : mean;
-        GOSSIP_TRY(deviation);
-        s.dataset.scaling.push_back({*mean, *deviation});
+    if (!json.is_array() || json.size() != 2) {
+        return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [mean, standard deviation]"),
+                     {path, formatForError(json)});
     }
-    return {};
+    const Result<double> mean = readNumber(json[0], pathTo(path, 0), -kMaxMagnitude, kMaxMagnitude);
+    GOSSIP_TRY(mean);
+    const Result<double> deviation = readNumber(json[1], pathTo(path, 1), 1 / kMaxMagnitude, kMaxMagnitude);
+    GOSSIP_TRY(deviation);
+    return std::array{*mean, *deviation};
 }
 
-Result<void> readPixelRange(const Json& json, Scenario& s)
+Result<std::vector<double>> readPixelRange(const Json& json, const std::string& path)
 {
     constexpr double kMaxLevel = 1e15;
-    const std::string path = "dataset.import.pixel_range";
-    const auto refusal = [&] {
-        return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [black, white], two pixel values in ascending order"),
-                     {path, formatForError(json)});
-    };
-    if (!json.is_array() || (!json.empty() && json.size() != 2)) {
-        return refusal();
-    }
-    std::vector<double> levels;
-    for (const Json& each : json) {
-        const Result<double> level = readNumber(each, pathTo(path, levels.size()), -kMaxLevel, kMaxLevel);
-        GOSSIP_TRY(level);
-        if (!levels.empty() && *level <= levels.front()) {
-            return refusal();
+    if (json.is_array() && (json.empty() || json.size() == 2)) {
+        Result<std::vector<double>> levels = listOf(numberIn<double>(-kMaxLevel, kMaxLevel), 2).read(json, path);
+        if (!levels || levels->empty() || levels->front() < levels->back()) {
+            return levels;
         }
-        levels.push_back(*level);
     }
-    s.dataset.import.pixelRange = std::move(levels);
-    return {};
+    return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [black, white], two pixel values in ascending order"),
+                 {path, formatForError(json)});
 }
 
-Json writeCategories(const Scenario& s)
+Result<void> requireFewCategories(const std::vector<std::string>& names, const std::string& path)
 {
-    Json json = Json::object();
-    for (const auto& [column, categories] : s.dataset.import.categories) {
-        json[column] = categories;
-    }
-    return omitIfEmpty(json);
-}
-
-Result<void> readCategories(const Json& json, Scenario& s)
-{
-    const std::string path = "dataset.import.categories";
-    GOSSIP_TRY(requireObject(json, path));
-    s.dataset.import.categories.clear();
-    for (const auto& [column, list] : json.items()) {
-        const std::string where = pathTo(path, column);
-        GOSSIP_TRY(readText(column, where, 1, kMaxImportNameLength));
-        Result<std::vector<std::string>> names = readNames(list, where, kMaxImportNames, kMaxImportNameLength);
-        GOSSIP_TRY(names);
-        const std::size_t count = names->size() - std::size_t(std::ranges::count(*names, kOtherCategories));
-        if (count == 0 || count > kMaxCategories) {
-            return error(GOSSIP_TEXT("%1: there are %2 categories; specify 1 to %3, plus \"*\" for all other values"),
-                         {where, std::to_string(count), std::to_string(kMaxCategories)});
-        }
-        s.dataset.import.categories.emplace_back(column, std::move(*names));
-    }
-    return {};
-}
-
-Result<void> readFill(const Json& json, Scenario& s)
-{
-    constexpr auto kMaxFill = double(std::numeric_limits<float>::max());
-    const std::string path = "dataset.import.fill";
-    GOSSIP_TRY(requireObject(json, path));
-    s.dataset.import.fill.clear();
-    for (const auto& [column, value] : json.items()) {
-        const std::string where = pathTo(path, column);
-        GOSSIP_TRY(readText(column, where, 1, kMaxImportNameLength));
-        const Result<double> number = readNumber(value, where, -kMaxFill, kMaxFill);
-        GOSSIP_TRY(number);
-        s.dataset.import.fill[column] = *number;
+    const std::size_t count = names.size() - std::size_t(std::ranges::count(names, kOtherCategories));
+    if (count == 0 || count > kMaxCategories) {
+        return error(GOSSIP_TEXT("%1: there are %2 categories; specify 1 to %3, plus \"*\" for all other values"),
+                     {path, std::to_string(count), std::to_string(kMaxCategories)});
     }
     return {};
 }
@@ -225,51 +141,32 @@ void addImageKeys(Keys& keys)
          GOSSIP_TEXT("For images with more than 8 bits. auto uses the range found in the dataset, ignoring outliers "
                      "such as hot pixels; full uses 0 to 65535.")},
         [](auto& s) -> auto& { return s.dataset.import.range; }));
-    keys.push_back(compoundKey(
-        "dataset.import.pixel_range", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.pixelRange); },
-        readPixelRange));
+    keys.push_back(importKey("pixel_range", ValueFormat<std::vector<double>>{readPixelRange}.omittedIfEmpty(),
+                             &ImportSpec::pixelRange));
 }
 
-Json writeFolderLevels(const Scenario& s)
+Result<void> requireSingleRoles(const std::vector<FolderRole>& roles, const std::string& path)
 {
-    Json json = Json::array();
-    for (const FolderRole role : s.dataset.import.levels) {
-        json.push_back(nameOf(role));
-    }
-    return omitIfEmpty(json);
-}
-
-Result<void> readFolderLevels(const Json& json, Scenario& s)
-{
-    constexpr std::size_t kMaxFolderLevels = 65;
-    const std::string path = "dataset.import.levels";
-    GOSSIP_TRY(requireList(json, path, kMaxFolderLevels));
-    std::vector<FolderRole> roles;
-    for (const Json& each : json) {
-        const std::optional<FolderRole> role =
-            each.is_string() ? enumFromName<FolderRole>(each.get<std::string>()) : std::nullopt;
-        const bool isSingle = role == FolderRole::label || role == FolderRole::split;
-        if (!role || (isSingle && std::ranges::count(roles, *role) > 0)) {
-            return error(
-                GOSSIP_TEXT("%1: %2 is not valid; use site, part or ignore, and split and class at most once each"),
-                {pathTo(path, roles.size()), formatForError(each)});
+    std::set<FolderRole> seen;
+    for (std::size_t i = 0; i < roles.size(); ++i) {
+        if ((roles[i] == FolderRole::label || roles[i] == FolderRole::split) && !seen.insert(roles[i]).second) {
+            return listedTwice(pathTo(path, i), nameOf(roles[i]));
         }
-        roles.push_back(*role);
     }
-    s.dataset.import.levels = std::move(roles);
     return {};
 }
 
 void addFolderKeys(Keys& keys)
 {
-    keys.push_back(asNameList(compoundKey("dataset.import.levels", writeFolderLevels, readFolderLevels)));
+    constexpr std::size_t kMaxFolderLevels = 65;
+    const auto levels = listOf(enumOf<FolderRole>(), kMaxFolderLevels).checkedBy(requireSingleRoles);
+    keys.push_back(asNameList(importKey("levels", levels.omittedIfEmpty(), &ImportSpec::levels)));
     keys.push_back(textKey(
         "dataset.import.class_pattern", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Class pattern in file names"),
          GOSSIP_TEXT("A regular expression with one capture group that extracts the class from a file name, such as "
                      "^([^_]+)_. If it is empty and the folders do not define classes, a pattern is suggested.")},
         [](auto& s) -> auto& { return s.dataset.import.classPattern; }));
-    keys.back().isOmittedAtDefault = true;
 }
 
 Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)
@@ -279,18 +176,9 @@ Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts
         std::move(texts), [member](auto& s) -> auto& { return s.dataset.import.*member; });
 }
 
-Result<void> readListName(const Json& json, Scenario& s)
-{
-    const Result<std::string> name = readText(json, "dataset.import.list", 0, kMaxImportNameLength);
-    GOSSIP_TRY(name);
-    s.dataset.import.list = *name;
-    return {};
-}
-
 void addColumnKeys(Keys& keys)
 {
-    keys.push_back(compoundKey(
-        "dataset.import.list", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.list); }, readListName));
+    keys.push_back(importKey("list", textOf(0, kMaxImportNameLength).omittedIfEmpty(), &ImportSpec::list));
     keys.push_back(columnKey(
         "dataset.import.file_column", &ImportSpec::fileColumn,
         {GOSSIP_TEXT("File column"),
@@ -307,12 +195,14 @@ void addColumnKeys(Keys& keys)
                              {GOSSIP_TEXT("Split column"),
                               GOSSIP_TEXT("The column of a list or table that marks each row as train, validation or "
                                           "test, if there is one. Leave it empty to detect it by its name.")}));
-    keys.push_back(nameListKey("dataset.import.leave_out", &ImportSpec::leaveOut));
-    keys.push_back(nameListKey("dataset.import.columns", &ImportSpec::columns));
-    keys.back().write = [](const Scenario& s) { return omitIfEmpty(s.dataset.import.columns); };
-    keys.push_back(compoundKey("dataset.import.categories", writeCategories, readCategories));
-    keys.push_back(compoundKey(
-        "dataset.import.fill", [](const Scenario& s) { return omitIfEmpty(s.dataset.import.fill); }, readFill));
+    keys.push_back(asNameList(importKey("leave_out", importNamesFormat(), &ImportSpec::leaveOut)));
+    keys.push_back(asNameList(importKey("columns", importNamesFormat().omittedIfEmpty(), &ImportSpec::columns)));
+    const auto categories = mapOf<decltype(ImportSpec::categories)>(importNamesFormat().checkedBy(requireFewCategories),
+                                                                    kMaxImportNameLength);
+    keys.push_back(importKey("categories", categories.omittedIfEmpty(), &ImportSpec::categories));
+    constexpr auto kMaxFill = double(std::numeric_limits<float>::max());
+    const auto fill = mapOf<decltype(ImportSpec::fill)>(numberIn<double>(-kMaxFill, kMaxFill), kMaxImportNameLength);
+    keys.push_back(importKey("fill", fill.omittedIfEmpty(), &ImportSpec::fill));
     keys.push_back(enumKey(
         "dataset.import.missing",
         {GOSSIP_TEXT("Missing values"), GOSSIP_TEXT("How empty cells in a table are handled: imputed with a typical "
@@ -351,7 +241,6 @@ void addTextFormatKeys(Keys& keys)
          GOSSIP_TEXT(
              "The sheet to read from an Excel workbook. Leave it empty to use the sheet with the largest table.")},
         [](auto& s) -> auto& { return s.dataset.import.text.sheet; }));
-    keys.back().isOmittedAtDefault = true;
     keys.push_back(textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
                                  {GOSSIP_TEXT("Decimal separator"),
                                   GOSSIP_TEXT("The decimal separator of the numbers in a table. auto detects it.")}));
@@ -408,14 +297,12 @@ void addSplitKeys(Keys& keys)
          GOSSIP_TEXT("Keeps near-duplicates and samples of the same part or lot on the same side of the split, so that "
                      "data leakage does not inflate the test result.")},
         [](auto& s) -> auto& { return s.dataset.split.keepSimilarTogether; }));
-    keys.back().isOmittedAtDefault = true;
     keys.push_back(textKey(
         "dataset.split.time_column", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Time column"),
          GOSSIP_TEXT("The column that orders the rows of a table for a split by time. Leave it empty to detect it; if "
                      "there is none, the file order is used.")},
         [](auto& s) -> auto& { return s.dataset.split.timeColumn; }));
-    keys.back().isOmittedAtDefault = true;
 }
 
 }  // namespace
@@ -426,18 +313,20 @@ void addImportKeys(Keys& keys)
     addFolderKeys(keys);
     addColumnKeys(keys);
     addTextFormatKeys(keys);
-    keys.push_back(compoundKey("dataset.import.classes", writeMergedClasses, readMergedClasses));
-    keys.push_back(nameListKey("dataset.import.exclude", &ImportSpec::exclude));
+    keys.push_back(importKey("classes", mergedClassesFormat(), &ImportSpec::classes));
+    keys.push_back(asNameList(importKey("exclude", importNamesFormat(), &ImportSpec::exclude)));
     keys.push_back(textKey(
         "dataset.import.good_class", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Good class"), GOSSIP_TEXT("The class of good parts, used to count missed defects and false "
                                                 "alarms. Leave it empty to detect it by a name such as OK.")},
         [](auto& s) -> auto& { return s.dataset.import.goodClass; }));
     addSplitKeys(keys);
-    keys.push_back(asNameList(compoundKey(
-        "dataset.classes", [](const Scenario& s) { return omitIfEmpty(s.dataset.classes); }, readClassList)));
-    keys.push_back(compoundKey(
-        "dataset.scaling", [](const Scenario& s) { return omitIfEmpty(s.dataset.scaling); }, readScaling));
+    keys.push_back(asNameList(formatKey(
+        "dataset.classes", namesFormat(kMaxListedClasses, kMaxImportNameLength).omittedIfEmpty(),
+        [](auto& s) -> auto& { return s.dataset.classes; })));
+    keys.push_back(formatKey(
+        "dataset.scaling", listOf<std::array<double, 2>>({readMeanAndDeviation}, kMaxImportNames).omittedIfEmpty(),
+        [](auto& s) -> auto& { return s.dataset.scaling; }));
 }
 
 }  // namespace gossip::scenario

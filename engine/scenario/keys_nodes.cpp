@@ -3,37 +3,9 @@
 
 #include "scenario/compound_values.h"
 
-#include <algorithm>
-
 namespace gossip::scenario {
 
 namespace {
-
-constexpr const char* kHostsPath = "nodes.hosts";
-
-Json writeHosts(const Scenario& scenario)
-{
-    Json json = writeGroups(scenario.nodes.hosts);
-    for (Json& nodes : json) {
-        std::replace(nodes.begin(), nodes.end(), Json(kServerNode), Json("server"));
-    }
-    return json;
-}
-
-Result<void> readHosts(Json json, Scenario& scenario)
-{
-    GOSSIP_TRY(requireObject(json, kHostsPath));
-    for (Json& nodes : json) {  // Represent the server temporarily by an index that no worker has.
-        std::replace(nodes.begin(), nodes.end(), Json("server"), Json(kMaxWorkers));
-    }
-    Result<Groups> hosts = readGroups(json, kHostsPath, kMaxWorkers);
-    GOSSIP_TRY(hosts);
-    for (auto& [name, nodes] : *hosts) {
-        std::replace(nodes.begin(), nodes.end(), kMaxWorkers, kServerNode);
-    }
-    scenario.nodes.hosts = *hosts;
-    return {};
-}
 
 /// Marks \p key as a key of distributed runs: forms do not offer it, and it is omitted from single-PC scenarios that
 /// leave the `nodes` section at its defaults.
@@ -41,7 +13,7 @@ Key asDistributedKey(Key key)
 {
     key.isScalar = false;
     key.write = [write = key.write](const Scenario& s) {
-        return s.clock == Clock::distributed || s.nodes != NodesSpec() ? write(s) : Json(Json::value_t::discarded);
+        return s.clock == Clock::distributed || s.nodes != NodesSpec() ? write(s) : omitted();
     };
     return key;
 }
@@ -54,7 +26,8 @@ void addNodesKeys(Keys& keys)
         keys.push_back(asDistributedKey(valueKey(
             path, range, {}, [member](auto& s) -> auto& { return s.nodes.*member; })));
     };
-    keys.push_back(asDistributedKey(compoundKey(kHostsPath, writeHosts, readHosts)));
+    keys.push_back(asDistributedKey(formatKey(
+        "nodes.hosts", groupsFormat(nodesFormat(kMaxWorkers - 1)), [](auto& s) -> auto& { return s.nodes.hosts; })));
     addNumber("nodes.min_peers", {0, kMaxMembers}, &NodesSpec::minPeers);
     addNumber("nodes.heartbeat_ms", {20, 10000}, &NodesSpec::heartbeatMs);
     addNumber("nodes.silent_s", {2, 600}, &NodesSpec::silentS);

@@ -50,42 +50,22 @@ Key protocolParametersKey()
 /// edges.
 Key topologyParametersKey()
 {
-    return compoundKey(
-        "topology", [](const Scenario& s) { return writeTopology(s.topology); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<TopologySpec> topology = readTopology(json, s.topology.id);
-            GOSSIP_TRY(topology);
-            s.topology = *topology;
-            return {};
-        });
-}
-
-Key topologyChangesKey()
-{
-    return compoundKey(
-        "topology_changes", [](const Scenario& s) { return writeTopologyChanges(s.topologyChanges); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::vector<TopologyChange>> changes = readTopologyChanges(json, "topology_changes");
-            GOSSIP_TRY(changes);
-            s.topologyChanges = *changes;
-            return {};
-        });
+    const auto formatFor = [](const Scenario& s) {
+        const auto read = [id = s.topology.id](const Json& json, const std::string&) { return readTopology(json, id); };
+        return ValueFormat<TopologySpec>{read, writeTopology};
+    };
+    return dependentKey(
+        "topology", formatFor, [](auto& s) -> auto& { return s.topology; });
 }
 
 Key bandwidthKey()
 {
-    Key key = valueKey(
-        "network.bandwidth_mbps", {0, 1e6},
-        {GOSSIP_TEXT("Bandwidth"), GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."),
-         GOSSIP_TEXT("Mbit/s")},
-        [](auto& s) -> auto& { return s.network.bandwidthMbps; });
-    key.read = [](const Json& json, Scenario& s) -> Result<void> {
-        const Result<double> bandwidth = readBandwidth(json, "network.bandwidth_mbps");
-        GOSSIP_TRY(bandwidth);
-        s.network.bandwidthMbps = *bandwidth;
-        return {};
-    };
-    return key;
+    const Key key = formatKey<double>(
+        "network.bandwidth_mbps", {readBandwidth}, [](auto& s) -> auto& { return s.network.bandwidthMbps; });
+    return asScalarKey(key, FieldInfo::Type::number, {0, 1e6},
+                       {GOSSIP_TEXT("Bandwidth"),
+                        GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."),
+                        GOSSIP_TEXT("Mbit/s")});
 }
 
 /// Creates the key `network.delivery`. A value that equals the protocol's default is stored as
@@ -119,12 +99,10 @@ Key timeoutKey()
             }
             return {};
         });
-    key.isScalar = true;
-    key.info = makeFieldInfo(
-        path, FieldInfo::Type::number, {0, 3600},
+    return asScalarKey(
+        key, FieldInfo::Type::number, {0, 3600},
         {GOSSIP_TEXT("Timeout"),
          GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely."), "s"});
-    return key;
 }
 
 void addStopKeys(Keys& keys)
@@ -209,21 +187,17 @@ void addCommunicationKeys(Keys& keys)
         [](Scenario& s, const std::string& id) { s.protocol.id = id; }));
     keys.push_back(timeoutKey());
     keys.push_back(protocolParametersKey());
-    keys.push_back(compoundKey(
-        "protocol_overrides", [](const Scenario& s) { return writeOverrides(s.protocolOverrides); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<ProtocolOverrides> overrides = readOverrides(json, "protocol_overrides");
-            GOSSIP_TRY(overrides);
-            s.protocolOverrides = *overrides;
-            return {};
-        }));
+    keys.push_back(formatKey(
+        "protocol_overrides", ValueFormat<ProtocolOverrides>{readOverrides, writeOverrides},
+        [](auto& s) -> auto& { return s.protocolOverrides; }));
     keys.push_back(stringChoiceKey(
         "topology.id", idsOf(topologies()),
         {GOSSIP_TEXT("Topology"), GOSSIP_TEXT("The communication graph: which workers can send to which.")},
         [](const Scenario& s) { return s.topology.id; },
         [](Scenario& s, const std::string& id) { s.topology.id = id; }));
     keys.push_back(topologyParametersKey());
-    keys.push_back(topologyChangesKey());
+    keys.push_back(formatKey(
+        "topology_changes", topologyChangesFormat(), [](auto& s) -> auto& { return s.topologyChanges; }));
     keys.push_back(valueKey(
         "network.latency_ms", {0, 60000},
         {GOSSIP_TEXT("Latency"), GOSSIP_TEXT("Minimum one-way delay of each message."), "ms"},
@@ -258,22 +232,11 @@ void addCommunicationKeys(Keys& keys)
 
 void addTimeKeys(Keys& keys)
 {
-    keys.push_back(compoundKey(
-        "faults", [](const Scenario& s) { return writeFaults(s.faults); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::vector<Fault>> faults = readFaults(json, "faults", s.workers);
-            GOSSIP_TRY(faults);
-            s.faults = *faults;
-            return {};
-        }));
-    keys.push_back(compoundKey(
-        "scenes", [](const Scenario& s) { return writeScenes(s.scenes); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::vector<Scene>> scenes = readScenes(json, "scenes");
-            GOSSIP_TRY(scenes);
-            s.scenes = *scenes;
-            return {};
-        }));
+    keys.push_back(dependentKey(
+        "faults", [](const Scenario& s) { return faultsFormat(s.workers); },
+        [](auto& s) -> auto& { return s.faults; }));
+    keys.push_back(formatKey(
+        "scenes", scenesFormat(), [](auto& s) -> auto& { return s.scenes; }));
     keys.push_back(enumKey(
         "clock",
         {GOSSIP_TEXT("Clock"), GOSSIP_TEXT("live uses this PC's real time, and distributed that of several PCs. "

@@ -24,18 +24,6 @@ constexpr std::array<std::pair<const char*, TraceLines TraceSpec::*>, 3> kTraceK
      {"network.trace", &TraceSpec::networkTrace},
      {"workers.trace", &TraceSpec::workerTrace}}};
 
-Result<void> readTraceLines(const Json& json, const std::string& path, TraceLines& lines)
-{
-    GOSSIP_TRY(requireList(json, path, kMaxTraceLines));
-    lines.clear();
-    for (const Json& each : json) {
-        const Result<std::string> line = readText(each, pathTo(path, lines.size()), 0, kMaxTraceLineLength);
-        GOSSIP_TRY(line);
-        lines.push_back(*line);
-    }
-    return {};
-}
-
 /// Splits CSV text into lines. Strips the byte order mark and the carriage returns that spreadsheets may write.
 TraceLines splitTraceLines(const std::string& text)
 {
@@ -53,15 +41,9 @@ TraceLines splitTraceLines(const std::string& text)
 void addTraceKeys(Keys& keys)
 {
     for (const auto& table : kTraceKeys) {
-        keys.push_back(compoundKey(
-            table.first,
-            [table](const Scenario& s) {
-                const TraceLines& lines = s.traces.*table.second;
-                return lines.empty() ? Json(Json::value_t::discarded) : Json(lines);
-            },
-            [table](const Json& json, Scenario& s) {
-                return readTraceLines(json, table.first, s.traces.*table.second);
-            }));
+        keys.push_back(formatKey(
+            table.first, listOf(textOf(0, kMaxTraceLineLength), kMaxTraceLines).omittedIfEmpty(),
+            [member = table.second](auto& s) -> auto& { return s.traces.*member; }));
     }
 }
 

@@ -65,14 +65,8 @@ void addScheduleKeys(Keys& keys)
          GOSSIP_TEXT("How the learning rate changes: constant, step (multiplied by a factor at given epochs), cosine "
                      "or linear (decays to 0), or wsd (constant, then linear decay to 0).")},
         [](auto& s) -> auto& { return s.training.schedule.kind; }));
-    keys.push_back(compoundKey(
-        "training.schedule.at_epochs", [](const Scenario& s) { return Json(s.training.schedule.atEpochs); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::vector<double>> epochs = readEpochs(json, "training.schedule.at_epochs");
-            GOSSIP_TRY(epochs);
-            s.training.schedule.atEpochs = *epochs;
-            return {};
-        }));
+    keys.push_back(formatKey(
+        "training.schedule.at_epochs", epochsFormat(), [](auto& s) -> auto& { return s.training.schedule.atEpochs; }));
     keys.push_back(valueKey(
         "training.schedule.factor", {0, 10},
         {GOSSIP_TEXT("Decay factor"),
@@ -139,30 +133,6 @@ Key stepMsKey()
         return s.workers.measureStep ? Result<void>() : number(json, s);
     };
     return key;
-}
-
-Result<void> readWorkerSpeeds(const Json& json, Scenario& s)
-{
-    const Result<std::vector<double>> speed = readSpeed(json, "workers.speed", s.workers.count, s.seed);
-    GOSSIP_TRY(speed);
-    s.workers.speed = *speed;
-    return {};
-}
-
-Result<void> readWorkerNames(const Json& json, Scenario& s)
-{
-    const Result<std::vector<std::string>> names = readNames(json, "workers.names", kMaxWorkers, kMaxWorkerNameLength);
-    GOSSIP_TRY(names);
-    s.workers.names = *names;
-    return {};
-}
-
-Result<void> readWorkerGroups(const Json& json, Scenario& s)
-{
-    const Result<Groups> groups = readGroups(json, "workers.groups", s.workers.count - 1);
-    GOSSIP_TRY(groups);
-    s.workers.groups = *groups;
-    return {};
 }
 
 }  // namespace
@@ -235,18 +205,21 @@ void addTrainingKeys(Keys& keys)
 void addWorkersKeys(Keys& keys)
 {
     keys.push_back(workerCountKey());
-    keys.push_back(compoundKey(
-        "workers.speed", [](const Scenario& s) { return writeSpeed(s.workers.speed); }, readWorkerSpeeds));
+    keys.push_back(dependentKey(
+        "workers.speed", [](const Scenario& s) { return speedFormat(s.workers.count, s.seed); },
+        [](auto& s) -> auto& { return s.workers.speed; }));
     keys.push_back(stepMsKey());
     keys.push_back(valueKey(
         "workers.step_jitter", {0, 2},
         {GOSSIP_TEXT("Step time jitter"), GOSSIP_TEXT("In simulated time, the random variation of the step time "
                                                       "(standard deviation of its logarithm). 0 turns this off.")},
         [](auto& s) -> auto& { return s.workers.stepJitter; }));
-    keys.push_back(asNameList(compoundKey(
-        "workers.names", [](const Scenario& s) { return Json(s.workers.names); }, readWorkerNames)));
-    keys.push_back(compoundKey(
-        "workers.groups", [](const Scenario& s) { return writeGroups(s.workers.groups); }, readWorkerGroups));
+    keys.push_back(asNameList(formatKey(
+        "workers.names", namesFormat(kMaxWorkers, kMaxWorkerNameLength),
+        [](auto& s) -> auto& { return s.workers.names; })));
+    keys.push_back(dependentKey(
+        "workers.groups", [](const Scenario& s) { return groupsFormat(indicesFormat(s.workers.count - 1)); },
+        [](auto& s) -> auto& { return s.workers.groups; }));
 }
 
 }  // namespace gossip::scenario

@@ -33,7 +33,7 @@ Result<Scenario> readDocument(const Json& document)
         if (value == nullptr && key.info.path != "protocol") {
             continue;
         }
-        GOSSIP_TRY(readKey(key, value == nullptr ? emptySection : *value, scenario));
+        GOSSIP_TRY(key.read(value == nullptr ? emptySection : *value, scenario));
     }
     if (const Json* stop = findValue(document, "stop"); stop == nullptr || stop->empty()) {
         scenario.stop = defaultStop(scenario.workload);

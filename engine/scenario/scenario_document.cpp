@@ -254,9 +254,6 @@ Json documentOf(const Scenario& scenario)
     Json document = Json::object();
     for (const Key& key : keys()) {
         Json value = key.write(scenario);
-        if (key.isOmittedAtDefault && value == key.write(Scenario())) {
-            continue;
-        }
         if (value.is_discarded()) {
             continue;
         }

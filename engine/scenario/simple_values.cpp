@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 
 namespace gossip::scenario {
 
@@ -42,6 +41,15 @@ Result<bool> readBoolean(const Json& value, const std::string& path)
         return notAllowed(path, value, {"true", "false"});
     }
     return value.get<bool>();
+}
+
+Result<std::size_t> readChoice(const Json& value, const std::string& path, const std::vector<std::string>& choices)
+{
+    const auto found = value.is_string() ? std::ranges::find(choices, value.get<std::string>()) : choices.end();
+    if (found == choices.end()) {
+        return notAllowed(path, value, choices);
+    }
+    return std::size_t(found - choices.begin());
 }
 
 Result<std::string> readText(const Json& value, const std::string& path, std::size_t minimum, std::size_t maximum,
@@ -102,21 +110,6 @@ Result<void> requireList(const Json& value, const std::string& path, std::size_t
                      {path, std::to_string(value.size()), std::to_string(maxSize)});
     }
     return {};
-}
-
-Result<std::vector<int>> readDistinctIntegers(const Json& list, const std::string& path, int maximum)
-{
-    std::vector<int> numbers;
-    std::set<int> seen;
-    for (std::size_t i = 0; i < list.size(); ++i) {
-        const Result<std::int64_t> number = readInteger(list[i], pathTo(path, i), 0, maximum);
-        GOSSIP_TRY(number);
-        numbers.push_back(static_cast<int>(*number));
-        if (!seen.insert(numbers.back()).second) {
-            return listedTwice(pathTo(path, i), numbers.back());
-        }
-    }
-    return numbers;
 }
 
 }  // namespace gossip::scenario

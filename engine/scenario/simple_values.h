@@ -16,6 +16,8 @@ Result<double> readNumber(const Json& value, const std::string& path, double min
 /// Reads an integer within [minimum, maximum]. A value such as 32.0 is accepted.
 Result<std::int64_t> readInteger(const Json& value, const std::string& path, double minimum, double maximum);
 Result<bool> readBoolean(const Json& value, const std::string& path);
+/// Reads one of \p choices and returns its index.
+Result<std::size_t> readChoice(const Json& value, const std::string& path, const std::vector<std::string>& choices);
 
 /// Whether a text may span several lines.
 enum class LineMode { singleLine, multiLine };
@@ -27,7 +29,5 @@ Result<void> requireObject(const Json& value, const std::string& path);
 /// Requires an object that has no keys other than \p known.
 Result<void> requireObject(const Json& value, const std::string& path, const std::vector<std::string>& known);
 Result<void> requireList(const Json& value, const std::string& path, std::size_t maxSize);
-/// Reads distinct integers from 0 to \p maximum. \p list must have passed requireList().
-Result<std::vector<int>> readDistinctIntegers(const Json& list, const std::string& path, int maximum);
 
 }  // namespace gossip::scenario

@@ -3214,10 +3214,6 @@
         <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。nodeを起動するか、このまま開始する場合は--without-absentを付けてください。</translation>
     </message>
     <message>
-        <source>policy.%1: the list must not be empty; omit the key to use the default</source>
-        <translation>policy.%1：空のリストは指定できません。既定値を使う場合は、このキーを省いてください</translation>
-    </message>
-    <message>
         <source>%1 cannot be read, or is too large. Fix it or move it away.</source>
         <translation>%1を読み込めないか、サイズが大きすぎます。修正するか、別の場所に移動してください。</translation>
     </message>
@@ -5154,10 +5150,6 @@
         <translation>%1：障害%2にはこのキーが必要です</translation>
     </message>
     <message>
-        <source>%1: the server is listed twice</source>
-        <translation>%1：サーバーが重複しています</translation>
-    </message>
-    <message>
         <source>%1: specify a link either with both from and to, or with workers alone</source>
         <translation>%1：回線はfromとtoの組、またはworkersのどちらか一方で指定してください</translation>
     </message>
@@ -5696,10 +5688,6 @@
     <message>
         <source>For images with more than 8 bits. auto uses the range found in the dataset, ignoring outliers such as hot pixels; full uses 0 to 65535.</source>
         <translation>8ビットを超える画像の輝度範囲です。autoはホットピクセルなどの外れ値を除いたデータ全体の範囲、fullは0～65535を使用します。</translation>
-    </message>
-    <message>
-        <source>%1: %2 is not valid; use site, part or ignore, and split and class at most once each</source>
-        <translation>%1：%2は指定できません。指定できるのはsite、part、ignoreと、各1回までのsplit、classです</translation>
     </message>
     <message>
         <source>Class pattern in file names</source>
@@ -7288,6 +7276,10 @@
     <message>
         <source>Number of test samples on which the models are evaluated during the run. 0 uses all, as the final evaluation does.</source>
         <translation>実行中の評価に使うテストデータの件数です。0の場合は、最後の評価と同じくすべて使います。</translation>
+    </message>
+    <message>
+        <source>%1: the list must not be empty; omit the key to use the default</source>
+        <translation>%1: リストを空にはできません。既定値を使うにはキーを省略してください</translation>
     </message>
 </context>
 <context>

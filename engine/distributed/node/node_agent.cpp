@@ -269,7 +269,7 @@ Result<void> NodeAgent::injectFault(const std::string& fault, const ContinuePred
         (*json)["at_s"] = 0;
     }
     const auto read =
-        json ? scenario::readFaults(scenario::Json::array({*json}), "faults", commandLog->run.scenario.workers)
+        json ? scenario::faultsFormat(commandLog->run.scenario.workers).read(scenario::Json::array({*json}), "faults")
              : json.error();
     return read ? issueAndWait(*m_impl, read->front(), shouldContinue) : read.error();
 }

@@ -13,56 +13,43 @@ namespace {
 
 Result<void> readSitePolicy(const scenario::Json& json, SitePolicy& policy)
 {
+    using scenario::numberIn;
     constexpr std::size_t kMaxNames = 4096;
     constexpr std::size_t kMaxNameLength = 200;
-    Result<void> result = scenario::requireObject(
-        json, "policy", {"controllers", "min_batch", "min_steps", "columns", "label_columns", "memory_mb"});
-    const auto take = [&]<class Value>(const std::string& key, Value& target, const auto& read, auto... bounds) {
-        if (!result || !json.contains(key)) {
-            return;
-        }
-        // An empty list would look like "none" and mean the default.
-        if (json[key] == scenario::Json::array()) {
-            result =
-                error(GOSSIP_TEXT("policy.%1: the list must not be empty; omit the key to use the default"), {key});
-        } else if (const auto value = read(json[key], "policy." + key, bounds...); !value) {
-            result = value.error();
-        } else {
-            target = Value(*value);
-        }
-    };
-    take("controllers", policy.controllers, scenario::readNames, kMaxNames, kMaxNameLength);
-    take("min_batch", policy.minBatch, scenario::readInteger, 1, 4096);
-    take("min_steps", policy.minSteps, scenario::readInteger, 0, 1e6);
-    take("columns", policy.columns, scenario::readNames, kMaxNames, kMaxNameLength);
-    take("label_columns", policy.labelColumns, scenario::readNames, kMaxNames, kMaxNameLength);
-    take("memory_mb", policy.memoryMb, scenario::readInteger, 100, 1e8);
-    return result;
+    // An empty list would look like "none" and mean the default.
+    const auto names = scenario::namesFormat(kMaxNames, kMaxNameLength)
+                           .nonEmpty(GOSSIP_TEXT("%1: the list must not be empty; omit the key to use the default"));
+    const scenario::ObjectFields<SitePolicy> fields{
+        {"controllers", &SitePolicy::controllers, names},
+        {"min_batch", &SitePolicy::minBatch, numberIn<int>(1, 4096)},
+        {"min_steps", &SitePolicy::minSteps, numberIn<std::uint64_t>(0, 1e6)},
+        {"columns", &SitePolicy::columns, names},
+        {"label_columns", &SitePolicy::labelColumns, names},
+        {"memory_mb", &SitePolicy::memoryMb, numberIn<std::uint64_t>(100, 1e8)}};
+    return scenario::readFields(fields, json, "policy", policy);
 }
 
 Result<void> readNodeConfigKeys(const scenario::Json& json, const std::filesystem::path& folder,
                                 NodeAgentOptions& agent, NodeOptions& node)
 {
     constexpr std::size_t kMaxTextLength = 4096;
-    Result<void> result =
-        scenario::requireObject(json, "", {"data", "port", "interface", "threads", "peers", "policy"});
-    const auto take = [&]<class Value>(const char* key, Value& target, const auto& read, auto... bounds) {
-        if (!result || !json.contains(key)) {
-            return;
+    GOSSIP_TRY(scenario::requireObject(json, "", {"data", "port", "interface", "threads", "peers", "policy"}));
+    const auto take = [&json]<class Value>(const char* key, Value& target,
+                                           const scenario::ValueFormat<Value>& format) -> Result<void> {
+        if (json.contains(key)) {
+            const Result<Value> value = format.read(json[key], key);
+            GOSSIP_TRY(value);
+            target = target == Value() ? *value : target;  // The command line takes precedence.
         }
-        if (const auto value = read(json[key], key, bounds...); !value) {
-            result = value.error();
-        } else if (target == Value()) {
-            target = Value(*value);
-        }
+        return {};
     };
-    take("data", node.dataPath, scenario::readText, 1, kMaxTextLength, scenario::LineMode::singleLine);
-    take("port", agent.port, scenario::readInteger, 0, 65535);
-    take("interface", agent.interface, scenario::readText, 0, kMaxTextLength, scenario::LineMode::singleLine);
-    take("threads", node.threads, scenario::readInteger, 0, 1024);
-    take("peers", agent.peers, scenario::readNames, kMaxMembers, kMaxTextLength);
+    GOSSIP_TRY(take("data", node.dataPath, scenario::textOf(1, kMaxTextLength)));
+    GOSSIP_TRY(take("port", agent.port, scenario::optionalOf(scenario::numberIn<int>(0, 65535))));
+    GOSSIP_TRY(take("interface", agent.interface, scenario::textOf(0, kMaxTextLength)));
+    GOSSIP_TRY(take("threads", node.threads, scenario::numberIn<int>(0, 1024)));
+    GOSSIP_TRY(take("peers", agent.peers, scenario::namesFormat(kMaxMembers, kMaxTextLength)));
     node.dataPath = node.dataPath.empty() ? "" : (folder / node.dataPath).string();
-    return result && json.contains("policy") ? readSitePolicy(json["policy"], node.policy) : result;
+    return json.contains("policy") ? readSitePolicy(json["policy"], node.policy) : Result<void>();
 }
 
 }  // namespace

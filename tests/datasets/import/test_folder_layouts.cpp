@@ -337,7 +337,8 @@ void TestFolderLayouts::theReportHasTheLevelsAndTheProposalDoesNot()
     QVERIFY(masks != import->report.warnings.end());
     QCOMPARE(import->report.samples[masks->samples.at(0)].name, std::string("B/ng/0_mask.pgm"));
     const std::string proposal = toJson(import->report.proposal);
-    QVERIFY(proposal.find("\"levels\"") == std::string::npos && proposal.find("class_pattern") == std::string::npos);
+    QVERIFY(proposal.find("\"levels\"") == std::string::npos &&
+            import->report.proposal.dataset.import.classPattern.empty());
     const Scenario chosen = scenario(QStringLiteral("levels=[ignore,class]"));
     QVERIFY(parseScenario(toJson(datasets::inspectDataset(chosen)->report.proposal))->dataset.import.levels ==
             chosen.dataset.import.levels);

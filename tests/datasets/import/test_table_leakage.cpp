@@ -342,8 +342,7 @@ void TestTableLeakage::theTimeColumnCanBeNamed()
     const RowText row = [&](int i) { return QString::number(i * 37 % 100) + ',' + noise[i] + shortPeriods(i); };
     QVERIFY(holds(inspect("shot,a,b,c,result", 100, row, {"dataset.split.kind=time", "dataset.split.time_column=shot"}),
                   Split::test, [](int i) { return i * 37 % 100 >= 80; }));
-    QVERIFY(toJson(m_scenario).find("time_column") != std::string::npos);
-    QVERIFY(toJson(m_scenario).find("keep_similar_together") == std::string::npos);
+    QVERIFY(toJson(m_scenario).find(R"("time_column": "shot")") != std::string::npos);
     QVERIFY(!inspect("shot,a,b,c,result", 100, row, {"dataset.split.time_column=result"}));
     QVERIFY(!inspect("shot,a,b,c,result", 100, row, {"dataset.split.time_column=when"}));
 }

@@ -204,7 +204,7 @@ row("another fault's key", R"({"faults": [{"kind": "crash", "workers": [0], "fac
 row("fault's worker", R"({"faults": [{"kind": "heal"}, {"kind": "heal"}, {"kind": "crash", "workers": [9]}]})",
     "faults[2].workers[0]: 9 is out of range; it must be between 0 and 7");
 row("server twice", R"({"faults": [{"kind": "crash", "workers": ["server", "server"]}]})",
-    "faults[0].workers: the server is listed twice");
+    "faults[0].workers[1]: \"server\" is listed twice");
 row("server's link", R"({"faults": [{"kind": "link", "from": "server", "to": "server", "loss": 1}]})",
     "faults[0]: from and to are both \"server\"; a link must connect two different workers");
 row("half a link", R"({"faults": [{"kind": "link", "from": 1, "loss": 1}]})",
@@ -237,9 +237,9 @@ row("one level", R"({"dataset": {"import": {"pixel_range": 4095}}})",
 row("only other categories", R"({"dataset": {"import": {"categories": {"machine": ["*"]}}}})",
     "dataset.import.categories.machine: there are 0 categories; specify 1 to 32, plus \"*\" for all other values");
 row("an unknown folder role", R"({"dataset": {"import": {"levels": ["site", "label"]}}})",
-    "dataset.import.levels[1]: \"label\" is not valid; use site, part or ignore, and split and class at most once each");
+    "dataset.import.levels[1]: \"label\" is not valid; it must be one of site, split, class, part, ignore");
 row("two class levels", R"({"dataset": {"import": {"levels": ["class", "class"]}}})",
-    "dataset.import.levels[1]: \"class\" is not valid; use site, part or ignore, and split and class at most once each");
+    "dataset.import.levels[1]: \"class\" is listed twice");
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",
     "dataset.import.classes.b: \"x\" already belongs to another class");
 row("parts that leave nothing", R"({"dataset": {"split": {"test_share": 0.6, "validation_share": 0.5}}})",

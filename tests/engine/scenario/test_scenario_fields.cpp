@@ -64,9 +64,8 @@ void TestScenarioFields::theFieldTableCoversEverySimpleKey()
         written.erase("protocol." + parameter.key);
     }
     written.erase("protocol_overrides");
-    // These are omitted while they have their defaults.
-    written.insert({"dataset.import.sheet", "dataset.import.class_pattern", "dataset.split.keep_similar_together",
-                    "dataset.split.time_column", "model.backbone", "model.init"});
+    // This is omitted while it is empty.
+    written.insert("model.backbone");
     written.erase("workers.speed");  // may be a list
     std::set<std::string> fields;
     for (const FieldInfo& field : scenarioFields()) {
