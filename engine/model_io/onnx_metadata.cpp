@@ -3,18 +3,13 @@
 
 #include "core/checksum.h"
 #include "scenario/compound_values.h"
-#include "scenario/json_document.h"
+#include "scenario/json_archive.h"
 
 #include <gossip/core/utf8.h>
 #include <gossip/model_io/provenance.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <memory>
 #include <utility>
@@ -23,35 +18,8 @@ namespace gossip::io {
 
 namespace {
 
-using SortedJson = nlohmann::json;
-
 constexpr std::size_t kMaxModelClasses = 65535;  // Labels are stored in 16 bits.
-
-std::string dumpCompactJson(const SortedJson& json)
-{
-    // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
-    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);
-}
-
-std::array<int, 3> shapeToArray(const ImageShape& shape)
-{
-    return {shape.channels, shape.height, shape.width};
-}
-
-ImageShape shapeFromJson(const SortedJson& list)
-{
-    const auto sides = list.get<std::array<int, 3>>();
-    return {sides[0], sides[1], sides[2]};
-}
-
-std::string inputMetadataJson(const TrainedModel& model)
-{
-    return dumpCompactJson({{"table", model.isTable},
-                            {"shape", shapeToArray(model.sampleShape)},
-                            {"window", shapeToArray(model.input)},
-                            {"mean", model.mean},
-                            {"deviation", model.deviation}});
-}
+constexpr std::size_t kMaxShownPathLength = 4096;
 
 bool isValidNormalization(const data::Standardization& scaling, const ImageShape& shape)
 {
@@ -78,143 +46,124 @@ std::string metadataValue(const Metadata& metadata, const char* key)
     return found == metadata.end() ? std::string() : found->second;
 }
 
-/// Parses \p text and passes the JSON to \p consume. Returns false if the text is not JSON or \p consume throws a JSON
-/// error.
-template <class Consumer>
-bool tryReadJson(const std::string& text, const Consumer& consume)
+void shapeField(JsonArchive& json, const char* key, ImageShape& shape)
 {
-    try {
-        consume(SortedJson::parse(text));
-        return true;
-    } catch (const SortedJson::exception&) {
-        return false;
-    }
+    std::vector<int> sides{shape.channels, shape.height, shape.width};
+    json.field(key, sides);
+    json.require(key, sides.size() == 3);
+    sides.resize(3);
+    shape = {sides[0], sides[1], sides[2]};
 }
 
-void addBackboneMetadata(const TrainedModel& model, Metadata& metadata)
+void modelInputFields(JsonArchive& json, TrainedModel& model)
 {
-    const Backbone& backbone = *model.backbone;
-    metadata["backbone"] = dumpCompactJson({{"name", backbone.name}, {"checksum", backbone.checksum}});
-    metadata["pixel_statistics"] =
-        dumpCompactJson({{"mean", model.pixelStatistics.mean}, {"deviation", model.pixelStatistics.deviation}});
+    json.field("table", model.isTable);
+    shapeField(json, "shape", model.sampleShape);
+    shapeField(json, "window", model.input);
+    json.field("mean", model.mean);
+    json.field("deviation", model.deviation);
+}
+
+void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
+{
+    json.field("good_class", rule.goodClass);
+    json.field("threshold", rule.threshold);
+}
+
+/// Lists the entries of every model whose values are JSON, except for its layers.
+void modelEntries(JsonArchive& json, TrainedModel& model)
+{
+    json.field("class_names", model.classNames);
+    json.require("class_names", !model.classNames.empty() && model.classNames.size() <= kMaxModelClasses);
+    json.field("input", model, modelInputFields);
+    json.require("input", isValidNormalization({model.mean, model.deviation}, model.input));
+    if (json.isReading() || !model.inspection.goodClass.empty()) {
+        json.optionalField("inspection", model.inspection, inspectionRuleFields);
+    }
+    json.optionalField("missing_sites", model.missingSites);
+    if (json.isReading() && !json.input("missing_sites").is_null()) {
+        json.require("missing_sites", hasValidMissingSites(model));
+    }
+    json.optionalField("trained_images", model.trainedImages);
+}
+
+/// Like modelEntries(), for a model with a backbone.
+void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
+{
+    json.field("backbone", backbone, [](JsonArchive& entry, Backbone& identity) {
+        entry.field("name", identity.name);
+        entry.require("name", identity.name == truncateForDisplay(identity.name, kMaxShownPathLength));
+        entry.field("checksum", identity.checksum);
+    });
+    json.field("pixel_statistics", model.pixelStatistics, [](JsonArchive& entry, data::Standardization& statistics) {
+        entry.field("mean", statistics.mean);
+        entry.field("deviation", statistics.deviation);
+    });
+    json.require("pixel_statistics", isValidNormalization(model.pixelStatistics, model.sampleShape));
     if (model.backboneSource.empty()) {
-        metadata["backbone_layers"] = scenario::layersFormat().write(backbone.layers).dump();
-        metadata["backbone_stages"] = dumpCompactJson(backbone.stageEnds);
-    } else {
-        metadata["backbone_source"] = model.backboneSource;
+        json.field("backbone_stages", backbone.stageEnds);
     }
 }
 
-/// Like applyMetadata(), for the entries of addBackboneMetadata().
-std::string applyBackboneMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> parameters)
+void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* key, std::vector<LayerSpec>& layers)
 {
-    constexpr std::size_t kMaxPathLength = 4096;
-    const auto canBeShown = [](const std::string& text) { return text == truncateForDisplay(text, kMaxPathLength); };
-    const auto backbone = std::make_shared<Backbone>();
-    model.backbone = backbone;
-    const auto readIdentity = [&](const SortedJson& json) {
-        json.at("name").get_to(backbone->name);
-        json.at("checksum").get_to(backbone->checksum);
-    };
-    if (!tryReadJson(metadataValue(metadata, "backbone"), readIdentity) || !canBeShown(backbone->name)) {
-        return "backbone";
-    }
-    const auto readStatistics = [&](const SortedJson& json) {
-        json.at("mean").get_to(model.pixelStatistics.mean);
-        json.at("deviation").get_to(model.pixelStatistics.deviation);
-    };
-    if (!tryReadJson(metadataValue(metadata, "pixel_statistics"), readStatistics) ||
-        !isValidNormalization(model.pixelStatistics, model.sampleShape)) {
-        return "pixel_statistics";
-    }
-    model.backboneSource = metadataValue(metadata, "backbone_source");
-    if (!model.backboneSource.empty()) {
-        return canBeShown(model.backboneSource) ? "" : "backbone_source";
-    }
-    const Result<scenario::Json> list = scenario::parseStrictJson(metadataValue(metadata, "backbone_layers"));
-    const auto layers = list ? scenario::layersFormat().read(*list, "backbone_layers") : list.error();
-    if (!layers) {
-        return "backbone_layers";
-    }
-    backbone->layers = *layers;
-    backbone->parameters = std::move(parameters);
-    const auto readStages = [&](const SortedJson& json) { json.get_to(backbone->stageEnds); };
-    return tryReadJson(metadataValue(metadata, "backbone_stages"), readStages) ? "" : "backbone_stages";
+    const Result<scenario::Json> list = scenario::parseStrictJson(metadataValue(metadata, key));
+    const auto read = list ? scenario::layersFormat().read(*list, key) : list.error();
+    json.require(key, bool(read));
+    layers = read ? *read : std::vector<LayerSpec>();
 }
 
 }  // namespace
 
-Metadata metadataOf(const TrainedModel& model)
+Metadata metadataOf(TrainedModel model)
 {
-    Scenario layers;
-    layers.model = {"", model.layers};
-    Metadata metadata{{"class_names", dumpCompactJson(model.classNames)},
-                      {kProvenanceName, model.provenance},
-                      {"layers", fieldValue(layers, "model.layers")},
-                      {"input", inputMetadataJson(model)}};
+    JsonArchive json;
+    modelEntries(json, model);
+    json.derived("layers", scenario::layersFormat().write(model.layers));
+    Metadata metadata{{kProvenanceName, model.provenance}};
     if (!model.preprocessing.empty()) {
         metadata["preprocessing"] = model.preprocessing;
     }
-    if (!model.inspection.goodClass.empty()) {
-        metadata["inspection"] =
-            dumpCompactJson({{"good_class", model.inspection.goodClass}, {"threshold", model.inspection.threshold}});
-    }
-    if (!model.missingSites.empty()) {
-        metadata["missing_sites"] = dumpCompactJson(model.missingSites);
-    }
-    if (!model.trainedImages.empty()) {
-        metadata["trained_images"] = dumpCompactJson(model.trainedImages);
-    }
     if (model.backbone) {
-        addBackboneMetadata(model, metadata);
+        Backbone backbone{model.backbone->name, model.backbone->checksum, {}, model.backbone->stageEnds, {}};
+        backboneEntries(json, model, backbone);
+        if (model.backboneSource.empty()) {
+            json.derived("backbone_layers", scenario::layersFormat().write(model.backbone->layers));
+        } else {
+            metadata["backbone_source"] = model.backboneSource;
+        }
+    }
+    for (const auto& [key, value] : json.output().items()) {
+        // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
+        metadata[key] = value.dump(-1, ' ', false, JsonArchive::Output::error_handler_t::replace);
     }
     return metadata;
 }
 
 std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters)
 {
-    if (!tryReadJson(metadataValue(metadata, "class_names"),
-                     [&](const SortedJson& json) { json.get_to(model.classNames); }) ||
-        model.classNames.empty() || model.classNames.size() > kMaxModelClasses) {
-        return "class_names";
+    JsonArchive::Input entries = JsonArchive::Input::object();
+    for (const auto& [key, value] : metadata) {
+        entries[key] = JsonArchive::Input::parse(value, nullptr, false);
     }
-    const auto readInput = [&](const SortedJson& json) {
-        json.at("table").get_to(model.isTable);
-        model.sampleShape = shapeFromJson(json.at("shape"));
-        model.input = shapeFromJson(json.at("window"));
-        json.at("mean").get_to(model.mean);
-        json.at("deviation").get_to(model.deviation);
-    };
-    if (!tryReadJson(metadataValue(metadata, "input"), readInput) ||
-        !isValidNormalization({model.mean, model.deviation}, model.input)) {
-        return "input";
-    }
-    const auto layers =
-        parseScenario(R"({"schema_version": 1})", {"model.layers=" + metadataValue(metadata, "layers")});
-    if (!layers) {
-        return "layers";
-    }
-    model.layers = layers->model.layers;
+    JsonArchive json(entries);
+    modelEntries(json, model);
+    readLayersEntry(json, metadata, "layers", model.layers);
     model.provenance = metadataValue(metadata, kProvenanceName);
     model.preprocessing = metadataValue(metadata, "preprocessing");
-    const auto readInspection = [&](const SortedJson& json) {
-        json.at("good_class").get_to(model.inspection.goodClass);
-        json.at("threshold").get_to(model.inspection.threshold);
-    };
-    if (metadata.count("inspection") != 0 && !tryReadJson(metadataValue(metadata, "inspection"), readInspection)) {
-        return "inspection";
+    if (metadata.contains("backbone")) {
+        const auto backbone = std::make_shared<Backbone>();
+        model.backbone = backbone;
+        model.backboneSource = metadataValue(metadata, "backbone_source");
+        json.require("backbone_source",
+                     model.backboneSource == truncateForDisplay(model.backboneSource, kMaxShownPathLength));
+        backboneEntries(json, model, *backbone);
+        if (model.backboneSource.empty()) {
+            readLayersEntry(json, metadata, "backbone_layers", backbone->layers);
+            backbone->parameters = std::move(backboneParameters);
+        }
     }
-    const auto readMissingSites = [&](const SortedJson& json) { json.get_to(model.missingSites); };
-    if (metadata.count("missing_sites") != 0 &&
-        !(tryReadJson(metadataValue(metadata, "missing_sites"), readMissingSites) && hasValidMissingSites(model))) {
-        return "missing_sites";
-    }
-    const auto readTrainedImages = [&](const SortedJson& json) { json.get_to(model.trainedImages); };
-    if (metadata.contains("trained_images") &&
-        !tryReadJson(metadataValue(metadata, "trained_images"), readTrainedImages)) {
-        return "trained_images";
-    }
-    return metadata.contains("backbone") ? applyBackboneMetadata(metadata, model, std::move(backboneParameters)) : "";
+    return json.invalidKey();
 }
 
 std::string checksumTrailer(std::string_view bytes)

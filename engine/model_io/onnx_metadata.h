@@ -17,7 +17,7 @@ using Metadata = std::map<std::string, std::string>;  ///< The values are plain 
 /// size, crop and normalization that the graph also applies before the first layer) and, if present, `preprocessing`
 /// and `inspection`. A backbone adds `backbone` (its name and checksum), `pixel_statistics`, and either
 /// `backbone_source` or `backbone_layers` and `backbone_stages`.
-Metadata metadataOf(const TrainedModel& model);
+Metadata metadataOf(TrainedModel model);
 
 /// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.
 /// \param backboneParameters  Become those of the backbone, if the model has one.

@@ -3,6 +3,7 @@
 
 #include "core/checksum.h"
 #include "core/version.h"
+#include "scenario/json_document.h"
 
 #include <gossip/core/utf8.h>
 #include <gossip/scenario/data_path.h>
@@ -37,53 +38,6 @@ std::string provenanceChecksum(std::string_view version, std::string_view scenar
     return formatChecksum(checksum(scenario, checksum(version)));
 }
 
-/// A minimal scanner for the outer object of a provenance document. The scenario inside it is left to parseScenario(),
-/// which validates untrusted input.
-class ProvenanceScanner {
-public:
-    explicit ProvenanceScanner(std::string_view text) : m_remaining(text) {}
-
-    ProvenanceScanner& expect(char c)
-    {
-        skipWhitespace();
-        m_ok = m_ok && m_remaining.starts_with(c);
-        m_remaining.remove_prefix(m_ok ? 1 : 0);
-        return *this;
-    }
-    std::string readString()
-    {
-        expect('"');
-        const std::size_t end = std::min(m_remaining.find('"'), m_remaining.size());
-        const std::string found(m_remaining.substr(0, std::min(end, kMaxProvenanceStringLength)));
-        m_remaining.remove_prefix(end);
-        expect('"');
-        m_ok = m_ok && end <= kMaxProvenanceStringLength;
-        return found;
-    }
-    std::string readStringMember(std::string_view key)
-    {
-        m_ok = readString() == key && m_ok;
-        return expect(':').readString();
-    }
-    /// Returns the remaining text without the document's closing brace.
-    std::string_view rest()
-    {
-        skipWhitespace();
-        const std::size_t end = m_remaining.rfind('}');
-        m_ok = m_ok && end != std::string_view::npos;
-        return m_remaining.substr(0, m_ok ? end : 0);
-    }
-    [[nodiscard]] bool ok() const { return m_ok; }
-
-private:
-    void skipWhitespace()
-    {
-        m_remaining.remove_prefix(std::min(m_remaining.find_first_not_of(" \t\r\n"), m_remaining.size()));
-    }
-    std::string_view m_remaining;
-    bool m_ok = true;
-};
-
 /// Parses a version such as "0.2.0". Missing or non-numeric components count as 0.
 std::array<int, 3> parseVersion(std::string_view version)
 {
@@ -115,15 +69,18 @@ std::string provenanceXmp(std::string_view document)
 
 Result<Provenance> readProvenance(std::string_view document, const std::string& folder)
 {
-    ProvenanceScanner in(document);
-    Provenance found;
-    found.version = in.expect('{').readStringMember(kProvenanceName);
-    const std::string written = in.expect(',').readStringMember("checksum");
-    const bool leadsToScenario = in.expect(',').readString() == "scenario";
-    const std::string_view text = in.expect(':').rest();
-    if (!in.ok() || !leadsToScenario) {
+    Result<scenario::Json> json = scenario::parseStrictJson(document);
+    const auto isShortText = [&json](const char* key) {
+        const scenario::Json& value = (*json)[key];
+        return value.is_string() && value.get<std::string>().size() <= kMaxProvenanceStringLength;
+    };
+    if (!json || !json->contains("scenario") || !isShortText(kProvenanceName) || !isShortText("checksum")) {
         return error(GOSSIP_TEXT("Its embedded scenario was modified and can no longer be read."));
     }
+    Provenance found;
+    found.version = json->at(kProvenanceName).get<std::string>();
+    const auto written = json->at("checksum").get<std::string>();
+    const std::string text = toEmbeddableJson(json->at("scenario").dump());
     const bool isNewer = parseVersion(found.version) > parseVersion(programVersion());
     Result<Scenario> scenario = parseScenario(text);
     if (!scenario && isNewer) {

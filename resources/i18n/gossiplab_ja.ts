@@ -7279,7 +7279,7 @@
     </message>
     <message>
         <source>%1: the list must not be empty; omit the key to use the default</source>
-        <translation>%1: リストを空にはできません。既定値を使うにはキーを省略してください</translation>
+        <translation>%1：空のリストは指定できません。既定値を使う場合は、このキーを省いてください</translation>
     </message>
 </context>
 <context>

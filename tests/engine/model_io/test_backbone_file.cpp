@@ -186,13 +186,15 @@ private Q_SLOTS:
         row("backbone_layers", "\"filters\":16", "\"filters\":4000", "parameters");
         row("backbone_layers", "\"kernel\":7", "\"kernel\":5", "parameters");
         row("backbone_stages", "", "{}", "backbone_stages");
-        for (const char* stages : {"[]", "[0,8,10,12]", "[8,10,13]", "[10,8,12]", "[8,10]", "[12]", "[8,10,-1]"}) {
+        row("backbone_stages", "", "[8,10,-1]", "backbone_stages");
+        for (const char* stages : {"[]", "[0,8,10,12]", "[8,10,13]", "[10,8,12]", "[8,10]", "[12]"}) {
             row("backbone_stages", "", stages, "parameters");
         }
         row("pixel_statistics", "", R"({"mean": [1], "deviation": [1]})", "pixel_statistics");
         row("pixel_statistics", "[10.0,", "[0,", "pixel_statistics");
         row("input", "[3,20,30]", "[1,20,30]", "pixel_statistics");
-        for (const char* shape : {"[3,0,30]", "[3,-2147483648,1]", "[3,2147483647,2]", "[3,4000,4000]"}) {
+        row("input", "[3,20,30]", "[3,-2147483648,1]", "input");
+        for (const char* shape : {"[3,0,30]", "[3,2147483647,2]", "[3,4000,4000]"}) {
             row("input", "[3,20,30]", shape, "parameters");
         }
         row("input", "\"table\":false", "\"table\":true", "parameters");
