@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/json_document.h"
 
-#include "scenario/syntax_error.h"
-
 #include <gossip/core/utf8.h>
 
 #include <algorithm>
@@ -12,6 +10,23 @@
 namespace gossip::scenario {
 
 namespace {
+
+/// Returns the error for \p text, in which the parser stopped at the byte offset \p stoppedAt. Lines and columns are
+/// counted in characters from 1.
+Error syntaxError(std::string_view text, std::size_t stoppedAt)
+{
+    const std::size_t valid = validUtf8Length(text);
+    const bool isUtf8 = valid == text.size();
+    const std::string_view before = text.substr(0, isUtf8 ? stoppedAt : valid);
+    const auto line = 1 + std::ranges::count(before, '\n');
+    const std::string_view left = before.substr(before.rfind('\n') + 1);  // npos + 1 is 0
+    const auto column = 1 + std::ranges::count_if(left, [](char c) { return (c & 0xC0) != 0x80; });
+    return error(isUtf8
+                     ? GOSSIP_TEXT("line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and "
+                                   "numbers up to here, remove comments, and use / in paths")
+                     : GOSSIP_TEXT("line %1, column %2: the text is not UTF-8; save the file as UTF-8"),
+                 {std::to_string(line), std::to_string(column)});
+}
 
 /// SAX handler that rejects what nlohmann's parser would silently accept: duplicate keys, unbounded nesting, and
 /// objects too large for its linear key lookup. It does not build a document.

@@ -6274,50 +6274,6 @@
         <translation>%1：リストの要素が%2個あります。上限は%3個です</translation>
     </message>
     <message>
-        <source>line %1, column %2: a single \ starts an escape sequence in JSON; write \\ instead, or use / in paths</source>
-        <translation>%1行%2列：JSONでは単独の\はエスケープ文字になります。\\と書くか、パスの区切りに/を使用してください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: a string is unterminated or contains a control character; close it with a quotation mark on the same line</source>
-        <translation>%1行%2列：文字列が閉じていないか、制御文字が含まれています。同じ行の中で&quot;を閉じてください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: the text is encoded in Shift_JIS; save the file as UTF-8</source>
-        <translation>%1行%2列：文字コードがShift_JISです。UTF-8で保存してください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: the text is not UTF-8 and may be Windows-1252 (Latin-1); save the file as UTF-8</source>
-        <translation>%1行%2列：文字コードがUTF-8ではありません。Windows-1252などの可能性があります。UTF-8で保存してください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: unexpected end of the JSON document; close all brackets and quotation marks</source>
-        <translation>%1行%2列：JSONが途中で終わっています。括弧と引用符をすべて閉じてください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: a comma or colon is missing before this string</source>
-        <translation>%1行%2列：この文字列の前にカンマまたはコロンが必要です</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: JSON does not allow a comma before a closing bracket; remove it</source>
-        <translation>%1行%2列：閉じ括弧の前に余分なカンマがあります。削除してください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: JSON does not allow comments; remove this one</source>
-        <translation>%1行%2列：JSONにはコメントを記述できません。削除してください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: the number %3 is too large</source>
-        <translation>%1行%2列：数値%3は大きすぎて扱えません</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: invalid JSON; the file must contain exactly one JSON document</source>
-        <translation>%1行%2列：JSONの構文が正しくありません。ファイルにはJSONを1つだけ記述してください</translation>
-    </message>
-    <message>
-        <source>line %1, column %2: %3 is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null</source>
-        <translation>%1行%2列：%3はJSONの値ではありません。0.5のような数値、&quot;で囲んだ文字列、true、false、nullのいずれかを指定してください</translation>
-    </message>
-    <message>
         <source>Crashed</source>
         <translation>停止しました</translation>
     </message>
@@ -7280,6 +7236,14 @@
     <message>
         <source>%1: the list must not be empty; omit the key to use the default</source>
         <translation>%1：空のリストは指定できません。既定値を使う場合は、このキーを省いてください</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and numbers up to here, remove comments, and use / in paths</source>
+        <translation>%1行%2列：JSONの構文が正しくありません。この位置までのカンマ、引用符、括弧、数値を確認してください。コメントは削除し、パスの区切りには/を使用してください</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: the text is not UTF-8; save the file as UTF-8</source>
+        <translation>%1行%2列：文字コードがUTF-8ではありません。UTF-8で保存してください</translation>
     </message>
 </context>
 <context>

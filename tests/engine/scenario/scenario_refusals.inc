@@ -1,24 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Test rows for test_scenario.cpp: an invalid document and the exact error message for it.
-row("not JSON", "{\n  \"seed\": 1,,\n}", "line 2, column 13: invalid JSON; the file must contain exactly one JSON document");
-row("cut off", "{\"seed\": 1", "line 1, column 11: unexpected end of the JSON document; close all brackets and quotation marks");
-row("text after the end", "{} 3", "line 1, column 4: invalid JSON; the file must contain exactly one JSON document");
-row("NaN", R"({"seed": NaN})", "line 1, column 10: NaN is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null");
-row("-Infinity", R"({"seed": -Infinity})", "line 1, column 10: -Infinity is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null");
-row("single quotes", R"({'seed': 1})", "line 1, column 2: 'seed' is not a JSON value; use a number such as 0.5, a string in double quotes, true, false or null");
-row("decimal comma", R"({"network": {"loss": 0,5}})", "line 1, column 24: invalid JSON; the file must contain exactly one JSON document");
-row("beyond a double", R"({"network": {"latency_ms": 1e400}})", "line 1, column 28: the number 1e400 is too large");
+const auto invalidJsonAt = [](int line, int column) {
+    return QStringLiteral("line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and numbers "
+                          "up to here, remove comments, and use / in paths").arg(line).arg(column).toUtf8();
+};
+row("not JSON", "{\n  \"seed\": 1,,\n}", invalidJsonAt(2, 13));
+row("cut off", "{\"seed\": 1", invalidJsonAt(1, 11));
+row("text after the end", "{} 3", invalidJsonAt(1, 4));
+row("NaN", R"({"seed": NaN})", invalidJsonAt(1, 10));
+row("-Infinity", R"({"seed": -Infinity})", invalidJsonAt(1, 11));
+row("single quotes", R"({'seed': 1})", invalidJsonAt(1, 2));
+row("decimal comma", R"({"network": {"loss": 0,5}})", invalidJsonAt(1, 24));
+row("beyond a double", R"({"network": {"latency_ms": 1e400}})", invalidJsonAt(1, 32));
 row("below a double", R"({"network": {"latency_ms": 1e-400}})", "network.latency_ms: 1e-400 is too close to 0 to be represented; use 0 instead");
-row("comment", "// hello\n{}", "line 1, column 1: JSON does not allow comments; remove this one");
-row("comment behind a value", "{\"seed\": 1, # mine\n}", "line 1, column 13: JSON does not allow comments; remove this one");
-row("comma before the end", R"({"name": "日本", "seed": 1, })", "line 1, column 25: JSON does not allow a comma before a closing bracket; remove it");
-row("comma missing", R"({"name": "日本" "seed": 1})", "line 1, column 15: a comma or colon is missing before this string");
-row("path with single backslashes", R"({"dataset": {"path": "C:\data"}})", "line 1, column 25: a single \\ starts an escape sequence in JSON; write \\\\ instead, or use / in paths");
-row("quotation mark missing", "{\"name\": \"a,\n\"seed\": 1}", "line 1, column 13: a string is unterminated or contains a control character; close it with a quotation mark on the same line");
-row("Shift_JIS", QByteArray("{\"seed\": 1,\n \"name\": \"\x93\xFA\x96{\"}"), "line 2, column 11: the text is encoded in Shift_JIS; save the file as UTF-8");
-row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1, column 14: the text is not UTF-8 and may be Windows-1252 (Latin-1); save the file as UTF-8");
+row("comment", "// hello\n{}", invalidJsonAt(1, 1));
+row("comment behind a value", "{\"seed\": 1, # mine\n}", invalidJsonAt(1, 13));
+row("comma before the end", R"({"name": "日本", "seed": 1, })", invalidJsonAt(1, 27));
+row("comma missing", R"({"name": "日本" "seed": 1})", invalidJsonAt(1, 20));
+row("path with single backslashes", R"({"dataset": {"path": "C:\data"}})", invalidJsonAt(1, 26));
+row("quotation mark missing", "{\"name\": \"a,\n\"seed\": 1}", invalidJsonAt(1, 13));
+row("Shift_JIS", QByteArray("{\"seed\": 1,\n \"name\": \"\x93\xFA\x96{\"}"), "line 2, column 11: the text is not UTF-8; save the file as UTF-8");
+row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1, column 14: the text is not UTF-8; save the file as UTF-8");
 row("UTF-16", QByteArray("\xFF\xFE{\0}\0", 6), "The scenario is encoded in UTF-16; save the file as UTF-8");
-row("byte order mark", "\uFEFF{,}", "line 1, column 2: invalid JSON; the file must contain exactly one JSON document");
+row("byte order mark", "\uFEFF{,}", invalidJsonAt(1, 2));
 row("zero byte", QByteArray("{}\0{", 4), "byte 3: the file contains a null byte; it must be UTF-8 text");
 row("a list", "[]", "The scenario is []; it must be a JSON object such as {\"schema_version\": 1}");
 row("key given twice", R"({"training": {"batch": 1, "batch": 2}})", "training.batch: this key appears twice");

@@ -229,7 +229,7 @@ void TestScenario::refusals_data()
 {
     QTest::addColumn<QByteArray>("json");
     QTest::addColumn<QString>("expected");
-    const auto row = [](const char* name, const QByteArray& json, const char* expected) {
+    const auto row = [](const char* name, const QByteArray& json, const QByteArray& expected) {
         QTest::newRow(name) << json << QString::fromUtf8(expected);
     };
 #include "tests/engine/scenario/scenario_refusals.inc"
