@@ -20,9 +20,9 @@ if(GOSSIP_GUI)
     target_link_libraries(gossiplab PRIVATE gossip_ui_shell)
 endif()
 
-# The programs find the bundled scenarios and lessons relative to themselves, so the build folder mimics an installation.
+# The programs find the bundled files relative to themselves, so the build folder mimics an installation.
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/share/gossiplab)
-foreach(shipped scenarios lessons)
+foreach(shipped scenarios comparisons lessons)
     file(CREATE_LINK ${CMAKE_SOURCE_DIR}/resources/${shipped} ${CMAKE_BINARY_DIR}/share/gossiplab/${shipped}
         SYMBOLIC COPY_ON_ERROR)
     install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/${shipped} DESTINATION ${CMAKE_INSTALL_DATADIR}/gossiplab

@@ -124,15 +124,15 @@ endif()
 # Invariants over random scenarios.
 set_property(TEST
     test_checkpoint_round_trip test_gosgd test_gosgd_round_robin test_lesson_answers test_live_protocols
-    test_mean_preservation test_multi_host_cluster test_pairs test_partition_properties test_protocol_invariants test_race_runs
+    test_mean_preservation test_multi_host_cluster test_pairs test_partition_properties test_protocol_invariants test_comparison_runs
     test_recent_protocols test_resumed_runs test_robust_aggregation test_rounds test_runs_under_faults
-    test_simulated_clock test_simulated_schedule test_sweep_runs test_topology_runs
+    test_simulated_clock test_simulated_schedule test_experiment_runs test_topology_runs
     PROPERTY LABELS property)
 # Comparisons with naive implementations and with PyTorch's results.
 set_property(TEST test_golden test_image_variants test_layers test_no_reference_impl PROPERTY LABELS differential)
 set_property(TEST
     test_fuzz_cifar10 test_fuzz_exports test_fuzz_idx test_fuzz_lesson test_fuzz_model_file test_fuzz_run_folder
-    test_fuzz_scenario test_fuzz_state test_fuzz_sweep
+    test_fuzz_scenario test_fuzz_state test_fuzz_comparison
     PROPERTY LABELS fuzz)
 set_property(TEST
     test_fault_schedules test_live_commands test_many_images
@@ -166,29 +166,29 @@ gossip_add_cluster_test(test_cluster_members test_members.py)
 target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
 target_link_libraries(tests_engine_distributed PRIVATE gossip::zeromq)
 
-gossip_add_test(test_many_sweep_kills stress tests_app_cli test_cli_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
-set_property(TEST test_many_sweep_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
-set_tests_properties(test_cluster_long test_many_outages test_many_sweep_kills test_fault_schedules test_live_commands
+gossip_add_test(test_many_comparison_kills stress tests_app_cli test_cli_compare killedAgainAndAgainItEndsAsIfNeverKilled)
+set_property(TEST test_many_comparison_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
+set_tests_properties(test_cluster_long test_many_outages test_many_comparison_kills test_fault_schedules test_live_commands
     test_many_images PROPERTIES LABELS stress TIMEOUT 3600)
 
 # --- Scheduling ---
 
 # These depend on real time on all cores: a node that is kept from the processor counts as silent, for example.
 set(command_tests
-    test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process test_cli_race
-    test_cli_reports test_cli_resume test_cli_study test_cli_sweep test_exported_script test_onnx_runtime)
-set_property(TEST ${command_tests} test_many_sweep_kills test_node_agent test_site_policy test_transport_limits
+    test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process
+    test_cli_reports test_cli_resume test_cli_study test_cli_compare test_exported_script test_onnx_runtime)
+set_property(TEST ${command_tests} test_many_comparison_kills test_node_agent test_site_policy test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.
-set_property(TEST test_lesson_answers test_live_protocols test_protocol_invariants test_race_runs test_simulated_clock
+set_property(TEST test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
     PROPERTY COST 100)
 
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
 set(threaded_tests ${command_tests}
     test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
-    test_live_protocols test_membership test_pairs test_race_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
-    test_simulated_clock test_sweep_runs test_failed_training test_relay test_transport_limits test_site_policy
+    test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
+    test_simulated_clock test_experiment_runs test_failed_training test_relay test_transport_limits test_site_policy
     test_industrial_images test_model_decision)
 
 if(GOSSIP_GUI)

@@ -8,11 +8,12 @@
 #include "cli/poll_until_ended.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
-#include "cli/sweep_report.h"
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/run_store/summary_writer.h>
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <memory>
@@ -79,7 +80,7 @@ private:
 
 std::string commandOf(ExperimentKind kind)
 {
-    return kind == ExperimentKind::race ? "race" : kind == ExperimentKind::sweep ? "sweep" : "study";
+    return kind == ExperimentKind::study ? "study" : "compare";
 }
 
 std::string defaultExperimentFolder(const ExperimentPlan& plan, const ExperimentOptions& options)
@@ -115,7 +116,21 @@ int printPlannedRuns(const ExperimentPlan& plan, const std::vector<TrialResult>&
     std::erase_if(runs, [&](std::size_t run) {
         return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
-    return printOutput(arguments.json ? plannedRunsJson(plan, runs) : plannedRunsText(plan, runs));
+    using Json = nlohmann::ordered_json;
+    const std::size_t later = plan.totalRuns - plan.runs.size();
+    Json document{{"runs", Json::array()}, {"all_runs", runs.size() + later}};
+    std::string text;
+    for (const std::size_t run : runs) {
+        const Trial& trial = plan.runs[run];
+        const std::string setting = armSettingsText(plan, plan.arms[trial.arm]);
+        text += trial.name + (setting.empty() ? "" : "  " + setting) + "\n";
+        document["runs"].push_back(Json{{"run", trial.name}, {"setting", setting}});
+    }
+    if (later > 0) {
+        text += "and " + std::to_string(later) + " more runs with the best settings\n";
+    }
+    return printOutput(arguments.json ? document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n"
+                                      : text + "Runs in total: " + std::to_string(runs.size() + later) + "\n");
 }
 
 }  // namespace
@@ -153,7 +168,7 @@ void addShardOption(CLI::App& command, ExperimentOptions& options)
         ->type_name("K/N");
 }
 
-void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds)
+void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds, const std::string& defaultCount)
 {
     const auto setSeeds = [&seeds](const std::vector<std::string>& parts) {
         Result<std::vector<std::uint64_t>> read = readSeeds(parts);
@@ -163,8 +178,9 @@ void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds)
         seeds = std::move(*read);
     };
     command
-        .add_option_function<std::vector<std::string>>(
-            "--seeds", setSeeds, "Seeds to run, e.g. 1,2,5-8 (default: the scenario's seed and the next two)")
+        .add_option_function<std::vector<std::string>>("--seeds", setSeeds,
+                                                       "Seeds to run, e.g. 1,2,5-8 (default: " + defaultCount +
+                                                           ", from the scenario's seed on)")
         ->type_name("N,...")
         ->delimiter(',')
         ->allow_extra_args(false);
@@ -186,7 +202,8 @@ Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKi
     arguments.options.folder = folder;
     Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
     if (outcome && outcome->plan.experiment != kind) {
-        return error("%1 holds a %2; use gossiplab-cli %2", {folder, commandOf(outcome->plan.experiment)});
+        return error("%1 holds another kind of experiment; use gossiplab-cli %2",
+                     {folder, commandOf(outcome->plan.experiment)});
     }
     return outcome;
 }

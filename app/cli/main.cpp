@@ -21,8 +21,7 @@ std::string usageErrorText(const CLI::App& app, const CLI::ParseError& stop)
 {
     const std::vector<std::string> extra = app.remaining(true);
     if (app.get_subcommands().empty() && !extra.empty()) {
-        return "Unknown command or option \"" + extra.front() + "\" (" +
-               (extra.front() == "compare" ? "race compares protocols" : "commands: " + commandNames(app)) + ")";
+        return "Unknown command or option \"" + extra.front() + "\" (" + "commands: " + commandNames(app) + ")";
     }
     if (stop.get_exit_code() != int(CLI::ExitCodes::ExtrasError) || extra.empty()) {
         return stop.what();
@@ -44,8 +43,7 @@ int dispatch(int argc, char** argv)
     int exitCode = kExitDone;
     addStudyCommand(app, exitCode);
     addRunCommand(app, exitCode);
-    addRaceCommand(app, exitCode);
-    addSweepCommand(app, exitCode);
+    addCompareCommand(app, exitCode);
     addListCommand(app, exitCode);
     addDataCommand(app, exitCode);
     addModelsCommand(app, exitCode);

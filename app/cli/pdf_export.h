@@ -24,7 +24,7 @@ struct PdfOptions {
 /// Adds the options to \p command. They are stored in \p options, which must outlive it.
 void addPdfOptions(CLI::App& command, PdfOptions& options);
 
-/// Writes a report of the run, comparison, sweep or study in \p folder. Returns the exit code.
+/// Writes a report of the run, comparison or study in \p folder. Returns the exit code.
 /// \param language  "ja" or "en". If empty, the system language is used.
 int exportPdf(const std::string& folder, const std::string& file, const std::string& language,
               const PdfOptions& options);

@@ -112,16 +112,6 @@ std::string titleText(const Scenario& scenario)
            (isSyntheticData ? " (synthetic data)" : "");
 }
 
-std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter)
-{
-    return stats ? formatSeedStats(*stats, formatter) : "-";
-}
-
-MetricFormatter bytesFormatter(const std::optional<SeedStats>& stats)
-{
-    return [unit = byteUnit(stats ? stats->mean : 0.0)](double bytes) { return formatBytesIn(bytes, unit); };
-}
-
 std::string paragraphText(const std::string& sentence)
 {
     return wrapWithPrefix("", sentence, outputWidth());

@@ -2,12 +2,10 @@
 #pragma once
 
 #include <gossip/data/dataset.h>
-#include <gossip/experiment/race_result.h>
 #include <gossip/metrics/records.h>
 #include <gossip/run/failure.h>
 #include <gossip/spec/scenario.h>
 
-#include <functional>
 #include <optional>
 #include <string>
 
@@ -15,14 +13,6 @@ namespace gossip::cli {
 
 /// Returns the heading for results: the scenario's title or name, with a remark if its data are synthetic.
 std::string titleText(const Scenario& scenario);
-
-using MetricFormatter = std::function<std::string(double)>;  ///< Formats one metric value.
-
-/// Formats a table cell with formatSeedStats(), or a dash for nullopt.
-std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter);
-
-/// Returns a formatter that gives an amount of data and its confidence interval the same unit.
-MetricFormatter bytesFormatter(const std::optional<SeedStats>& stats);
 
 /// Formats a sentence as a paragraph that is as wide as the tables.
 std::string paragraphText(const std::string& sentence);

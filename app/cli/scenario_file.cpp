@@ -28,7 +28,7 @@ namespace {
 // Paths stay in the system's native encoding (bytes on Linux) from the command line to the run folder.
 namespace fs = std::filesystem;
 
-constexpr std::size_t kMaxTextFileBytes = 1 << 20;  // The limit of parseScenario() and readSweep().
+constexpr std::size_t kMaxTextFileBytes = 1 << 20;  // The limit of parseScenario() and readComparison().
 constexpr const char* kUnreadableScenarioText = "Cannot read the scenario %1: %2";
 constexpr const char* kStandardInput = "-";
 
@@ -62,6 +62,18 @@ Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProg
     return loaded->data;
 }
 
+std::map<std::string, std::string> jsonFilesByName(const fs::path& folder)
+{
+    std::map<std::string, std::string> files;
+    std::error_code missing;
+    for (const fs::directory_entry& entry : fs::directory_iterator(folder, missing)) {
+        if (entry.path().extension() == ".json") {
+            files[entry.path().stem().string()] = entry.path().string();
+        }
+    }
+    return files;
+}
+
 }  // namespace
 
 Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat)
@@ -88,14 +100,12 @@ Result<std::string> readTextFile(const std::string& path, const std::string& err
 
 std::map<std::string, std::string> builtInScenarioFiles()
 {
-    std::map<std::string, std::string> files;
-    std::error_code missing;
-    for (const fs::directory_entry& entry : fs::directory_iterator(builtInScenarioFolder(), missing)) {
-        if (entry.path().extension() == ".json") {
-            files[entry.path().stem().string()] = entry.path().string();
-        }
-    }
-    return files;
+    return jsonFilesByName(builtInScenarioFolder());
+}
+
+std::map<std::string, std::string> readyComparisonFiles()
+{
+    return jsonFilesByName(fs::path(resourceFolder()) / "comparisons");
 }
 
 Result<std::string> readScenarioText(const std::string& nameOrPath)

@@ -12,7 +12,7 @@
 namespace gossip::cli {
 
 /// Reads a text file, or standard input for "-".
-/// Of a file that exceeds the size limit of parseScenario() and readSweep(), only one byte more than
+/// Of a file that exceeds the size limit of parseScenario() and readComparison(), only one byte more than
 /// the limit is read, so that they detect it.
 /// \param errorFormat  Error text with placeholders for the path and the cause, such as "Cannot read the scenario %1:
 /// %2".
@@ -38,5 +38,7 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
 
 /// Returns the files of the built-in scenarios by name, or nothing if their folder was not found.
 std::map<std::string, std::string> builtInScenarioFiles();
+/// Likewise for the ready comparisons.
+std::map<std::string, std::string> readyComparisonFiles();
 
 }  // namespace gossip::cli

@@ -32,7 +32,7 @@ std::string formatSignificant(double value, int digits)
 
 std::string formatShortest(double value)
 {
-    // fmt switches to an exponent at other magnitudes, which would change the sentences in race.json.
+    // fmt switches to an exponent at other magnitudes, which would change the sentences in summary.json.
     std::array<char, 32> text{};
     return {text.data(), std::to_chars(text.data(), text.data() + text.size(), value).ptr};
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Adds a protocol and races it against GoSGD at equal traffic, on non-IID data: each worker sees only a few digits.
+// Adds a protocol and compares it with GoSGD at equal traffic, on non-IID data: each worker sees only a few digits.
 #include <datasets/catalog/catalog.h>
 #include <gossip/core/process.h>
+#include <gossip/experiment/comparison_result.h>
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/race_result.h>
 #include <gossip/protocols/registration.h>
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/parser.h>
@@ -54,7 +54,7 @@ constexpr const char* kScenario = R"({
     "protocol": {"id": "gosgd", "probability": 0.1}, "stop": {"seconds": 3},
     "evaluation": {"every_s": 0.1, "goal": 0.8}})";
 
-Result<void> raceAgainstGoSgd()
+Result<void> compareWithGoSgd()
 {
     ProtocolEntry entry;
     entry.info.id = "exponential-push";
@@ -72,25 +72,24 @@ Result<void> raceAgainstGoSgd()
     GOSSIP_TRY(plan);
     const auto load = [](const Scenario& run) { return datasets::loadForTraining(run); };
     FolderReservation reservation;
-    const Result<std::unique_ptr<Experiment>> race =
-        Experiment::start(*plan, load, {.folder = reservation.reserve(defaultRunFolder(*scenario))});
-    GOSSIP_TRY(race);
+    const std::string folder = reservation.reserve(defaultRunFolder(*scenario));
+    const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(*plan, load, {.folder = folder});
+    GOSSIP_TRY(experiment);
 
-    const ExperimentOutcome& outcome = (*race)->wait();
-    const RaceResult result = raceResult(outcome.plan, outcome.rows);
-    std::printf("mean of 3 seeds      final score  local models  consensus distance\n");
-    for (const ArmResult& each : result.standings) {
-        std::printf("%-16s  %14.3f  %12.3f  %18.3f\n", each.protocol.c_str(), each.accuracy.value().mean,
-                    each.workerAccuracyMean.value().mean, each.consensusDistance.value().mean);
+    const ComparisonResult result = comparisonResult((*experiment)->wait(), folder);
+    std::printf("mean of 5 seeds      final score  lowest worker  consensus distance\n");
+    for (const ArmResult& each : result.arms) {
+        std::printf("%-16s  %14.3f  %13.3f  %18.3f\n", each.arm.protocol.c_str(), each.score.value().mean,
+                    each.lowestScore.value().mean, each.consensusDistance.value().mean);
     }
-    std::printf("%s\n", result.verdict.headline.str().c_str());
+    std::printf("%s\n", result.verdict.str().c_str());
     return {};
 }
 
 int main()
 {
     prepareProcess();
-    const Result<void> done = raceAgainstGoSgd();
+    const Result<void> done = compareWithGoSgd();
     if (!done) {
         std::fprintf(stderr, "%s\n", done.error().str().c_str());
     }

@@ -14,7 +14,7 @@
 #include <cmath>
 #include <set>
 
-namespace gossip::sweep {
+namespace gossip::experiment {
 
 namespace {
 
@@ -158,7 +158,7 @@ std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t c
         return gridSettings(axes);
     }
     constexpr std::size_t kTries = 20;  // Attempts per setting; narrow integer ranges yield duplicates.
-    // The seed is fixed, because the plan is made again whenever the sweep is resumed or read.
+    // The seed is fixed, so that a file always gives the same arms.
     RandomStream random(0, RandomPurpose::search, 0);
     std::set<Setting> seen;
     std::vector<Setting> settings;
@@ -174,4 +174,4 @@ std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t c
     return settings;
 }
 
-}  // namespace gossip::sweep
+}  // namespace gossip::experiment

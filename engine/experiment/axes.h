@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-/// The values that each swept key takes, and the settings formed by combining several keys.
-namespace gossip::sweep {
+/// The values that each varied key takes, and the settings formed by combining several keys.
+namespace gossip::experiment {
 
 using scenario::Json;
 
@@ -25,7 +25,7 @@ struct ValueRange {
     [[nodiscard]] double at(double fraction) const;
 };
 
-/// One swept scenario key with its list of values or its range.
+/// One varied scenario key with its list of values or its range.
 struct Axis {
     std::string key;
     std::vector<std::string> values;  ///< JSON texts. If empty, values are drawn from `range`.
@@ -37,10 +37,10 @@ struct Axis {
 /// One point of the search space: the value of each axis as JSON text.
 using Setting = std::vector<std::string>;
 
-/// Formats a value as it appears in a Setting and in sweep.csv: JSON, with integers written without ".0".
+/// Formats a value as it appears in a Setting and in the tables: JSON, with integers written without ".0".
 std::string canonicalJson(const Json& value);
 
-/// Reads the `keys` object of a specification. Each key has a list of values or {"from", "to", "count", "scale"}. A
+/// Reads the `vary` object of a comparison file. Each key has a list of values or {"from", "to", "count", "scale"}. A
 /// range without `count` is continuous.
 Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path);
 
@@ -51,4 +51,4 @@ std::vector<Setting> gridSettings(const std::vector<Axis>& axes);
 /// Returns up to \p count distinct random settings, or the whole grid if it has no more than that.
 std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count);
 
-}  // namespace gossip::sweep
+}  // namespace gossip::experiment

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-namespace gossip::sweep {
+namespace gossip::experiment {
 
 /// Caches the most recently loaded dataset, so that consecutive runs on the same data load it only once.
 /// Threading: thread-safe; callers block while a dataset is loading.
@@ -49,4 +49,4 @@ private:
     DatasetPtr m_data GOSSIP_GUARDED_BY(m_mutex);
 };
 
-}  // namespace gossip::sweep
+}  // namespace gossip::experiment

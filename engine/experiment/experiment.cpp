@@ -2,7 +2,6 @@
 #include <gossip/experiment/experiment.h>
 
 #include "experiment/experiment_impl.h"
-#include "experiment/sweep_runs.h"
 #include "scenario/json_document.h"
 
 #include <gossip/core/process.h>
@@ -16,7 +15,7 @@ namespace {
 
 constexpr int kMaxParallelRuns = 256;
 
-Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptions& options)
+Result<void> checkExperimentOptions(const ExperimentPlan& plan, const ExperimentOptions& options)
 {
     const auto check = [](const char* name, int value, int least, int most) -> Result<void> {
         return value >= least && value <= most ? Result<void>() : scenario::outOfRange(name, value, least, most);
@@ -27,8 +26,10 @@ Result<void> checkSweepOptions(const ExperimentPlan& plan, const ExperimentOptio
         return error(GOSSIP_TEXT("workers: parallel runs on the live clock would distort each other's timing; run one "
                                  "at a time, or set clock to simulated"));
     }
-    // Each computer would measure other values.
-    return options.shards > 1 ? sweep::requireNoMeasuredSettings(plan.firstScenario) : Result<void>();
+    if (options.shards > 1 && plan.firstScenario.workers.measureStep) {
+        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" would differ from shard to shard; give a number"));
+    }
+    return {};
 }
 
 }  // namespace
@@ -39,7 +40,7 @@ Experiment::~Experiment() = default;
 Result<std::unique_ptr<Experiment>> Experiment::start(ExperimentPlan plan, DataLoader load,
                                                       const ExperimentOptions& options)
 try {
-    GOSSIP_TRY(checkSweepOptions(plan, options));
+    GOSSIP_TRY(checkExperimentOptions(plan, options));
     // Later rounds are derived from the rows again.
     std::erase_if(plan.runs, [](const Trial& run) { return run.round > 0; });
     auto impl = std::make_unique<Impl>(std::move(plan), std::move(load), options);
@@ -51,16 +52,6 @@ try {
         return threadLimitError();
     }
     throw;
-}
-
-void Experiment::pause()
-{
-    m_impl->setPaused(true);
-}
-
-void Experiment::resume()
-{
-    m_impl->setPaused(false);
 }
 
 void Experiment::requestStop()

@@ -6,7 +6,7 @@
 #include <string>
 
 /// The files of an experiment's folder, apart from its runs.
-namespace gossip::sweep {
+namespace gossip::experiment {
 
 /// Reads the plan in an experiment's folder, with the runs of its first round.
 Result<ExperimentPlan> readPlan(const std::string& folder);
@@ -15,4 +15,8 @@ Result<void> writePlan(const ExperimentPlan& plan, const std::string& folder);
 /// Rewrites the files that are derived from the runs.
 Result<void> writeResultFiles(const ExperimentOutcome& outcome, const std::string& folder);
 
-}  // namespace gossip::sweep
+/// Writes comparison.csv if the experiment is a comparison. It reads all predictions, which is too slow to repeat after
+/// every run.
+Result<void> writeComparisonFile(const ExperimentOutcome& outcome, const std::string& folder);
+
+}  // namespace gossip::experiment

@@ -2,8 +2,8 @@
 #include "experiment/experiment_impl.h"
 
 #include "data/fingerprint.h"
-#include "experiment/comparison.h"
 #include "experiment/experiment_folder.h"
+#include "experiment/planning.h"
 #include "experiment/trial_directory.h"
 #include "experiment/trial_metrics.h"
 #include "run/run_setup.h"
@@ -49,8 +49,9 @@ Result<void> Experiment::Impl::lockExistingFolder()
     if (!experimentKindOf(m_options.folder)) {
         return {};
     }
-    Result<ExperimentPlan> there = sweep::readPlan(m_options.folder);
-    const Result<ExperimentPlan> wanted = there ? sweep::withMeasuredSettings(*plan(), there->firstScenario) : there;
+    Result<ExperimentPlan> there = experiment::readPlan(m_options.folder);
+    const Result<ExperimentPlan> wanted =
+        there ? experiment::withMeasuredSettings(*plan(), there->firstScenario) : there;
     if (!wanted || wanted->specification != there->specification) {
         return error(GOSSIP_TEXT("%1 holds an experiment with other settings; choose another folder"),
                      {m_options.folder});
@@ -65,12 +66,12 @@ Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
 {
     const std::shared_ptr<const ExperimentPlan> all = plan();
     Result<std::vector<TrialResult>> found =
-        m_options.resume ? sweep::readFinishedRows(*all, first, m_options.folder) : std::vector<TrialResult>();
+        m_options.resume ? experiment::readFinishedRows(*all, first, m_options.folder) : std::vector<TrialResult>();
     GOSSIP_TRY(found);
     const Lock lock(m_mutex);
     for (const TrialResult& row : *found) {
         // The process may have been killed before it cleaned up.
-        sweep::TrialDirectory(m_options.folder, *all, row.run).cleanUp();
+        experiment::TrialDirectory(m_options.folder, *all, row.run).cleanUp();
         m_rows[row.run] = row;
     }
     for (const std::size_t run : runsOfShard(*all, m_options.shard, m_options.shards)) {
@@ -129,13 +130,11 @@ Result<void> Experiment::Impl::checkFirstRun()
     const int threads = m_options.threads > 0 ? m_options.threads : platform::coreCount();
     const Result<RunSetup> setup = prepareRun(*scenario, *data, std::max(1, threads / std::max(1, m_options.workers)));
     GOSSIP_TRY(setup);
-    Result<ExperimentPlan> measured = sweep::withMeasuredSettings(*plan(), setup->scenario);
+    Result<ExperimentPlan> measured = experiment::withMeasuredSettings(*plan(), setup->scenario);
     GOSSIP_TRY(measured);
     const Lock lock(m_mutex);
     m_plan = std::make_shared<const ExperimentPlan>(std::move(*measured));
-    m_workers = m_options.workers > 0  ? m_options.workers
-                : m_options.sideBySide ? 1
-                                       : automaticWorkers(*setup, m_shardRunCount - m_ended);
+    m_workers = m_options.workers > 0 ? m_options.workers : automaticWorkers(*setup, m_shardRunCount - m_ended);
     m_threads = std::max(1, threads / m_workers);
     return checkThreadsAvailable(m_workers * (m_threads + kAuxiliaryThreadsPerRun));
 }
@@ -168,26 +167,12 @@ Result<void> Experiment::Impl::prepare()
         const Lock lock(m_mutex);
         m_began = Steady::now();  // Loading the data says nothing about the time left.
     }
-    return hasPlan ? Result<void>() : sweep::writePlan(*plan(), m_options.folder);
+    return hasPlan ? Result<void>() : experiment::writePlan(*plan(), m_options.folder);
 }
 
 void Experiment::Impl::requestStop()
 {
     m_isStopRequested = true;
-    const Lock lock(m_mutex);
-    m_changed.notifyAll();
-}
-
-void Experiment::Impl::setPaused(bool paused)
-{
-    const Lock lock(m_mutex);
-    if (paused && !m_isPaused) {
-        m_pausedAt = Steady::now();
-    } else if (!paused && m_isPaused) {
-        m_began += Steady::now() - m_pausedAt;
-    }
-    m_isPaused = paused;
-    m_changed.notifyAll();
 }
 
 void Experiment::Impl::controlLoop()
@@ -205,6 +190,9 @@ void Experiment::Impl::controlLoop()
     if (!hasMore) {
         fail(hasMore.error());
     }
+    if (const Result<void> written = experiment::writeComparisonFile(outcome(), m_options.folder); !written) {
+        fail(written.error());
+    }
     m_outcome = outcome();
     m_lock.reset();
     const Lock lock(m_mutex);
@@ -217,7 +205,7 @@ Result<bool> Experiment::Impl::addRound()
 {
     ExperimentOutcome now = outcome();
     const std::size_t first = now.plan.runs.size();
-    if (m_isStopRequested || now.failure || now.rows.size() < first || !sweep::addTunedRound(now.plan, now.rows)) {
+    if (m_isStopRequested || now.failure || now.rows.size() < first || !experiment::addTunedRound(now.plan, now.rows)) {
         return false;
     }
     {
@@ -233,32 +221,20 @@ Result<bool> Experiment::Impl::addRound()
 
 void Experiment::Impl::workerLoop()
 {
-    for (std::vector<std::size_t> runs = takeNextRuns(); !runs.empty(); runs = takeNextRuns()) {
-        executeRuns(runs);
+    while (const std::optional<std::size_t> run = takeNextRun()) {
+        executeRun(*run);
     }
 }
 
-/// Returns the next run or, side by side, the next run of each protocol with the same seed. Blocks while paused.
-std::vector<std::size_t> Experiment::Impl::takeNextRuns()
+std::optional<std::size_t> Experiment::Impl::takeNextRun()
 {
     const Lock lock(m_mutex);
-    while (m_isPaused && !m_isStopRequested) {
-        m_changed.wait(m_mutex);
+    if (m_isStopRequested || m_failure || m_waiting.empty()) {
+        return std::nullopt;
     }
-    const bool interleaves = m_options.sideBySide && m_plan->firstScenario.clock == Clock::simulated;
-    std::vector<std::size_t> runs;
-    while (!m_isStopRequested && !m_failure && !m_waiting.empty()) {
-        const Trial& next = m_plan->runs[m_waiting.front()];
-        for (const std::size_t taken : runs) {
-            const Trial& other = m_plan->runs[taken];
-            if (!interleaves || other.seed != next.seed || other.protocol == next.protocol) {
-                return runs;
-            }
-        }
-        runs.push_back(m_waiting.front());
-        m_waiting.pop_front();
-    }
-    return runs;
+    const std::size_t run = m_waiting.front();
+    m_waiting.pop_front();
+    return run;
 }
 
 /// Returns null after recording the problem if the run cannot start.
@@ -268,66 +244,49 @@ std::unique_ptr<Run> Experiment::Impl::startRun(std::size_t run)
     const Result<Scenario> scenario = trialScenario(*all, all->runs[run]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     Result<std::unique_ptr<Run>> running =
-        data ? sweep::TrialDirectory(m_options.folder, *all, run).start(*scenario, *data, m_threads) : data.error();
+        data ? experiment::TrialDirectory(m_options.folder, *all, run).start(*scenario, *data, m_threads)
+             : data.error();
     if (!running) {
         recordProblem(run, running.error());
         return nullptr;
     }
     const Lock lock(m_mutex);
-    m_active[run] = sweep::emptyRow(*all, run, TrialResult::State::running);
+    m_active[run] = experiment::emptyRow(*all, run, TrialResult::State::running);
     return std::move(*running);
 }
 
-void Experiment::Impl::executeRuns(const std::vector<std::size_t>& runs)
+void Experiment::Impl::executeRun(std::size_t run)
 {
-    std::vector<std::unique_ptr<Run>> started;
-    std::vector<TargetAccuracyMonitor> targets;
-    for (const std::size_t run : runs) {
-        started.push_back(startRun(run));
-        targets.push_back(started.back() ? TargetAccuracyMonitor(started.back()->scenario()) : TargetAccuracyMonitor());
+    std::unique_ptr<Run> started = startRun(run);
+    if (!started) {
+        return;
     }
-    const auto onProgress = [&](std::size_t i, Run& running, const RunUpdate& update) {
+    TargetAccuracyMonitor target(started->scenario());
+    const auto onProgress = [&](Run& running, const RunUpdate& update) {
+        bool mustStop = m_isStopRequested;
         {
             const Lock lock(m_mutex);
-            TrialResult& row = m_active[runs[i]];
-            sweep::addRecords(row, update.delta.records, running.scenario().evaluation.metric, targets[i]);
+            TrialResult& row = m_active[run];
+            experiment::addRecords(row, update.delta.records, running.scenario().evaluation.metric, target);
             row.timeS = update.status.timeS;
             row.steps = update.status.steps;
             row.messages = update.status.messagesSent;
             row.bytesSent = double(update.status.bytesSent);
             row.progress = shareDone(running.scenario().stop, update.status);
+            mustStop = mustStop || m_failure.has_value();
         }
-        followControls(running);
+        if (mustStop) {
+            running.requestStop();
+        }
     };
-    sweep::runToEnd(std::move(started), onProgress,
-                    [&](std::size_t i, const Summary& summary) { recordResult(runs[i], summary); });
-}
-
-/// Blocks while the experiment is paused, and passes a stop request on to the run.
-void Experiment::Impl::followControls(Run& running)
-{
-    const Lock lock(m_mutex);
-    // The simulated clock stands still by itself.
-    const bool mustPause = m_isPaused && !m_isStopRequested && running.scenario().clock == Clock::live;
-    if (mustPause) {
-        running.pause();
-    }
-    while (m_isPaused && !m_isStopRequested) {
-        m_changed.wait(m_mutex);
-    }
-    if (mustPause) {
-        running.resume();
-    }
-    if (m_isStopRequested || m_failure) {
-        running.requestStop();
-    }
+    recordResult(run, experiment::runToEnd(std::move(started), onProgress));
 }
 
 /// Reads the row from the run's folder, exactly as a resumed experiment would.
 void Experiment::Impl::recordResult(std::size_t run, const Summary& summary)
 {
     const std::shared_ptr<const ExperimentPlan> all = plan();
-    const sweep::TrialDirectory place(m_options.folder, *all, run);
+    const experiment::TrialDirectory place(m_options.folder, *all, run);
     const Result<Scenario> scenario =
         summary.stoppedBy == "error" ? Error{summary.reason} : trialScenario(*all, all->runs[run]);
     const Result<std::optional<TrialResult>> row = scenario ? place.readRow(*scenario) : scenario.error();
@@ -362,7 +321,6 @@ void Experiment::Impl::fail(const Error& reason)
 {
     const Lock lock(m_mutex);
     m_failure = m_failure ? m_failure : reason;
-    m_changed.notifyAll();
 }
 
 ExperimentOutcome Experiment::Impl::outcome() const
@@ -380,7 +338,7 @@ ExperimentOutcome Experiment::Impl::outcome() const
 void Experiment::Impl::writeResults()
 {
     const Lock lock(m_tableMutex);
-    if (Result<void> written = sweep::writeResultFiles(outcome(), m_options.folder); !written) {
+    if (Result<void> written = experiment::writeResultFiles(outcome(), m_options.folder); !written) {
         fail(written.error());
     }
 }
@@ -399,7 +357,7 @@ ExperimentProgress Experiment::Impl::progress() const
     const auto total = double(m_shardRunCount);
     now.fraction = total > 0.0 ? std::min(1.0, done / total) : 1.0;
     const double doneSinceStart = done - double(m_endedBeforeResume);
-    const std::chrono::duration<double> passed = (m_isPaused ? m_pausedAt : Steady::now()) - m_began;
+    const std::chrono::duration<double> passed = Steady::now() - m_began;
     if (passed.count() > kMinEstimateDelayS && doneSinceStart > 0.0) {
         now.secondsLeft = passed.count() * std::max(0.0, total - done) / doneSinceStart;
     }

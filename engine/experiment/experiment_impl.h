@@ -39,15 +39,13 @@ struct Experiment::Impl {
         m_controlThread = std::jthread([this] { controlLoop(); });
     }
     void requestStop();
-    void setPaused(bool paused);
 
     void controlLoop();
     Result<bool> addRound();
     void workerLoop();
-    std::vector<std::size_t> takeNextRuns();
+    std::optional<std::size_t> takeNextRun();
     std::unique_ptr<Run> startRun(std::size_t run);
-    void executeRuns(const std::vector<std::size_t>& runs);
-    void followControls(Run& running);
+    void executeRun(std::size_t run);
     void recordResult(std::size_t run, const Summary& summary);
     void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
@@ -72,7 +70,7 @@ struct Experiment::Impl {
     const ExperimentOptions m_options;
     int m_workers = 1;  // Runs in parallel. This and m_threads are set before the control thread starts.
     int m_threads = 1;  // Training threads per run.
-    sweep::DatasetCache m_datasetCache;
+    experiment::DatasetCache m_datasetCache;
     std::optional<platform::FolderLock> m_lock;  // Locks the experiment's folder; each run locks its own folder.
     std::atomic<bool> m_isStopRequested{false};
 
@@ -88,10 +86,7 @@ struct Experiment::Impl {
     std::size_t m_shardRunCount GOSSIP_GUARDED_BY(m_mutex) = 0;
     std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of this shard's runs that have ended.
     std::size_t m_endedBeforeResume GOSSIP_GUARDED_BY(m_mutex) = 0;
-    bool m_isPaused GOSSIP_GUARDED_BY(m_mutex) = false;
-    std::chrono::steady_clock::time_point m_pausedAt GOSSIP_GUARDED_BY(m_mutex);
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
-    // Shifted forward by the duration of each pause.
     std::chrono::steady_clock::time_point m_began GOSSIP_GUARDED_BY(m_mutex);
     ExperimentOutcome m_outcome;   // Written by the control thread before it sets m_hasEnded.
     std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.

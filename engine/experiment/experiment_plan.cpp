@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/experiment_plan.h>
 
-#include "experiment/comparison.h"
-#include "experiment/specification.h"
-#include "experiment/specification_paths.h"
-#include "experiment/sweep_names.h"
-#include "experiment/sweep_runs.h"
+#include "experiment/axes.h"
+#include "experiment/planning.h"
 #include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
 
@@ -15,65 +12,33 @@
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
-#include <numeric>
-#include <set>
+#include <tuple>
+#include <utility>
 
 namespace gossip {
 
 namespace {
 
 using scenario::Json;
-using sweep::Setting;
-using sweep::Specification;
-
-constexpr std::string_view kOverridesPath = "protocol_overrides.";
-
-std::string lastKeyComponent(const std::string& key)
-{
-    return key.substr(key.rfind('.') + 1);
-}
-
-bool hasParameter(const std::string& protocol, const std::string& name)
-{
-    const ProtocolInfo* info = findProtocol(protocol);
-    return info != nullptr && std::any_of(info->parameters.begin(), info->parameters.end(),
-                                          [&](const ParameterInfo& each) { return each.key == name; });
-}
-
-/// Returns true if \p key is a parameter that \p protocol lacks but another protocol of the sweep has.
-bool belongsToOtherProtocol(const ExperimentPlan& plan, const std::string& key, const std::string& protocol)
-{
-    return key.starts_with("protocol.") && !hasParameter(protocol, lastKeyComponent(key)) &&
-           std::any_of(plan.protocols.begin(), plan.protocols.end(),
-                       [&](const std::string& other) { return hasParameter(other, lastKeyComponent(key)); });
-}
 
 /// Returns the position at which a key is applied. Ids come first, because other keys depend on them. Per-protocol
 /// overrides come last, because they take precedence over keys for all protocols.
 int keyPriority(const std::string& key)
 {
-    return key.ends_with(".id") ? 0 : key.starts_with(kOverridesPath) ? 2 : 1;
+    return key.ends_with(".id") ? 0 : key.starts_with("protocol_overrides.") ? 2 : 1;
 }
 
-std::vector<std::size_t> keyApplicationOrder(const std::vector<std::string>& keys)
+/// Changes the protocol of a scenario document. Parameters that both protocols have keep their values.
+Result<void> switchProtocol(Json& document, const Json& id)
 {
-    std::vector<std::size_t> order(keys.size());
-    std::iota(order.begin(), order.end(), std::size_t(0));
-    std::stable_sort(order.begin(), order.end(),
-                     [&](std::size_t a, std::size_t b) { return keyPriority(keys[a]) < keyPriority(keys[b]); });
-    return order;
-}
-
-Result<void> applySweptKeys(Json& document, const ExperimentPlan& plan, const Trial& run)
-{
-    for (const std::size_t i : keyApplicationOrder(plan.keys)) {
-        const std::string& key = plan.keys[i];
-        const Json* protocol = scenario::findValue(document, "protocol.id");
-        const std::string id = protocol != nullptr && protocol->is_string() ? protocol->get<std::string>() : "";
-        if (run.values[i].empty() || belongsToOtherProtocol(plan, key, id)) {
-            continue;
-        }
-        GOSSIP_TRY(scenario::overrideValue(document, key, Json::parse(run.values[i])));
+    if (!id.is_string() || findProtocol(id.get<std::string>()) == nullptr) {
+        return scenario::overrideValue(document, "protocol.id", id);  // Reading the document explains the mistake.
+    }
+    Result<Scenario> base = scenario::readDocument(document);
+    GOSSIP_TRY(base);
+    if (base->protocol.id != id.get<std::string>()) {
+        base->protocolOverrides.clear();  // They are applied after the arm's values, which may remove some.
+        document["protocol"] = scenario::documentOf(scenario::withProtocol(*base, id.get<std::string>()))["protocol"];
     }
     return {};
 }
@@ -88,253 +53,141 @@ std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
     return (scenario.stop.steps + multiple - 1) / multiple;
 }
 
-std::vector<Setting> allSettings(const Specification& read, std::size_t protocolCount)
+void addTrial(ExperimentPlan& plan, std::size_t arm, std::uint64_t seed, std::optional<double> rate, int round)
 {
-    const std::size_t seeds = read.seeds.size();
-    const auto budget = std::size_t(read.budgetRuns);
-    switch (read.kind) {
-    case SweepKind::list:
-        return read.listed;
-    case SweepKind::random:
-        return sweep::sampleSettings(read.axes, budget / (protocolCount * seeds));
-    default:
-        return sweep::gridSettings(read.axes);
+    const std::string& protocol = plan.arms[arm].protocol;
+    std::string name = protocol + "-" + std::to_string(seed) + (rate ? "-lr" + experiment::canonicalJson(*rate) : "");
+    if (plan.arms.size() > plan.protocols.size()) {
+        const std::string number = std::to_string(arm + 1);
+        name = std::string(std::to_string(plan.arms.size()).size() - number.size(), '0') + number + "-" + name;
     }
-}
-
-Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
-{
-    const double settings = read.kind == SweepKind::list   ? double(read.listed.size())
-                            : read.kind == SweepKind::grid ? sweep::gridSize(read.axes).value_or(0.0)
-                                                           : 0.0;
-    const double runs = settings * double(protocolCount * read.seeds.size());
-    if (runs > double(kMaxSweepRuns)) {
-        return error(GOSSIP_TEXT("This would take %1 runs, but the limit is %2"),
-                     {scenario::formatForError(runs), std::to_string(kMaxSweepRuns)});
-    }
-    return {};
-}
-
-/// Adds the runs to the plan, leaving their names empty.
-void addRuns(ExperimentPlan& plan, const std::vector<Setting>& settings)
-{
-    const std::vector<std::string> own{""};
-    for (const std::string& protocol : plan.protocols.empty() ? own : plan.protocols) {
-        for (const Setting& setting : settings) {
-            for (const std::uint64_t seed : plan.seeds) {
-                plan.runs.push_back({"", protocol, seed, setting});
-            }
-        }
-    }
-}
-
-/// Gives a scenario that trains a validation set, because the best setting must not be chosen on the test set.
-Result<void> addValidationSet(Specification& read)
-{
-    constexpr const char* kShareKey = "dataset.split.validation_share";
-    const Json* workload = scenario::findValue(read.scenario, "workload");
-    const Json* share = scenario::findValue(read.scenario, kShareKey);
-    if ((workload == nullptr || *workload == "training") && (share == nullptr || *share == 0)) {
-        GOSSIP_TRY(scenario::overrideValue(read.scenario, kShareKey, sweep::kDefaultValidationShare));
-        read.resolved["scenario"] = read.scenario;
-        scenario::normalizeWholeNumbers(read.resolved);
-    }
-    return {};
-}
-
-/// Rejects two scenario documents whose results would be measured differently, and so could not be ranked.
-Result<void> requireSameYardstick(const Json& first, const Json& other)
-{
-    for (const char* key :
-         {"evaluation.goal", "stop.target_accuracy", "evaluation.metric", "dataset.split", "dataset.test_limit"}) {
-        const Json* a = scenario::findValue(first, key);
-        const Json* b = scenario::findValue(other, key);
-        if (a != b && (a == nullptr || b == nullptr || *a != *b)) {
-            return error(
-                GOSSIP_TEXT(
-                    "%1 decides how results are measured, so it must be the same for all runs; set it in the scenario"),
-                {key});
-        }
-    }
-    return {};
-}
-
-/// Validates every setting with its first seed, fills in each run's protocol and counts duplicate runs.
-Result<void> checkRuns(ExperimentPlan& plan)
-{
-    std::set<std::size_t> seen;  // Hashes of whole scenarios.
-    std::string protocol;
-    Json first;
-    for (Trial& run : plan.runs) {
-        if (run.seed != plan.seeds.front()) {
-            run.protocol = protocol;  // Same setting as the previous run.
-            continue;
-        }
-        Result<Scenario> scenario = trialScenario(plan, run);
-        Result<void> checked = scenario ? sweep::requireNoMeasuredSettings(*scenario) : scenario.error();
-        if (!checked) {
-            const std::string setting = sweepSettingText(plan, run);
-            return setting.empty() ? checked.error()
-                                   : error(GOSSIP_TEXT("With %1: %2"), {setting, checked.error().message});
-        }
-        run.protocol = protocol = scenario->protocol.id;
-        const Json document = scenario::documentOf(*scenario);
-        if (first.is_null()) {
-            first = document;
-        }
-        GOSSIP_TRY(requireSameYardstick(first, document));
-        if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {
-            plan.duplicateRuns += plan.seeds.size();
-        }
-        if (&run == &plan.runs.front()) {
-            plan.firstScenario = std::move(*scenario);
-        }
-    }
-    return {};
+    plan.runs.push_back({std::move(name), protocol, seed, arm, rate, round});
 }
 
 }  // namespace
 
-Result<ExperimentPlan> sweep::planSweep(Specification read)
+Result<Scenario> experiment::armScenario(Json document, const Json& settings)
 {
-    GOSSIP_TRY(addValidationSet(read));
-    const std::size_t protocolCount = std::max<std::size_t>(1, read.protocols.size());
-    GOSSIP_TRY(checkRunCount(read, protocolCount));
-    ExperimentPlan plan;
-    plan.kind = read.kind;
-    plan.scenario = read.scenario.dump();
-    plan.protocols = read.protocols;
-    plan.seeds = read.seeds;
-    plan.keys = read.listedKeys;
-    plan.goal = read.goal;
-    plan.keepsFolders = read.keepsFolders;
-    plan.specification = read.resolved.dump();
-    if (plan.specification.size() > scenario::kMaxDocumentBytes) {  // The size includes the embedded scenario.
-        return error(GOSSIP_TEXT("The scenario is too large: it has %1 bytes and the limit is %2"),
-                     {std::to_string(plan.specification.size()), std::to_string(scenario::kMaxDocumentBytes)});
+    for (const int priority : {0, 1, 2}) {
+        for (const auto& [key, value] : settings.items()) {
+            if (keyPriority(key) == priority) {
+                GOSSIP_TRY(key == "protocol.id" ? switchProtocol(document, value)
+                                                : scenario::overrideValue(document, key, value));
+            }
+        }
     }
-    for (const sweep::Axis& axis : read.axes) {
-        plan.keys.push_back(axis.key);
-    }
-    addRuns(plan, allSettings(read, protocolCount));
-    if (plan.runs.empty()) {
-        return error(GOSSIP_TEXT("budget_runs: %1 is too small for this many protocols and seeds"),
-                     {std::to_string(read.budgetRuns)});
-    }
-    GOSSIP_TRY(checkRuns(plan));
-    // Without a target, only the accuracy can be ranked.
-    if (plan.firstScenario.effectiveTargetAccuracy() <= 0.0) {
-        plan.goal.best = SweepMeasure::accuracy;
-        Json resolved = read.resolved;
-        resolved["goal"]["best"] = nameOf(plan.goal.best);
-        plan.specification = resolved.dump();
-    }
-    plan.totalRuns = plan.runs.size();
-    for (std::size_t i = 0; i < plan.runs.size(); ++i) {
-        plan.runs[i].name = sweep::runName(i, plan.totalRuns, plan.runs[i]);
-    }
-    return plan;
-}
-
-Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
-{
-    const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
-    GOSSIP_TRY(read);
-    return sweep::planSweep(*read);
-}
-
-std::string experimentJson(const ExperimentPlan& plan, const std::string& folder)
-{
-    const Json document = sweep::withPortablePaths(Json::parse(plan.specification), folder);
-    const std::string text = document.dump(2) + "\n";
-    // Very long lists fit only without indentation.
-    return text.size() <= scenario::kMaxDocumentBytes ? text : document.dump();
-}
-
-Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
-{
-    Json document = Json::parse(plan.scenario);
-    // A sweep may vary parameters that only the run's protocol has, so it switches the protocol first.
-    const bool isSweep = plan.experiment == ExperimentKind::sweep;
-    if (isSweep && !run.protocol.empty()) {
-        GOSSIP_TRY(scenario::overrideValue(document, "protocol.id", run.protocol));
-    }
-    GOSSIP_TRY(applySweptKeys(document, plan, run));
     const Result<Scenario> read = scenario::readDocument(document);
     GOSSIP_TRY(read);
-    const std::string& protocol = isSweep ? read->protocol.id : run.protocol;
-    Scenario own = scenario::withProtocol(*read, protocol);
-    own.seed = run.seed;
-    Result<Scenario> checked = checkScenario(own);
+    Result<Scenario> checked = checkScenario(scenario::withProtocol(*read, read->protocol.id));
     if (!checked) {
-        return error(GOSSIP_TEXT("For %1: %2"), {protocol, checked.error().message});
+        return error(GOSSIP_TEXT("For %1: %2"), {read->protocol.id, checked.error().message});
     }
     checked->stop.steps = stepsWithEqualSamples(*checked);
     return checked;
 }
 
-std::string sweepSettingText(const ExperimentPlan& plan, const Trial& run)
+Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
 {
-    std::string text;
+    Json settings{{"protocol.id", run.protocol}, {"seed", run.seed}};
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (run.values[i].empty() || !sweep::keyAppliesTo(plan, run.protocol, plan.keys[i])) {
-            continue;
+        if (const std::string& value = plan.arms[run.arm].values[i]; !value.empty()) {
+            settings[plan.keys[i]] = Json::parse(value);
         }
-        text += (text.empty() ? "" : ", ") + sweep::formatKeyValue(plan.keys[i], run.values[i]);
     }
-    return text;
-}
-
-namespace sweep {
-
-Result<void> requireNoMeasuredSettings(const Scenario& scenario)
-{
-    if (scenario.workers.measureStep) {
-        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" differs from run to run; for a sweep give a number"));
+    if (run.learningRate) {
+        settings[experiment::kLearningRateKey] = *run.learningRate;
     }
-    return {};
+    return experiment::armScenario(Json::parse(plan.scenario), settings);
 }
 
-std::string runName(std::size_t index, std::size_t all, const Trial& run)
+Scenario comparisonScenario(const ExperimentPlan& plan)
 {
-    const std::string number = std::to_string(index + 1);
-    const std::size_t digits = std::to_string(all).size();
-    return std::string(digits - std::min(digits, number.size()), '0') + number + "-" + run.protocol + "-" +
-           std::to_string(run.seed);
+    return *parseScenario(plan.scenario);  // Planning has validated it.
 }
 
-std::string unquoted(const std::string& json)
+std::string experiment::unquoted(const std::string& json)
 {
     const Json value = Json::parse(json, nullptr, false);
     return value.is_string() ? value.get<std::string>() : json;
 }
 
-std::optional<double> parseJsonNumber(const std::string& json)
+std::string armSettingsText(const ExperimentPlan& plan, const Arm& arm)
 {
-    const Json value = Json::parse(json, nullptr, false);
-    return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
-}
-
-std::string formatKeyValue(const std::string& key, const std::string& json)
-{
-    return truncateForDisplay(key.starts_with(kOverridesPath) ? lastKeyComponent(key) : key, 100) + " " +
-           truncateForDisplay(unquoted(json), 40);
-}
-
-std::string settingName(const ExperimentPlan& plan, const Trial& run)
-{
-    const std::string values = sweepSettingText(plan, run);
-    return values.empty() ? run.protocol : run.protocol + " (" + values + ")";
-}
-
-bool keyAppliesTo(const ExperimentPlan& plan, const std::string& protocol, const std::string& key)
-{
-    if (key.starts_with(kOverridesPath)) {
-        return key.starts_with(std::string(kOverridesPath) + protocol + ".");
+    std::string text;
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        if (!arm.values[i].empty()) {
+            text += (text.empty() ? "" : ", ") + plan.keys[i] + " " +
+                    truncateForDisplay(experiment::unquoted(arm.values[i]), 40);
+        }
     }
-    return key != "protocol.id" && !belongsToOtherProtocol(plan, key, protocol);
+    return text;
 }
 
-}  // namespace sweep
+Result<void> experiment::addFirstRound(ExperimentPlan& plan)
+{
+    const bool tunes = !plan.learningRates.empty();
+    for (std::size_t i = 0; i < (tunes ? plan.learningRates.size() : plan.seeds.size()); ++i) {
+        for (std::size_t arm = 0; arm < plan.arms.size(); ++arm) {
+            addTrial(plan, arm, plan.seeds[tunes ? 0 : i], tunes ? std::optional(plan.learningRates[i]) : std::nullopt,
+                     0);
+        }
+    }
+    plan.totalRuns = plan.runs.size() + (tunes ? plan.arms.size() * (plan.seeds.size() - 1) : 0);
+    Result<Scenario> first = trialScenario(plan, plan.runs.front());
+    GOSSIP_TRY(first);
+    plan.firstScenario = std::move(*first);
+    return {};
+}
+
+std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+{
+    // The tuning runs come first in the plan, rate by rate.
+    const std::size_t count = plan.arms.size();
+    std::vector<const TrialResult*> tried(count * plan.learningRates.size(), nullptr);
+    for (const TrialResult& row : rows) {
+        if (row.run < tried.size() && row.isDone()) {
+            tried[row.run] = &row;
+        }
+    }
+    const bool isTuned = !tried.empty() && std::ranges::count(tried, nullptr) == 0;
+    const auto merit = [&tried](std::size_t run) {
+        return std::tuple(tried[run]->outcome != RunState::failed, tried[run]->validationScore);
+    };
+
+    std::vector<ChosenTrials> all;
+    for (std::size_t first = 0; first < count; ++first) {
+        std::size_t best = first;
+        for (std::size_t run = first; isTuned && run < tried.size(); run += count) {
+            best = merit(run) > merit(best) ? run : best;
+        }
+        ChosenTrials chosen{plan.arms[first].protocol, std::nullopt, isTuned, {}};
+        if (!tried.empty()) {
+            chosen.learningRate = plan.learningRates[best / count];
+            chosen.runs.push_back(best);
+        }
+        for (std::size_t run = tried.size() + first; run < plan.runs.size(); run += count) {
+            chosen.runs.push_back(run);
+        }
+        all.push_back(std::move(chosen));
+    }
+    return all;
+}
+
+bool experiment::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+{
+    if (plan.runs.size() == plan.totalRuns) {
+        return false;
+    }
+    const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
+    if (!chosen.front().isTuned) {
+        return false;
+    }
+    for (std::size_t i = 1; i < plan.seeds.size(); ++i) {
+        for (std::size_t arm = 0; arm < chosen.size(); ++arm) {
+            addTrial(plan, arm, plan.seeds[i], chosen[arm].learningRate, 1);
+        }
+    }
+    return true;
+}
 
 }  // namespace gossip

@@ -17,13 +17,12 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <limits>
 #include <map>
 #include <system_error>
 #include <utility>
 #include <vector>
 
-namespace gossip::sweep {
+namespace gossip::experiment {
 
 namespace {
 
@@ -60,10 +59,9 @@ Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wante
         return error(GOSSIP_TEXT("%1 holds a run of another experiment; choose another folder"), {m_folder});
     }
     TrialResult row = emptyRow(m_plan, m_run, TrialResult::State::ended);
-    if (m_plan.experiment == ExperimentKind::race) {
+    if (m_plan.experiment == ExperimentKind::comparison) {
         if (const Result<RunFiles> files = readRunFolder(m_folder)) {
-            TargetAccuracyMonitor none;
-            addRecords(row, files->records, wanted.evaluation.metric, none);
+            row.curve = curveOf(files->records, wanted.evaluation.metric);
         }
     }
     addSummary(row, *file, wanted);
@@ -74,7 +72,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
 {
     RunOptions options{.folder = m_folder,
                        .threads = threads,
-                       .writesPredictions = m_plan.experiment == ExperimentKind::study,
+                       .writesPredictions = scenario.workload == Workload::training,
                        .writesBackbone = false,
                        .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);
@@ -97,16 +95,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
 void TrialDirectory::cleanUp() const
 {
     std::error_code ignored;
-    std::vector<fs::path> unneeded;
-    for (const fs::directory_entry& entry : fs::directory_iterator(m_folder, ignored)) {
-        const fs::path name = entry.path().filename();
-        if (m_plan.keepsFolders ? name == "checkpoint" : name != "scenario.json" && name != "summary.json") {
-            unneeded.push_back(entry.path());
-        }
-    }
-    for (const fs::path& path : unneeded) {
-        fs::remove_all(path, ignored);
-    }
+    fs::remove_all(fs::path(m_folder) / "checkpoint", ignored);
 }
 
 Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, std::size_t first,
@@ -132,45 +121,22 @@ Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, st
     return rows;
 }
 
-void runToEnd(std::vector<std::unique_ptr<Run>> runs,
-              const std::function<void(std::size_t, Run&, const RunUpdate&)>& onProgress,
-              const std::function<void(std::size_t, const Summary&)>& onEnd)
+Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress)
 {
-    std::vector<double> timesS(runs.size());
-    const auto report = [&](std::size_t i) {
-        RunUpdate update;
-        runs[i]->drain(update);
-        timesS[i] = update.status.timeS;
-        onProgress(i, *runs[i], update);
-    };
-    double untilS = std::numeric_limits<double>::infinity();
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        if (runs[i]) {
-            report(i);
-            untilS = std::min(untilS, timesS[i]);  // A resumed run does not start at time 0.
-        }
-    }
+    double untilS = 0.0;
     double slice = kFirstTrialSliceS;
-    while (std::ranges::any_of(runs, [](const std::unique_ptr<Run>& run) { return run != nullptr; })) {
-        untilS += slice;
-        double tookS = 0.0;  // Excludes the reports, which block during a pause.
-        for (std::size_t i = 0; i < runs.size(); ++i) {
-            if (!runs[i]) {
-                continue;
-            }
-            const Steady::time_point began = Steady::now();
-            const bool hasEnded = !runs[i]->runUntil(std::max(untilS, timesS[i]));
-            tookS += secondsSince(began);
-            if (hasEnded) {
-                const Summary summary = runs[i]->wait();
-                runs[i].reset();
-                onEnd(i, summary);
-            } else {
-                report(i);
-            }
-        }
-        slice *= std::clamp(kProgressIntervalS / std::max(tookS, 1e-6), 0.5, 2.0);
+    for (bool isRunning = true; isRunning;) {
+        RunUpdate update;
+        run->drain(update);
+        onProgress(*run, update);
+        untilS = std::max(untilS, update.status.timeS) + slice;  // A resumed run does not start at time 0.
+        const Steady::time_point began = Steady::now();
+        isRunning = run->runUntil(untilS);
+        slice *= std::clamp(kProgressIntervalS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
     }
+    Summary summary = run->wait();
+    run.reset();
+    return summary;
 }
 
-}  // namespace gossip::sweep
+}  // namespace gossip::experiment

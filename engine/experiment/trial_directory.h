@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::sweep {
+namespace gossip::experiment {
 
 /// The folder of one run of an experiment. It may be empty or hold what an earlier attempt left behind.
 class TrialDirectory {
@@ -26,8 +26,7 @@ public:
     /// Starts the run, or resumes it from its newest checkpoint. A run that cannot be resumed starts from scratch.
     [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data,
                                                      int threads) const;
-    /// Deletes what an ended run no longer needs: its checkpoint or, unless ExperimentPlan::keepsFolders, everything
-    /// except scenario.json and summary.json.
+    /// Deletes the checkpoint, which an ended run no longer needs.
     void cleanUp() const;
 
 private:
@@ -41,12 +40,8 @@ private:
 Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, std::size_t first,
                                                   const std::string& folder);
 
-/// Advances runs that were started with a horizon of 0 in turn, each to the same time on its clock, until all have
-/// ended. Null entries are skipped.
-/// \param onProgress  Called for each run at the start and then about ten times a second, with its index in \p runs.
-/// \param onEnd  Called once a run has ended and released its folder.
-void runToEnd(std::vector<std::unique_ptr<Run>> runs,
-              const std::function<void(std::size_t, Run&, const RunUpdate&)>& onProgress,
-              const std::function<void(std::size_t, const Summary&)>& onEnd);
+/// Advances a run that was started with a horizon of 0 until it has ended and released its folder.
+/// \param onProgress  Called at the start and then about ten times a second.
+Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress);
 
-}  // namespace gossip::sweep
+}  // namespace gossip::experiment

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/trial_metrics.h"
 
-#include "experiment/sweep_runs.h"
+#include "experiment/planning.h"
 #include "metrics/run_state_names.h"
 #include "run_store/csv_builder.h"
 #include "scenario/json_document.h"
 #include "spec/enum_names.h"
 
+#include <gossip/metrics/learning_check.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
-#include <functional>
 #include <limits>
 #include <tuple>
 #include <utility>
@@ -26,9 +26,8 @@ void takeEvaluation(TrialResult& row, const MetricsRow& metrics, Metric metric)
 {
     row.testAccuracy = metrics.testAccuracy;
     row.balancedAccuracy = metrics.balancedAccuracy;
-    row.workerAccuracyMean = metrics.workerAccuracyMean;
     row.workerAccuracyMin = metrics.workerAccuracyMin;
-    row.localScore = meanLocalScore(metrics, metric);
+    row.averagedScore = averagedScore(metrics, metric);
     row.lowestLocalScore = lowestLocalScore(metrics, metric);
     row.consensusDistance = metrics.consensusDistance;
     row.trainLoss = metrics.trainLoss;
@@ -41,7 +40,7 @@ CurvePoint curvePointOf(const Record& record, Metric metric)
     return {row.timeS,
             row.steps,
             row.bytesSent,
-            attainableAccuracy(record, metric).value_or(kMissing),
+            scoreOf(row, metric).value_or(kMissing),
             row.epochs,
             row.trainLoss.value_or(kMissing),
             row.consensusDistance.value_or(kMissing)};
@@ -65,22 +64,6 @@ std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>
     return {isServer ? "server" : std::to_string(node), double(*most)};
 }
 
-std::optional<SeedStats> statsOverSeeds(const sweep::RowsBySeed& rows,
-                                        const std::function<std::optional<double>(const TrialResult&)>& valueOf)
-{
-    SeedValues values;
-    for (const auto& [seed, row] : rows) {
-        if (const std::optional<double> value = valueOf(*row); value && std::isfinite(*value)) {
-            values[seed] = *value;
-        }
-    }
-    if (values.empty()) {
-        return std::nullopt;
-    }
-    const auto [least, most] = std::ranges::minmax_element(values, {}, &SeedValues::value_type::second);
-    return SeedStats{estimateMean(values), least->second, most->second, values};
-}
-
 }  // namespace
 
 std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric)
@@ -100,19 +83,25 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
     for (const std::string& key : plan.keys) {
         csv.field(key);
     }
+    if (!plan.learningRates.empty()) {
+        csv.field(experiment::kLearningRateKey);
+    }
     csv.field("outcome").field("stopped_by").field("busiest_node").field("bottleneck_node");
-    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+    for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
         csv.field(column.name);
     }
     csv.endLine();
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
         csv.field(run.name).field(run.protocol).field(run.seed);
-        for (const std::string& value : run.values) {
-            csv.field(sweep::unquoted(value));
+        for (const std::string& value : plan.arms[run.arm].values) {
+            csv.field(experiment::unquoted(value));
+        }
+        if (run.learningRate) {
+            csv.field(*run.learningRate);
         }
         csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestNode).field(row.bottleneckNode);
-        for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+        for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
             const std::optional<double> value = column.of(row);
             const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
             isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
@@ -122,18 +111,7 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
     return csv.text();
 }
 
-namespace sweep {
-
-std::vector<std::string> costNames()
-{
-    std::vector<std::string> names;
-    for (const MetricColumn& column : kMetricColumns) {
-        if (column.isCost) {
-            names.emplace_back(column.name);
-        }
-    }
-    return names;
-}
+namespace experiment {
 
 TrialResult emptyRow(const ExperimentPlan& plan, std::size_t run, TrialResult::State state)
 {
@@ -156,7 +134,7 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
             *row.waitedS += worker.waitedS / double(record.workers.size());
         }
         row.waitedShare = shareOfTime(row.waitedS, metrics.timeS);
-        if (const std::optional<double> accuracy = attainableAccuracy(record, metric)) {
+        if (const std::optional<double> accuracy = scoreOf(metrics, metric)) {
             row.curve.push_back(curvePointOf(record, metric));
             row.score = accuracy;
             takeEvaluation(row, metrics, metric);
@@ -194,6 +172,11 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.stoppedBy = summary.stoppedBy;
     row.validationScore = summary.validationScore;
     row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
+    for (const RunWarning warning : summary.warnings) {
+        if (warning != RunWarning::notLearned) {
+            row.warnings.push_back(describeWarning(warning, scenario, summary));
+        }
+    }
     row.data = summary.data;
     std::tie(row.busiestNode, row.busiestNodeBytes) = busiestOf(summary.bytesByNode, scenario);
     const auto [bottleneck, busyS] = busiestOf(summary.busySByNode, scenario);
@@ -202,37 +185,6 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.wallS = summary.wallSeconds;
 }
 
-ArmResult aggregateArm(const std::string& protocol, const RowsBySeed& rows)
-{
-    ArmResult arm;
-    arm.protocol = protocol;
-    arm.run = rows.empty()
-                  ? 0
-                  : std::ranges::min_element(rows, {}, [](const auto& each) { return each.second->run; })->second->run;
-    const ProtocolInfo* info = findProtocol(protocol);
-    for (const auto& [seed, row] : rows) {
-        const bool hasDiverged = row->outcome == RunState::failed;
-        ++arm.runs;
-        arm.reached += row->timeToTargetS ? 1 : 0;
-        arm.diverged += hasDiverged ? 1 : 0;
-        arm.notLearned += row->hasNotLearned ? 1 : 0;
-        arm.silent += !hasDiverged && info != nullptr && info->exchanges && row->messages == 0 ? 1 : 0;
-        arm.data[seed] = row->data;
-        if (!row->timeToTargetS && !hasDiverged) {
-            TargetMisses& misses = arm.misses[row->stoppedBy];
-            ++misses.count;
-            misses.meanTimeS += (row->timeS - misses.meanTimeS) / misses.count;
-            misses.meanEpochs += (row->epochs - misses.meanEpochs) / misses.count;
-        }
-    }
-    for (const MetricColumn& column : kMetricColumns) {
-        if (column.stats != nullptr) {
-            arm.*column.stats = statsOverSeeds(rows, column.of);
-        }
-    }
-    return arm;
-}
-
-}  // namespace sweep
+}  // namespace experiment
 
 }  // namespace gossip

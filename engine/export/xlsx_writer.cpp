@@ -49,8 +49,8 @@ struct SheetInfo {
 /// Returns the directory's CSV files: the most important ones first, then the rest by name.
 std::vector<fs::path> listCsvFiles(const std::string& folder)
 {
-    constexpr std::array<std::string_view, 8> kFirst{"metrics", "standings", "sweep",  "race",
-                                                     "curves",  "workers",   "events", "exchanges"};
+    constexpr std::array<std::string_view, 7> kFirst{"metrics", "comparison", "runs",     "curves",
+                                                     "workers", "events",     "exchanges"};
     const auto rank = [&](const fs::path& path) {
         return std::find(kFirst.begin(), kFirst.end(), path.stem().string()) - kFirst.begin();
     };
@@ -280,7 +280,6 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
     if (tables.empty() && !study) {
         return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
     }
-    // This fails for a sweep, which has many scenarios.
     const Result<Scenario> scenario = study ? study->scenario : readFolderScenario(folder);
     const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
     const std::string temporaryPath = platform::temporaryPathFor(path);

@@ -135,6 +135,12 @@ bool isReliable(Delivery delivery, const ProtocolSpec& spec)
     return delivery == Delivery::protocolDefault ? findProtocol(spec.id)->reliable : delivery == Delivery::reliable;
 }
 
+bool isGossip(const std::string& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    return info != nullptr && info->exchanges && !info->barrier && !info->hasServer;
+}
+
 bool isPooled(const ProtocolSpec& spec)
 {
     const ProtocolInfo* info = findProtocol(spec.id);

@@ -10,13 +10,15 @@
 
 #include <gossip/core/format.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/report/dash_pattern.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/effective_settings.h>
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <iterator>
+#include <functional>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -28,7 +30,7 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::Json;
 
-/// Keys that do not affect a single run: descriptive texts and settings that only races use.
+/// Keys that do not affect a single run: descriptive texts and settings that only comparisons use.
 constexpr auto kIgnoredKeys =
     std::to_array<std::string_view>({"name", "title", "description", "scenes", "protocol_overrides"});
 
@@ -55,7 +57,7 @@ ComparedRun toComparedRun(report::RunReportData view)
                     .testSetId = testSetIdOf(view.files.summary),
                     .fileWarnings = std::move(view.files.readWarnings),
                     .score = score ? std::optional(score->value) : std::nullopt,
-                    .extraTransfer = view.files.summary ? view.files.summary->extraTransfer : Transfer()};
+                    .dataUpload = view.files.summary ? view.files.summary->dataUpload : Transfer()};
     for (Record& record : view.files.records) {
         run.records.push_back({.metrics = record.metrics,
                                .workers = {},
@@ -141,12 +143,12 @@ std::vector<LocalizedText> comparisonCaveats(const std::vector<ComparedRun>& run
     return cautions;
 }
 
-TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
+TrialResult resultOfComparedRun(const ComparedRun& run, const Comparison& by)
 {
-    TrialResult lane;
-    lane.protocol = run.scenario.protocol.id;
-    lane.outcome = run.outcome.value_or(RunState::running);
-    lane.bytesSent = double(run.records.back().metrics.bytesSent);
+    TrialResult result;
+    result.protocol = run.scenario.protocol.id;
+    result.outcome = run.outcome.value_or(RunState::running);
+    result.bytesSent = double(run.records.back().metrics.bytesSent);
     Scenario common = run.scenario;
     common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
@@ -157,53 +159,74 @@ TrialResult laneOfComparedRun(const ComparedRun& run, const Comparison& by)
             record.metrics.validationScore.reset();
         }
     }
-    sweep::addRecords(lane, records, by.metric, goal);
-    if (lane.timeToTargetS) {
-        *lane.timeToTargetS += run.extraTransfer.seconds;
-        *lane.bytesToTarget += double(run.extraTransfer.bytes);
+    experiment::addRecords(result, records, by.metric, goal);
+    if (result.timeToTargetS) {
+        *result.timeToTargetS += run.dataUpload.seconds;
+        *result.bytesToTarget += double(run.dataUpload.bytes);
     }
-    if (lane.outcome == RunState::failed) {
-        lane.score = lane.localScore = std::nullopt;
-    } else if (lane.score) {  // The table shows the same numbers as the run's own results.
-        lane.score = run.score && run.scenario.evaluation.metric == by.metric ? run.score : lane.score;
+    if (result.outcome == RunState::failed) {
+        result.score = result.averagedScore = std::nullopt;
+    } else if (result.score) {  // The table shows the same numbers as the run's own results.
+        result.score = run.score && run.scenario.evaluation.metric == by.metric ? run.score : result.score;
     }
-    return lane;
+    return result;
 }
 
 report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Comparison& by)
 {
-    std::vector<TrialResult> lanes;
-    std::transform(runs.begin(), runs.end(), std::back_inserter(lanes),
-                   [&by](const ComparedRun& run) { return laneOfComparedRun(run, by); });
+    std::vector<TrialResult> results;
+    double mostBytes = 0.0;
+    for (const ComparedRun& run : runs) {
+        results.push_back(resultOfComparedRun(run, by));
+        mostBytes = std::max(mostBytes, *results.back().bytesSent);
+    }
+    const report::ByteFormatter bytes = report::makeByteFormatter(mostBytes);
+    report::Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Protocol"), {}}}}, .rows = {}};
+    for (const TrialResult& result : results) {
+        table.rows.push_back({{report::nameMessage(report::protocolLabel(result.protocol))},
+                              report::colorRoleOf(result.protocol),
+                              dashPatternOf(result.protocol)});
+    }
+    const auto addColumn = [&](LocalizedText title, const std::function<LocalizedText(std::size_t)>& cellOf) {
+        table.columns.push_back({std::move(title), true});
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            table.rows[i].cells.push_back(cellOf(i));
+        }
+    };
+    const auto cell = [](std::optional<double> value, const std::function<std::string(double)>& format) {
+        return report::verbatim(value ? format(*value) : "–");
+    };
+    const auto addTraffic = [&](const char* title, std::optional<double> TrialResult::*sent) {
+        addColumn({title, {bytes.unit}}, [&](std::size_t i) {
+            return findProtocol(results[i].protocol)->family == ProtocolFamily::isolated
+                       ? LocalizedText{GOSSIP_TEXT("nothing"), {}}
+                       : cell(results[i].*sent, bytes.text);
+        });
+    };
+
     const bool isReached =
-        std::any_of(lanes.begin(), lanes.end(), [](const TrialResult& lane) { return lane.timeToTargetS.has_value(); });
-    std::vector<std::optional<SeedStats>> sent;
-    std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent), [](const TrialResult& lane) {
-        return sweep::aggregateArm(lane.protocol, {{lane.seed, &lane}}).bytesSent;
-    });
-    const report::ByteFormatter bytes = report::makeByteFormatter(sent);
-    report::Table table = report::makeMetricsTable(by.metric, by.targetAccuracy, isReached, bytes);
+        std::ranges::any_of(results, [](const auto& each) { return each.timeToTargetS.has_value(); });
     if (isReached) {
-        table.columns.push_back({{GOSSIP_TEXT("Total data sent [%1]"), {bytes.unit}}, true});
+        addColumn({GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(by.targetAccuracy)}}, [&](std::size_t i) {
+            return isTrainingRun(runs[i]) && !results[i].timeToTargetS ? LocalizedText{GOSSIP_TEXT("not reached"), {}}
+                                                                       : cell(results[i].timeToTargetS, formatSeconds);
+        });
+        addTraffic(GOSSIP_TEXT("Traffic to target [%1]"), &TrialResult::bytesToTarget);
+    } else {
+        addTraffic(GOSSIP_TEXT("Total data sent [%1]"), &TrialResult::bytesSent);
     }
-    const bool hasAveragingRuns = !std::all_of(runs.begin(), runs.end(), isTrainingRun);
-    if (hasAveragingRuns) {
-        table.columns.push_back({{GOSSIP_TEXT("Consensus distance"), {}}, true});
+    addColumn({GOSSIP_TEXT("%1 (final) [%]"), {translatable(metricTitle(by.metric))}},
+              [&](std::size_t i) { return cell(results[i].score, formatPercentagePoints); });
+    addColumn({GOSSIP_TEXT("Averaged model [%]"), {}},
+              [&](std::size_t i) { return cell(results[i].averagedScore, formatPercentagePoints); });
+    if (isReached) {
+        addColumn({GOSSIP_TEXT("Total data sent [%1]"), {bytes.unit}},
+                  [&](std::size_t i) { return cell(results[i].bytesSent, bytes.text); });
     }
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        const TrialResult& lane = lanes[i];
-        const ArmResult standing = sweep::aggregateArm(
-            lane.protocol, isTrainingRun(runs[i]) ? sweep::RowsBySeed{{lane.seed, &lane}} : sweep::RowsBySeed());
-        report::Table::Row row =
-            report::makeMetricsRow(standing, isReached ? standing.bytesToTarget : sent[i], isReached, bytes);
-        if (isReached) {
-            row.cells.push_back(report::verbatim(bytes.text(*lane.bytesSent)));
-        }
-        if (hasAveragingRuns) {
-            const std::optional<double>& distance = runs[i].records.back().metrics.consensusDistance;
-            row.cells.push_back(report::verbatim(distance ? formatDistance(*distance) : "–"));
-        }
-        table.rows.push_back(std::move(row));
+    if (!std::ranges::all_of(runs, isTrainingRun)) {
+        addColumn({GOSSIP_TEXT("Consensus distance"), {}}, [&](std::size_t i) {
+            return cell(runs[i].records.back().metrics.consensusDistance, formatDistance);
+        });
     }
     return table;
 }

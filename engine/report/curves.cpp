@@ -143,25 +143,6 @@ void zoomToTrainedModels(LineFigure& figure)
 
 }  // namespace
 
-CurveSet protocolCurves(const Scenario& scenario, const std::vector<TrialResult>& runs)
-{
-    CurveSet curves{
-        {}, scenario.evaluation.metric, scenario.effectiveTargetAccuracy(), scenario.clock == Clock::simulated};
-    for (const TrialResult& run : runs) {
-        auto group = std::ranges::find(curves.groups, run.protocol, &CurveGroup::protocol);
-        if (group == curves.groups.end()) {
-            group = curves.groups.insert(group, {nameMessage(protocolLabel(run.protocol)), run.protocol, {}});
-        }
-        const auto isDoneSibling = [&run](const TrialResult& other) {
-            return other.protocol == run.protocol && other.isDone();
-        };
-        if (!run.curve.empty() && (run.isDone() || std::ranges::none_of(runs, isDoneSibling))) {
-            group->seeds.push_back(run.curve);
-        }
-    }
-    return curves;
-}
-
 std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveAxis axis)
 {
     std::vector<std::vector<Point>> seeds;

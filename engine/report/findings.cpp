@@ -4,7 +4,6 @@
 #include "report/report_format.h"
 
 #include <gossip/core/format.h>
-#include <gossip/experiment/race_conditions.h>
 #include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
@@ -68,40 +67,6 @@ std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
         return LocalizedText{GOSSIP_TEXT("stalled"), {}};
     }
     return LocalizedText{GOSSIP_TEXT("slowed from %1 to %2 steps/s"), {before, during}};
-}
-
-std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces)
-{
-    if (paces.size() < 2) {
-        return std::nullopt;
-    }
-    std::stable_sort(paces.begin(), paces.end(),
-                     [](const RetainedStepRate& a, const RetainedStepRate& b) { return a.share > b.share; });
-    const RetainedStepRate& best = paces.front();
-    const RetainedStepRate& worst = paces.back();
-    if (worst.share >= kFullStepRateRatio) {
-        return LocalizedText{GOSSIP_TEXT("No protocol had to wait for the faulty workers or links."), {}};
-    }
-    if (best.share < kFullStepRateRatio) {
-        return LocalizedText{
-            GOSSIP_TEXT("Every protocol slowed down: %1 least, to %2 of its normal speed, and %3 most, to %4."),
-            {protocolLabel(best.protocol), formatCompactPercent(best.share), protocolLabel(worst.protocol),
-             formatCompactPercent(worst.share)}};
-    }
-    // Among the protocols that kept their step rate, prefer to name a gossip protocol, as gossip is the report's
-    // subject.
-    const auto gossip = std::find_if(paces.begin(), paces.end(), [](const RetainedStepRate& pace) {
-        return pace.share >= kFullStepRateRatio && isGossip(pace.protocol);
-    });
-    const TextArgument first = protocolLabel(gossip != paces.end() ? gossip->protocol : best.protocol);
-    if (worst.share <= kStalledStepRateRatio) {
-        return LocalizedText{
-            GOSSIP_TEXT("With %1, the other workers kept training at full speed; with %2, they stalled."),
-            {first, protocolLabel(worst.protocol)}};
-    }
-    return LocalizedText{
-        GOSSIP_TEXT("With %1, the other workers kept training at full speed; with %2, they slowed to %3."),
-        {first, protocolLabel(worst.protocol), formatCompactPercent(worst.share)}};
 }
 
 LocalizedText describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)

@@ -3,7 +3,6 @@
 
 #include "report/fault_impact.h"
 
-#include <gossip/experiment/race_result.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/spec/scenario.h>
 
@@ -23,15 +22,6 @@ LocalizedText describeInspectionErrors(const Proportion& misses, const Proportio
 std::optional<LocalizedText> describeFaults(const std::vector<FaultImpact>& effects);
 /// Describes one fault's impact on the unaffected workers for a table cell, such as "did not wait".
 std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect);
-
-/// The step rate that one protocol of a race retained during worker or link faults.
-struct RetainedStepRate {
-    std::string protocol;
-    double share = 1.0;  ///< Fraction of the step rate before the fault.
-};
-/// States which protocols kept their step rate and which were slowed down. Returns nullopt for fewer than two
-/// protocols.
-std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces);
 
 /// The node that sent and received the most messages.
 struct BusiestNode {

@@ -6,24 +6,23 @@
 #include "report/report_format.h"
 #include "report/sections.h"
 #include "report/study_report.h"
-#include "report/sweep_report.h"
 
 #include <gossip/core/format.h>
 #include <gossip/distributed/node_agent.h>
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/race_conditions.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/model_io/model_file.h>
+#include <gossip/report/comparison_report.h>
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/scenario/command_line.h>
+#include <gossip/scenario/effective_settings.h>
 #include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/model_label.h>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <numeric>
 #include <utility>
 
 namespace gossip::report {
@@ -48,16 +47,6 @@ void addSection(Document& document, Section section)
     if (!section.blocks.empty()) {
         document.sections.push_back(std::move(section));
     }
-}
-
-/// Appends a section that lists the findings for which the verdict has no room.
-void addFurtherFindings(Document& document, const std::vector<LocalizedText>& findings)
-{
-    Section section{{GOSSIP_TEXT("Further findings"), {}}, {}};
-    for (const LocalizedText& finding : findings) {
-        section.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {finding}});
-    }
-    addSection(document, std::move(section));
 }
 
 TextByLanguage titleOf(const Scenario& scenario)
@@ -172,208 +161,125 @@ Document buildRunReport(RunReportData run, const Options& options)
     return document;
 }
 
-/// Returns the run whose model a race report shows: the first gossip run, or else the first run. Returns nullptr if
-/// there is none.
-const RunReportData* featuredRun(const RaceReportData& view)
+Result<ComparisonResult> readComparisonResult(const std::string& folder)
 {
-    const auto gossip = std::find_if(view.runs.begin(), view.runs.end(),
-                                     [](const RunReportData& run) { return isGossip(run.scenario().protocol.id); });
-    if (gossip != view.runs.end()) {
-        return &*gossip;
+    const Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
+    GOSSIP_TRY(outcome);
+    if (outcome->rows.empty()) {
+        return error(GOSSIP_TEXT("No run in %1 has finished yet; there is nothing to report."), {folder});
     }
-    return view.runs.empty() ? nullptr : &view.runs.front();
+    return comparisonResult(*outcome, folder);
 }
 
-Result<RaceReportData> readRaceData(const std::string& folder)
+/// Returns the arm whose first run a comparison report shows.
+const ArmResult& featuredArm(const ComparisonResult& result)
 {
-    const Result<ExperimentOutcome> race = readExperimentFolder(folder);
-    GOSSIP_TRY(race);
-    RaceReportData view{{race->plan, raceResult(race->plan, race->rows)}, {}};
-    for (const std::string& protocol : race->plan.protocols) {
-        for (const TrialResult& lane : view.race.result.runs) {
-            if (lane.protocol != protocol || !lane.isDone()) {
-                continue;
-            }
-            if (Result<RunReportData> run = readRun(trialFolder(folder, race->plan.runs[lane.run]))) {
-                view.runs.push_back(std::move(*run));
-                break;
-            }
-        }
-    }
-    return view;
+    return result.arms[result.leader.value_or(0)];
 }
 
-std::string raceArgumentsOf(const ExperimentPlan& plan)
+/// Returns the settings in which the arms differ from the scenario, and the parameters of their protocols.
+std::vector<Table::Row> armSettingRows(const ComparisonResult& result)
 {
-    std::string protocols;
-    for (const std::string& protocol : plan.protocols) {
-        protocols += (protocols.empty() ? "" : ",") + protocol;
+    std::vector<Scenario> scenarios;
+    for (const ArmResult& arm : result.arms) {
+        scenarios.push_back(*trialScenario(result.plan, arm.firstRun));  // Planning has validated it.
     }
-    std::string seeds;
-    for (const std::uint64_t seed : plan.seeds) {
-        seeds += (seeds.empty() ? "" : ",") + std::to_string(seed);
-    }
-    return " --protocols " + protocols + " --seeds " + seeds + (plan.learningRates.empty() ? "" : " --tune");
-}
-
-std::vector<Table::Row> armSettingRows(const RaceFolder& race)
-{
+    const std::vector<EffectiveSettings> settings =
+        effectiveSettings(comparisonScenario(result.plan), std::move(scenarios));
     std::vector<Table::Row> rows;
-    for (const ArmResult& standing : race.result.standings) {
-        for (const EffectiveSetting& setting : standing.settings) {
-            rows.push_back(
-                {{{GOSSIP_TEXT("%1: %2"),
-                   {protocolLabel(standing.protocol), translatable(settingLabel(standing.protocol, setting.key).text)}},
-                  valueLabel(setting.key, setting.value),
-                  verbatim(setting.key)}});
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        const ArmResult& arm = result.arms[i];
+        for (const EffectiveSetting& setting : settings[i]) {
+            rows.push_back({{{GOSSIP_TEXT("%1: %2"), {arm.name, settingLabel(arm.arm.protocol, setting.key)}},
+                             valueLabel(setting.key, setting.value),
+                             verbatim(setting.key)}});
         }
     }
     return rows;
 }
 
-LocalizedText raceQuestionOf(const RaceFolder& race)
+/// Returns the first run of each arm if the arms differ in their protocols, by which some sections name the runs.
+std::vector<RunReportData> runsByProtocol(const ComparisonResult& result, const std::string& folder)
 {
-    const std::string protocols = std::to_string(race.plan.protocols.size());
-    if (race.result.goal <= 0.0) {
-        return {GOSSIP_TEXT("Which of %1 protocols gives the most accurate model, and with how much traffic?"),
-                {protocols}};
-    }
-    return {GOSSIP_TEXT("Which of %1 protocols reaches %3 fastest on %2 workers, and with how much traffic?"),
-            {protocols, std::to_string(race.result.scenario.workers.count), formatCompactPercent(race.result.goal)}};
-}
-
-Document buildRaceReport(const RaceReportData& view, const std::string& folder, const Options& options)
-{
-    const RaceFolder& race = view.race;
-    const Scenario& scenario = race.result.scenario;
-    Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options)
-                                   ? GOSSIP_TEXT("Comparison of %1 protocols on synthetic data")
-                                   : GOSSIP_TEXT("Comparison of %1 protocols"),
-                               {std::to_string(race.plan.protocols.size())}},
-                      .conditions = race.result.verdict.conditions,
-                      .question = raceQuestionOf(race),
-                      .background = scenario.description,
-                      .warnings = {},
-                      .answer = {race.result.verdict.headline},
-                      .keyMetrics = keyMetricsOf(race),
-                      .sections = {},
-                      .date = modificationDateOf(folder, "race.csv"),
-                      .scenario = scenario};
-    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
-    document.chartContext.push_back(
-        {race.result.isComplete ? GOSSIP_TEXT("number of seeds: %1")
-                                : GOSSIP_TEXT("number of seeds: %1 (incomplete comparison)"),
-         {std::to_string(std::ranges::max(race.result.standings, {}, &ArmResult::runs).runs)}});
-    const std::vector<LocalizedText>& summary = race.result.verdict.summary;
-    document.answer.insert(document.answer.end(), summary.begin(), summary.end());
-    if (!race.result.isComplete) {
-        document.warnings.insert(
-            document.warnings.begin(),
-            {GOSSIP_TEXT("This comparison is incomplete. Only the finished runs are counted."), {}});
-    }
-    const std::vector<LocalizedText>& unjudged = race.result.verdict.warnings;
-    document.warnings.insert(document.warnings.end(), unjudged.begin(), unjudged.end());
-    addSection(document, metricsSection(view));
-    addFurtherFindings(document, race.result.verdict.details);
-    addSection(document, faultsSection(view));
-    addSection(document, exchangesSection(view.runs));
-    const RunReportData* shown = featuredRun(view);
-    if (shown != nullptr) {
-        addSectionForRun(document, errorsSection(*shown, options), *shown,
-                         protocolLabel(shown->scenario().protocol.id));
-    }
-    addSection(document, costsSection(view.runs, options));
-    addSection(document, settingsSection({.scenario = scenario,
-                                          .datasetLabel = datasetLabelOf(scenario, options),
-                                          .versions = shown != nullptr ? shown->files.versions : "",
-                                          .machine = shown != nullptr ? shown->files.machine : "",
-                                          .commandLine = commandLineOf(scenario, "race") + raceArgumentsOf(race.plan),
-                                          .isSingleProtocol = false,
-                                          .wallSeconds = race.result.wallSeconds,
-                                          .hasSeveralRuns = true,
-                                          .armRows = armSettingRows(race)}));
-    if (shown != nullptr) {
-        int seeds = 0;
-        for (const ArmResult& standing : race.result.standings) {
-            seeds = std::max(seeds, standing.runs);
+    std::vector<RunReportData> runs;
+    for (std::size_t i = 0; i < result.arms.size() && result.arms.size() == result.plan.protocols.size(); ++i) {
+        if (Result<RunReportData> run = readRun(trialFolder(folder, result.arms[i].firstRun));
+            run && run->files.summary) {
+            runs.push_back(std::move(*run));
         }
-        addSection(document, limitationsSection({.scenario = shown->scenario(),
-                                                 .run = shown,
-                                                 .seeds = seeds,
-                                                 .isSynthetic = isSynthetic(scenario, options)}));
     }
-    return document;
+    return runs;
 }
 
-double wallSecondsOf(const std::vector<TrialResult>& rows)
+Document buildComparisonReport(const ComparisonResult& result, const std::string& folder, const Options& options)
 {
-    return std::accumulate(rows.begin(), rows.end(), 0.0,
-                           [](double sum, const TrialResult& row) { return sum + row.wallS.value_or(0.0); });
-}
-
-Document buildSweepReport(const SweepReportData& view, const std::string& folder, const Options& options)
-{
-    const std::vector<TrialResult>& rows = view.sweep.rows;
-    const Scenario& scenario = view.scenario;
-    SweepFindings findings = sweepFindings(view.plan(), rows);
+    const ExperimentPlan& plan = result.plan;
+    const ArmResult& featured = featuredArm(result);
+    const Scenario scenario = *trialScenario(plan, featured.firstRun);
+    const std::string arms = std::to_string(result.arms.size());
     Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Sweep of %1 settings on synthetic data")
-                                                              : GOSSIP_TEXT("Sweep of %1 settings"),
-                               {std::to_string(view.settingCount())}},
-                      .conditions = conditionsOf(view),
-                      .question = questionOf(view),
+                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Comparison of %1 arms on synthetic data")
+                                                              : GOSSIP_TEXT("Comparison of %1 arms"),
+                               {arms}},
+                      .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
+                                     {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
+                      .question = {result.isTraining()
+                                       ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
+                                       : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
+                                   {arms}},
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = findings.verdict,
-                      .keyMetrics = factsOf(view),
+                      .answer = {result.verdict},
+                      .keyMetrics = {},
                       .sections = {},
-                      .date = modificationDateOf(folder, "sweep.csv"),
-                      .scenario = scenario,
-                      .names = sweepSettingLabels(view.plan(), rows)};
-    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), view.plan().keys);
-    if (scenario.effectiveTargetAccuracy() > 0.0 &&
-        std::ranges::any_of(rows, [](const TrialResult& row) { return row.validationScore.has_value(); })) {
-        document.chartContext.push_back(targetSplitNote(true));
+                      .date = modificationDateOf(folder, "runs.csv"),
+                      .scenario = scenario};
+    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), plan.keys);
+    if (!result.isComplete) {
+        document.warnings.push_back(
+            {GOSSIP_TEXT("This comparison is incomplete. Only the finished runs are counted."), {}});
+        document.chartContext.push_back(document.warnings.back());
     }
-    if (!view.sweep.isComplete) {
-        document.warnings.push_back({GOSSIP_TEXT("This sweep was interrupted or is still in progress: %1 of %2 runs "
-                                                 "have finished. The rest may change the result."),
-                                     {std::to_string(rows.size()), std::to_string(view.plan().totalRuns)}});
+    for (const ArmResult& arm : result.arms) {
+        document.warnings.insert(document.warnings.end(), arm.warnings.begin(), arm.warnings.end());
     }
-    findings.caveats.insert(findings.caveats.end(), findings.details.begin(), findings.details.end());
-    addFurtherFindings(document, findings.caveats);
-    addSection(document, measuresOf(view));
-    if (view.run) {
-        const TextArgument name = view.nameOf(view.order.front());
-        addSectionForRun(document, errorsSection(*view.run, options), *view.run, name);
-        addSectionForRun(document, costsSection({*view.run}, options), *view.run, name);
+
+    const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
+    Section results{{GOSSIP_TEXT("Results"), {}}, {armTable(result)}};
+    for (Figure& figure : armFigures(result)) {
+        if (auto* curves = std::get_if<LineFigure>(&figure); curves != nullptr && run && !curves->x.isBytes) {
+            curves->faultSpans = faultSpansOf(*run);
+        }
+        results.blocks.emplace_back(FigureRow{{std::move(figure)}});
+    }
+    addSection(document, std::move(results));
+    if (const std::vector<RunReportData> runs = runsByProtocol(result, folder); !runs.empty()) {
+        addSection(document, exchangesSection(runs));
+        addSection(document, costsSection(runs, options));
+    }
+    if (run) {
+        addSectionForRun(document, errorsSection(*run, options), *run, featured.name);
     }
     addSection(document, settingsSection({.scenario = scenario,
                                           .datasetLabel = datasetLabelOf(scenario, options),
-                                          .versions = view.run ? view.run->files.versions : "",
-                                          .machine = view.run ? view.run->files.machine : "",
-                                          .commandLine = "gossiplab-cli sweep experiment.json",
-                                          .isSingleProtocol = view.plan().protocols.size() < 2,
-                                          .wallSeconds = wallSecondsOf(rows),
+                                          .versions = run ? run->files.versions : "",
+                                          .machine = run ? run->files.machine : "",
+                                          .commandLine = "gossiplab-cli compare experiment.json",
+                                          .isSingleProtocol = false,
+                                          .wallSeconds = result.wallSeconds,
                                           .hasSeveralRuns = true,
-                                          .sweptRows = sweptParameterRows(view)}));
+                                          .armRows = armSettingRows(result)}));
     addSection(document, limitationsSection({.scenario = scenario,
-                                             .run = view.run ? &*view.run : nullptr,
-                                             .seeds = view.settings[view.order.front()].runs,
-                                             .settings = view.settingCount(),
+                                             .run = run ? &*run : nullptr,
+                                             .seeds = std::max(1, featured.runs),
+                                             .settings = result.arms.size(),
                                              .isSynthetic = isSynthetic(scenario, options)}));
     return document;
 }
 
-bool isSweepFolder(const std::string& folder)
+bool isComparisonFolder(const std::string& folder)
 {
-    return experimentKindOf(folder) == ExperimentKind::sweep;
-}
-
-bool isRaceFolder(const std::string& folder)
-{
-    return experimentKindOf(folder) == ExperimentKind::race;
+    return experimentKindOf(folder) == ExperimentKind::comparison;
 }
 
 /// Returns the folder of the run whose model the report describes.
@@ -383,18 +289,11 @@ Result<std::string> featuredModelFolder(const std::string& folder)
         const Result<StudyArmResult> arm = readGossipArm(folder);
         return arm ? Result<std::string>(arm->runFolder) : arm.error();
     }
-    if (isSweepFolder(folder)) {
-        const Result<SweepReportData> view = readSweepReportData(folder);
-        return view ? Result<std::string>(bestRunFolder(*view, folder)) : view.error();
+    if (isComparisonFolder(folder)) {
+        const Result<ComparisonResult> result = readComparisonResult(folder);
+        return result ? Result<std::string>(trialFolder(folder, featuredArm(*result).firstRun)) : result.error();
     }
-    if (!isRaceFolder(folder)) {
-        return folder;
-    }
-    const Result<RaceReportData> view = readRaceData(folder);
-    GOSSIP_TRY(view);
-    const RunReportData* shown = featuredRun(*view);
-    return shown != nullptr ? Result<std::string>(shown->folder)
-                            : error(GOSSIP_TEXT("No run in %1 has finished, so there is no model."), {folder});
+    return folder;
 }
 
 Evaluation predictSubsample(const ModelFile& model, const Dataset& data)
@@ -439,13 +338,9 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
         const Result<Study> study = readStudyAtPrices(folder, options.line);
         return study ? Result<Document>(buildStudyReport(*study, options)) : study.error();
     }
-    if (isSweepFolder(folder)) {
-        const Result<SweepReportData> view = readSweepReportData(folder);
-        return view ? Result<Document>(buildSweepReport(*view, folder, options)) : view.error();
-    }
-    if (isRaceFolder(folder)) {
-        const Result<RaceReportData> view = readRaceData(folder);
-        return view ? Result<Document>(buildRaceReport(*view, folder, options)) : view.error();
+    if (isComparisonFolder(folder)) {
+        const Result<ComparisonResult> result = readComparisonResult(folder);
+        return result ? Result<Document>(buildComparisonReport(*result, folder, options)) : result.error();
     }
     Result<RunReportData> run = readRun(folder);
     GOSSIP_TRY(run);
@@ -458,12 +353,9 @@ Result<Scenario> readReportScenario(const std::string& folder)
         const Result<StudyArmResult> arm = readGossipArm(folder);
         return arm ? Result<Scenario>(arm->scenario) : arm.error();
     }
-    if (isSweepFolder(folder)) {
-        Result<SweepReportData> view = readSweepReportData(folder);
-        return view ? Result<Scenario>(std::move(view->scenario)) : view.error();
-    }
-    if (isRaceFolder(folder)) {
-        return readFolderScenario(folder);
+    if (isComparisonFolder(folder)) {
+        const Result<ComparisonResult> result = readComparisonResult(folder);
+        return result ? trialScenario(result->plan, featuredArm(*result).firstRun) : result.error();
     }
     Result<RunFiles> run = readRunFolder(folder);
     return run ? Result<Scenario>(std::move(run->scenario)) : run.error();

@@ -47,27 +47,8 @@ std::string formatLocalDate(std::chrono::system_clock::time_point time)
     return isValid ? text : "";
 }
 
-LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text)
+ByteFormatter makeByteFormatter(double most)
 {
-    if (!spread) {
-        return verbatim("–");
-    }
-    return !spread->interval || spread->minimum == spread->maximum
-               ? verbatim(text(spread->mean))
-               : LocalizedText{"%1\n± %2", {text(spread->mean), text(spread->interval->high - spread->mean)}};
-}
-
-LocalizedText leaderNote(TextArgument name, bool isWinner)
-{
-    return {isWinner ? GOSSIP_TEXT("%1; clear winner") : GOSSIP_TEXT("%1; no clear winner"), {std::move(name)}};
-}
-
-ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts)
-{
-    double most = 0.0;
-    for (const std::optional<SeedStats>& amount : amounts) {
-        most = std::max(most, amount ? amount->maximum : 0.0);
-    }
     const ByteUnit unit = byteUnit(most);
     return {unit.name, [unit](double bytes) {
                 const double value = bytes / unit.bytes;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/race_result.h>
 #include <gossip/report/report.h>
 
 #include <chrono>
@@ -25,17 +24,12 @@ LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
 /// Returns the date in this computer's time zone, such as "2026-12-22".
 std::string formatLocalDate(std::chrono::system_clock::time_point time);
 
-/// Formats the mean and, if it has one, its 95 % confidence interval on a second line. Returns a dash for nullopt.
-LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text);
-/// Names the arm whose value a key metric shows, and says whether it is significantly better than all others.
-LocalizedText leaderNote(TextArgument name, bool isWinner);
-
 /// Formats several byte counts in a common unit that suits the largest.
 struct ByteFormatter {
     std::string unit;  ///< "GB"
     std::function<std::string(double bytes)> text;
 };
-ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts);
+ByteFormatter makeByteFormatter(double most);
 /// Converts bars whose values are bytes to a common unit and sets the axis title accordingly.
 void useByteUnit(BarFigure& bars);
 

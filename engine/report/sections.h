@@ -4,7 +4,6 @@
 #include "report/fault_impact.h"
 #include "report/report_format.h"
 
-#include <gossip/experiment/race_result.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/metrics/traffic.h>
 #include <gossip/report/report.h>
@@ -43,18 +42,6 @@ struct RunReportData {
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
 Result<RunReportData> readRun(const std::string& folder);
 
-/// The contents of a race folder.
-struct RaceFolder {
-    ExperimentPlan plan;
-    RaceResult result;
-};
-
-/// A race with the first readable completed run of each protocol.
-struct RaceReportData {
-    RaceFolder race;
-    std::vector<RunReportData> runs;
-};
-
 // Parts of a run report.
 std::vector<LocalizedText> conclusionsOf(const RunReportData& run, const RunPage& page);
 std::vector<KeyMetric> keyMetricsOf(const RunReportData& run, const RunPage& page);
@@ -70,23 +57,10 @@ std::vector<KeyMetric> siteKeyMetricsOf(const RunReportData& run);  ///< Empty i
 /// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
 Section withSinglePcNote(Section section, const RunReportData& run);
 
-// Parts of a race report.
-std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race);
-Section metricsSection(const RaceReportData& race);
-Section faultsSection(const RaceReportData& race);
-
-/// Returns a table without rows that has the columns by which protocols and runs are compared.
-/// \param isReached True if at least one run reached the target accuracy.
-Table makeMetricsTable(Metric metric, double goal, bool isReached, const ByteFormatter& bytes);
-/// Returns one row for makeMetricsTable().
-/// \param sent Bytes sent until the target accuracy was reached, or in total if no run reached it.
-Table::Row makeMetricsRow(const ArmResult& standing, const std::optional<SeedStats>& sent, bool isReached,
-                          const ByteFormatter& bytes);
-
-// Parts of both run and race reports.
+// Parts of both run and comparison reports.
 std::vector<FaultSpan> faultSpansOf(const RunReportData& run);
 Section exchangesSection(const std::vector<RunReportData>& runs);
-/// Returns a note that names the seed of the runs, for sections of a race report that show single runs.
+/// Returns a note that names the seed of the runs, for sections of a comparison report that show single runs.
 LocalizedText seedNote(const std::vector<RunReportData>& runs);
 /// Describes the model's misclassifications and their consequences on an inspection line.
 Section errorsSection(const RunReportData& run, const Options& options);
@@ -102,9 +76,7 @@ struct ReproductionInfo {
     bool isSingleProtocol = true;
     double wallSeconds = 0.0;
     bool hasSeveralRuns = false;
-    /// The swept parameters of a sweep, shown in place of the scenario's values.
-    std::vector<Table::Row> sweptRows = {};
-    /// The effective settings of the protocols of a race, also shown in place of the scenario's values.
+    /// The effective settings of the arms of a comparison, shown in place of the scenario's values.
     std::vector<Table::Row> armRows = {};
 };
 Section settingsSection(const ReproductionInfo& making);

@@ -49,11 +49,11 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
                : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }
 
-/// Returns true if the key has a row in ReproductionInfo::sweptRows or ReproductionInfo::armRows.
+/// Returns true if the key has a row in ReproductionInfo::armRows.
 bool wasVaried(const ReproductionInfo& reproduction, const std::string& path)
 {
     const auto isOfKey = [&path](const Table::Row& row) { return row.cells.back().str() == path; };
-    return std::ranges::any_of(reproduction.sweptRows, isOfKey) || std::ranges::any_of(reproduction.armRows, isOfKey);
+    return std::ranges::any_of(reproduction.armRows, isOfKey);
 }
 
 /// Formats the worker speeds as "1, 1, 0.25", or as a range if there are many.
@@ -97,7 +97,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
     Table table{
         .title = {},
         .columns = {{{GOSSIP_TEXT("Setting"), {}}}, {{GOSSIP_TEXT("Value"), {}}}, {{GOSSIP_TEXT("Scenario key"), {}}}},
-        .rows = reproduction.sweptRows};
+        .rows = {}};
     for (const FieldInfo& field : scenarioFields()) {
         const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
         const bool isOfProtocol = field.path.starts_with("protocol.");
@@ -151,11 +151,12 @@ Section settingsSection(const ReproductionInfo& reproduction)
     }
     section.blocks.emplace_back(Paragraph{
         Paragraph::Kind::plain,
-        {{reproduction.sweptRows.empty()
+        {{reproduction.armRows.empty()
               ? GOSSIP_TEXT("The command below reproduces the result. The scenario is embedded in this file; "
                             "drop the file on the window to open it.")
-              : GOSSIP_TEXT("The command below reproduces the sweep from the plan file in its folder. The scenario of "
-                            "the best setting is embedded in this file; drop the file on the window to open it."),
+              : GOSSIP_TEXT(
+                    "The command below reproduces the comparison from the plan file in its folder. The scenario of "
+                    "the leading arm is embedded in this file; drop the file on the window to open it."),
           {}}}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
     return section;

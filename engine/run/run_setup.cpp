@@ -32,7 +32,7 @@ namespace {
 using Steady = std::chrono::steady_clock;
 
 constexpr int kMaxThreads = 1024;
-/// Besides the training threads: race, run and scheduler control, and the checkpoint writer.
+/// Besides the training threads: experiment, run and scheduler control, and the checkpoint writer.
 constexpr int kAuxiliaryThreads = 4;
 
 /// Returns the evaluation order of a split; see TrainingData::testOrder. Public datasets are already shuffled, but in a

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-/// Support for `protocol_overrides`: the settings that a race changes for individual protocols.
+/// Support for `protocol_overrides`: the settings that a comparison changes for individual protocols.
 namespace gossip::scenario {
 
 Json writeOverrides(const ProtocolOverrides& overrides);

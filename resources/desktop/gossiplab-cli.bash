@@ -20,7 +20,7 @@ _gossiplab_cli()
             _filedir
             return
             ;;
-        race\ --protocols)
+        compare\ --protocols)
             # Everything before the last comma stays as it was typed.
             local done=""
             [[ $cur == *,* ]] && done=${cur%,*},
@@ -56,12 +56,15 @@ _gossiplab_cli()
     fi
     case $command in
         "" | help) COMPREPLY=($(compgen -W "$("$1" --help | sed -n '/^Commands:/,/^$/s/^  \([a-z]*\) .*/\1/p')" -- "$cur")) ;;
-        run | race)
+        run)
             _filedir json
             COMPREPLY+=($(compgen -W "$(_gossiplab_cli_ids "$1" list scenarios)" -- "$cur"))
             ;;
-        sweep) _filedir json ;;  # which also offers folders
-        list) [[ $prev != lessons ]] && COMPREPLY=($(compgen -W "scenarios keys protocols models topologies datasets lessons" -- "$cur")) || _filedir -d ;;
+        compare)
+            _filedir json
+            COMPREPLY+=($(compgen -W "$(_gossiplab_cli_ids "$1" list scenarios) $(_gossiplab_cli_ids "$1" list comparisons)" -- "$cur"))
+            ;;
+        list) [[ $prev != lessons ]] && COMPREPLY=($(compgen -W "scenarios comparisons keys protocols models topologies datasets lessons" -- "$cur")) || _filedir -d ;;
         models)
             case $cword in
                 2) COMPREPLY=($(compgen -W "download install" -- "$cur")) ;;

@@ -237,23 +237,6 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::RacePage</name>
-    <message numerus="yes">
-        <source>%n protocols</source>
-        <translation>
-            <numerusform>%n protocol</numerusform>
-            <numerusform>%n protocols</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n workers</source>
-        <translation>
-            <numerusform>%n worker</numerusform>
-            <numerusform>%n workers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::RunEditor</name>
     <message numerus="yes">
         <source>%1 and %n more</source>

@@ -374,168 +374,20 @@
         <translation>%1：%2。ファイルは削除されています</translation>
     </message>
     <message>
-        <source>%1 and %2 are tied: the difference of %3 (95 % CI %4 to %5, n = %6) is within one evaluation interval.</source>
-        <translation>%1と%2の差は%3（95%信頼区間%4～%5、n = %6）で、評価間隔1回分以内のため同等です。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 cannot be told apart, because too few runs have a result.</source>
-        <translation>結果が得られた試行が少ないため、%1と%2の優劣は判断できません。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 cannot be told apart: the difference is %3 (95 % CI %4 to %5, n = %6).</source>
-        <translation>%1と%2の差は%3（95%信頼区間%4～%5、n = %6）で、優劣は判断できません。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 cannot be told apart: the difference of %3 (95 % CI %4 to %5, n = %6) is not significant after Holm&apos;s correction for multiple comparisons.</source>
-        <translation>%1と%2の差は%3（95%信頼区間%4～%5、n = %6）ですが、Holm法で多重比較を補正すると有意ではありません。</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach %2 however long it trains: a site alone reaches %3 at most.</source>
-        <translation>%1は1拠点あたりの上限が%3のため、学習を続けても%2には到達しません。</translation>
-    </message>
-    <message>
         <source>%1 gets no verdict: it diverged in %2 of %3 runs.</source>
         <translation>%1は%3回中%2回で発散したため、判定の対象外です。</translation>
-    </message>
-    <message>
-        <source>%1 leads %2 by %3 (95 % CI %4 to %5, n = %6).</source>
-        <translation>%1は%2より%3優れています（95%信頼区間%4～%5、n = %6）。</translation>
-    </message>
-    <message>
-        <source>%1 leads %2, which missed the target, by at least %3 (95 % CI %4 to %5, n = %6).</source>
-        <translation>%1は、目標未達の%2より少なくとも%3優れています（95%信頼区間%4～%5、n = %6）。</translation>
-    </message>
-    <message>
-        <source>%1 missed the target in %2 of %3 runs: %4 stopped it after %5 s, at epoch %6.</source>
-        <translation>%1は%3回中%2回で目標に到達せず、%4により%5秒、%6エポックで終了しました。</translation>
-    </message>
-    <message>
-        <source>%1 more cannot be told apart from %2 either.</source>
-        <translation>ほかの%1件も、%2との優劣は判断できません。</translation>
-    </message>
-    <message>
-        <source>%1 never communicated in %2 of %3 runs: its workers trained alone until the final averaging.</source>
-        <translation>%1は%3回中%2回で一度も通信せず、最終平均化まで各PCが単独で学習しました。</translation>
-    </message>
-    <message>
-        <source>%1%2: %3 is best, with %4.</source>
-        <translation>%1%2：%3が%4で最良です。</translation>
-    </message>
-    <message>
-        <source>%1%2: %4 for %3.</source>
-        <translation>%1%2：%3は%4です。</translation>
-    </message>
-    <message>
-        <source>%1%2: %4 for %3; no other has a comparable result.</source>
-        <translation>%1%2：%3は%4で、ほかに比較できる結果はありません。</translation>
-    </message>
-    <message>
-        <source>%1%2: from %4 for %3 to %6 for %5.</source>
-        <translation>%1%2：%3の%4から%5の%6までの範囲です。</translation>
-    </message>
-    <message>
-        <source>%1%2: no clear winner, from %4 for %3 to %6 for %5.</source>
-        <translation>%1%2：%3の%4から%5の%6までの範囲で、明確な優劣はありません。</translation>
-    </message>
-    <message>
-        <source>%1%2: no winner, because none has a result with every seed.</source>
-        <translation>%1%2：全試行で結果が得られた候補がないため、判定できません。</translation>
-    </message>
-    <message>
-        <source>%1, chosen on the validation set, scores %2 on the test set.</source>
-        <translation>検証データで選定した%1は、テストデータでは%2です。</translation>
-    </message>
-    <message>
-        <source>%1; clear winner</source>
-        <translation>%1（明確に最良）</translation>
-    </message>
-    <message>
-        <source>%1; no clear winner</source>
-        <translation>%1（明確な優劣なし）</translation>
-    </message>
-    <message>
-        <source>Balanced validation accuracy</source>
-        <translation>検証データのクラス平均正解率</translation>
-    </message>
-    <message>
-        <source>Final accuracy</source>
-        <translation>最終正解率</translation>
-    </message>
-    <message>
-        <source>Final balanced accuracy</source>
-        <translation>最終クラス平均正解率</translation>
-    </message>
-    <message>
-        <source>No winner is named: the settings ran on different data, so a better result may only mean an easier test.</source>
-        <translation>設定によってデータが異なり、テストの難しさが同じとは限らないため、優劣は判定しません。</translation>
     </message>
     <message>
         <source>Only %1 seeds were run, which is too few to estimate the run-to-run variance.</source>
         <translation>試行は%1回のみで、結果のばらつきを推定するには不足しています。</translation>
     </message>
     <message>
-        <source>There are %1 more such cases.</source>
-        <translation>同様の事例がほかに%1件あります。</translation>
-    </message>
-    <message>
-        <source>There is no result that could be ranked.</source>
-        <translation>順位を付けられる結果がありません。</translation>
-    </message>
-    <message>
         <source>There is no verdict: each candidate diverged or did not learn.</source>
         <translation>すべての候補が発散したか学習できなかったため、判定できません。</translation>
     </message>
     <message>
-        <source>These runs have no validation scores, so the choice was made on the test set and its result is optimistic.</source>
-        <translation>検証データがなくテストデータで選定したため、結果は実際より高めに出ています。</translation>
-    </message>
-    <message>
-        <source>Time to target</source>
-        <translation>目標到達までの時間</translation>
-    </message>
-    <message>
         <source>Traffic to target</source>
         <translation>目標到達までの通信量</translation>
-    </message>
-    <message>
-        <source>Validation accuracy</source>
-        <translation>検証データの正解率</translation>
-    </message>
-    <message>
-        <source>With %1 the busiest worker&apos;s link was in use for %2 of the time.</source>
-        <translation>%1では、最も通信の多いPCの回線使用率が%2でした。</translation>
-    </message>
-    <message>
-        <source>With %1 the server&apos;s link was in use for %2 of the time.</source>
-        <translation>%1では、サーバーの回線使用率が%2でした。</translation>
-    </message>
-    <message>
-        <source>With fewer than three seeds, run-to-run variance is unknown, so no winner is named.</source>
-        <translation>試行回数が3回未満では結果のばらつきが分からないため、優劣は判定しません。</translation>
-    </message>
-    <message>
-        <source>a stall</source>
-        <translation>学習の停滞</translation>
-    </message>
-    <message>
-        <source>an unrecorded cause</source>
-        <translation>不明な原因</translation>
-    </message>
-    <message>
-        <source>the epoch limit</source>
-        <translation>エポック数の上限</translation>
-    </message>
-    <message>
-        <source>the step limit</source>
-        <translation>ステップ数の上限</translation>
-    </message>
-    <message>
-        <source>the time limit</source>
-        <translation>時間の上限</translation>
-    </message>
-    <message>
-        <source>“%1” had no effect: runs that differ only in it have the same results.</source>
-        <translation>「%1」を変えても結果は同じで、影響はありませんでした。</translation>
     </message>
     <message>
         <source>%1 is a zip archive, not a table; unpack it and choose the file inside</source>
@@ -1298,14 +1150,6 @@
         <translation>%1には設定の異なる結果が保存されています。別のフォルダーを選択してください</translation>
     </message>
     <message>
-        <source>workers.step_ms: &quot;measure&quot; differs from run to run; for a sweep give a number</source>
-        <translation>workers.step_ms：&quot;measure&quot;は実行ごとに値が変わります。パラメータ探索では数値を指定してください</translation>
-    </message>
-    <message>
-        <source>With %1: %2</source>
-        <translation>%1の場合：%2</translation>
-    </message>
-    <message>
         <source>Page %1 of %2</source>
         <translation>%1 / %2ページ</translation>
     </message>
@@ -1554,10 +1398,6 @@
         <translation>目標%1までの時間</translation>
     </message>
     <message>
-        <source>hatched: share of the run spent waiting</source>
-        <translation>斜線：待ち時間の割合</translation>
-    </message>
-    <message>
         <source>Missed defects</source>
         <translation>見逃し</translation>
     </message>
@@ -1572,14 +1412,6 @@
     <message>
         <source>nothing</source>
         <translation>なし</translation>
-    </message>
-    <message>
-        <source>Accuracy before</source>
-        <translation>障害前の正解率</translation>
-    </message>
-    <message>
-        <source>(from %1 s to %2 s).</source>
-        <translation>（%1～%2秒）。</translation>
     </message>
     <message>
         <source>Consensus distance</source>
@@ -1794,40 +1626,8 @@
         <translation>テストデータが異なるため、正解率は比較できません。</translation>
     </message>
     <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>at most %1</source>
-        <translation>%1以下</translation>
-    </message>
-    <message>
-        <source>Share of time spent waiting</source>
-        <translation>待ち時間の割合</translation>
-    </message>
-    <message>
         <source>%1 of %2 seeds</source>
         <translation>試行%2回中%1回で到達</translation>
-    </message>
-    <message>
-        <source>Which of %1 settings reaches %2 with the least traffic?</source>
-        <translation>正解率%2に最小の通信量で到達する設定の探索（%1通り）</translation>
-    </message>
-    <message>
-        <source>by any setting</source>
-        <translation>すべての設定で未到達</translation>
-    </message>
-    <message>
-        <source>The best %1 of %2 settings.</source>
-        <translation>%2通りのうち、上位%1件を示します。</translation>
-    </message>
-    <message>
-        <source>Each value is the mean over the seeds.</source>
-        <translation>値は全試行の平均です。</translation>
-    </message>
-    <message>
-        <source>And %1 more in sweep.csv.</source>
-        <translation>残りの%1件はsweep.csvを参照してください。</translation>
     </message>
     <message>
         <source>Data sent [%1]</source>
@@ -2374,10 +2174,6 @@
         <translation>エクスポートするモデルの判定しきい値は検証データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
     </message>
     <message>
-        <source>Time and traffic to the target include the final averaging or upload; %1.</source>
-        <translation>目標到達までの時間と通信量には、最終平均化やデータの送信を含みます。%1。</translation>
-    </message>
-    <message>
         <source>The learning rates have not been tuned yet, so the numbers may still change a lot.</source>
         <translation>学習率をまだ調整していないため、数値は大きく変わることがあります。</translation>
     </message>
@@ -2400,10 +2196,6 @@
     <message>
         <source>%1 is damaged: %2</source>
         <translation>%1が破損しています：%2</translation>
-    </message>
-    <message>
-        <source>%1 ran with %2.</source>
-        <translation>%1の実際の設定は%2です。</translation>
     </message>
     <message>
         <source>The test includes kinds of defects that some sites have never seen. Of the kinds that they have seen, the sites missed fewer alone (%1) than with gossip (%2).</source>
@@ -2516,10 +2308,6 @@
     <message>
         <source>Only %1 holds class %2. Assign it to another worker first, so that its images are still used.</source>
         <translation>クラス%2を持っているのは%1だけです。画像が使われなくなるため、先にほかのPCに割り当ててください。</translation>
-    </message>
-    <message>
-        <source>This folder has no charts. Use the folder of a run, comparison or sweep.</source>
-        <translation>このフォルダーにはグラフがありません。実行、比較、パラメータ探索のいずれかのフォルダーを指定してください。</translation>
     </message>
     <message>
         <source>Cannot write %1. Check that its folder exists and is writable.</source>
@@ -3382,96 +3170,20 @@
         <translation>%1：%2は指定できません。[0.01, 0.1]のような値のリストか、{&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;}のような範囲を指定してください</translation>
     </message>
     <message>
-        <source>A comparison needs accuracies, and this workload has none; set workload to training</source>
-        <translation>この実行内容には正解率がないため、比較できません。workloadをtrainingにしてください</translation>
-    </message>
-    <message>
-        <source>A comparison needs at least one protocol</source>
-        <translation>比較する方式を1つ以上指定してください</translation>
-    </message>
-    <message>
         <source>workers: parallel runs on the live clock would distort each other&apos;s timing; run one at a time, or set clock to simulated</source>
         <translation>workers：実時間で並列実行すると、時間を正しく測定できません。1件ずつ実行するか、clockをsimulatedにしてください</translation>
-    </message>
-    <message>
-        <source>%1 has no experiment.json; choose the folder of a comparison, a sweep or a study.</source>
-        <translation>%1にexperiment.jsonがありません。比較、パラメータ探索、導入評価のいずれかの結果フォルダーを選択してください。</translation>
-    </message>
-    <message>
-        <source>%1: %2 already sets this for all runs; remove one of the two</source>
-        <translation>%1：%2ですべての実行に設定済みです。どちらか一方を削除してください</translation>
-    </message>
-    <message>
-        <source>budget_runs: %1 is too small for this many protocols and seeds</source>
-        <translation>budget_runs：方式の数と試行回数に対して、%1では不足しています</translation>
-    </message>
-    <message>
-        <source>The comparison was stopped before all runs had finished.</source>
-        <translation>この比較は、すべての実行が完了する前に中止されました。</translation>
-    </message>
-    <message>
-        <source>%1 spent %2 of its time waiting for other workers; %3 spent %4.</source>
-        <translation>待ち時間の割合は、%1が%2、%3が%4でした。</translation>
-    </message>
-    <message>
-        <source>%1 workers; links or speeds from the scenario&apos;s traces; %2</source>
-        <translation>PC %1台、回線・処理速度はシナリオの時系列データによる、%2</translation>
     </message>
     <message>
         <source>simulated time</source>
         <translation>シミュレーション時間</translation>
     </message>
     <message>
-        <source>real time on this PC</source>
-        <translation>このPCでの実時間</translation>
-    </message>
-    <message>
-        <source>%1 workers; latency %2 ms, bandwidth %3, message loss %4; simulated time</source>
-        <translation>PC %1台、遅延%2 ms、帯域幅%3、メッセージ欠落率%4、シミュレーション時間</translation>
-    </message>
-    <message>
-        <source>%1 workers; latency %2 ms, bandwidth %3, message loss %4; real time</source>
-        <translation>PC %1台、遅延%2 ms、帯域幅%3、メッセージ欠落率%4、実時間</translation>
-    </message>
-    <message>
-        <source>No run has finished yet.</source>
-        <translation>完了した実行はまだありません。</translation>
-    </message>
-    <message>
-        <source>Nothing is decided yet: only %1 of %2 protocols have finished a run.</source>
-        <translation>実行が完了したのは%2方式中%1方式のため、まだ判定できません。</translation>
-    </message>
-    <message>
-        <source>The final accuracy is balanced: every class has the same weight, whatever its size.</source>
-        <translation>最終正解率はクラス平均正解率です。データ数にかかわらず、各クラスを同じ重みで集計しています。</translation>
-    </message>
-    <message>
-        <source>The learning rates were not tuned, and tuning can change the ranking.</source>
-        <translation>学習率は未調整のため、調整すると順位が変わる可能性があります。</translation>
-    </message>
-    <message>
         <source>%1 gets no verdict: it failed to learn in %2 of %3 runs.</source>
         <translation>%1は%3回中%2回で学習できなかったため、判定の対象外です。</translation>
     </message>
     <message>
-        <source>keys: a sweep of kind &quot;list&quot; takes its keys in runs, such as [{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]</source>
-        <translation>keys：kindがlistの場合は、runsに[{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]の形式で指定してください</translation>
-    </message>
-    <message>
         <source>%1: a grid needs the number of values; add a count</source>
         <translation>%1：kindがgridの場合は値の個数が必要です。countを追加してください</translation>
-    </message>
-    <message>
-        <source>runs: only valid if kind is &quot;list&quot;; change kind or remove runs</source>
-        <translation>runs：kindがlistの場合のみ指定できます。kindを変更するか、runsを削除してください</translation>
-    </message>
-    <message>
-        <source>runs: required if kind is &quot;list&quot;, such as [{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]</source>
-        <translation>runs：kindがlistの場合は必須です。[{&quot;protocol.probability&quot;: 0.01, &quot;protocol_overrides.easgd.tau&quot;: 100}]の形式で指定してください</translation>
-    </message>
-    <message>
-        <source>keys: there is nothing to sweep; give at least one key with its range</source>
-        <translation>keys：探索対象がありません。キーとその範囲を1つ以上指定してください</translation>
     </message>
     <message>
         <source>The share of the defective test samples that the model passes as good.</source>
@@ -3572,22 +3284,6 @@
     <message>
         <source>Every model was tested on the same %1 samples from all sites, which the study did not train on. “Local only” is the mean over the sites.</source>
         <translation>どのモデルも、今回の学習に使用していない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
-    </message>
-    <message>
-        <source>%1 is the smallest value tried: a smaller one may be better.</source>
-        <translation>%1は探索範囲の下限のため、さらに小さい値のほうが良い可能性があります。</translation>
-    </message>
-    <message>
-        <source>%1 is the largest value tried: a larger one may be better.</source>
-        <translation>%1は探索範囲の上限のため、さらに大きい値のほうが良い可能性があります。</translation>
-    </message>
-    <message>
-        <source>No setting meets the constraints of the sweep.</source>
-        <translation>制約条件を満たす設定はありません。</translation>
-    </message>
-    <message>
-        <source>%1 runs are duplicates: they differ only in settings that their protocol does not use.</source>
-        <translation>%1件の実行は、その方式で使用しない設定だけが異なるため、ほかの実行と重複しています。</translation>
     </message>
     <message>
         <source>%1 used different data from the earlier runs, so they cannot be compared</source>
@@ -4414,22 +4110,6 @@
         <translation>毎秒%1ステップから%2ステップに低下</translation>
     </message>
     <message>
-        <source>No protocol had to wait for the faulty workers or links.</source>
-        <translation>どの方式でも、障害による待ちは発生しませんでした。</translation>
-    </message>
-    <message>
-        <source>Every protocol slowed down: %1 least, to %2 of its normal speed, and %3 most, to %4.</source>
-        <translation>すべての方式で速度が低下しました。影響が最小の%1で通常の%2、最大の%3で%4です。</translation>
-    </message>
-    <message>
-        <source>With %1, the other workers kept training at full speed; with %2, they stalled.</source>
-        <translation>ほかのPCは、%1では通常の速度で学習を継続し、%2では停止しました。</translation>
-    </message>
-    <message>
-        <source>With %1, the other workers kept training at full speed; with %2, they slowed to %3.</source>
-        <translation>ほかのPCは、%1では通常の速度で学習を継続し、%2では通常の%3に低下しました。</translation>
-    </message>
-    <message>
         <source>Traffic goes through the server, which sends or receives %1 of all messages.</source>
         <translation>通信はサーバーを経由します。全メッセージの%1をサーバーが送受信しました。</translation>
     </message>
@@ -4456,10 +4136,6 @@
     <message>
         <source>%1 seeds were run. Tables and whiskers show the mean with its 95 % confidence interval (CI).</source>
         <translation>試行回数は%1回です。表と棒グラフの細線は、平均とその95%信頼区間を示します。</translation>
-    </message>
-    <message>
-        <source>Further findings</source>
-        <translation>その他の所見</translation>
     </message>
     <message>
         <source>How quickly do %1 workers reach consensus?</source>
@@ -4502,40 +4178,8 @@
         <translation>%1 · PC %2台 · %3 · シード%4</translation>
     </message>
     <message>
-        <source>Which of %1 protocols gives the most accurate model, and with how much traffic?</source>
-        <translation>%1方式の正解率と通信量の比較</translation>
-    </message>
-    <message>
-        <source>Which of %1 protocols reaches %3 fastest on %2 workers, and with how much traffic?</source>
-        <translation>PC %2台で正解率%3に到達するまでの時間と通信量の比較（%1方式）</translation>
-    </message>
-    <message>
-        <source>Comparison of %1 protocols on synthetic data</source>
-        <translation>%1方式の比較報告書（合成データ）</translation>
-    </message>
-    <message>
-        <source>Comparison of %1 protocols</source>
-        <translation>%1方式の比較報告書</translation>
-    </message>
-    <message>
         <source>This comparison is incomplete. Only the finished runs are counted.</source>
         <translation>この比較は完了していません。完了した実行のみを集計しています。</translation>
-    </message>
-    <message>
-        <source>Sweep of %1 settings on synthetic data</source>
-        <translation>パラメータ探索報告書（%1通り、合成データ）</translation>
-    </message>
-    <message>
-        <source>Sweep of %1 settings</source>
-        <translation>パラメータ探索報告書（%1通り）</translation>
-    </message>
-    <message>
-        <source>This sweep was interrupted or is still in progress: %1 of %2 runs have finished. The rest may change the result.</source>
-        <translation>このパラメータ探索は中断されたか、まだ実行中です。完了したのは%2件中%1件で、結果は変わる可能性があります。</translation>
-    </message>
-    <message>
-        <source>No run in %1 has finished, so there is no model.</source>
-        <translation>%1には完了した実行がないため、モデルがありません。</translation>
     </message>
     <message>
         <source>The model in %1 was trained on a table, so there are no images to show.</source>
@@ -4654,10 +4298,6 @@
         <translation>誤判定の分析</translation>
     </message>
     <message>
-        <source>no run finished</source>
-        <translation>完了した実行なし</translation>
-    </message>
-    <message>
         <source>Traffic to target [%1]</source>
         <translation>目標到達までの通信量［%1］</translation>
     </message>
@@ -4666,32 +4306,12 @@
         <translation>最終%1［%］</translation>
     </message>
     <message>
-        <source>Local models [%]</source>
-        <translation>各PCのモデル［%］</translation>
-    </message>
-    <message>
-        <source>by any protocol</source>
-        <translation>すべての方式で未到達</translation>
-    </message>
-    <message>
-        <source>%1 (final)</source>
-        <translation>最終%1</translation>
-    </message>
-    <message>
         <source>Time, traffic and accuracy</source>
         <translation>時間・通信量・正解率</translation>
     </message>
     <message>
-        <source>Total data sent</source>
-        <translation>総通信量</translation>
-    </message>
-    <message>
         <source>Impact of faults</source>
         <translation>障害の影響</translation>
-    </message>
-    <message>
-        <source>Relative speed of other workers</source>
-        <translation>ほかのPCの速度（通常比）</translation>
     </message>
     <message>
         <source>At end of fault</source>
@@ -4842,48 +4462,12 @@
         <translation>%1の導入評価にはゴシップ方式のモデルがないため、誤判定の例を掲載できません。</translation>
     </message>
     <message>
-        <source>No run of the sweep in %1 has finished yet; there is nothing to report.</source>
-        <translation>%1のパラメータ探索には完了した実行がないため、報告書を作成できません。</translation>
-    </message>
-    <message>
-        <source>Traffic to %1</source>
-        <translation>%1到達までの通信量</translation>
-    </message>
-    <message>
-        <source>%1 protocols · %2 workers · %3 · seeds: %4</source>
-        <translation>%1方式 · PC %2台 · %3 · シード：%4</translation>
-    </message>
-    <message>
-        <source>%1 · %2 workers · %3 · seeds: %4</source>
-        <translation>%1 · PC %2台 · %3 · シード：%4</translation>
-    </message>
-    <message>
         <source>Which of %1 settings gives the smallest consensus distance?</source>
         <translation>コンセンサス距離が最小となる設定の探索（%1通り）</translation>
     </message>
     <message>
-        <source>Which of %1 settings reaches %2 fastest?</source>
-        <translation>正解率%2に最速で到達する設定の探索（%1通り）</translation>
-    </message>
-    <message>
         <source>Which of %1 settings gives the most accurate model?</source>
         <translation>正解率が最も高くなる設定の探索（%1通り）</translation>
-    </message>
-    <message>
-        <source>Stronger colors are better; a clear winner is outlined.</source>
-        <translation>色が濃いほど良い結果です。明確に最良の設定は枠で示します。</translation>
-    </message>
-    <message>
-        <source>Bars show the mean over seeds. With three or more seeds, whiskers show its 95 % confidence interval.</source>
-        <translation>棒は全試行の平均です。試行回数が3回以上の場合、細線は95%信頼区間を示します。</translation>
-    </message>
-    <message>
-        <source>Comparison of settings</source>
-        <translation>設定の比較</translation>
-    </message>
-    <message>
-        <source>%1 of these settings exceed the constraints of the sweep and are listed last.</source>
-        <translation>うち%1件は制約条件を満たさないため、末尾に記載しています。</translation>
     </message>
     <message>
         <source>Key concepts</source>
@@ -6530,18 +6114,6 @@
         <translation>片方向の回線を[[from, to], …]の形式で指定します。PCの番号は0から始まります。</translation>
     </message>
     <message>
-        <source>This would take %1 runs, but the limit is %2</source>
-        <translation>実行回数が%1回になります。上限は%2回です</translation>
-    </message>
-    <message>
-        <source>The specification is %1; it must be an object such as {&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}</source>
-        <translation>パラメータ探索の定義が%1になっています。{&quot;scenario&quot;: &quot;two-plants&quot;, &quot;keys&quot;: {&quot;protocol.probability&quot;: [0.01, 0.1]}}の形式で指定してください</translation>
-    </message>
-    <message>
-        <source>scenario: %1 is not allowed; give a scenario&apos;s name, its file, or the scenario itself</source>
-        <translation>scenario：%1は指定できません。シナリオの名前、ファイル、または内容を指定してください</translation>
-    </message>
-    <message>
         <source>%1: the file extension selects the format; use one of %2</source>
         <translation>%1：出力形式は拡張子で指定します。使用できる拡張子：%2</translation>
     </message>
@@ -6584,30 +6156,6 @@
     <message>
         <source>Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting and camera instead of the defect. Capture all classes under the same conditions</source>
         <translation>明るさ、鮮明さ、サイズ、日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>To tune them, select “Tune learning rates” in Advanced mode, or add --tune to the command.</source>
-        <translation>調整するには、詳細モードで「学習率を調整」を選ぶか、コマンドに--tuneを付けてください。</translation>
-    </message>
-    <message>
-        <source>%1%2: no winner, because all had reached the target by the first evaluation.</source>
-        <translation>%1%2：すべての候補が最初の評価までに目標に到達したため、判定できません。</translation>
-    </message>
-    <message>
-        <source>To compare them, shorten the evaluation interval or raise the target accuracy.</source>
-        <translation>比較するには、評価間隔を短くするか、目標正解率を上げてください。</translation>
-    </message>
-    <message>
-        <source>No run held the target accuracy of %1 for two consecutive evaluations.</source>
-        <translation>2回連続の評価で目標正解率%1を満たした実行はありません。</translation>
-    </message>
-    <message>
-        <source>%1 reached the target, but then fell to %2.</source>
-        <translation>%1は目標に到達しましたが、その後%2まで低下しました。</translation>
-    </message>
-    <message>
-        <source>All runs missed the target: %1 stopped them.</source>
-        <translation>すべての実行が目標に到達せず、%1により終了しました。</translation>
     </message>
     <message>
         <source>%1 (by kind of defect)</source>
@@ -6666,24 +6214,12 @@
         <translation>現在の費用の前提は、月間の検査費%1%2、見逃し率%3です。</translation>
     </message>
     <message>
-        <source>The target is measured on validation data, which are held out from training. The test accuracy can be lower.</source>
-        <translation>目標への到達は、学習に使わない検証データで判定しています。テストデータの正解率は、これより低いことがあります。</translation>
-    </message>
-    <message>
         <source>The model %1 needs larger images than %2 × %3 pixels. Use mlp or compact-cnn.</source>
         <translation>モデル「%1」には、%2×%3ピクセルより大きい画像が必要です。mlpまたはcompact-cnnを使用してください。</translation>
     </message>
     <message>
         <source>How often a worker sends its model, at regular intervals: 25 % (p = 0.25) means every fourth step. Higher values keep the models closer but use more bandwidth.</source>
         <translation>モデルを一定の間隔で送信する頻度です。25%（p=0.25）では4ステップごとに1回送信します。大きいほどモデルの差は小さくなりますが、通信量が増えます。</translation>
-    </message>
-    <message>
-        <source>number of seeds: %1</source>
-        <translation>試行回数：%1</translation>
-    </message>
-    <message>
-        <source>number of seeds: %1 (incomplete comparison)</source>
-        <translation>試行回数：%1（比較は未完了）</translation>
     </message>
     <message>
         <source>Test images that the gossip model assigns to the wrong class</source>
@@ -7042,16 +6578,8 @@
         <translation>次のコマンドで再現できます。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
     <message>
-        <source>The command below reproduces the sweep from the plan file in its folder. The scenario of the best setting is embedded in this file; drop the file on the window to open it.</source>
-        <translation>結果フォルダー内の定義ファイルを使い、次のコマンドで再現できます。最良の設定のシナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
-    </message>
-    <message>
         <source>The command below reproduces the study. The files that it names are in the study&apos;s folder.</source>
         <translation>次のコマンドで再現できます。コマンドに含まれるファイルは、導入評価の結果フォルダーにあります。</translation>
-    </message>
-    <message>
-        <source>budget_runs: only the kind random has a budget</source>
-        <translation>budget_runs：kindがrandomの場合のみ指定できます</translation>
     </message>
     <message>
         <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli cluster status with owner.member in the owner&apos;s folder.</source>
@@ -7244,6 +6772,134 @@
     <message>
         <source>line %1, column %2: the text is not UTF-8; save the file as UTF-8</source>
         <translation>%1行%2列：文字コードがUTF-8ではありません。UTF-8で保存してください</translation>
+    </message>
+    <message>
+        <source>This folder has no charts. Use the folder of a run or comparison.</source>
+        <translation>このフォルダーにはグラフがありません。実行または比較のフォルダーを指定してください。</translation>
+    </message>
+    <message>
+        <source>This would compare %1 arms, but the limit is %2</source>
+        <translation>比較する条件が%1通りになりますが、上限は%2通りです</translation>
+    </message>
+    <message>
+        <source>%1 is set in two ways; remove one of them</source>
+        <translation>%1が2か所で指定されています。どちらかを削除してください</translation>
+    </message>
+    <message>
+        <source>The traffic cannot be matched, because none of these protocols has an exchange rate</source>
+        <translation>どの方式も通信頻度を設定できないため、通信量をそろえられません</translation>
+    </message>
+    <message>
+        <source>workers.step_ms: &quot;measure&quot; works only if nothing but the protocol is varied; give a number</source>
+        <translation>workers.step_ms：&quot;measure&quot;は方式だけを変える場合に使えます。数値を指定してください</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>%1 stalled in %2 of %3 runs.</source>
+        <translation>%1は、%3回中%2回の実行で学習が進まなくなりました。</translation>
+    </message>
+    <message>
+        <source>%1 never communicated in %2 of %3 runs.</source>
+        <translation>%1は、%3回中%2回の実行で一度も通信しませんでした。</translation>
+    </message>
+    <message>
+        <source>%1 missed its traffic budget: at the closest exchange rate it sent %2.</source>
+        <translation>%1は指定した通信量に合いませんでした。最も近い通信頻度での通信量は%2です。</translation>
+    </message>
+    <message>
+        <source>%1: %3 for %2; no other arm has a comparable result.</source>
+        <translation>%1：%2は%3です。比較できる結果はほかにありません。</translation>
+    </message>
+    <message>
+        <source>%1: %2 is ahead with %3, but a winner needs at least three seeds.</source>
+        <translation>%1：%2が%3で上回っていますが、最良と判定するにはシードが3つ以上必要です。</translation>
+    </message>
+    <message>
+        <source>%1: no clear winner; %2 (%3) and %4 (%5) cannot be told apart.</source>
+        <translation>%1：%2（%3）と%4（%5）に明確な差はありません。</translation>
+    </message>
+    <message>
+        <source>%1: %2 (%3) is best, ahead of %4 (%5).</source>
+        <translation>%1：%2（%3）が最良で、次は%4（%5）です。</translation>
+    </message>
+    <message>
+        <source>%1: %2 (%3) is ahead of %4 (%5), but has a warning.</source>
+        <translation>%1：%2（%3）は%4（%5）より良い結果ですが、警告があります。</translation>
+    </message>
+    <message>
+        <source>Nothing is decided yet: %1 of %2 runs have finished.</source>
+        <translation>結論はまだ出ていません。%2回中%1回の実行が終了しました。</translation>
+    </message>
+    <message>
+        <source>workers.step_ms: &quot;measure&quot; would differ from shard to shard; give a number</source>
+        <translation>workers.step_ms：&quot;measure&quot;では分担するPCごとに値が変わります。数値を指定してください</translation>
+    </message>
+    <message>
+        <source>%1 has no experiment.json; choose the folder of a comparison or a study.</source>
+        <translation>%1にexperiment.jsonがありません。比較または導入評価のフォルダーを選んでください。</translation>
+    </message>
+    <message>
+        <source>To match the traffic, the model must fit the data and the number of steps must be known; set stop.steps or stop.epochs</source>
+        <translation>通信量をそろえるには、モデルがデータに合い、ステップ数が決まっている必要があります。stop.stepsまたはstop.epochsを設定してください</translation>
+    </message>
+    <message>
+        <source>Averaged model [%]</source>
+        <translation>平均モデル [%]</translation>
+    </message>
+    <message>
+        <source>not matched</source>
+        <translation>調整なし</translation>
+    </message>
+    <message>
+        <source>%1 against traffic</source>
+        <translation>通信量と%1</translation>
+    </message>
+    <message>
+        <source>Arm</source>
+        <translation>条件</translation>
+    </message>
+    <message>
+        <source>Exchange rate</source>
+        <translation>通信頻度</translation>
+    </message>
+    <message>
+        <source>Lowest worker</source>
+        <translation>最も低いPC</translation>
+    </message>
+    <message>
+        <source>Means over the seeds. From three seeds, the 95 % confidence interval in parentheses covers the seeds and the choice of test samples.</source>
+        <translation>値はシード間の平均です。シードが3つ以上の場合、かっこ内はシードとテストデータの選び方を考慮した95%信頼区間です。</translation>
+    </message>
+    <message>
+        <source>Means over the seeds and the last half of each run. From three seeds, the 95 % confidence interval is in parentheses.</source>
+        <translation>値は各実行の後半についてのシード間の平均です。シードが3つ以上の場合、かっこ内は95%信頼区間です。</translation>
+    </message>
+    <message>
+        <source>No run in %1 has finished yet; there is nothing to report.</source>
+        <translation>%1には終了した実行がまだないため、報告書を作成できません。</translation>
+    </message>
+    <message>
+        <source>Comparison of %1 arms on synthetic data</source>
+        <translation>%1条件の比較（合成データ）</translation>
+    </message>
+    <message>
+        <source>Comparison of %1 arms</source>
+        <translation>%1条件の比較</translation>
+    </message>
+    <message>
+        <source>%1 · seeds: %2</source>
+        <translation>%1 · シード数：%2</translation>
+    </message>
+    <message>
+        <source>Results</source>
+        <translation>結果</translation>
+    </message>
+    <message>
+        <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading arm is embedded in this file; drop the file on the window to open it.</source>
+        <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
 </context>
 <context>
@@ -8138,21 +7794,6 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::BudgetBox</name>
-    <message>
-        <source> steps</source>
-        <translation>ステップ</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation>秒</translation>
-    </message>
-    <message>
-        <source> epochs</source>
-        <translation>エポック</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::ChartDecor</name>
     <message>
         <source>%1 s</source>
@@ -8741,25 +8382,6 @@ Ctrl+クリックや範囲のドラッグで選択できます。</translation>
     <message>
         <source>Reset positions</source>
         <translation>位置をリセット</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ComparePages</name>
-    <message>
-        <source>What to compare</source>
-        <translation>比較の種類</translation>
-    </message>
-    <message>
-        <source>Finished runs</source>
-        <translation>終了した実行</translation>
-    </message>
-    <message>
-        <source>Protocol comparison</source>
-        <translation>方式の比較</translation>
-    </message>
-    <message>
-        <source>Switches between comparing protocols and viewing finished runs side by side. Only one comparison can run at a time.</source>
-        <translation>方式の比較と、終了した実行の比較を切り替えます。比較は一度に1つだけ実行できます。</translation>
     </message>
 </context>
 <context>
@@ -9924,10 +9546,6 @@ Restart it first, or select another worker.</source>
         <translation>一覧から外す</translation>
     </message>
     <message>
-        <source>Adds runs from one or more folders. The folder of a comparison or sweep adds all of its runs.</source>
-        <translation>フォルダーを選択して実行を追加します。比較やパラメータ探索のフォルダーでは、その中の実行がすべて追加されます。</translation>
-    </message>
-    <message>
         <source>Removes the selected run from the comparison (Delete key). Its folder is not changed.</source>
         <translation>選択した実行を比較から外します（Deleteキー）。フォルダーは削除されません。</translation>
     </message>
@@ -9938,6 +9556,10 @@ Restart it first, or select another worker.</source>
     <message>
         <source>Lists the settings that differ between the runs. A dash means that a setting does not apply to that run.</source>
         <translation>実行によって異なる設定の一覧です。「–」は、その実行では使用しない設定です。</translation>
+    </message>
+    <message>
+        <source>Adds runs from one or more folders. The folder of a comparison adds all of its runs.</source>
+        <translation>フォルダーから実行を追加します。比較のフォルダーを選ぶと、そのすべての実行を追加します。</translation>
     </message>
 </context>
 <context>
@@ -12732,301 +12354,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ProtocolMenu</name>
-    <message>
-        <source>All</source>
-        <translation>すべて</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::RaceBarsTr</name>
-    <message>
-        <source>Target not reached in %1</source>
-        <translation>%1で目標に未到達</translation>
-    </message>
-    <message>
-        <source>%1, running</source>
-        <translation>%1（実行中）</translation>
-    </message>
-    <message>
-        <source>Time to target accuracy: %1</source>
-        <translation>目標正解率までの時間：%1</translation>
-    </message>
-    <message>
-        <source>Training time</source>
-        <translation>学習時間</translation>
-    </message>
-    <message>
-        <source>Simulated time [s]</source>
-        <translation>シミュレーション時間［秒］</translation>
-    </message>
-    <message>
-        <source>Time [s]</source>
-        <translation>時間［秒］</translation>
-    </message>
-    <message>
-        <source>Waiting for other workers or the network</source>
-        <translation>ほかのPCや通信の待ち時間</translation>
-    </message>
-    <message>
-        <source>Local models</source>
-        <translation>各PCのモデル</translation>
-    </message>
-    <message>
-        <source>Data to target</source>
-        <translation>目標までの通信量</translation>
-    </message>
-    <message>
-        <source>Data sent</source>
-        <translation>通信量</translation>
-    </message>
-    <message>
-        <source>%1 (reached in %2 of %3 runs)</source>
-        <translation>%1（%3回中%2回到達）</translation>
-    </message>
-    <message>
-        <source>%1 at the end of training</source>
-        <translation>学習終了時の%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::RacePage</name>
-    <message numerus="yes">
-        <source>%n protocols</source>
-        <translation>
-            <numerusform>%n方式</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 runs</source>
-        <translation>%2回中%1回</translation>
-    </message>
-    <message>
-        <source>%1, about %2 left</source>
-        <translation>%1、残り約%2</translation>
-    </message>
-    <message>
-        <source>Effective settings</source>
-        <translation>適用された設定</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>開く…</translation>
-    </message>
-    <message>
-        <source>Tune learning rates</source>
-        <translation>学習率を調整</translation>
-    </message>
-    <message>
-        <source>Clock</source>
-        <translation>時間の基準</translation>
-    </message>
-    <message>
-        <source>Seeds</source>
-        <translation>試行回数</translation>
-    </message>
-    <message>
-        <source>Copy as command</source>
-        <translation>コマンドとしてコピー</translation>
-    </message>
-    <message>
-        <source>Curves</source>
-        <translation>学習曲線</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n workers</source>
-        <translation>
-            <numerusform>%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>latency %1 ms</source>
-        <translation>遅延%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>%1が欠落</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>between conditions</comment>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>.</source>
-        <comment>after conditions</comment>
-        <translation>。</translation>
-    </message>
-    <message>
-        <source>Each protocol tries 1, 0.3 and 3 times the scenario&apos;s learning rate with the first seed, and keeps the one that is best on validation data. This takes two more runs per protocol.</source>
-        <translation>方式ごとに、最初のシードでシナリオの1倍、0.3倍、3倍の学習率を試し、検証データで最良のものを採用します。実行は方式ごとに2回増えます。</translation>
-    </message>
-    <message>
-        <source>Seeds: %1.</source>
-        <translation>試行回数：%1。</translation>
-    </message>
-    <message>
-        <source>Make a report…</source>
-        <translation>報告書を作成…</translation>
-    </message>
-    <message>
-        <source>Differences and settings</source>
-        <translation>差と設定の詳細</translation>
-    </message>
-    <message>
-        <source>Open a comparison folder</source>
-        <translation>比較のフォルダーを開く</translation>
-    </message>
-    <message>
-        <source>%1 is not a comparison folder.</source>
-        <translation>%1は比較のフォルダーではありません。</translation>
-    </message>
-    <message>
-        <source>Loading the data</source>
-        <translation>データを読み込んでいます</translation>
-    </message>
-    <message>
-        <source>Stopping the comparison</source>
-        <translation>比較を終了しています</translation>
-    </message>
-    <message>
-        <source>Which protocol reaches the target first?</source>
-        <translation>最も早く目標に到達する方式は？</translation>
-    </message>
-    <message>
-        <source>Which protocol has the highest final accuracy?</source>
-        <translation>最終正解率が最も高い方式は？</translation>
-    </message>
-    <message>
-        <source>Compare protocols</source>
-        <translation>方式を比較</translation>
-    </message>
-    <message>
-        <source>A run is in progress. Stop it first, so that the comparison can use all cores.</source>
-        <translation>実行中です。比較にはすべてのコアを使用するため、先に実行を終了してください。</translation>
-    </message>
-    <message>
-        <source>All protocols train with the same data, initial model and faults. The result shows which is fastest, by how much, and at what cost.</source>
-        <translation>すべての方式を同じデータ、初期モデル、障害で学習します。最速の方式と、時間や通信量の差を表示します。</translation>
-    </message>
-    <message>
-        <source>This workload has no accuracy to compare. Open a scenario that trains a model.</source>
-        <translation>このシナリオには比較できる正解率がありません。モデルを学習するシナリオを開いてください。</translation>
-    </message>
-    <message>
-        <source>Times are simulated.</source>
-        <translation>時間はシミュレーション時間です。</translation>
-    </message>
-    <message>
-        <source>Times are real time on this PC, one protocol at a time.</source>
-        <translation>時間はこのPCの実時間で、1方式ずつ順に実行します。</translation>
-    </message>
-    <message>
-        <source>Start comparison</source>
-        <translation>比較を開始</translation>
-    </message>
-    <message>
-        <source>Resume comparison</source>
-        <translation>比較を再開</translation>
-    </message>
-    <message>
-        <source>Simulated time</source>
-        <translation>シミュレーション時間</translation>
-    </message>
-    <message>
-        <source>Real time (this PC)</source>
-        <translation>実時間（このPC）</translation>
-    </message>
-    <message>
-        <source>Limit</source>
-        <translation>上限</translation>
-    </message>
-    <message>
-        <source>Ranking</source>
-        <translation>順位</translation>
-    </message>
-    <message>
-        <source>slowest worker at 1/%1 speed</source>
-        <translation>最も遅いPCの速度は1/%1</translation>
-    </message>
-    <message>
-        <source>bandwidth %1 Mbit/s</source>
-        <translation>帯域幅%1 Mbit/s</translation>
-    </message>
-    <message>
-        <source>bandwidth unlimited</source>
-        <translation>帯域幅の制限なし</translation>
-    </message>
-    <message>
-        <source>except where the scenario&apos;s tables differ</source>
-        <translation>シナリオの表で個別に指定したものを除く</translation>
-    </message>
-    <message>
-        <source>%1 ms per step</source>
-        <translation>1ステップ%1 ms</translation>
-    </message>
-    <message>
-        <source>Compares the selected protocols. Each gets the same data, initial model and faults.</source>
-        <translation>選択した方式の比較を開始します。データ、初期モデル、障害はすべての方式で共通です。</translation>
-    </message>
-    <message>
-        <source>Stops the comparison after the current steps. The results so far stay on screen and in its folder.</source>
-        <translation>処理中のステップが終わりしだい、比較を終了します。それまでの結果は画面とフォルダーに残ります。</translation>
-    </message>
-    <message>
-        <source>Protocols to compare</source>
-        <translation>比較する方式</translation>
-    </message>
-    <message>
-        <source>Selects the protocols to compare. Four are selected by default.</source>
-        <translation>比較する方式を選択します。既定では4方式が選択されています。</translation>
-    </message>
-    <message>
-        <source>Open an earlier comparison</source>
-        <translation>過去の比較を開く</translation>
-    </message>
-    <message>
-        <source>Opens an earlier comparison, including one made with gossiplab-cli. An incomplete one can be resumed.</source>
-        <translation>過去の比較を開きます。gossiplab-cliで実行したものも開けます。未完了の比較は再開できます。</translation>
-    </message>
-    <message>
-        <source>Starts the remaining runs. Finished runs are kept.</source>
-        <translation>残りの実行を開始します。完了済みの結果はそのまま使用します。</translation>
-    </message>
-    <message>
-        <source>Simulated time models the duration of steps and transfers, so speeds are comparable. In real time all workers share this PC&apos;s cores, which says little about speed.</source>
-        <translation>シミュレーション時間では、学習と通信の所要時間を計算で求めるため、速度を比較できます。実時間ではこのPCのコアを共有するため、速度の比較には向きません。</translation>
-    </message>
-    <message>
-        <source>The number of repetitions with different random seeds. A winner is named only with three or more.</source>
-        <translation>シードを変えて比較を繰り返す回数です。3回以上の場合にのみ優劣を判定します。</translation>
-    </message>
-    <message>
-        <source>Comparison view</source>
-        <translation>比較の表示</translation>
-    </message>
-    <message>
-        <source>Switches between the ranking, the curves and the details. All show the same comparison.</source>
-        <translation>順位、学習曲線、詳細の表示を切り替えます。いずれも同じ比較の結果です。</translation>
-    </message>
-    <message>
-        <source>Creates a report with a summary, charts and tables. Choose PDF or web page, in Japanese or English.</source>
-        <translation>結果を、要約、グラフ、表からなる報告書にまとめます。形式はPDFかWebページ、言語は日本語か英語を選択できます。</translation>
-    </message>
-    <message>
-        <source>The comparison is incomplete.</source>
-        <translation>この比較は未完了です。</translation>
-    </message>
-    <message>
-        <source>The maximum amount of training per protocol. A higher limit takes longer and shows the final accuracy more reliably.</source>
-        <translation>方式ごとの学習量の上限です。大きくすると時間はかかりますが、最終正解率をより確実に比較できます。</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::RecentWorkTr</name>
     <message>
         <source>Data</source>
@@ -13043,10 +12370,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Study</source>
         <translation>導入評価</translation>
-    </message>
-    <message>
-        <source>Sweep</source>
-        <translation>パラメータ探索</translation>
     </message>
     <message>
         <source>Comparison</source>

@@ -1,87 +1,63 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares eight protocols on the eight general scenarios and prints the tables of results/protocols.md.
+"""Prints results/protocols.md: accuracy against traffic for the five scenarios that differ most.
 
-Comparisons that OUT already holds are resumed or only read. All statistics are those of `gossiplab-cli race`.
+Comparisons that OUT already holds are resumed or only read. All statistics are those of `gossiplab-cli compare`.
 """
+
 import argparse
 import json
 import subprocess
 
-SCENARIOS = ["healthy-cluster", "slow-network", "straggler", "lossy-network", "cut-in-two",
-             "uneven-data", "many-workers"]
-PROTOCOLS = ["gosgd", "gosgd-rr", "ad-psgd", "divshare", "local-sgd", "diloco", "allreduce", "easgd"]
-# Every protocol gets the same options, and a grid of learning rates around the same value.
-SETTINGS = ["training.learning_rate=0.1", "training.clip_norm=2", 'training.schedule={"kind": "wsd", "decay_share": 0.3}',
-            "network.compression=int8", "evaluation.samples=1000"]
+SCENARIOS = "healthy-cluster,uneven-data,slow-network,straggler,many-workers"
+PROTOCOLS = "gosgd,gosgd-rr,local-sgd,easgd,allreduce"
+BUDGETS = "15MB,50MB,150MB"
+# Only the final models count, so frequent evaluations would just take time.
+SETTINGS = ["evaluation.every_s=5", "evaluation.goal=0"]
 
 
-def race(cli, scenario, folder):
-    command = [cli, "race", scenario, "--protocols", ",".join(PROTOCOLS), "--seeds", "1-3", "--tune", "--out", folder,
-               "--resume", "--json", "--quiet"]
+def compare(arguments, scenario):
+    command = [arguments.cli, "compare", scenario, "--protocols", arguments.protocols, "--match-traffic",
+               arguments.budgets, "--seeds", arguments.seeds, "--out", f"{arguments.out}/{scenario}", "--resume",
+               "--json", "--quiet"]
     for setting in SETTINGS:
         command += ["--set", setting]
     return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
 
 
-def cell(standing, column, scale, decimals):
-    """Returns the mean and half the width of its interval, or how many seeds have a value if some lack one."""
-    stats = standing[column]
-    seeds = stats["seeds"] if stats else 0
-    if seeds < standing["runs"]:
-        return f"({seeds} of {standing['runs']})"
-    half = (stats["interval"]["high"] - stats["interval"]["low"]) / 2
-    return f"{stats['mean'] * scale:.{decimals}f} ± {half * scale:.{decimals}f}"
+def cell(arm):
+    if arm["score"] is None:
+        return "no score"
+    interval = f" ({100 * arm['score_low']:.1f}–{100 * arm['score_high']:.1f})" if arm["score_low"] is not None else ""
+    return f"{100 * arm['score']:.1f}{interval} at {arm['bytes_sent'] / 1e6:.0f} MB"
 
 
-def print_table(title, races, text_of):
-    print(f"## {title}\n")
-    print("| scenario | " + " | ".join(PROTOCOLS) + " |")
-    print("|---|" + "--:|" * len(PROTOCOLS))
-    for scenario, result in races.items():
-        print(f"| {scenario} | " + " | ".join(text_of(result, standing) for standing in result["standings"]) + " |")
-    print()
-
-
-def ranked(ranking, column, scale, decimals):
-    """Returns a cell formatter that puts the best mean in bold."""
-
-    def text_of(result, standing):
-        text = cell(standing, column, scale, decimals)
-        return f"**{text}**" if result[ranking]["order"][:1] == [standing["protocol"]] and "±" in text else text
-
-    return text_of
-
-
-def print_leads(races):
-    print("## Who is fastest, by how much and at what traffic\n")
-    print("| scenario | fastest | s | MB | next | its MB | lead in s (95 % CI) | significantly faster than |")
-    print("|---|---|--:|--:|---|--:|--:|---|")
-    for scenario, result in races.items():
-        standings = {standing["protocol"]: standing for standing in result["standings"]}
-        ranking = result["time"]
-        first, second = ranking["order"][:2]
-        lead = ranking["leads"][second]
-        beaten = [protocol for protocol in ranking["leads"] if protocol not in ranking["level_with_the_first"]]
-        megabytes = [f"{standings[protocol]['bytes_to_target']['mean'] / 1e6:.0f}" for protocol in (first, second)]
-        print(f"| {scenario} | {first} | {standings[first]['time_to_target_s']['mean']:.2f} | {megabytes[0]} | {second} "
-              f"| {megabytes[1]} | {lead['mean']:.2f} ({lead['interval']['low']:.2f} to {lead['interval']['high']:.2f}) "
-              f"| {', '.join(beaten) or 'none'} |")
-    print()
+def print_table(scenario, result, budgets):
+    print(f"\n## {scenario}\n\n| protocol | " + " | ".join(budgets) + " | not matched |")
+    print("|---|" + "--:|" * (len(budgets) + 1))
+    for protocol in dict.fromkeys(arm["protocol"] for arm in result["arms"]):
+        arms = [arm for arm in result["arms"] if arm["protocol"] == protocol]
+        cells = [cell(arm) for arm in arms]
+        cells = cells + [""] if arms[0]["traffic_budget"] else [""] * len(budgets) + cells
+        print(f"| {protocol} | " + " | ".join(cells) + " |")
+    print("\n" + " ".join([result["verdict"]] + [arm["warnings"] for arm in result["arms"] if arm["warnings"]]))
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("out", metavar="OUT", help="the folder for the comparisons")
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
+    parser.add_argument("--scenarios", default=SCENARIOS)
+    parser.add_argument("--protocols", default=PROTOCOLS)
+    parser.add_argument("--budgets", default=BUDGETS)
+    parser.add_argument("--seeds", default="1-3")
     arguments = parser.parse_args()
-    races = {scenario: race(arguments.cli, scenario, f"{arguments.out}/{scenario}") for scenario in SCENARIOS}
-    print_leads(races)
-    print_table("Seconds to the target", races, ranked("time", "time_to_target_s", 1, 2))
-    print_table("Megabytes to the target", races, ranked("traffic", "bytes_to_target", 1e-6, 0))
-    print_table("Final accuracy in percent", races, ranked("quality", "accuracy", 100, 1))
-    print_table("Chosen learning rates", races,
-                lambda _, standing: str(standing["settings"].get("training.learning_rate", 0.1)))
+    print("# Accuracy against traffic\n")
+    print(f"Made by `tests/bench/protocols.py` with the seeds {arguments.seeds}. Each cell has the accuracy of the\n"
+          "workers' own models in percent, its 95 % confidence interval, and the measured traffic of a run. Each\n"
+          "protocol's exchange rate was set for the budget of its column. Learning rates are those of the scenario.")
+    for scenario in arguments.scenarios.split(","):
+        print_table(scenario, compare(arguments, scenario), arguments.budgets.split(","))
 
 
 if __name__ == "__main__":

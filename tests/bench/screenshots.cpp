@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes screenshots of every view in both languages, both themes and all sizes, using real runs, a lesson and a race.
+// Takes screenshots of every view in both languages, both themes and all sizes, using real runs and a lesson.
 //
 //   screenshots FOLDER [NAME]...      Works with QT_QPA_PLATFORM=offscreen and takes some minutes.
 //
-// NAME selects screenshots and may contain wildcards: "run-en-light-1366", "race*-1920", "*-ja-*". main() lists the
+// NAME selects screenshots and may contain wildcards: "run-en-light-1366", "study*-1920", "*-ja-*". main() lists the
 // views. screenshots.sh shrinks the images and copies them to resources/screenshots.
 
 #include "tests/bench/user_dataset.h"
@@ -11,7 +11,6 @@
 #include "tests/bench/stage.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
-#include "ui/compare/race_page.h"
 #include "ui/forms/field_editor.h"
 #include "ui/import/import_page.h"
 #include "ui/learn/lesson_bar.h"
@@ -212,24 +211,6 @@ void captureLessonViews(MainWindow& window, ScreenshotTaker& camera)
     window.findChild<LessonBar*>()->leave();
 }
 
-void captureRaceViews(MainWindow& window, ScreenshotTaker& camera)
-{
-    auto* page = window.findChild<RacePage*>();
-    // Uses generated images so that the runs take only seconds. The page looks the same for any dataset.
-    window.workspace().document()->setScenario(*gossip::parseScenario(
-        R"({"schema_version": 1, "name": "small-race", "title": {"en": "Stripes", "ja": "しま模様"},
-        "dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "workers": {"count": 8}, "training": {"learning_rate": 0.05},
-        "protocol": {"probability": 0.1}, "evaluation": {"every_s": 0.2}})"));
-    page->findChild<QDoubleSpinBox*>(QStringLiteral("raceEpochs"))->setValue(60.0);
-    window.setPage(Page::compare);
-    page->start();
-    until([&] { return page->race().isActive(); });
-    until([&] { return !page->race().isActive(); });
-    auto* tabs = page->findChild<QTabWidget*>(QStringLiteral("raceTabs"));
-    camera.take(QStringLiteral("compare"), [&] { tabs->setCurrentIndex(0); });
-    camera.take(QStringLiteral("compare-curves"), [&] { tabs->setCurrentIndex(1); });
-}
-
 /// Captures the previews of some augmentation settings, then undoes them so that the run uses the proposed settings.
 void captureAugmentationViews(MainWindow& window, ScreenshotTaker& camera)
 {
@@ -332,9 +313,6 @@ int main(int argc, char** argv)
                          QStringLiteral("diagnostics"), QStringLiteral("worker"), QStringLiteral("rewind"),
                          QStringLiteral("results")})) {
         captureRunViews(window, camera);
-    }
-    if (camera.wantsAny({QStringLiteral("compare"), QStringLiteral("compare-curves")})) {
-        captureRaceViews(window, camera);
     }
     if (camera.wantsAny(kStudyViews) ||
         camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("augmentation"),

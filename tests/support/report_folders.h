@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
-#include "tests/support/sweeps.h"
 
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/race_result.h>
 
 #include <string>
 #include <vector>
 
-/// Creates run, race and sweep folders for the report tests, each within a fraction of a second.
+/// Creates run and comparison folders for the report tests, each within a fraction of a second.
 namespace gossip::test {
 
 /// Returns a scenario in which one worker crashes and restarts.
@@ -33,32 +32,32 @@ inline std::string runIn(const QTemporaryDir& dir, const Scenario& scenario)
     return folder;
 }
 
-inline std::string raceIn(const QTemporaryDir& dir, const std::vector<std::string>& protocols,
-                          const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing())
+inline std::string protocolsComparedIn(const QTemporaryDir& dir, const std::vector<std::string>& protocols,
+                                       const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing())
 {
-    const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
+    const std::string folder = dir.filePath(QStringLiteral("protocols")).toStdString();
     const Result<ExperimentPlan> plan = planComparison({.scenario = scenario, .protocols = protocols, .seeds = seeds});
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
-    const Result<std::unique_ptr<Experiment>> race =
+    const Result<std::unique_ptr<Experiment>> started =
         plan ? Experiment::start(*plan, load, {.folder = folder, .threads = 2}) : plan.error();
-    if (!race) {
-        qFatal("%s", race.error().str().c_str());
+    if (!started) {
+        qFatal("%s", started.error().str().c_str());
     }
-    (*race)->wait();
+    (*started)->wait();
     return folder;
 }
 
-/// \param json  a sweep specification, for example from smallSweep()
-inline std::string sweepIn(const QTemporaryDir& dir, const std::string& json)
+/// \param json  a comparison file, for example from smallComparison()
+inline std::string comparisonIn(const QTemporaryDir& dir, const std::string& json)
 {
-    const std::string folder = dir.filePath(QStringLiteral("sweep")).toStdString();
+    const std::string folder = dir.filePath(QStringLiteral("settings")).toStdString();
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
-    const Result<std::unique_ptr<Experiment>> sweep =
+    const Result<std::unique_ptr<Experiment>> started =
         Experiment::start(planOf(json), load, {.folder = folder, .threads = 2});
-    if (!sweep) {
-        qFatal("%s", sweep.error().str().c_str());
+    if (!started) {
+        qFatal("%s", started.error().str().c_str());
     }
-    (*sweep)->wait();
+    (*started)->wait();
     return folder;
 }
 

@@ -11,7 +11,7 @@ enum class RecentKind {
     scenarios,   ///< The user's own scenario files that were opened or saved.
     data,        ///< Datasets that were used for training.
     runs,        ///< Run folders.
-    experiments  ///< The folders of studies, races and sweeps.
+    experiments  ///< The folders of studies and comparisons.
 };
 
 QStringList recentFiles(RecentKind kind);

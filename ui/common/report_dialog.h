@@ -24,7 +24,7 @@ namespace gossip::ui {
 
 /// The inputs of a report.
 struct ReportSource {
-    std::string folder;          ///< The output folder of a run, race, sweep or study.
+    std::string folder;          ///< The output folder of a run, comparison or study.
     gossip::DatasetPtr dataset;  ///< If null, the dataset is loaded again when the report includes images.
     bool hasImages = true;       ///< False for a table.
 };

@@ -27,7 +27,7 @@ class FinishedRunsPage : public QWidget {
 public:
     explicit FinishedRunsPage(QWidget* parent = nullptr);
 
-    /// Returns true if any of the paths is the folder of a run, race or sweep, whether or not it is readable.
+    /// Returns true if any of the paths is the folder of a run or comparison, whether or not it is readable.
     static bool containsRunFolder(const QStringList& paths);
     /// Reads the runs in \p folders in the background and adds them to the comparison.
     void addFolders(const QStringList& folders);

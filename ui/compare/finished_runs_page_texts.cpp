@@ -65,7 +65,7 @@ void FinishedRunsPage::retranslate()
 void FinishedRunsPage::updateHelpTexts()
 {
     explainControl(m_add, m_add->text(),
-                   tr("Adds runs from one or more folders. The folder of a comparison or sweep adds all of its runs."));
+                   tr("Adds runs from one or more folders. The folder of a comparison adds all of its runs."));
     explainControl(m_remove, m_remove->text(),
                    tr("Removes the selected run from the comparison (Delete key). Its folder is not changed."));
     explainControl(m_table, m_runsTitle->text(),

@@ -27,9 +27,7 @@ QString recentKindText(const RecentWork& work)
                                                : RecentWorkTr::tr("Scenario");
     }
     const auto kind = gossip::experimentKindOf(work.path.toStdString());
-    return kind == gossip::ExperimentKind::study   ? RecentWorkTr::tr("Study")
-           : kind == gossip::ExperimentKind::sweep ? RecentWorkTr::tr("Sweep")
-                                                   : RecentWorkTr::tr("Comparison");
+    return kind == gossip::ExperimentKind::study ? RecentWorkTr::tr("Study") : RecentWorkTr::tr("Comparison");
 }
 
 }  // namespace
@@ -72,7 +70,7 @@ std::optional<gossip::Scenario> experimentScenario(const QString& folder)
         return std::nullopt;
     }
     const gossip::ExperimentPlan& plan = experiment->plan;
-    return plan.experiment == gossip::ExperimentKind::sweep ? plan.firstScenario : gossip::comparisonScenario(plan);
+    return gossip::comparisonScenario(plan);
 }
 
 }  // namespace gossip::ui

@@ -28,7 +28,7 @@ struct RecentWork {
 /// Returns up to \p limit entries: the last work first, and then the others from new to old.
 std::vector<RecentWork> recentWork(std::size_t limit);
 
-/// Returns the scenario that the study, comparison or sweep in \p folder is based on, or nullopt if it is unreadable.
+/// Returns the scenario that the study or comparison in \p folder is based on, or nullopt if it is unreadable.
 std::optional<gossip::Scenario> experimentScenario(const QString& folder);
 
 }  // namespace gossip::ui

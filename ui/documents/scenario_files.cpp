@@ -69,7 +69,7 @@ QString experimentFolderOf(const QString& path)
 {
     const QFileInfo info(path);
     static const QStringList ownFiles =
-        QStringLiteral("experiment.json prices.json study.json study.csv sweep.csv race.csv").split(u' ');
+        QStringLiteral("experiment.json prices.json study.json study.csv comparison.csv runs.csv").split(u' ');
     const bool isOwnFile = ownFiles.contains(info.fileName());
     const QString folder = isOwnFile ? info.absolutePath() : QDir::cleanPath(info.absoluteFilePath());
     return info.exists() && gossip::experimentKindOf(folder.toStdString()) ? folder : QString();
@@ -131,7 +131,7 @@ void ScenarioFiles::openLastWork()
                             : kind == RecentKind::experiments ? experimentFolderOf(path) == path
                                                               : readScenario(path, &error).has_value());
     openAtStart(isAvailable ? path : QString());
-    // The folder of a race has a scenario file, which is open already.
+    // The folder of a comparison has a scenario file, which is open already.
     if (isAvailable && kind == RecentKind::experiments && !isRunFolder(path)) {
         if (const auto scenario = experimentScenario(path)) {
             m_workspace->document()->replaceWith(*scenario, {});
@@ -166,8 +166,8 @@ bool ScenarioFiles::openExperiment(const QString& path)
     if (folder.isEmpty()) {
         return false;
     }
-    if (gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::race && isRunFolder(folder)) {
-        openPath(folder);  // The race page sets up the next race from the scenario being edited.
+    if (gossip::experimentKindOf(folder.toStdString()) == gossip::ExperimentKind::comparison && isRunFolder(folder)) {
+        openPath(folder);  // This also opens its scenario.
     } else {
         addToRecent(folder);
         showRun(folder);
@@ -182,10 +182,8 @@ void ScenarioFiles::showRun(const QString& path)
         m_workspace->run()->open(path);
     } else if (kind == gossip::ExperimentKind::study) {
         Q_EMIT studyOpened(path);
-    } else if (kind == gossip::ExperimentKind::race) {
-        Q_EMIT raceOpened(path);
-    } else if (kind == gossip::ExperimentKind::sweep) {
-        Q_EMIT sweepOpened(path);
+    } else if (kind == gossip::ExperimentKind::comparison) {
+        Q_EMIT comparisonOpened(path);
     }
 }
 

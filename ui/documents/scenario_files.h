@@ -65,8 +65,7 @@ Q_SIGNALS:
     void dataOpened(const QString& path, const QStringList& folders);
     void failed(const QString& message);
     void interruptedRunOpened(const QString& folder);
-    void raceOpened(const QString& folder);
-    void sweepOpened(const QString& folder);  ///< The edited scenario is unchanged.
+    void comparisonOpened(const QString& folder);
     void studyOpened(const QString& folder);  ///< The edited scenario is unchanged.
 
 private:

@@ -33,7 +33,7 @@ constexpr Px kHeadingHeight(28);
 constexpr std::array kIntroScenarios = {"three-plants", "two-plants", "iid-reference", "averaging", "random-walk"};
 constexpr std::array kFaultScenarios = {"slow-network", "straggler",  "lossy-network",
                                         "server-crash", "cut-in-two", "one-rotten-machine"};
-constexpr std::array kRaceScenarios = {"healthy-cluster", "uneven-data", "many-workers", "paper-setting"};
+constexpr std::array kComparisonScenarios = {"healthy-cluster", "uneven-data", "many-workers", "paper-setting"};
 
 /// Paints a group heading or a scenario card. The selected card has a bold title and shows the description below it.
 class ScenarioCardDelegate : public QStyledItemDelegate {
@@ -113,7 +113,7 @@ ScenarioList::ScenarioList(QWidget* parent) : QListWidget(parent)
     };
     addAll(kIntroScenarios, firstSteps);
     addAll(kFaultScenarios, oneFault);
-    addAll(kRaceScenarios, races);
+    addAll(kComparisonScenarios, comparisons);
     fill();
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] { scheduleDelayedItemsLayout(); });
     for (const auto chooses : {&QListWidget::itemPressed, &QListWidget::itemClicked, &QListWidget::itemActivated}) {
@@ -169,7 +169,7 @@ QString ScenarioList::titleOf(Group group)
         return tr("Getting started");
     case oneFault:
         return tr("Faults");
-    case races:
+    case comparisons:
         return tr("Protocol comparisons");
     default:
         return tr("Your scenarios");

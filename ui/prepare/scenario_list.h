@@ -31,7 +31,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    enum Group { firstSteps, oneFault, races, userFiles, kGroups };
+    enum Group { firstSteps, oneFault, comparisons, userFiles, kGroups };
     struct Entry {
         QString path;
         gossip::Scenario scenario;

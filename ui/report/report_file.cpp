@@ -67,12 +67,11 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
 {
     const std::vector<report::Figure> charts = report::mainChartsOf(document);
     if (charts.empty()) {
-        return error(
-            QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run, comparison or sweep."));
+        return error(QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run or comparison."));
     }
     const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
     GOSSIP_TRY(checkFontFor(path, language == "ja"));
-    const ReportLanguage texts(language, document.names);
+    const ReportLanguage texts(language);
     QString caption = texts.text(document.conditions);
     for (const LocalizedText& part : document.chartContext) {
         caption += QStringLiteral(" · ") + texts.text(part);
@@ -93,7 +92,7 @@ Result<void> writeReport(const report::Document& document, const std::string& pa
     QSaveFile file(name);
     bool written = file.open(QIODevice::WriteOnly);
     if (written) {
-        const ReportLanguage reportLanguage(language, document.names);
+        const ReportLanguage reportLanguage(language);
         const std::string provenance = provenanceJson(document.scenario, QFileInfo(name).absolutePath().toStdString());
         const QByteArray bytes = renderPdf(document, reportLanguage, provenance);
         GOSSIP_TRY(checkFontFor(path, reportLanguage.hasReturnedJapanese()));

@@ -4,15 +4,7 @@
 #include <QRegularExpression>
 #include <QStringList>
 
-#include <utility>
-
 namespace gossip::ui {
-
-namespace {
-
-constexpr auto kBetweenValues = QT_TRANSLATE_NOOP("engine", ", ");
-
-}  // namespace
 
 QString inlineLabel(const QString& name)
 {
@@ -23,41 +15,19 @@ QString inlineLabel(const QString& name)
     return text;
 }
 
-QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
-                            const gossip::SettingLabelMap& names)
+QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate)
 {
     // Substitute with the engine's own function, which leaves a "%2" inside an argument untouched.
     gossip::LocalizedText translated{translate(message.text).toStdString(), {}};
-    const auto isSetting = [&names](const gossip::TextArgument& argument) {
-        return argument.isTranslatable && names.contains(argument.text);
-    };
     for (const gossip::TextArgument& argument : message.arguments) {
-        if (isSetting(argument)) {
-            translated.arguments.emplace_back(settingText(names.at(argument.text), translate).toStdString());
-        } else if (argument.isTranslatable) {
+        if (argument.isTranslatable) {
             const gossip::LocalizedText nested{argument.text, argument.arguments};
-            translated.arguments.emplace_back(formatLocalizedText(nested, translate, names).toStdString());
+            translated.arguments.emplace_back(formatLocalizedText(nested, translate).toStdString());
         } else {
             translated.arguments.push_back(argument);
         }
     }
-    QString text = QString::fromStdString(translated.str());
-    if (message.text.starts_with("%1") && !message.arguments.empty() && isSetting(message.arguments.front())) {
-        text[0] = text.at(0).toUpper();
-    }
-    return text;
-}
-
-QString settingText(const gossip::SettingLabel& setting, const Translate& translate)
-{
-    QStringList parts;
-    for (const gossip::NamedValue& each : setting) {
-        const QString value = formatLocalizedText(each.value, translate);
-        parts << (each.name.text.empty()
-                      ? value
-                      : inlineLabel(formatLocalizedText(each.name, translate)) + QLatin1Char(' ') + value);
-    }
-    return parts.join(translate(kBetweenValues));
+    return QString::fromStdString(translated.str());
 }
 
 QString withJapanesePercentSigns(QString text)
@@ -66,9 +36,8 @@ QString withJapanesePercentSigns(QString text)
     return text.replace(percent, QStringLiteral("%"));
 }
 
-ReportLanguage::ReportLanguage(const std::string& code, gossip::SettingLabelMap names)
-    : m_code(code == "ja" ? QStringLiteral("ja") : QStringLiteral("en")),
-      m_names(std::move(names))
+ReportLanguage::ReportLanguage(const std::string& code)
+    : m_code(code == "ja" ? QStringLiteral("ja") : QStringLiteral("en"))
 {
     if (m_code == QLatin1String("ja") && !m_translator.load(QStringLiteral(":/i18n/gossiplab_ja.qm"))) {
         qFatal("The Japanese texts are missing from the program's resources.");
@@ -85,8 +54,7 @@ QString ReportLanguage::text(const gossip::LocalizedText& message) const
 {
     static const QRegularExpression unit(
         QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
-    QString result = formatLocalizedText(
-        message, [this](const std::string& text) { return translated(text); }, m_names);
+    QString result = formatLocalizedText(message, [this](const std::string& text) { return translated(text); });
     if (m_code == QLatin1String("ja")) {
         result = withJapanesePercentSigns(result);
     }

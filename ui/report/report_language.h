@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/result.h>
-#include <gossip/experiment/sweep_labels.h>
 #include <gossip/report/report.h>
 
 #include <QString>
@@ -18,9 +17,8 @@ using TextOf = std::function<QString(const gossip::LocalizedText&)>;  ///< Trans
 using Translate = std::function<QString(const std::string&)>;         ///< Translates a single source text.
 
 /// Translates an engine message and substitutes its arguments. Literal arguments stay as they are. A translatable
-/// argument is translated or, if it is a key of \p names, replaced by the description of that sweep setting.
-QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
-                            const gossip::SettingLabelMap& names = {});
+/// argument is translated.
+QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate);
 
 /// Removes the space between a number and its percent sign, which Japanese does not write.
 QString withJapanesePercentSigns(QString text);
@@ -28,16 +26,12 @@ QString withJapanesePercentSigns(QString text);
 /// Adapts a key's label for use inside a sentence: removes the part in full-width parentheses and lowercases the first
 /// letter of an ordinary word.
 QString inlineLabel(const QString& name);
-/// Describes a sweep setting for use inside a sentence: "gossip probability 10 %, message loss 0 %".
-QString settingText(const gossip::SettingLabel& setting, const Translate& translate);
 
 /// Translates the texts of one report, independently of the language of the window or the system.
 /// Threading: an instance must be used by one thread only.
 class ReportLanguage {
 public:
-    /// \param code "ja" or "en"; any other code selects English.
-    /// \param names The sweep settings that the report refers to.
-    explicit ReportLanguage(const std::string& code, gossip::SettingLabelMap names = {});
+    explicit ReportLanguage(const std::string& code);
 
     [[nodiscard]] QString code() const { return m_code; }
     /// Returns the translated text. In table cells, the part after a line feed is set in small type below the rest.
@@ -62,7 +56,6 @@ private:
     [[nodiscard]] QString translated(const std::string& text) const;
 
     QString m_code;
-    gossip::SettingLabelMap m_names;
     QTranslator m_translator;
     mutable bool m_hasReturnedJapanese = false;
 };

@@ -270,16 +270,10 @@ void RunBar::refresh()
     showClock();
 }
 
-void RunBar::setRaceScenario(const std::optional<gossip::Scenario>& scenario)
-{
-    m_raceScenario = scenario;
-    refreshTitle();
-}
-
 void RunBar::refreshTitle()
 {
-    const gossip::Scenario& scenario = m_raceScenario ? *m_raceScenario : m_workspace->scenario();
-    const bool isEdited = !m_raceScenario && !m_workspace->run()->isActive() && m_workspace->document()->isModified();
+    const gossip::Scenario& scenario = m_workspace->scenario();
+    const bool isEdited = !m_workspace->run()->isActive() && m_workspace->document()->isModified();
     const QString title = scenarioTitle(scenario) + (isEdited ? QStringLiteral(" *") : QString());
     const QString shown = QFontMetrics(m_title->font()).elidedText(title, Qt::ElideRight, m_title->width());
     const QString description = scenarioDescription(scenario);

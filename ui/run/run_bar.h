@@ -28,8 +28,6 @@ public:
     /// page has only one primary action.
     void yieldToPrimaryButtonsOf(const QWidget* window);
     void setAdvanced(bool advanced);  ///< Advanced mode adds the step button and a note about the clock.
-    /// Sets the scenario of a comparison in progress, which the title then shows; nullopt if there is none.
-    void setRaceScenario(const std::optional<gossip::Scenario>& scenario);
 
 Q_SIGNALS:
     void resumeFromCheckpointRequested();  ///< The user wants to continue the stopped run.
@@ -56,7 +54,6 @@ private:
     QPushButton* m_resumeFromCheckpoint;
     QPushButton* m_results;
     QLabel* m_title;
-    std::optional<gossip::Scenario> m_raceScenario;
     ValueSlider* m_pace;  ///< Shown only for the simulated clock.
     QStackedWidget* m_right;
     QLabel* m_clock;

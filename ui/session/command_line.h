@@ -11,7 +11,7 @@ namespace gossip::ui {
 /// scenario and passes changes as --set options. If that would not reproduce the scenario, it passes the whole scenario
 /// on standard input.
 /// \param path  The file that the scenario was opened from or saved to; may be empty.
-/// \param command  "run" or "race".
+/// \param command  "run" or "study".
 QString commandLine(const gossip::Scenario& scenario, const QString& path,
                     const QString& command = QStringLiteral("run"));
 

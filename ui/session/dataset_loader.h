@@ -10,15 +10,15 @@ namespace gossip::ui {
 /// Returns true if both specifications load the same samples in the same way. Partitioning and label noise are ignored.
 bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b);
 
-/// Loads datasets and caches the most recent one, so that a repeated request returns immediately. Runs and races share
-/// one loader.
+/// Loads datasets and caches the most recent one, so that a repeated request returns immediately. Runs and studies
+/// share one loader.
 ///
 /// Threading: thread-safe.
 class DatasetLoader {
 public:
-    /// Loads a dataset for a run or race, blocking until it is ready. Because users select models by these results, the
-    /// test set is recorded with freezeTestSet().
-    /// \param progress  Called on the calling thread with the fraction loaded; returning false cancels loading.
+    /// Loads a dataset for a run or study, blocking until it is ready. Because users select models by these results,
+    /// the test set is recorded with freezeTestSet(). \param progress  Called on the calling thread with the fraction
+    /// loaded; returning false cancels loading.
     gossip::Result<gossip::DatasetPtr> load(const gossip::DatasetSpec& spec,
                                             const gossip::datasets::LoadProgress& progress);
     /// Loads the dataset of \p scenario with the features that its model needs.

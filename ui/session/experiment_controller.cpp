@@ -105,8 +105,7 @@ void ExperimentController::Impl::prepare(std::function<PreparedExperiment(const 
 void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resumes)
 {
     const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(),
-                                            .resume = resumes,
-                                            .sideBySide = first.experiment == gossip::ExperimentKind::race};
+                                            .resume = resumes};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
         PreparedExperiment prepared;
         auto started = gossip::Experiment::start(first, loader(stop), options);
@@ -121,8 +120,7 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 
 void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
 {
-    const char* prefix = first.experiment == gossip::ExperimentKind::race ? "race-" : "study-";
-    folder = reserveRunFolder(reservation, first.firstScenario, prefix);
+    folder = reserveRunFolder(reservation, first.firstScenario, "study-");
     plan = std::make_shared<const gossip::ExperimentPlan>(first);
     rows.clear();
     progress = {};

@@ -14,7 +14,7 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Starts, polls and stops a race or study for the GUI, or loads one from a folder. Each page has its own.
+/// Starts, polls and stops an experiment for the GUI, or loads one from a folder. Each page has its own.
 ///
 /// Threading: lives on the GUI thread. Planning and loading run on a background thread.
 /// Ownership: the destructor stops the experiment, which can be continued later, and joins all threads.
@@ -46,10 +46,9 @@ public:
     void planAndStart(const Planner& planner);
 
 public Q_SLOTS:
-    void start(const gossip::ExperimentPlan&
-                   plan);              ///< Starts it in a new folder under runsFolder(). A race runs side by side.
-    void runRemaining();               ///< Executes the runs that are missing from folder().
-    void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
+    void start(const gossip::ExperimentPlan& plan);  ///< Starts it in a new folder under runsFolder().
+    void runRemaining();                             ///< Executes the runs that are missing from folder().
+    void open(const QString& folder);                ///< Loads and displays the experiment in a folder.
     void stop();
 
 Q_SIGNALS:

@@ -34,8 +34,8 @@ public:
     [[nodiscard]] std::vector<ExperimentController*> activeExperiments() const;
 
     /// A condition that prevents a run from starting:
-    /// - invalidEntry: a form field is invalid. This also blocks races and saving.
-    /// - experiment: a race or study is in progress. This also blocks the others.
+    /// - invalidEntry: a form field is invalid. This also blocks studies and saving.
+    /// - experiment: a study is in progress. This also blocks the others.
     /// - data: the user dataset being shown is not ready for training.
     /// - guess: the student has not yet made the lesson's prediction.
     enum class Blocker { invalidEntry, experiment, data, guess };

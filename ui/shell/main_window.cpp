@@ -8,9 +8,7 @@
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
-#include "ui/compare/compare_pages.h"
 #include "ui/compare/finished_runs_page.h"
-#include "ui/compare/race_page.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/recovery.h"
 #include "ui/documents/scenario_files.h"
@@ -282,25 +280,18 @@ void MainWindow::makePages()
     connect(m_workspace, &Workspace::blockerCleared, this, [this] { m_messageBar->dismissError(m_blockerMessage); });
     m_results = new ResultsPage(m_history, m_workspace->document());
     m_runPage = new RunPage(m_workspace, m_history);
-    m_race = new RacePage(m_workspace);
     m_finished = new FinishedRunsPage;
-    m_compare = new ComparePages(scrollable(m_race), scrollable(m_finished));
     m_work = new OngoingWork(m_workspace, this);
     m_files = new ScenarioFiles(m_workspace, m_work, this);
-    m_files->addToRecentOnStart(&m_race->race());
     m_pages->addWidget(scrollable(makeStart(), m_pages));
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(m_form, m_prepare));
     m_pages->addWidget(makeStudy());
     m_pages->addWidget(m_runPage);  // Adapts to small sizes without scrolling.
-    m_pages->addWidget(m_compare);
+    m_pages->addWidget(scrollable(m_finished, m_pages));
     m_pages->addWidget(scrollable(m_results, m_pages));
     m_pages->addWidget(scrollable(makeLearn(), m_pages));
     m_status = new StatusLine(m_history, m_workspace);
-    connect(&m_race->race(), &ExperimentController::phaseChanged, this, [this] {
-        m_runBar->setRaceScenario(m_race->race().isActive() ? std::optional(m_race->shownScenario()) : std::nullopt);
-        refreshTitle();
-    });
     connect(m_results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
     connect(m_runPage, &RunPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_finished, &FinishedRunsPage::failed, m_messageBar, &MessageBar::showError);
@@ -308,17 +299,13 @@ void MainWindow::makePages()
         m_files->openPath(folder, [this] { setPage(Page::results); });
     };
     connect(m_finished, &FinishedRunsPage::openRunRequested, m_files, showRun);
-    connect(m_files, &ScenarioFiles::sweepOpened, this, [this](const QString& folder) {
-        showComparison(Comparison::finishedRuns);
+    connect(m_files, &ScenarioFiles::comparisonOpened, this, [this](const QString& folder) {
+        setPage(Page::compare);
         m_finished->addFolders({folder});
-    });
-    connect(m_files, &ScenarioFiles::raceOpened, this, [this](const QString& folder) {
-        showComparison(Comparison::race);
-        m_race->open(folder);
     });
     connect(m_results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
         if (m_finished->compareWith(folder)) {
-            showComparison(Comparison::finishedRuns);
+            setPage(Page::compare);
         }
     });
     connect(m_results, &ResultsPage::studyRequested, this, [this](const gossip::Scenario& run) {
@@ -427,7 +414,6 @@ void MainWindow::connectFiles()
             setPage(Page::prepare);
         }
     });
-    connect(m_race, &RacePage::failed, m_messageBar, &MessageBar::showError);
     connect(m_workspace->run(), &RunSession::failureChanged, this, &MainWindow::showFailureOrWarning);
     connect(m_workspace->run(), &RunSession::failed, this, [this](const QString& sentence) {
         const auto& failure = m_workspace->run()->failure();
@@ -559,7 +545,6 @@ void MainWindow::showMode(bool advanced)
     m_form->setAdvanced(advanced);
     m_runPage->setAdvanced(advanced);
     m_runBar->setAdvanced(advanced);
-    m_race->setAdvanced(advanced);
     m_results->setAdvanced(advanced);
     m_status->setAdvanced(advanced);
 }
@@ -576,12 +561,6 @@ void MainWindow::setPage(Page page)
     m_runPage->editor()->setForegroundStack(page != Page::prepare ? nullptr
                                             : imports             ? m_import->history()
                                                                   : m_workspace->document()->history());
-}
-
-void MainWindow::showComparison(Comparison what)
-{
-    setPage(Page::compare);
-    m_compare->setCurrentIndex(int(what));
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)
@@ -658,7 +637,7 @@ void MainWindow::refreshActions()
 
 void MainWindow::refreshTitle()
 {
-    const gossip::Scenario scenario = m_race->race().isActive() ? m_race->shownScenario() : m_workspace->scenario();
+    const gossip::Scenario scenario = m_workspace->scenario();
     const QString study = page() == Page::study ? m_study->session().title() : QString();
     setWindowTitle((study.isEmpty() ? scenarioTitle(scenario) : study) + QStringLiteral("[*]"));
     setWindowModified(m_workspace->document()->isModified());

@@ -18,7 +18,6 @@ struct Remedy;
 namespace gossip::ui {
 
 class Actions;
-class ComparePages;
 class FinishedRunsPage;
 class ImportPage;
 class ImportSession;
@@ -28,7 +27,6 @@ class MessageBar;
 class OngoingWork;
 class PreparePage;
 class PresenterPage;
-class RacePage;
 class Recovery;
 class ResultsPage;
 class RunBar;
@@ -91,8 +89,6 @@ private:
     QWidget* makeLearn();
     void showData();
     void showView();
-    enum class Comparison { race, finishedRuns };  ///< In the order of the tabs of ComparePages.
-    void showComparison(Comparison what);
     void showImport(bool inFront);  ///< Switches the Prepare page between the dataset import and the scenario form.
     void layOut();
     void connectFiles();
@@ -133,8 +129,6 @@ private:
     ResultsPage* m_results = nullptr;
     StudyScreen* m_study = nullptr;
     RunPage* m_runPage = nullptr;
-    RacePage* m_race = nullptr;
-    ComparePages* m_compare = nullptr;
     FinishedRunsPage* m_finished = nullptr;
     LearnPage* m_learn = nullptr;
     LessonLock* m_lock = nullptr;  ///< Null unless the window is locked to a lesson.

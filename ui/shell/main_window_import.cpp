@@ -75,7 +75,7 @@ void MainWindow::dropEvent(QDropEvent* event)
     }
     if ((paths.size() > 1 || m_finished->isVisible()) && FinishedRunsPage::containsRunFolder(paths)) {
         m_finished->addFolders(paths);
-        return showComparison(Comparison::finishedRuns);
+        return setPage(Page::compare);
     }
     if (m_learn->handleDrop(paths)) {
         return setPage(Page::learn);

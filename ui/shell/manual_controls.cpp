@@ -3,7 +3,7 @@
 
 #include "ui/common/language.h"
 #include "ui/common/page_rail.h"
-#include "ui/compare/compare_pages.h"
+#include "ui/compare/finished_runs_page.h"
 #include "ui/forms/field_editor.h"
 #include "ui/help/manual.h"
 #include "ui/import/import_page.h"
@@ -50,7 +50,7 @@ std::vector<ControlsSection> makeControlsSections()
             {ManualControlsTr::tr("Data"), {&ImportPage::staticMetaObject}},
             {PageRail::title(Page::study), {&StudyScreen::staticMetaObject}},
             {PageRail::title(Page::run), {&RunPage::staticMetaObject}},
-            {PageRail::title(Page::compare), {&ComparePages::staticMetaObject}},
+            {PageRail::title(Page::compare), {&FinishedRunsPage::staticMetaObject}},
             {PageRail::title(Page::results), {&ResultsPage::staticMetaObject}},
             {PageRail::title(Page::learn), {&LearnPage::staticMetaObject, &LessonBar::staticMetaObject}},
             {withoutAccessKey(Actions::tr("&Presenter mode")), {&PresenterPage::staticMetaObject}}};

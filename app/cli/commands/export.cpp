@@ -28,7 +28,7 @@ namespace {
 
 /// Arguments of the `export` command.
 struct ExportArguments {
-    std::string folder;  ///< The folder of a run, race, sweep or study.
+    std::string folder;  ///< The folder of a run, comparison or study.
     std::string file;
     std::string language;  ///< "ja" or "en". If empty, the system language is used.
     ModelChoice model;
@@ -125,7 +125,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ExportArguments>();
     CLI::App* command = app.add_subcommand("export", "Write a report, or export results or a model for other programs");
-    command->add_option("FOLDER", arguments->folder, "The folder of a run, comparison, sweep or study")->required();
+    command->add_option("FOLDER", arguments->folder, "The folder of a run, comparison or study")->required();
     command->add_option("FILE", arguments->file, "Output file; its extension selects the format (see below)")
         ->required();
     const auto setModel = [arguments](const std::string& text) {
@@ -149,12 +149,12 @@ void addExportCommand(CLI::App& app, int& exitCode)
     for (const ExportFormat& format : exportFormats()) {
         formats += labeledText(std::string("  ") + format.extension, format.description, 16, 80);
     }
-    formats += labeledText("  .svg, .png", "The charts of a run, comparison or sweep as one image", 16, 80);
+    formats += labeledText("  .svg, .png", "The charts of a run or comparison as one image", 16, 80);
     command->footer(formats + "All but text files embed their scenario; drop one on the window to open it.\n\n"
                               "Examples:\n"
                               "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
-                              "  gossiplab-cli export results/race curves.svg\n"
+                              "  gossiplab-cli export results/loss curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"
                               "  gossiplab-cli export results/p002 worker3.onnx --model 3");
     command->callback([command, arguments, &exitCode] { exitCode = exportCommand(*command, *arguments); });

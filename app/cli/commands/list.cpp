@@ -158,6 +158,18 @@ Json scenariosJson()
     return list;
 }
 
+Json comparisonsJson()
+{
+    Json list = Json::array();
+    for (const auto& [name, file] : readyComparisonFiles()) {
+        if (const Result<std::string> text = readScenarioText(file); text && Json::accept(*text)) {
+            list.push_back(
+                {{"id", name}, {"help", Json::parse(*text).value(Json::json_pointer("/description/en"), "")}});
+        }
+    }
+    return list;
+}
+
 Json keysJson()
 {
     const Scenario defaults = *parseScenario(R"({"schema_version": 1})");
@@ -204,6 +216,9 @@ Json catalogJson(const std::string& kind, std::optional<int> workers)
 {
     if (kind == "scenarios") {
         return scenariosJson();
+    }
+    if (kind == "comparisons") {
+        return comparisonsJson();
     }
     if (kind == "keys") {
         return keysJson();
@@ -349,11 +364,13 @@ void addListCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ListArguments>();
     CLI::App* list = app.add_subcommand(
-        "list", "List the bundled scenarios, scenario keys, protocols, models, topologies, datasets or lessons");
-    list->add_option("KIND", arguments->kind, "scenarios, keys, protocols, models, topologies, datasets or lessons")
+        "list", "List the bundled scenarios, comparisons, keys, protocols, models, topologies, datasets or lessons");
+    list->add_option("KIND", arguments->kind,
+                     "scenarios, comparisons, keys, protocols, models, topologies, datasets or lessons")
         ->required()
         ->type_name("")
-        ->check(CLI::IsMember({"scenarios", "keys", "protocols", "models", "topologies", "datasets", "lessons"})
+        ->check(CLI::IsMember(
+                    {"scenarios", "comparisons", "keys", "protocols", "models", "topologies", "datasets", "lessons"})
                     .description(""));
     list->add_option("ID", arguments->id, "Show only this entry; for a protocol, with its description and parameters");
     addNumberOption(*list, "--workers", arguments->workers, kListWorkersRange,

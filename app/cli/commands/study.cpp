@@ -130,7 +130,7 @@ void addStudyCommand(CLI::App& app, int& exitCode)
                      "folder of a study to print its results")
         ->required();
     addSetOption(*study, arguments->settings, "dataset.import.good_class=OK");
-    addSeedsOption(*study, arguments->seeds);
+    addSeedsOption(*study, arguments->seeds, "three");
     addPricesFileOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);
     addShardOption(*study, arguments->common.options);

@@ -11,8 +11,9 @@
 #include <optional>
 #include <vector>
 
-/// Measures rates on the common test set of a study, together with their dependence on each test sample. That tells how
-/// much of a result, or of a difference between two arms, could be due to the choice of the test samples.
+/// Measures rates on the common test set of a study or comparison, together with their dependence on each test sample.
+/// That tells how much of a result, or of a difference between two arms, could be due to the choice of the test
+/// samples.
 namespace gossip::study {
 
 /// Without prices, all models are compared at the threshold that rejects this share of the good test pieces.

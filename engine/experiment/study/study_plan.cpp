@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study.h>
 
-#include "experiment/comparison.h"
+#include "experiment/planning.h"
 #include "experiment/study/study_data.h"
 
 #include <gossip/data/partition.h>
-#include <gossip/experiment/race_conditions.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/nn/table_data.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <cmath>
@@ -135,7 +135,7 @@ Scenario studyScenario(Scenario scenario)
     const int batches = std::clamp(kMaxCentralizedBatch / scenario.training.batch, 1, scenario.workers.count);
     scenario.protocolOverrides["pooled"].try_emplace("batch_multiple", batches);
     if (scenario.dataset.split.validationShare <= 0.0) {
-        scenario.dataset.split.validationShare = sweep::kDefaultValidationShare;
+        scenario.dataset.split.validationShare = experiment::kDefaultValidationShare;
     }
     scenario.evaluation.goal = 0.0;
     return scenario;

@@ -164,7 +164,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("threads of a half") << QStringList{"run", "small.json", "--threads", "1.5"}
                                        << "--threads: 1.5 is not allowed; expected an integer from 1 to 1024";
     const auto withSeeds = [](const char* seeds) {
-        return QStringList{"race", "small.json", "--protocols", "gosgd", "--seeds", seeds};
+        return QStringList{"compare", "small.json", "--protocols", "gosgd", "--seeds", seeds};
     };
     QTest::newRow("seeds with dots") << withSeeds("1..3") << "--seeds: 1..3 is not allowed; expected seeds or ranges";
     QTest::newRow("seeds backwards") << withSeeds("3-1") << "--seeds: 3-1 is not allowed";

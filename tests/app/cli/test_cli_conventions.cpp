@@ -78,7 +78,7 @@ void TestCliConventions::init()
 
 void TestCliConventions::helpIsWrappedAndHasItsOwnCommand()
 {
-    for (const QString name : {"", "run", "race", "sweep", "study", "cluster invite"}) {
+    for (const QString name : {"", "run", "compare", "study", "cluster invite"}) {
         const Ended help = command("help " + name);
         QVERIFY2(help.code == 0 && help.out.contains("Usage: gossiplab-cli " + name), qPrintable(help.out + help.err));
         QCOMPARE(help.out, command(name + " -h").out);
@@ -166,34 +166,33 @@ void TestCliConventions::tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet()
 
 void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
 {
-    // Each protocol tries three learning rates with the first seed, and then runs two more seeds.
-    const Ended dry = command("race small.json --protocols gosgd,isolated --tune --dry-run -q");
-    QVERIFY2(dry.out.contains("\nRuns in total: 10\n"), qPrintable(dry.out + dry.err));
+    // Each protocol tries three learning rates with the first seed, and then runs four more seeds.
+    const Ended dry = command("compare small.json --protocols gosgd,isolated --tune --dry-run -q");
+    QVERIFY2(dry.out.contains("\nRuns in total: 14\n"), qPrintable(dry.out + dry.err));
     QVERIFY(!QFile::exists("runs"));
 }
 
 void TestCliConventions::shortOptionsWorkAndTablesFit()
 {
-    writeFile("sweep.json", R"({"scenario": "small.json", "keys": {"protocol.probability": [0.5],
+    writeFile("file.json", R"({"scenario": "small.json", "vary": {"protocol.probability": [0.5],
         "training.learning_rate": [0.01, 0.02], "training.weight_decay": [0.001], "network.latency_ms": [5]}})");
-    for (const QString line : {"run small.json -q -o a", "race small.json --protocols gosgd,allreduce -j 2 -q -o b",
-                               "sweep - --jobs 2 -q -o c < sweep.json"}) {
+    for (const QString line : {"run small.json -q -o a", "compare small.json --protocols gosgd,allreduce -j 2 -q -o b",
+                               "compare - --jobs 2 -q -o c < file.json"}) {
         const Ended ended = command(line);
         QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
         QVERIFY2(widestLine(ended.out) <= 120, qPrintable(ended.out));
     }
-    QVERIFY(QFile::exists("a/summary.json") && QFile::exists("b/race.csv") && QFile::exists("c/sweep.csv"));
-    const QString narrow = shell("COLUMNS=70 \"$0\" race b").out;
+    QVERIFY(QFile::exists("a/summary.json") && QFile::exists("b/runs.csv") && QFile::exists("c/runs.csv"));
+    const QString narrow = shell("COLUMNS=70 \"$0\" compare b").out;
     QVERIFY2(narrow.contains("\nAll-reduce SGD  ") && widestLine(narrow) <= 70, qPrintable(narrow));
 }
 
 void TestCliConventions::likelyMistakesAreExplained()
 {
-    const Ended all = command("race small.json --protocols all --workers 2 --dry-run");
+    const Ended all = command("compare small.json --protocols all --workers 2 --dry-run");
     QVERIFY2(all.code == 0 && all.err.contains("workers.count"), qPrintable(all.err));
     QVERIFY(command("run small.json -j 2").err.contains("Unexpected arguments: -j 2"));
     QVERIFY(command("run - < /dev/null").err.contains("Standard input is empty"));
-    QVERIFY(command("compare").err.contains("race compares protocols"));
 }
 
 void TestCliConventions::settingsWithoutEffectAreNotRecorded()
@@ -215,9 +214,9 @@ void TestCliConventions::settingsWithoutEffectAreNotRecorded()
     const Ended resumed = command("run a --resume -q --set stop.steps=60");
     QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
 
-    QCOMPARE(command("race small.json --protocols gosgd,easgd --seeds 1 -q -o c" + idle).code, 0);
+    QCOMPARE(command("compare small.json --protocols gosgd,easgd --seeds 1 -q -o c" + idle).code, 0);
     QVERIFY(!contentOf("c/experiment.json").contains("momentum"));
-    QCOMPARE(command("race small.json --protocols gosgd,easgd --seeds 1 -q -o c --resume" + idle).code, 0);
+    QCOMPARE(command("compare small.json --protocols gosgd,easgd --seeds 1 -q -o c --resume" + idle).code, 0);
 }
 
 void TestCliConventions::userDataAreNotRecordedAsABuiltInDataset()

@@ -47,8 +47,8 @@ private Q_SLOTS:
         // A path in a file is relative to that file, and a typed one to the working directory.
         VERIFY_SUCCEEDS(cli({"run", "work/next.json", "--set", "model.init=work/first", "--out", "typed"}));
         VERIFY_SUCCEEDS(
-            cli({"race", "work/next.json", "--protocols", "gosgd,isolated", "--seeds", "1,2", "--out", "race"}));
-        VERIFY_SUCCEEDS(cli({"race", "race", "--resume"}));  // It recognizes its finished runs.
+            cli({"compare", "work/next.json", "--protocols", "gosgd,isolated", "--seeds", "1,2", "--out", "compare"}));
+        VERIFY_SUCCEEDS(cli({"compare", "compare", "--resume"}));  // It recognizes its finished runs.
 
         const double accuracy = *readRunFolder("work/first")->records.back().metrics.testAccuracy;
         int runs = 0;

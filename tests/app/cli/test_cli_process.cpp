@@ -117,7 +117,7 @@ void TestCliProcess::aSuspendedProcessStopsItsClock()
 
 void TestCliProcess::sigtermWorksWhileReadingTheScenario()
 {
-    for (const QStringList& command : {QStringList{"run"}, QStringList{"race", "--protocols", "gosgd"}}) {
+    for (const QStringList& command : {QStringList{"run"}, QStringList{"compare", "--protocols", "gosgd"}}) {
         const QString pipe = command.first() + QStringLiteral(".pipe");
         QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0);
         QProcess process;
@@ -280,12 +280,12 @@ void TestCliProcess::noFileContainsTheHomePath()
          {QStringList{"run", "own.json", "--out", "r", "--quiet"},
           {"run", "r/scenario.json", "--out", "again", "--quiet"},
           {"run", "r", "--resume", "--set", "stop.steps=12", "--quiet"},
-          {"race", "own.json", "--protocols", "gosgd,easgd", "--out", "race", "--quiet"}}) {
+          {"compare", "own.json", "--protocols", "gosgd,easgd", "--seeds", "1-3", "--out", "compare", "--quiet"}}) {
         const Ended ended = cli(arguments, environment);
         QVERIFY2(ended.code == 0, qPrintable(ended.err));
     }
     int files = 0;
-    for (const char* folder : {"r", "again", "race"}) {
+    for (const char* folder : {"r", "again", "compare"}) {
         QDirIterator each(m_folder->filePath(QLatin1String(folder)), QDir::Files | QDir::Hidden,
                           QDirIterator::Subdirectories);
         for (; each.hasNext(); ++files) {

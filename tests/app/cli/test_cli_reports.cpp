@@ -40,7 +40,7 @@ private Q_SLOTS:
     void initTestCase();
     void aServerMakesReportsInBothLanguages();
     void aMissingJapaneseFontIsAnError();
-    void aSweepsFolderGivesAReport();
+    void aComparisonsFolderGivesAReport();
     void aRunWithABackboneShowsItsMistakes();
     void invalidReportArgumentsAreRejected();
 
@@ -103,21 +103,21 @@ void TestCliReports::aMissingJapaneseFontIsAnError()
     QVERIFY2(english.code > 0 && english.err.contains("fonts-noto-cjk"), qPrintable(english.err));
 }
 
-void TestCliReports::aSweepsFolderGivesAReport()
+void TestCliReports::aComparisonsFolderGivesAReport()
 {
-    QFile specification(m_folder.filePath(QStringLiteral("sweep.json")));
+    QFile specification(m_folder.filePath(QStringLiteral("compared.json")));
     QVERIFY(specification.open(QIODevice::WriteOnly));
     specification.write(
-        R"({"scenario": "averaging", "keys": {"protocol.probability": [0.1, 0.5], "stop.steps": [200]}})");
+        R"({"scenario": "averaging", "vary": {"protocol.probability": [0.1, 0.5], "stop.steps": [200]}})");
     specification.close();
-    const QString folder = m_folder.filePath(QStringLiteral("sweep"));
-    const Ended sweep = cli({QStringLiteral("sweep"), specification.fileName(), QStringLiteral("--out"), folder});
-    QVERIFY2(sweep.code == 0, qPrintable(sweep.err));
-    const QString pdf = m_folder.filePath(QStringLiteral("sweep.pdf"));
+    const QString folder = m_folder.filePath(QStringLiteral("compared"));
+    const Ended compared = cli({QStringLiteral("compare"), specification.fileName(), QStringLiteral("--out"), folder});
+    QVERIFY2(compared.code == 0, qPrintable(compared.err));
+    const QString pdf = m_folder.filePath(QStringLiteral("compared.pdf"));
     const Ended report =
         cli({QStringLiteral("export"), folder, pdf, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
-    QVERIFY(textOf(pdf).contains("Sweep of 2 settings"));
+    QVERIFY(textOf(pdf).contains("Comparison of 2 arms"));
 }
 
 void TestCliReports::aRunWithABackboneShowsItsMistakes()

@@ -325,16 +325,16 @@ void TestCliResume::aFolderIsLockedWhileBeingWritten()
     const QStringList run{
         QStringLiteral("run"),   at(QStringLiteral("scenario.json")),  QStringLiteral("--out"),  folder,
         QStringLiteral("--set"), QStringLiteral("stop.steps=1000000"), QStringLiteral("--quiet")};
-    QStringList race = run + QStringList{QStringLiteral("--protocols"), QStringLiteral("gosgd,isolated")};
-    race[0] = QStringLiteral("race");
-    for (const QStringList& command : {run, race}) {
+    QStringList compare = run + QStringList{QStringLiteral("--protocols"), QStringLiteral("gosgd,isolated")};
+    compare[0] = QStringLiteral("compare");
+    for (const QStringList& command : {run, compare}) {
         QDir(folder).removeRecursively();
         QProcess first;
         first.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), command);
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder + QStringLiteral("/scenario.json")), kPatienceMs);
         const QString owner =
             QStringLiteral("is being written by gossiplab-cli (process %1, since ").arg(first.processId());
-        for (const QStringList& second : {run, race, run + QStringList{QStringLiteral("--resume")}}) {
+        for (const QStringList& second : {run, compare, run + QStringList{QStringLiteral("--resume")}}) {
             const Ended refused = cli(second);
             QCOMPARE(refused.code, 2);
             QVERIFY2(refused.err.contains(owner), qPrintable(refused.err));

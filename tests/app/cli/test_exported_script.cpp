@@ -201,18 +201,18 @@ void TestExportedScript::aModelWithABackboneIsSelfContained()
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
 
     // The runs of an experiment keep only their heads.
-    const Ended raced = cli({"race", "scenario.json", "--protocols", "gosgd,allreduce", "--quiet", "--out", "race",
-                             "--set", "dataset.path=parts", "--set", setting});
-    QVERIFY2(raced.code == 0, qPrintable(raced.err));
-    const QString head = QDirIterator("race", {"model.onnx"}, QDir::Files, QDirIterator::Subdirectories).next();
+    const Ended compared = cli({"compare", "scenario.json", "--protocols", "gosgd,allreduce", "--quiet", "--out",
+                                "compare", "--set", "dataset.path=parts", "--set", setting});
+    QVERIFY2(compared.code == 0, qPrintable(compared.err));
+    const QString head = QDirIterator("compare", {"model.onnx"}, QDir::Files, QDirIterator::Subdirectories).next();
     QVERIFY(QFileInfo::exists(head) && !QFileInfo::exists(head + ".py"));
     QCOMPARE(cli({"predict", head, "parts"}).code, 0);
-    QCOMPARE(cli({"export", QFileInfo(head).path(), "raced.onnx"}).code, 0);
-    QVERIFY(QFileInfo("raced.onnx").size() - QFileInfo(head).size() > QFileInfo(backbone).size() / 2);
+    QCOMPARE(cli({"export", QFileInfo(head).path(), "compared.onnx"}).code, 0);
+    QVERIFY(QFileInfo("compared.onnx").size() - QFileInfo(head).size() > QFileInfo(backbone).size() / 2);
 
     QVERIFY(QFile::remove(backbone));
     QVERIFY(cli({"predict", head, "parts"}).err.contains("holds only the head"));
-    for (const QString model : {"single/model.onnx", "raced.onnx"}) {
+    for (const QString model : {"single/model.onnx", "compared.onnx"}) {
         QVERIFY(!test::contentOf(model).contains("canary") && !test::contentOf(model + ".json").contains("canary"));
         Answers answers;
         compareWithPredict(model, "parts", 40, answers);

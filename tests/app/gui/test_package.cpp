@@ -123,7 +123,7 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     QTest::addColumn<QString>("help");
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
-    for (const char* command : {"study", "run", "race", "sweep", "list", "data", "models", "predict", "export",
+    for (const char* command : {"study", "run", "compare", "list", "data", "models", "predict", "export",
                                 "cluster invite", "cluster node", "cluster observe", "cluster start"}) {
         commands += cli(words(command) + words("--help")).out;
     }
@@ -160,15 +160,16 @@ void TestPackage::completionAsksTheProgram()
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("study run race sweep list data models predict export cluster help"));
-    QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
+             QStringLiteral("study run compare list data models predict export cluster help"));
+    QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli compare --"))),
+             optionsIn(cli(words("compare --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),
              QStringLiteral("training.learning_rate="));
-    QCOMPARE(offered(QStringLiteral("gossiplab-cli help ra")), QStringLiteral("race"));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli help co")), QStringLiteral("compare"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli models d")), QStringLiteral("download"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli models download r")), QStringLiteral("resnet18"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
-    QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli compare straggler --protocols gosgd,elast")),
              QStringLiteral("gosgd,elastic-gossip"));
 }
 

@@ -2,6 +2,7 @@
 #include "tests/support/report_folders.h"
 
 #include <gossip/report/comparison.h>
+#include <gossip/report/comparison_report.h>
 #include <gossip/report/report.h>
 
 #include <QDir>
@@ -67,7 +68,7 @@ private Q_SLOTS:
     void runsAreFoundOnceWhereverTheyLie();
     void anInterruptedRunIsComparedAsFarAsItGot();
     void theNumberOfComparedRunsIsLimited();
-    void aRaceHasTheSameMetricsRunByRun();
+    void aComparisonHasTheSameScoresRunByRun();
     void allRunsAreTimedToTheLowestTarget();
     void allRunsAreTimedOnTheSameSplit();
     void incomparableRunsGetACaveat();
@@ -111,10 +112,10 @@ void TestComparison::runsAreFoundOnceWhereverTheyLie()
 {
     const QTemporaryDir dir;
     const std::string run = runIn(dir, crashing());
-    const std::string race = raceIn(dir, {"gosgd", "isolated"}, {1});
+    const std::string compared = protocolsComparedIn(dir, {"gosgd", "isolated"}, {1});
     QVERIFY(QFile::link(QString::fromStdString(run), dir.filePath(QStringLiteral("link"))));
     const std::string link = dir.filePath(QStringLiteral("link")).toStdString();
-    const FoundRuns found = findRuns({run, race, link, run + "/", dir.path().toStdString()});
+    const FoundRuns found = findRuns({run, compared, link, run + "/", dir.path().toStdString()});
     QCOMPARE(found.runs.size(), std::size_t(3));
     QCOMPARE(found.runs[1].scenario.protocol.id, std::string("gosgd"));
     QVERIFY(found.runs[0].outcome == RunState::finished);
@@ -154,24 +155,17 @@ void TestComparison::theNumberOfComparedRunsIsLimited()
     QCOMPARE(findRuns({run}, known).runs.size(), std::size_t(1));
 }
 
-void TestComparison::aRaceHasTheSameMetricsRunByRun()
+void TestComparison::aComparisonHasTheSameScoresRunByRun()
 {
     const QTemporaryDir dir;
-    const std::string race = raceIn(dir, {"allreduce", "gosgd"}, {1});  // Listed in folder order.
-    const Result<report::Document> document = report::buildReport(race);
-    QVERIFY(document);
-    const auto section = std::find_if(document->sections.begin(), document->sections.end(),
-                                      [](const auto& each) { return each.title.text == "Time, traffic and accuracy"; });
-    const auto& standings = std::get<report::Table>(section->blocks.front());
-    const Comparison comparison = compareRuns(findRuns({race}).runs);
-    QCOMPARE(comparison.table.rows.size(), std::size_t(2));
-    for (std::size_t row = 0; row < 2; ++row) {
-        for (std::size_t i = 0; i < standings.columns.size(); ++i) {
-            QCOMPARE(comparison.table.columns[i].title.str(), standings.columns[i].title.str());
-            QCOMPARE(comparison.table.rows[row].cells[i].str(), standings.rows[row].cells[i].str());
-        }
+    const std::string folder = protocolsComparedIn(dir, {"allreduce", "gosgd"}, {1});  // Listed in folder order.
+    const report::Table arms = report::armTable(comparisonResult(*readExperimentFolder(folder), folder));
+    const report::Table runs = compareRuns(findRuns({folder}).runs).table;
+    QCOMPARE(runs.rows.size(), std::size_t(2));
+    QCOMPARE(runs.columns.at(3).title.str(), std::string("Accuracy (final) [%]"));
+    for (std::size_t row = 0; row < runs.rows.size(); ++row) {
+        QCOMPARE(runs.rows[row].cells[3].str(), arms.rows[row].cells[1].str());
     }
-    QVERIFY(comparison.caveats.empty());
 }
 
 void TestComparison::allRunsAreTimedToTheLowestTarget()

@@ -31,7 +31,6 @@ class TestCurves : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theMeanCoversWhatAllSeedsCover();
-    void aRunningSeedDoesNotShortenTheCurve();
     void aSlowProtocolDoesNotSqueezeTheOthers();
     void aDivergingLossDoesNotFlattenTheOthers();
     void aDozenSettingsGetDistinctStyles();
@@ -52,18 +51,6 @@ void TestCurves::theMeanCoversWhatAllSeedsCover()
         QVERIFY(point.interval);
         QVERIFY(std::abs(point.interval->high - point.y - 2.484) < 1e-3);  // 4.303 · 1 / √3
     }
-}
-
-void TestCurves::aRunningSeedDoesNotShortenTheCurve()
-{
-    std::vector<TrialResult> runs(2);
-    runs[0].protocol = runs[1].protocol = "gosgd";
-    runs[0].curve = straightRun({0, 10}, 0.0);
-    runs[1].curve = straightRun({0, 1}, 0.0);
-    runs[1].state = TrialResult::State::running;
-    const LineFigure chart = curveFigure(protocolCurves(Scenario(), runs), CurveMetric::accuracy);
-    QCOMPARE(chart.lines.size(), std::size_t(1));
-    QCOMPARE(chart.lines[0].points.back().x, 10.0);
 }
 
 void TestCurves::aSlowProtocolDoesNotSqueezeTheOthers()

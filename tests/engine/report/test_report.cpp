@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/report_folders.h"
 
+#include <gossip/experiment/comparison_result.h>
 #include <gossip/report/report.h>
+#include <gossip/scenario/key_labels.h>
 
 #include <QDir>
 #include <QRegularExpression>
@@ -110,18 +112,18 @@ QStringList textsOf(const report::Document& document)
     return texts;
 }
 
-/// Returns a sweep whose runs reach the target accuracy.
-std::string easySweep(const std::string& rest)
+/// Returns a comparison whose runs reach the target accuracy.
+std::string easyComparison(const std::string& rest)
 {
     std::string scenario = kSmallScenario;
-    return smallSweep(rest, scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0.2"));
+    return smallComparison(rest, scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0.2"));
 }
 
-const char* const kTwoKeys = R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 1], "network.loss": [0, 0.5]})";
+const char* const kTwoKeys = R"("seeds": [1, 2], "vary": {"protocol.probability": [0.1, 1], "network.loss": [0, 0.5]})";
 
 }  // namespace
 
-/// Tests building report documents from run, race and sweep folders.
+/// Tests building report documents from run and comparison folders.
 class TestReport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -130,15 +132,13 @@ private Q_SLOTS:
     void aModelThatHasNotLearnedIsNamedFirst();
     void pricesAreNeverInvented();
     void averagingHasNoAccuracy();
-    void aRaceIsReadBack();
-    void anInterruptedRaceGetsAWarning();
-    void damagedRacesAreReadAsFarAsTheyGo();
-    void aSweepComparesItsSettings();
-    void anInterruptedSweepGetsAWarning();
-    void theNumberOfSweptKeysDecidesTheChart_data();
-    void theNumberOfSweptKeysDecidesTheChart();
+    void aComparisonIsReadBack();
+    void damagedComparisonsAreReadAsFarAsTheyGo();
+    void twoVariedKeysGiveAHeatMap();
+    void anInterruptedComparisonGetsAWarning();
+    void theNumberOfVariedKeysDecidesTheChart_data();
+    void theNumberOfVariedKeysDecidesTheChart();
     void anUnreachedTargetIsReported();
-    void aMetricsOnlySweepHasAReportButNoImages();
     void misclassifiedImagesAreIncludedOnlyOnRequest();
     void misclassifiedImagesNeedTheSplitOfTheRun();
     void otherFoldersAreRefused();
@@ -199,17 +199,18 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     }));
     QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not learned"));
 
-    const std::string race = raceIn(dir, {"gosgd", "allreduce"}, {1},
-                                    scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}));
-    const std::vector<LocalizedText> warnings = read(race).warnings;
+    const std::string comparison =
+        protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1},
+                            scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}));
+    const std::vector<LocalizedText> warnings = read(comparison).warnings;
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
     QVERIFY(warnings[0].str().ends_with("failed to learn in 1 of 1 runs."));
 
     // Each protocol has its own learning rate, and none is given for all.
-    const report::Document raced = read(race);
+    const report::Document compared = read(comparison);
     std::vector<std::string> rates;
-    for (const report::Table::Row& row : first<report::Table>(find(raced, "Setup"))->rows) {
+    for (const report::Table::Row& row : first<report::Table>(find(compared, "Setup"))->rows) {
         if (row.cells.back().str() == "training.learning_rate") {
             rates.push_back(row.cells[0].str() + " " + row.cells[1].str());
         }
@@ -244,71 +245,49 @@ void TestReport::averagingHasNoAccuracy()
     QVERIFY(find(document, "Error analysis") == nullptr);
 }
 
-void TestReport::aRaceIsReadBack()
+void TestReport::aComparisonIsReadBack()
 {
     const QTemporaryDir dir;
-    const std::string folder = raceIn(dir, {"gosgd", "allreduce"}, {1, 2});
+    const std::string folder = protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1, 2});
     const Result<ExperimentOutcome> there = readExperimentFolder(folder);
     QVERIFY(there);
-    const RaceResult race = raceResult(there->plan, there->rows);
-    QVERIFY(race.isComplete);
-    QCOMPARE(there->plan.protocols, (std::vector<std::string>{"gosgd", "allreduce"}));
-    QCOMPARE(race.runs.size(), std::size_t(4));
-    // The report computes the same metrics as the race itself, and therefore the same verdict.
-    QCOMPARE(QByteArray::fromStdString(standingsCsv(race.standings)), contentOf(folder + "/standings.csv"));
+    const ComparisonResult result = comparisonResult(*there, folder);
+    QCOMPARE(QByteArray::fromStdString(comparisonCsv(result)), contentOf(folder + "/comparison.csv"));
 
     const report::Document document = read(folder);
     QVERIFY(document.warnings.empty());
-    QCOMPARE(document.kind.str(), std::string("Comparison of 2 protocols"));
-    QVERIFY(document.answer.size() <= 3);
-    QVERIFY(document.answer.at(1).str().starts_with("With fewer than three seeds"));
-    const auto* standings = first<report::Table>(find(document, "Time, traffic and accuracy"));
-    QVERIFY(standings != nullptr);
-    QCOMPARE(standings->rows.size(), std::size_t(2));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 2 arms"));
+    QCOMPARE(document.answer.size(), std::size_t(1));
+    QVERIFY(document.answer[0].str().ends_with("a winner needs at least three seeds."));
+    QCOMPARE(first<report::Table>(find(document, "Results"))->rows.size(), std::size_t(2));
     const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(exchanges->figures.size(), std::size_t(2));
 }
 
-void TestReport::anInterruptedRaceGetsAWarning()
+void TestReport::damagedComparisonsAreReadAsFarAsTheyGo()
 {
     const QTemporaryDir dir;
-    const std::string folder = raceIn(dir, {"gosgd", "isolated"}, {1});
-    // Leaves the folder as if the race had been killed during its second run.
-    QVERIFY(QFile::remove(QString::fromStdString(folder + "/runs/isolated-1/summary.json")));
-    const report::Document document = read(folder);
-    QCOMPARE(document.warnings.size(), std::size_t(1));
-    QVERIFY(document.answer.front().str().find("Nothing is decided yet") != std::string::npos);
-}
-
-void TestReport::damagedRacesAreReadAsFarAsTheyGo()
-{
-    const QTemporaryDir dir;
-    const std::string folder = raceIn(dir, {"gosgd"}, {1, 2});
-    for (const char* name : {"/race.csv", "/runs/gosgd-1/metrics.csv"}) {
+    const std::string folder = protocolsComparedIn(dir, {"gosgd"}, {1, 2});
+    for (const char* name : {"/runs.csv", "/runs/gosgd-1/metrics.csv"}) {
         QFile file(QString::fromStdString(folder + name));
         QVERIFY(file.open(QIODevice::Append));
         file.write("no-protocol,1,finished\n");
     }
     const Result<ExperimentOutcome> there = readExperimentFolder(folder);
     QVERIFY(there);
-    QCOMPARE(raceResult(there->plan, there->rows).standings.at(0).runs, 2);
+    QCOMPARE(comparisonResult(*there, folder).arms.at(0).runs, 2);
     QVERIFY(!read(folder).answer.empty());
 }
 
-void TestReport::aSweepComparesItsSettings()
+void TestReport::twoVariedKeysGiveAHeatMap()
 {
     const QTemporaryDir dir;
-    const std::string folder = sweepIn(dir, easySweep(kTwoKeys));
+    const std::string folder = comparisonIn(dir, easyComparison(kTwoKeys));
     const report::Document document = read(folder);
-    QVERIFY(document.warnings.empty());
-    QCOMPARE(document.kind.str(), std::string("Sweep of 4 settings"));
-    QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % fastest?"));
-    QCOMPARE(document.keyMetrics.size(), std::size_t(3));
-    // The document carries the display names of the settings for the renderer.
-    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0).text));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 4 arms"));
 
-    const report::Section* settings = find(document, "Comparison of settings");
+    const report::Section* settings = find(document, "Results");
     const auto* figures = first<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     const auto& map = std::get<report::HeatMap>(figures->figures.at(0));
@@ -322,13 +301,10 @@ void TestReport::aSweepComparesItsSettings()
     QCOMPARE(best, 0);  // Two seeds support no winner.
     const auto* table = first<report::Table>(settings);
     QCOMPARE(table->rows.size(), std::size_t(4));
-    QCOMPARE(table->columns.size(), std::size_t(5));
     QVERIFY(isWhole(document));
 
-    // The swept values replace the scenario's own values.
-    const auto* made = first<report::Table>(find(document, "Setup"));
-    QCOMPARE(valueOf(made, "protocol.probability"), std::string("10 %, 100 %"));
-    QCOMPARE(valueOf(made, "seed"), std::string("1, 2"));
+    QCOMPARE(table->rows[3].cells[0].str(),
+             std::string("Gossip probability 100 %, ") + keyLabel("network.loss").str() + " 50 %");
     const Result<Scenario> best1 = report::readReportScenario(folder);
     QVERIFY(best1);
     QVERIFY(best1->network.loss == document.scenario.network.loss);
@@ -336,55 +312,52 @@ void TestReport::aSweepComparesItsSettings()
     QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
 }
 
-void TestReport::anInterruptedSweepGetsAWarning()
+void TestReport::anInterruptedComparisonGetsAWarning()
 {
     const QTemporaryDir dir;
-    const std::string folder = sweepIn(dir, smallSweep(kTwoKeys));
+    const std::string folder = comparisonIn(dir, smallComparison(kTwoKeys));
     const QDir runs(QString::fromStdString(folder + "/runs"));
     const QStringList names = runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
     QCOMPARE(names.size(), 8);
     QVERIFY(QFile::remove(runs.filePath(names.front() + QStringLiteral("/summary.json"))));
     const report::Document document = read(folder);
-    QCOMPARE(document.warnings.size(), std::size_t(1));
-    QVERIFY2(document.warnings[0].str().find("7 of 8") != std::string::npos, document.warnings[0].str().c_str());
+    QVERIFY(document.warnings.at(0).str().starts_with("This comparison is incomplete"));
+    QVERIFY(document.answer.at(0).str().find("7 of 8") != std::string::npos);
     for (const QString& name : names) {
         QFile::remove(runs.filePath(name + QStringLiteral("/summary.json")));
     }
     QVERIFY(!report::buildReport(folder));
 }
 
-void TestReport::theNumberOfSweptKeysDecidesTheChart_data()
+void TestReport::theNumberOfVariedKeysDecidesTheChart_data()
 {
     QTest::addColumn<QString>("rest");
-    QTest::addColumn<int>("columns");  // The number of table columns that show settings.
     QTest::addColumn<bool>("isMap");
-    QTest::newRow("one key") << QStringLiteral(R"("keys": {"training.batch": [8, 16]})") << 1 << false;
+    QTest::newRow("one key") << QStringLiteral(R"("vary": {"training.batch": [8, 16]})") << false;
     QTest::newRow("a key and protocols")
-        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16]})") << 2 << true;
+        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "vary": {"training.batch": [8, 16]})") << true;
     QTest::newRow("three keys")
-        << QStringLiteral(R"("keys": {"training.batch": [8, 16], "network.loss": [0, 0.5], "workers.count": [2, 4]})")
-        << 3 << false;
+        << QStringLiteral(R"("vary": {"training.batch": [8, 16], "network.loss": [0, 0.5], "workers.count": [2, 4]})")
+        << false;
     QTest::newRow("four things") << QStringLiteral(
-                                        R"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16],
+                                        R"("protocols": ["gosgd", "isolated"], "vary": {"training.batch": [8, 16],
         "training.momentum": [0, 0.5], "workers.count": [2, 4]})")
-                                 << 1 << false;
-    QTest::newRow("a list") << QStringLiteral(R"("kind": "list", "runs": [{"training.batch": 8, "training.momentum": 0},
-        {"training.batch": 16, "training.momentum": 0.5}])")
-                            << 2 << false;
+                                 << false;
+    QTest::newRow("a list") << QStringLiteral(R"("arms": [{"set": {"training.batch": 8, "training.momentum": 0}},
+        {"set": {"training.batch": 16, "training.momentum": 0.5}}])")
+                            << false;
 }
 
-void TestReport::theNumberOfSweptKeysDecidesTheChart()
+void TestReport::theNumberOfVariedKeysDecidesTheChart()
 {
     QFETCH(QString, rest);
-    QFETCH(int, columns);
     QFETCH(bool, isMap);
     const QTemporaryDir dir;
-    const report::Document document = read(sweepIn(dir, easySweep(rest.toStdString())));
-    const report::Section* settings = find(document, "Comparison of settings");
+    const report::Document document = read(comparisonIn(dir, easyComparison(rest.toStdString())));
+    const report::Section* settings = find(document, "Results");
     const auto* figures = first<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     QCOMPARE(std::holds_alternative<report::HeatMap>(figures->figures.at(0)), isMap);
-    QCOMPARE(first<report::Table>(settings)->columns.size(), std::size_t(columns + 3));
     QVERIFY(isWhole(document));
 }
 
@@ -392,22 +365,11 @@ void TestReport::anUnreachedTargetIsReported()
 {
     const QTemporaryDir dir;
     const report::Document document =
-        read(sweepIn(dir, smallSweep(R"("keys": {"stop.steps": [8, 16], "network.loss": [0, 0.5]})")));
-    QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not reached"));
-    const report::Section* settings = find(document, "Comparison of settings");
+        read(comparisonIn(dir, smallComparison(R"("vary": {"stop.steps": [8, 16], "network.loss": [0, 0.5]})")));
+    const report::Section* settings = find(document, "Results");
     const auto& map = std::get<report::HeatMap>(first<report::FigureRow>(settings)->figures.at(0));
-    QCOMPARE(map.title.str(), std::string("Accuracy (final)"));
-    QCOMPARE(first<report::Table>(settings)->columns.at(2).title.str(), std::string("Accuracy (final) [%]"));
-}
-
-void TestReport::aMetricsOnlySweepHasAReportButNoImages()
-{
-    const QTemporaryDir dir;
-    const std::string folder = sweepIn(dir, smallSweep(R"("keep": "figures", "keys": {"network.loss": [0, 0.5]})"));
-    const report::Document document = read(folder);
-    QVERIFY(find(document, "Error analysis") == nullptr);
-    QVERIFY(find(document, "Limitations") != nullptr);
-    QVERIFY(!report::misclassifiedImages(folder, *stripes()));
+    QCOMPARE(map.title.str(), std::string("Accuracy"));
+    QCOMPARE(first<report::Table>(settings)->rows.at(0).cells.back().str(), std::string("not reached"));
 }
 
 void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
@@ -463,20 +425,21 @@ void TestReport::withoutATargetNoneIsMentioned()
     scenario.faults.clear();
     scenario.stop = {.steps = 120};
     // A linear model does not learn the stripes, and would get no verdict.
-    const std::string swept = QByteArray::fromStdString(smallWithoutTarget()).replace("softmax", "mlp").toStdString();
+    const std::string varied = QByteArray::fromStdString(smallWithoutTarget()).replace("softmax", "mlp").toStdString();
     report::Options options;
     options.prices.machineHour = 50.0;
     const QRegularExpression mention(QStringLiteral("goal|target|reach|fastest|time to|^0 epochs"),
                                      QRegularExpression::CaseInsensitiveOption);
     for (const auto& [folder, answer] :
          {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),
-          std::pair(raceIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Final balanced accuracy: "),
-          std::pair(sweepIn(dir, smallSweep(R"("keys": {"training.batch": [4, 8]})", swept)), "ccuracy: from ")}) {
+          std::pair(protocolsComparedIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Balanced accuracy: "),
+          std::pair(comparisonIn(dir, smallComparison(R"("vary": {"training.batch": [4, 8]})", varied)),
+                    "ccuracy: ")}) {
         const report::Document document = read(folder, options);
         const QStringList texts = textsOf(document);
         QCOMPARE(texts.filter(mention).join(u'\n'), QString());
         QVERIFY2(!texts.filter(QLatin1String(answer)).isEmpty(), answer);
-        QVERIFY(!document.keyMetrics.empty());
+        QVERIFY(!document.keyMetrics.empty() || experimentKindOf(folder));
         QVERIFY(isWhole(document));
     }
 }

@@ -17,11 +17,6 @@ using namespace gossip::report;
 
 namespace {
 
-SeedStats spread(double mean, double minimum, double maximum)
-{
-    return {{3, mean, {}}, minimum, maximum, {}};
-}
-
 FaultImpact effectWith(double before, double during)
 {
     FaultImpact effect;
@@ -58,7 +53,6 @@ private Q_SLOTS:
     void thePageCountsErrorsAtTheThreshold();
     void aSlowdownOfUpToATenthIsNotWaiting();
     void withoutFaultsThereIsNoFaultFinding();
-    void protocolsThatWaitAreNamed();
     void aHotSpotIsOneFromTwiceTheEvenShare();
     void fewImagesAreCalledFew();
     void oneSeedIsNotASpread();
@@ -83,7 +77,7 @@ void TestReportFindings::thePageKeepsTheFinalAveragingApart()
 {
     Summary summary;
     summary.final.metrics.bytesSent = 21'500'000;
-    summary.extraTransfer = {1.0, 3'300'000};
+    summary.finalAveraging = {1.0, 3'300'000};
     const RunPage page = runPage({}, summary);
     QCOMPARE(figureOf(page, "Data sent"), std::string("21.5 MB|"));
     QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
@@ -119,18 +113,6 @@ void TestReportFindings::withoutFaultsThereIsNoFaultFinding()
     QVERIFY(!describeFaults({}));
     QVERIFY(!describeFaults({FaultImpact{}}));  // Too short to measure step rates.
     QVERIFY(!describeFaultImpact(FaultImpact{}));
-}
-
-void TestReportFindings::protocolsThatWaitAreNamed()
-{
-    QVERIFY(!describeRetainedStepRates({{"gosgd", 1.0}}));
-    QVERIFY(containsText(*describeRetainedStepRates({{"gosgd", 1.0}, {"easgd", 0.9}}), "No protocol had to wait"));
-    QVERIFY(
-        containsText(*describeRetainedStepRates({{"allreduce", 0.1}, {"easgd", 1.1}, {"gosgd", 0.9}}),
-                     "With GoSGD, the other workers kept training at full speed; with All-reduce SGD, they stalled"));
-    QVERIFY(containsText(*describeRetainedStepRates({{"allreduce", 0.11}, {"gosgd", 0.9}}), "slowed to 11 %"));
-    QVERIFY(
-        containsText(*describeRetainedStepRates({{"allreduce", 0.1}, {"gosgd", 0.8}}), "Every protocol slowed down"));
 }
 
 void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
@@ -171,11 +153,11 @@ void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()
     useByteUnit(bars);
     QCOMPARE(bars.x.title.str(), std::string("Data sent [GB]"));
     QCOMPARE(*bars.bars[0].value, 50.0);
-    const ByteFormatter texts = makeByteFormatter({spread(3e6, 2e6, 999.6e6), std::nullopt});
+    const ByteFormatter texts = makeByteFormatter(999.6e6);
     QCOMPARE(texts.unit, std::string("GB"));
     QCOMPARE(texts.text(3e6), std::string("0.003"));
     QCOMPARE(texts.text(999.6e6), std::string("1.00"));
-    QCOMPARE(makeByteFormatter({spread(3e6, 2e6, 999.4e6)}).unit, std::string("MB"));
+    QCOMPARE(makeByteFormatter(999.4e6).unit, std::string("MB"));
 }
 
 QTEST_GUILESS_MAIN(TestReportFindings)

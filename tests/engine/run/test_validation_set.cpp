@@ -86,7 +86,7 @@ void TestValidationSet::theRunStopsWhenTheValidationSetReachesTheTarget()
 
     const RunFiles files = *readRunFolder(path("run"));
     QVERIFY(files.summary->usedValidation && hasValidationScores(files.records));
-    TargetAccuracyMonitor replayed(files.scenario);  // The window and races follow the records like this.
+    TargetAccuracyMonitor replayed(files.scenario);  // The window and comparisons follow the records like this.
     for (const Record& record : files.records) {
         replayed.add(record);
     }

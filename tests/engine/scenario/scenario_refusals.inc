@@ -94,15 +94,15 @@ row("unknown augmentation", R"({"training": {"augment": {"rotate": 5}}})", "trai
 row("negative crop", R"({"training": {"augment": {"crop": -1}}})", "training.augment.crop: -1 is out of range; it must be between 0 and 1024");
 row("flip is no truth value", R"({"training": {"augment": {"flip": 1}}})", "training.augment.flip: 1 is not valid; it must be one of true, false");
 row("server", R"({"network": {"server_ms": -1}})", "network.server_ms: -1 is out of range; it must be between 0 and 60000");
-row("race settings", R"({"protocol_overrides": 3})", "protocol_overrides: 3 is not an object; put keys and values in braces");
-row("race settings of one", R"({"protocol_overrides": {"easgd": 0.1}})", "protocol_overrides.easgd: 0.1 is not an object; put keys and values in braces");
-row("race setting", R"({"protocol_overrides": {"isolated": {"tau": 3}}})",
+row("override: settings", R"({"protocol_overrides": 3})", "protocol_overrides: 3 is not an object; put keys and values in braces");
+row("override: settings of one", R"({"protocol_overrides": {"easgd": 0.1}})", "protocol_overrides.easgd: 0.1 is not an object; put keys and values in braces");
+row("override: setting", R"({"protocol_overrides": {"isolated": {"tau": 3}}})",
     "protocol_overrides.isolated.tau: unknown key; valid keys are learning_rate, momentum, nesterov, weight_decay, timeout_s");
-row("race setting out of range", R"({"protocol_overrides": {"easgd": {"learning_rate": -1}}})",
+row("override: setting out of range", R"({"protocol_overrides": {"easgd": {"learning_rate": -1}}})",
     "protocol_overrides.easgd.learning_rate: -1 is out of range; it must be between 0 and 100");
-row("race parameter out of range", R"({"protocol_overrides": {"easgd": {"tau": 0.5}}})",
+row("override: parameter out of range", R"({"protocol_overrides": {"easgd": {"tau": 0.5}}})",
     "protocol_overrides.easgd.tau: 0.5 is not a whole number; it must be between 1 and 1000000");
-row("race truth value", R"({"protocol_overrides": {"easgd": {"nesterov": 1}}})",
+row("override: truth value", R"({"protocol_overrides": {"easgd": {"nesterov": 1}}})",
     "protocol_overrides.easgd.nesterov: 1 is not valid; it must be one of true, false");
 row("slash in the name", R"({"name": "a/b"})",
     "name: \"a/b\" cannot be used as a folder name; it must not contain / or \\ or begin with a dot");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/comparisons.h"
 #include "tests/support/report_folders.h"
-#include "tests/support/sweeps.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
@@ -8,7 +8,6 @@
 #include "ui/common/message_bar.h"
 #include "ui/compare/finished_runs_page.h"
 #include "ui/compare/finished_runs_presentation.h"
-#include "ui/compare/race_page.h"
 #include "ui/session/workspace.h"
 
 #include <gossip/experiment/experiment.h>
@@ -158,7 +157,6 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QVERIFY(QFile::copy(m_often + QStringLiteral("/scenario.json"), broken + QStringLiteral("/scenario.json")));
     drop({m_often, m_rarely, broken});
     QCOMPARE(m_rig.window->page(), Page::compare);
-    QCOMPARE(find<QTabWidget>("compareTabs")->currentIndex(), 1);
     QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     QVERIFY2(message().contains(broken), qPrintable(message()));
 
@@ -199,26 +197,23 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
 
 void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
 {
-    const QString race = QString::fromStdString(gossip::test::raceIn(m_files, {"gosgd", "isolated"}, {1}));
+    const QString protocols =
+        QString::fromStdString(gossip::test::protocolsComparedIn(m_files, {"gosgd", "isolated"}, {1}));
     const QString search = m_files.filePath(QStringLiteral("search"));
-    auto sweep = gossip::Experiment::start(
-        gossip::test::planOf(gossip::test::smallSweep(R"("keys": {"protocol.probability": [0.1, 1]})")),
+    auto started = gossip::Experiment::start(
+        gossip::test::planOf(gossip::test::smallComparison(R"("vary": {"protocol.probability": [0.1, 1]})")),
         [](const gossip::Scenario&) -> gossip::Result<gossip::DatasetPtr> { return gossip::test::stripes(); },
         {.folder = search.toStdString(), .threads = 2});
-    QVERIFY2(bool(sweep), sweep ? "" : sweep.error().str().c_str());
-    QVERIFY((*sweep)->wait().isComplete);
+    QVERIFY2(bool(started), started ? "" : started.error().str().c_str());
+    QVERIFY((*started)->wait().isComplete);
 
     m_rig.open();
-    const auto* tabs = find<QTabWidget>("compareTabs");
     drop({search});
     QVERIFY(m_rig.window->page() == Page::compare);
-    QVERIFY(tabs->currentIndex() == 1);
     QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kWaitTimeoutMs);
     m_rig.window->setPage(Page::run);
-    drop({race});
+    drop({protocols});
     QVERIFY(m_rig.window->page() == Page::compare);
-    QVERIFY(tabs->currentIndex() == 0);
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.window->findChild<RacePage*>()->result(), kWaitTimeoutMs);
     QCOMPARE(m_rig.workspace().document()->scenario().name, std::string("crashing"));
 }
 

@@ -12,7 +12,7 @@
 #include "ui/run/run_page.h"
 #include "ui/shell/manual_controls.h"
 
-#include <gossip/experiment/race_result.h>
+#include <gossip/experiment/comparison_result.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
 
@@ -51,11 +51,11 @@ QStringList columnsOf(const std::string& header)
     return QString::fromStdString(header).trimmed().split(QLatin1Char(','));
 }
 
-QStringList columnsOfStandings()
+QStringList columnsOfComparison()
 {
-    QStringList columns = columnsOf(gossip::standingsCsv({}));
+    QStringList columns = columnsOf(gossip::comparisonCsv({}));
     for (QString& column : columns) {
-        column.remove(QRegularExpression(QStringLiteral("_(mean|min|max)$")));
+        column.remove(QRegularExpression(QStringLiteral("_(low|high)$")));
     }
     columns.removeDuplicates();
     return columns;
@@ -86,8 +86,8 @@ QMap<QString, QStringList> writtenFiles()
             {QStringLiteral("layers.csv"), columnsOf(layersTable().header())},
             {QStringLiteral("pairs.csv"), columnsOf(pairsTable().header())},
             {QStringLiteral("paths.csv"), columnsOf(trajectoriesTable().header())},
-            {QStringLiteral("race.csv"), columnsOf(gossip::trialsCsv({}, {}))},
-            {QStringLiteral("standings.csv"), columnsOfStandings()},
+            {QStringLiteral("runs.csv"), columnsOf(gossip::trialsCsv({}, {}))},
+            {QStringLiteral("comparison.csv"), columnsOfComparison()},
             {QStringLiteral("summary.json"), keysOfSummary()}};
 }
 

@@ -76,7 +76,7 @@ private Q_SLOTS:
     void aPdfIsReadBackInBothLanguages();
     void theTextOfAPdfIsSearchable();
     void theExportCommandWritesCharts();
-    void aSweepIsReadBackInBothLanguages();
+    void aComparisonIsReadBackInBothLanguages();
     void sixtyFourWorkersHaveRoom();
     void anInterruptedRunIsReported();
     void nothingLeavesItsPage();
@@ -136,30 +136,32 @@ void TestReportFiles::theTextOfAPdfIsSearchable()
 void TestReportFiles::theExportCommandWritesCharts()
 {
     const QTemporaryDir dir;
-    const std::string race = raceIn(dir, {"gosgd", "allreduce"}, {1, 2, 3});
+    const std::string protocols = protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1, 2, 3});
     const auto exported = [&dir](const std::string& folder, const QString& name) {
         const test::Ended ended =
             test::cli({"export", QString::fromStdString(folder), dir.filePath(name), "--language", "en"});
         return ended.code == 0 ? QString::fromUtf8(contentOf(dir.filePath(name).toStdString())) : ended.err;
     };
-    const QString compared = exported(race, "race.svg");
+    const QString compared = exported(protocols, "protocols.svg");
     for (const char* text :
          {"<svg", "Training loss", "Consensus distance", "95\u00A0% confidence interval", "GoSGD", "[s]"}) {
         QVERIFY2(compared.contains(QString::fromUtf8(text)), text);
     }
-    QVERIFY(!compared.contains(QString::fromStdString(report::buildReport(race)->answer.at(0).str())));  // No verdict.
-    QVERIFY(exported(race + "/runs/gosgd-1", "run.svg").contains("Training loss"));
-    exported(race, "race.png");
-    QCOMPARE(QImage(dir.filePath("race.png")).width(), 2560);
-    QVERIFY(provenanceOf(dir.filePath("race.png").toStdString()));
-    QVERIFY(exported(race, "missing/race.png").contains("Cannot write"));
+    QVERIFY(
+        !compared.contains(QString::fromStdString(report::buildReport(protocols)->answer.at(0).str())));  // No verdict.
+    QVERIFY(exported(protocols + "/runs/gosgd-1", "run.svg").contains("Training loss"));
+    exported(protocols, "protocols.png");
+    QCOMPARE(QImage(dir.filePath("protocols.png")).width(), 2560);
+    QVERIFY(provenanceOf(dir.filePath("protocols.png").toStdString()));
+    QVERIFY(exported(protocols, "missing/protocols.png").contains("Cannot write"));
 }
 
-void TestReportFiles::aSweepIsReadBackInBothLanguages()
+void TestReportFiles::aComparisonIsReadBackInBothLanguages()
 {
     const QTemporaryDir dir;
-    const std::string folder = sweepIn(
-        dir, smallSweep(R"("keys": {"protocol.probability": [0.1, 1], "dataset.partition.kind": ["iid", "labels"]})"));
+    const std::string folder = comparisonIn(
+        dir,
+        smallComparison(R"("vary": {"protocol.probability": [0.1, 1], "dataset.partition.kind": ["iid", "labels"]})"));
     const QString english = write(dir, folder, "en.pdf", "en");
     const QString japanese = write(dir, folder, "ja.pdf", "ja");
     QVERIFY(QFileInfo(english).size() > 10000);
@@ -167,7 +169,7 @@ void TestReportFiles::aSweepIsReadBackInBothLanguages()
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     for (const char* part :
-         {"Comparison of settings", "gossip probability 10", "non-IID (few classes each)", "IID (uniform)"}) {
+         {"Comparison of 4 arms", "Gossip probability 10", "non-IID (few classes each)", "IID (uniform)"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
     for (const char* part : {"ゴシップ確率 10", "均等（IID）"}) {
@@ -209,7 +211,7 @@ void TestReportFiles::nothingLeavesItsPage()
         QSKIP("pdftoppm is not installed (poppler-utils): pages are not looked at");
     }
     const QTemporaryDir dir;
-    const std::string folder = raceIn(dir, {"gosgd", "easgd", "allreduce"}, {1, 2});
+    const std::string folder = protocolsComparedIn(dir, {"gosgd", "easgd", "allreduce"}, {1, 2});
     for (const char* language : {"en", "ja"}) {
         const QString pdf = write(dir, folder, "pages.pdf", language);
         QProcess painter;

@@ -5,7 +5,6 @@
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
-#include "ui/compare/race_page.h"
 #include "ui/plot/fault_strips.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/prepare/scenario_list.h"
@@ -165,12 +164,10 @@ void TestAppearance::everyPageHasOnePrimaryButton()
                     leading << button->text();
                 }
             }
-            // While a comparison runs, its page offers only to cancel it, which is not a step to recommend.
-            const bool onlyWaits = find<QPushButton>("raceCancel")->isVisible();
-            QVERIFY2(leading.size() == (onlyWaits ? 0 : 1), qPrintable(QStringLiteral("%1, page %2: %3")
-                                                                           .arg(QLatin1String(state))
-                                                                           .arg(page + 1)
-                                                                           .arg(leading.join(QStringLiteral(", ")))));
+            QVERIFY2(leading.size() == 1, qPrintable(QStringLiteral("%1, page %2: %3")
+                                                         .arg(QLatin1String(state))
+                                                         .arg(page + 1)
+                                                         .arg(leading.join(QStringLiteral(", ")))));
         }
     };
     const auto reach = [this](RunSession::Phase phase) {
@@ -184,14 +181,6 @@ void TestAppearance::everyPageHasOnePrimaryButton()
     check("looking back");
 
     m_rig.workspace().document()->setScenario(endlessScenario());
-    find<QPushButton>("raceStart")->click();
-    check("before a race");
-    auto& race = m_rig.window->findChild<RacePage*>()->race();
-    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), ExperimentController::Phase::running, kPatienceMs);
-    check("in a race");
-    race.stop();
-    QTRY_VERIFY_WITH_TIMEOUT(!race.isActive(), kPatienceMs);
-    check("after a race");
 
     m_rig.window->actions().start->trigger();
     reach(RunSession::Phase::running);

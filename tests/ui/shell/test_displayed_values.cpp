@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests that displayed values belong to the run, race or measurement that is shown, even after the scenario has
+// Tests that displayed values belong to the run or measurement that is shown, even after the scenario has
 // changed.
 #include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/waiting.h"
@@ -7,7 +7,6 @@
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/save_dialog.h"
-#include "ui/compare/race_page.h"
 #include "ui/documents/scenario_files.h"
 #include "ui/forms/field_editor.h"
 #include "ui/plot/accuracy_chart.h"
@@ -75,9 +74,7 @@ private Q_SLOTS:
     void anEditLeavesTheRunInSight();
     void anOpenedRunIsSavedWithItsFaults();
     void whatCannotBeOpenedEndsNoRun();
-    void aRaceIsNamedAndRepeatedAsItWasStarted();
     void aValueKeepsTheNameOfItsTime();
-    void aFewEpochsMayBeRaced();
     void aHintGoesWhenTheRunBegins();
     void aRunThatEndedPartitionedHasNoAveragedModel();
     void trainingAloneNamesTheEvaluatedWorker();
@@ -221,34 +218,6 @@ void TestDisplayedValues::whatCannotBeOpenedEndsNoRun()
     QCOMPARE(workspace().document()->scenario().seed, std::uint64_t(99));
 }
 
-void TestDisplayedValues::aRaceIsNamedAndRepeatedAsItWasStarted()
-{
-    open(endlessScenario());
-    auto* page = m_rig.window->findChild<RacePage*>();
-    auto* epochs = find<QDoubleSpinBox>("raceEpochs");
-    epochs->setValue(500.0);
-    const QString command = page->command();
-    find<QPushButton>("raceStart")->click();
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), ExperimentController::Phase::running, kPatienceMs);
-    QString why;
-    QVERIFY(workspace().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
-    QCOMPARE(epochs->value(), 500.0);
-    QVERIFY(m_rig.window->windowTitle().contains(QStringLiteral("small")));
-    QVERIFY(find<QLabel>("raceGrey")->text().contains(QStringLiteral("small")));
-    const auto protocolsOf = [](const QString& line) { return line.section(QStringLiteral(" --protocols "), 1); };
-    QVERIFY2(page->command().contains(QStringLiteral("small")), qPrintable(page->command()));
-    QCOMPARE(protocolsOf(page->command()), protocolsOf(command));
-    const auto* folder = find<QLabel>("recordingFolder");
-    QTRY_COMPARE_WITH_TIMEOUT(folder->toolTip(), page->race().folder(), kPatienceMs);
-    QVERIFY2(folder->text().startsWith(QStringLiteral("Recording")), qPrintable(folder->text()));
-    page->race().stop();
-    QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(folder->text().startsWith(QStringLiteral("Recorded in")), kPatienceMs);
-    QCOMPARE(folder->toolTip(), page->race().folder());
-    QVERIFY(epochs->value() != 500.0);  // The field now follows the open scenario.
-    QVERIFY(page->command().contains(QStringLiteral("small")));
-}
-
 void TestDisplayedValues::aValueKeepsTheNameOfItsTime()
 {
     const gossip::Scenario scenario = gossip::fake::twoSites();
@@ -272,18 +241,6 @@ void TestDisplayedValues::aValueKeepsTheNameOfItsTime()
     QVERIFY(!repaired.averagedModelAttainable);
     QVERIFY(repaired.islands.size() == 2);
     QVERIFY(after(14, true, false).averagedModelAttainable);
-}
-
-void TestDisplayedValues::aFewEpochsMayBeRaced()
-{
-    auto* epochs = find<QDoubleSpinBox>("raceEpochs");
-    epochs->setValue(8.0);
-    for (const auto& [typed, taken] : {std::pair("0.3", 0.3), std::pair("0", 0.1)}) {
-        epochs->selectAll();
-        QTest::keyClicks(epochs, QLatin1String(typed));
-        QTest::keyClick(epochs, Qt::Key_Return);
-        QCOMPARE(epochs->value(), taken);
-    }
 }
 
 void TestDisplayedValues::aHintGoesWhenTheRunBegins()

@@ -4,7 +4,6 @@
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
-#include "ui/compare/race_page.h"
 #include "ui/forms/field_editor.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/prepare/prepare_page.h"
@@ -54,7 +53,6 @@ private Q_SLOTS:
     void everyStatusSentenceFitsItsTwoLines();
     void themesChangeColorsAtOnceAndAreKept();
     void anEntryThatIsNotAllowedIsShownInsteadOfARun();
-    void noRunBeginsBesideARace();
     void aNewScenarioHasNoName();
     void theSmallestSizeFollowsTheScreen();
     void everyTextFollowsTheWindowsSize();
@@ -319,21 +317,6 @@ void TestMainWindow::anEntryThatIsNotAllowedIsShownInsteadOfARun()
         QCOMPARE(m_rig.window->page(), Page::prepare);
         QVERIFY(m_rig.window->messageBar().message().contains(page->firstError()));
     }
-}
-
-void TestMainWindow::noRunBeginsBesideARace()
-{
-    testWorkspace().document()->setScenario(endlessScenario());
-    auto* race = m_rig.window->findChild<RacePage*>();
-    find<QAbstractButton>("raceStart")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(race->race().phase() == ExperimentController::Phase::running, kPatienceMs);
-    m_rig.window->actions().start->trigger();
-    QCOMPARE(testWorkspace().run()->phase(), RunSession::Phase::idle);
-    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("comparison is running")));
-    race->race().stop();
-    QTRY_VERIFY_WITH_TIMEOUT(!race->race().isActive(), kPatienceMs);
-    m_rig.window->actions().start->trigger();
-    QVERIFY(testWorkspace().run()->isActive());
 }
 
 void TestMainWindow::aNewScenarioHasNoName()

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests closing the window, or opening another document, while a run or a race is in progress.
+// Tests closing the window, or opening another document, while a run is in progress.
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
-#include "ui/compare/race_page.h"
 #include "ui/documents/scenario_files.h"
 #include "ui/results/export_panel.h"
 
@@ -33,7 +32,6 @@ private Q_SLOTS:
     void aRunContinuesIfQuittingIsCancelled();
     void aRunThatMayEndIsWrittenBeforeTheWindowGoes();
     void unsavedEditsAreAskedAboutEvenWhileARunGoesOn();
-    void aRaceIsAskedAbout();
     void nothingIsAskedWhereNothingIsLost();
     void aModelThatIsBeingWrittenIsFinishedUnasked();
     void anotherScenarioIsOpenedOnceTheRunMayEnd();
@@ -124,24 +122,6 @@ void TestQuitting::unsavedEditsAreAskedAboutEvenWhileARunGoesOn()
     QCOMPARE(workspace().run()->phase(), RunSession::Phase::running);
     closeAnswering({QStringLiteral("Stop and quit"), QStringLiteral("Don't save")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
-}
-
-void TestQuitting::aRaceIsAskedAbout()
-{
-    workspace().document()->setScenario(endlessScenario());
-    QTemporaryDir folder;
-    QString why;
-    QVERIFY(workspace().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
-    ExperimentController& race = m_rig.window->findChild<RacePage*>()->race();
-    m_rig.window->findChild<QDoubleSpinBox*>(QStringLiteral("raceEpochs"))->setValue(500.0);
-    m_rig.window->findChild<QPushButton*>(QStringLiteral("raceStart"))->click();
-    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), ExperimentController::Phase::running, kPatienceMs);
-    closeAnswering({QStringLiteral("Keep running")});
-    QVERIFY(m_rig.window->isVisible());
-    QVERIFY(race.isActive());
-    closeAnswering({QStringLiteral("Stop and quit")});
-    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
-    QVERIFY(!race.isActive());
 }
 
 void TestQuitting::nothingIsAskedWhereNothingIsLost()

@@ -8,7 +8,7 @@
 /// The results use a decimal point and English units, whatever the locale. A value exactly halfway rounds to the even
 /// digit, and non-finite values give "nan" or "inf". All functions are thread-safe.
 ///
-/// Sentences in summary.json, race.json and the like contain these texts, so a changed rule changes those files.
+/// Sentences in summary.json and the like contain these texts, so a changed rule changes those files.
 namespace gossip {
 
 // --- Plain numbers ---

@@ -2,25 +2,19 @@
 #pragma once
 
 #include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
 #include <gossip/experiment/experiment_plan.h>
 #include <gossip/experiment/trial_result.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-/// An experiment (a race, a sweep or a study) runs a list of scenario variants and writes them into one folder. It can
+/// An experiment (a comparison or a study) runs a list of scenario variants and writes them into one folder. It can
 /// be resumed after being stopped or killed at any point.
 namespace gossip {
-
-/// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
-/// concurrently.
-using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
 
 /// Settings for Experiment::start().
 struct ExperimentOptions {
@@ -33,9 +27,6 @@ struct ExperimentOptions {
     /// and otherwise one.
     int workers = 0;
     int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
-    /// On the simulated clock, interleaves the protocols of one seed in virtual time, so that a viewer can see which
-    /// reaches the target accuracy first. They are then all in memory at once, and count as one of the `workers`.
-    bool sideBySide = false;
 };
 
 /// The progress of a running experiment.
@@ -77,9 +68,6 @@ public:
     Experiment(const Experiment&) = delete;
     Experiment& operator=(const Experiment&) = delete;
 
-    /// Suspends the active runs and starts no new ones until resume() is called.
-    void pause();
-    void resume();
     /// Stops the active runs so that they can be resumed later. Does not block.
     void requestStop();
     [[nodiscard]] ExperimentProgress progress() const;

@@ -2,120 +2,131 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-/// The plan of an experiment: a list of scenario variants and seeds. Nothing is run or written here.
+/// The plan of an experiment: arms, which are variants of one scenario, times seeds. Nothing is run or written here.
 namespace gossip {
 
-inline constexpr std::size_t kMaxSweepRuns = 10'000;
+inline constexpr std::size_t kMaxArms = 1000;
 inline constexpr std::size_t kMaxSeeds = 100;
-inline constexpr std::size_t kDefaultSeedCount = 3;  ///< The fewest seeds that support a claim about methods.
+inline constexpr std::size_t kDefaultSeedCount = 5;
+/// Traffic meets its budget if it differs from it by at most this fraction.
+inline constexpr double kTrafficTolerance = 0.15;
 
-/// What an experiment is for. All kinds are run and stored alike, and differ in the conclusions that they draw.
-enum class ExperimentKind { race, sweep, study };
+/// What an experiment is for. Both kinds are run and stored alike, and differ in the conclusions that they draw.
+enum class ExperimentKind { comparison, study };
 
-/// How a sweep chooses its settings.
-enum class SweepKind {
-    grid,   ///< Every combination of the keys' values.
-    list,   ///< Explicitly listed settings, so that related keys can change together.
-    random  ///< Random points in the keys' ranges.
-};
+/// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
+/// concurrently.
+using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
 
-/// The measure by which settings are ranked.
-enum class SweepMeasure { timeToTarget, bytesToTarget, accuracy };
-
-/// The objective of a sweep and its constraints.
-struct SweepGoal {
-    SweepMeasure best = SweepMeasure::timeToTarget;  ///< Always `accuracy` if the scenario has no target accuracy.
-    std::map<std::string, double> atMost = {};  ///< Upper limits for the best setting, by column name in sweep.csv.
+/// One variant of the scenario.
+struct Arm {
+    std::string name;      ///< Empty unless the user named it.
+    std::string protocol;  ///< Protocol id.
+    /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
+    std::vector<std::string> values;
+    double trafficBudget = 0.0;  ///< The bytes per run for which its exchange rate was set, or 0 if it was not.
 };
 
 /// Identifies one run of an experiment. trialScenario() returns its full scenario.
 struct Trial {
-    /// The name of its folder under runs/: "07-gosgd-2" in a sweep, otherwise "gosgd-2" or, if tuned, "gosgd-2-lr0.03".
+    /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the arm comes first if arms
+    /// share a protocol ("07-gosgd-2"), and a tuned learning rate comes last ("gosgd-2-lr0.03").
     std::string name;
-    std::string protocol;  ///< Protocol id.
+    std::string protocol;
     std::uint64_t seed = 0;
-    /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
-    std::vector<std::string> values;
+    std::size_t arm = 0;                 ///< Index into ExperimentPlan::arms.
+    std::optional<double> learningRate;  ///< Set if the plan tunes it.
     int round = 0;  ///< Counted from 0. With tuning, the second round depends on the results of the first.
 };
 
 /// All runs of an experiment and what they have in common.
 struct ExperimentPlan {
-    ExperimentKind experiment = ExperimentKind::sweep;
-    std::string description;  ///< See ComparisonSpec::description.
-    /// If not empty, every protocol tries these learning rates with the first seed, in this order. Its other seeds then
-    /// use the one with the best validation score, or the earliest of equally good ones.
+    ExperimentKind experiment = ExperimentKind::comparison;
+    std::string description;  ///< See ComparisonRequest::description.
+    /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
+    /// the one with the best validation score, or the earliest of equally good ones.
     std::vector<double> learningRates;
-    SweepKind kind = SweepKind::grid;
     std::string scenario;                ///< The base scenario as JSON.
-    std::vector<std::string> protocols;  ///< Protocol ids. If empty, the scenario's protocol is used.
+    std::vector<std::string> protocols;  ///< The distinct protocols of the arms.
+    std::vector<std::string> keys;       ///< The other keys that any arm sets.
+    std::vector<Arm> arms;
     std::vector<std::uint64_t> seeds;
-    std::vector<std::string> keys;  ///< The swept keys, in the order of the table's columns.
-    std::vector<Trial> runs;        ///< In the order of the table's rows. Only the rounds known so far.
-    std::size_t totalRuns = 0;      ///< Number of runs, including future rounds.
-    SweepGoal goal;
-    bool keepsFolders = true;  ///< If false, only scenario.json and summary.json are kept of each ended run.
-    Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
-    /// Number of runs that equal another run because their protocol ignores the keys that differ.
-    std::size_t duplicateRuns = 0;
-    std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
+    std::vector<Trial> runs;    ///< By seed or learning rate, and then by arm. Only the rounds known so far.
+    std::size_t totalRuns = 0;  ///< Number of runs, including future rounds.
+    Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
+    std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
 };
 
-/// A comparison of protocols under one scenario.
-struct ComparisonSpec {
-    ExperimentKind experiment = ExperimentKind::race;
+/// A scenario key and the values to try.
+struct VariedKey {
+    std::string key;
+    std::vector<std::string> values;  ///< JSON texts.
+};
+
+/// What to compare. The arms are all combinations of the protocols, the varied values and the traffic budgets.
+struct ComparisonRequest {
+    ExperimentKind experiment = ExperimentKind::comparison;
     Scenario scenario;
-    std::vector<std::string> protocols;
-    std::vector<std::uint64_t> seeds = {};  ///< If empty, the scenario's seed and the next two.
-    /// Tunes every protocol on the same grid of learning rates around the scenario's, on validation data.
+    std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
+    std::vector<VariedKey> vary = {};
+    std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
+    std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on, or three for a study.
+    /// Lets every arm try the scenario's learning rate times 1, 0.3 and 3. A scenario without a validation set gets
+    /// one.
     bool tunesLearningRate = false;
     std::string description = {};  ///< Empty, or a JSON object that is stored with the plan and not interpreted.
 };
 
-/// Plans a race or a study. With tuning, the grid is the scenario's learning rate times 1, 0.3 and 3, and a scenario
-/// without a validation set gets one. Fails on unknown or duplicate protocols, duplicate seeds or a workload without
-/// accuracy.
-Result<ExperimentPlan> planComparison(const ComparisonSpec& comparison);
-
-/// Returns the scenario that the protocols of a race or study share, with its `protocol_overrides`.
-Scenario comparisonScenario(const ExperimentPlan& plan);
+/// Plans a comparison for Experiment::start(), and validates every arm. An error names the key, its value and what is
+/// allowed. Arms that differ in how results are measured are refused, and arms that would be the same run only once.
+/// \param load  Needed only for traffic budgets, because the traffic depends on the data. Planning then blocks on it.
+Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
 
 /// The text of a scenario and the folder that its paths are relative to.
 struct ScenarioText {
     std::string json;
     std::string folder;
 };
-/// Looks up a scenario that a specification refers to by name or file.
+/// Looks up a scenario that a comparison file refers to by name or file.
 using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
 
-/// Parses and validates a specification and every setting in it. An error names the key's path, its value and what is
-/// allowed. Settings that differ in how results are measured are refused. A scenario without a validation set gets one.
-/// \param json  UTF-8 text of at most 1 MiB.
-/// \param folder  The folder that paths in the specification are relative to.
-/// \param resolver  If empty, the scenario must be embedded in the specification, as it is in experiment.json.
-Result<ExperimentPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver);
+/// Like planComparison(), for a comparison file, which can also list arms or draw them at random. engine/docs/files.md
+/// describes its keys.
+/// \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
+/// \param folder  The folder that paths in the file are relative to.
+/// \param resolver  If empty, the scenario must be embedded in the file, as it is in experiment.json.
+Result<ExperimentPlan> readComparison(std::string_view json, const std::string& folder,
+                                      const ScenarioResolver& resolver = {}, const DataLoader& load = {});
+
+/// Returns true if \p json is a valid JSON object with the key `scenario`, which a scenario does not have.
+bool isComparisonFile(std::string_view json);
+
+/// Returns the scenario that the arms share, with its `protocol_overrides`.
+Scenario comparisonScenario(const ExperimentPlan& plan);
 
 /// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
 std::string experimentJson(const ExperimentPlan& plan, const std::string& folder);
 
-/// Returns the full scenario of one run: the base scenario with the run's protocol (including `protocol_overrides`)
-///, key values and seed. A swept key for all protocols replaces the scenario's per-protocol overrides of
-/// that key.
+/// Returns the full scenario of one run: the base scenario with the arm's protocol, that protocol's
+/// `protocol_overrides`, the arm's values and the seed. A value for all protocols replaces the overrides of its key.
 Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run);
 
-/// Formats the run's values of the keys that affect its protocol, such as "protocol.probability 0.02, tau 50". Returns
-/// an empty string if there are none.
-std::string sweepSettingText(const ExperimentPlan& plan, const Trial& run);
+/// Formats the values of an arm, such as "protocol.probability 0.02, network.loss 0.1". Empty if it has none.
+std::string armSettingsText(const ExperimentPlan& plan, const Arm& arm);
+
+/// Returns the key that sets how often \p protocol exchanges, such as "protocol.tau", or an empty string if it has
+/// none.
+std::string exchangeRateKey(const std::string& protocol);
 
 }  // namespace gossip

@@ -19,7 +19,7 @@ struct CurvePoint {
     double timeS = 0.0;
     std::uint64_t steps = 0;
     std::uint64_t bytes = 0;
-    double accuracy = 0.0;  ///< attainableAccuracy() in the scenario's `evaluation.metric`.
+    double accuracy = 0.0;  ///< The mean over the local models, in the scenario's `evaluation.metric`.
     double epochs = 0.0;
     double loss = 0.0;  ///< The training loss.
     double consensusDistance = 0.0;
@@ -39,7 +39,7 @@ struct TrialResult {
     State state = State::ended;
     double progress = 0.0;  ///< Fraction of the stop limits used up, from 0 to 1.
 
-    double timeS = 0.0;  ///< On the run's clock. Like `bytesSent`, it includes Summary::extraTransfer at the end.
+    double timeS = 0.0;  ///< On the run's clock. Like `bytesSent`, it includes Summary::dataUpload at the end.
     double epochs = 0.0;
     std::uint64_t steps = 0;
     std::uint64_t messages = 0;
@@ -55,13 +55,12 @@ struct TrialResult {
     std::optional<double> score;
     std::optional<double> testAccuracy;  ///< At the last evaluation, like the next four.
     std::optional<double> balancedAccuracy;
-    std::optional<double> workerAccuracyMean;
     std::optional<double> workerAccuracyMin;
-    std::optional<double> localScore;  ///< The mean over the local models, in the primary metric like the next.
+    std::optional<double> averagedScore;  ///< Of the output model, in the primary metric like the next.
     std::optional<double> lowestLocalScore;
     std::optional<double> consensusDistance;
     std::optional<double> trainLoss;
-    std::vector<CurvePoint> curve;  ///< One point per evaluation. Of an ended run, only a race reads it back.
+    std::vector<CurvePoint> curve;  ///< One point per evaluation. Of an ended run, only a comparison reads it back.
 
     // The following fields are set when the run ends.
     RunState outcome = RunState::finished;
@@ -69,6 +68,7 @@ struct TrialResult {
     std::string stoppedBy;                  ///< Summary::stoppedBy
     std::optional<double> validationScore;  ///< Summary::validationScore
     bool hasNotLearned = false;             ///< RunWarning::notLearned
+    std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::string data;                       ///< Summary::data
     std::string busiestNode;                ///< The node that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestNodeBytes;
@@ -81,21 +81,21 @@ struct TrialResult {
     [[nodiscard]] bool isDone() const { return state == State::ended && outcome != RunState::stopped; }
 };
 
-/// Returns the contents of race.csv, sweep.csv or study.csv.
+/// Returns the contents of runs.csv or study.csv.
 /// \param rows  In the order of the plan.
 std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
-/// The runs that are one protocol's results in a race or study. The runs that lost the tuning are not among them.
+/// The runs that are one arm's results. The runs that lost the tuning are not among them.
 struct ChosenTrials {
     std::string protocol;
     std::optional<double> learningRate;  ///< Unset if the plan does not tune. The first rate until `isTuned`.
-    bool isTuned = false;                ///< True once every protocol has tried every rate.
+    bool isTuned = false;                ///< True once every arm has tried every rate.
     /// Indices into ExperimentPlan::runs, in the order of the seeds. They need not have ended. Until `isTuned`, a plan
     /// that tunes has only the first seed.
     std::vector<std::size_t> runs;
 };
 
-/// Returns one entry per protocol of a race or study, in the order of the plan. The rate with the best validation score
+/// Returns one entry per arm, in the order of the plan. The rate with the best validation score
 /// is chosen. Diverged runs come last, and ties and missing scores go to the earliest rate.
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 

@@ -33,9 +33,9 @@ struct StudyExportOptions {
 };
 
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
-/// The directory of a race, sweep or study can only be exported as .xlsx or .csv. May block for seconds if the run is
-/// long. \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the
-/// others. \return ExportNotes for the user, for example about rows that did not fit.
+/// The directory of a comparison or study can only be exported as .xlsx or .csv. May block for seconds.
+/// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
+/// \return ExportNotes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
                                                 ModelChoice model = {}, const StudyExportOptions& study = {});
 

@@ -61,6 +61,8 @@ double effectiveTimeout(const ProtocolSpec& spec);
 /// Returns whether lost messages are retransmitted, using the protocol's default if \p delivery leaves it open.
 bool isReliable(Delivery delivery, const ProtocolSpec& spec);
 bool isPooled(const ProtocolSpec& spec);
+/// Returns true if the protocol's workers exchange models directly, without a server and without a global barrier.
+bool isGossip(const std::string& protocol);
 /// Returns the number of workers that train: the scenario's count, or 1 for centralized (pooled) training.
 int effectiveWorkerCount(const Scenario& scenario);
 

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-/// Adds protocols to the catalog, so that scenarios, races and sweeps can name them like the built-in ones.
+/// Adds protocols to the catalog, so that scenarios and comparisons can name them like the built-in ones.
 namespace gossip {
 
 /// The inputs from which a protocol's expected traffic is computed.

@@ -27,7 +27,7 @@ struct ComparedRun {
     std::string testSetId;                    ///< Fingerprint of the test set; empty if unknown.
     std::vector<LocalizedText> fileWarnings;  ///< Warnings about truncated files.
     std::optional<double> score = {};         ///< The result in the run's own primary metric; see finalScore().
-    Transfer extraTransfer = {};              ///< See Summary::extraTransfer.
+    Transfer dataUpload = {};                 ///< See Summary::dataUpload.
 };
 
 /// The result of findRuns().
@@ -37,7 +37,7 @@ struct FoundRuns {
     std::size_t skippedCount = 0;  ///< Number of runs skipped because kMaxComparedRuns was reached.
 };
 
-/// Returns \p folder itself if it is a run folder, or else the run folders of the race or sweep stored in it, sorted by
+/// Returns \p folder itself if it is a run folder, or else the run folders of the comparison stored in it, sorted by
 /// path.
 std::vector<std::string> runFoldersIn(const std::string& folder);
 
@@ -57,7 +57,7 @@ struct Comparison {
     double targetAccuracy = 0.0;
     /// True if the target is judged on the validation set. That needs such scores, in `metric`, of all training runs.
     bool usesValidation = false;
-    report::Table table;                  ///< One row per run, with the same metrics as a race.
+    report::Table table;                  ///< One row per run.
     report::CurveSet curves;              ///< One unnamed group for all runs that differ only in the seed.
     std::vector<std::size_t> groupOfRun;  ///< For each run, its index in `curves.groups`.
     std::vector<LocalizedText> caveats;   ///< Explains which metrics are not comparable between these runs, and why.

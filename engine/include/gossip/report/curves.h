@@ -29,10 +29,6 @@ struct CurveSet {
     bool isSimulated = false;     ///< True if all times are virtual.
 };
 
-/// Groups the runs of a race by protocol. Once a protocol has finished runs, only these count, so that its curve does
-/// not shrink when the next seed starts.
-CurveSet protocolCurves(const Scenario& scenario, const std::vector<TrialResult>& runs);
-
 /// Returns the mean over the seeds, with its interval if there are enough of them. The seeds are interpolated linearly.
 /// The result covers only the range that all seeds cover, because a mean of the longer runs alone would be biased.
 std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveAxis axis);

@@ -4,7 +4,6 @@
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/experiment/study_page.h>
-#include <gossip/experiment/sweep_labels.h>
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/report/figure.h>
@@ -19,7 +18,7 @@
 #include <variant>
 #include <vector>
 
-/// The content model of a report on a run, race, sweep or study: sections, sentences, tables and figures. All texts are
+/// The content model of a report on a run, comparison or study: sections, sentences, tables and figures. All texts are
 /// untranslated values; the UI's report writers translate and typeset them. Times are seconds on the run's clock, and
 /// fractions range from 0 to 1.
 namespace gossip::report {
@@ -102,9 +101,8 @@ struct Document {
     std::vector<LocalizedText> answer;    ///< The verdict: a headline and at most two sentences.
     std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
     std::vector<Section> sections;
-    std::string date;            ///< Local date of the measurement or of a study's report, such as "2026-12-22".
-    Scenario scenario;           ///< The resolved scenario, embedded in the report file as provenance.
-    SettingLabelMap names = {};  ///< Explains the text arguments that name a sweep setting.
+    std::string date;   ///< Local date of the measurement or of a study's report, such as "2026-12-22".
+    Scenario scenario;  ///< The resolved scenario, embedded in the report file as provenance.
     /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
     std::optional<StudyPage> studyPage = {};
     std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.
@@ -137,7 +135,7 @@ struct Options {
     StudyReportOptions study = {};
 };
 
-/// Builds the report for a run, race, sweep or study folder, which may be incomplete. Blocks while reading the folder.
+/// Builds the report for a run, comparison or study folder, which may be incomplete. Blocks while reading the folder.
 /// A study is read with readStudyAtPrices(), and its report has at most four pages before the appendix.
 Result<Document> buildReport(const std::string& folder, const Options& options = {});
 
@@ -151,8 +149,8 @@ LocalizedText studyQuestion();
 /// accounts for every number of a report.
 Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices);
 
-/// Reads the scenario of a run, race, sweep or study folder, from which the test images for misclassifiedImages() can
-/// be loaded. For a sweep, returns the scenario of its best setting, and for a study that of its gossip arm.
+/// Reads the scenario of a run, comparison or study folder, from which the test images for misclassifiedImages() can
+/// be loaded. For a comparison, returns the scenario of its leading arm, and for a study that of its gossip arm.
 Result<Scenario> readReportScenario(const std::string& folder);
 
 /// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the

@@ -32,7 +32,7 @@ struct RunFiles {
 /// or invalid.
 Result<RunFiles> readRunFolder(const std::string& folder);
 
-/// Reads the scenario of a run, race or sweep directory and makes its dataset path absolute for this computer.
+/// Reads the scenario of a run or comparison directory and makes its dataset path absolute for this computer.
 Result<Scenario> readFolderScenario(const std::string& folder);
 
 /// The state of a run directory.

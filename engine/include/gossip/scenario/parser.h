@@ -25,7 +25,7 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
                                const std::string& folder = {});
 
 /// Returns what `run` trains: \p scenario, which was parsed with \p overrides. If these choose the protocol, its
-/// `protocol_overrides` are applied, as in a race.
+/// `protocol_overrides` are applied, as in a comparison.
 Result<Scenario> scenarioForSingleRun(const Scenario& scenario, const std::vector<std::string>& overrides);
 
 /// Validates a scenario that was built in memory with the same rules as parseScenario(), and returns it resolved.

@@ -59,7 +59,7 @@ struct EvaluationSpec {
     double everyS = 0.0;  ///< 0 fits the interval to the length of the run, for at least 40 evaluations.
     int samples = 500;    ///< The number of test samples during the run; 0 uses all, as the final evaluation does.
     double goal = 0.8;    ///< Target accuracy (0 to 1) that is plotted and timed but does not stop the run.
-    Metric metric = Metric::accuracy;  ///< The metric used for target accuracies and races.
+    Metric metric = Metric::accuracy;  ///< The metric used for target accuracies and comparisons.
 };
 
 /// The largest number of members (PCs and observers) of a distributed cluster.
@@ -94,7 +94,7 @@ struct Scenario {
     TrainingSpec training;
     WorkersSpec workers;
     ProtocolSpec protocol;
-    ProtocolOverrides protocolOverrides;  ///< Used only by races.
+    ProtocolOverrides protocolOverrides;  ///< Used only by comparisons.
     TopologySpec topology;
     std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
     NetworkSpec network;

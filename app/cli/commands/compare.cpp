@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/common/output.h"
+#include "cli/common/terminal_format.h"
+#include "cli/experiment_command.h"
+#include "cli/report.h"
+#include "cli/scenario_file.h"
+#include "cli/shared_options.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/report/comparison_report.h>
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <filesystem>
+#include <memory>
+#include <sstream>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace gossip::cli {
+
+namespace {
+
+/// Arguments of the `compare` command.
+struct CompareArguments {
+    std::string source;  ///< A scenario, a comparison file, a ready comparison or the folder of a comparison.
+    std::vector<std::string> settings;
+    std::vector<std::string> protocols;
+    std::vector<std::string> vary;  ///< Each is "KEY=a,b,c".
+    std::vector<std::string> trafficBudgets;
+    std::vector<std::uint64_t> seeds;
+    bool tunes = false;
+    ExperimentArguments common;
+
+    [[nodiscard]] bool variesSomething() const
+    {
+        return !protocols.empty() || !vary.empty() || !trafficBudgets.empty();
+    }
+};
+
+/// Parses values that are separated by commas. A value that is not JSON is a text.
+nlohmann::ordered_json variedValuesJson(const std::string& list)
+{
+    using Json = nlohmann::ordered_json;
+    Json values = Json::parse("[" + list + "]", nullptr, false);
+    if (values.is_array()) {
+        return values;
+    }
+    values = Json::array();
+    std::istringstream parts(list);
+    for (std::string part; std::getline(parts, part, ',');) {
+        values.push_back(Json::accept(part) ? Json::parse(part) : Json(part));
+    }
+    return values;
+}
+
+/// Puts the options into a comparison file. They replace its values, except that --set and --vary add to them.
+Result<void> addOptionsToFile(const CompareArguments& arguments, nlohmann::ordered_json& file)
+{
+    for (const std::string& setting : arguments.settings) {
+        if (file["set"].is_null() || file["set"].is_array()) {  // Otherwise reading the file reports the mistake.
+            file["set"].push_back(setting);
+        }
+    }
+    for (const std::string& varied : arguments.vary) {
+        const std::size_t equals = varied.find('=');
+        if (equals == std::string::npos) {
+            return error("--vary: %1 is not allowed; expected KEY=a,b,c", {varied});
+        }
+        if (file["vary"].is_null() || file["vary"].is_object()) {
+            file["vary"][varied.substr(0, equals)] = variedValuesJson(varied.substr(equals + 1));
+        }
+    }
+    if (arguments.protocols == std::vector<std::string>{"all"}) {
+        file["protocols"] = nlohmann::ordered_json::array();
+        for (const ProtocolInfo& protocol : protocols()) {
+            file["protocols"].push_back(protocol.id);
+        }
+    } else if (!arguments.protocols.empty()) {
+        file["protocols"] = arguments.protocols;
+    }
+    if (!arguments.trafficBudgets.empty()) {
+        file["match_traffic"] = arguments.trafficBudgets;
+    }
+    if (!arguments.seeds.empty()) {
+        file["seeds"] = arguments.seeds;
+    }
+    if (arguments.tunes) {
+        file["tune"] = true;
+    }
+    return {};
+}
+
+Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, const DataLoader& load)
+{
+    std::error_code unreadable;
+    const auto ready = readyComparisonFiles();
+    const bool isReady =
+        ready.contains(arguments.source) && !std::filesystem::is_regular_file(arguments.source, unreadable);
+    const std::string source = isReady ? ready.at(arguments.source) : arguments.source;
+    const Result<std::string> text = readScenarioText(source);
+    GOSSIP_TRY(text);
+    const std::string folder = scenarioFolder(source);
+
+    const bool isFile = isComparisonFile(*text);
+    auto file = isFile ? nlohmann::ordered_json::parse(*text) : nlohmann::ordered_json{{"scenario", source}};
+    GOSSIP_TRY(addOptionsToFile(arguments, file));
+    const auto resolve = [&](const std::string& name) -> Result<ScenarioText> {
+        if (!isFile) {
+            return ScenarioText{*text, folder};
+        }
+        const std::string beside = (std::filesystem::path(folder) / name).string();
+        const std::string& where = std::filesystem::is_regular_file(beside, unreadable) ? beside : name;
+        const Result<std::string> found = readScenarioText(where);
+        return found ? Result<ScenarioText>(ScenarioText{*found, scenarioFolder(where)}) : found.error();
+    };
+    const std::string json = file.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+    Result<ExperimentPlan> plan = readComparison(json, isFile ? folder : ".", resolve, load);
+    if (plan && !isFile && !arguments.variesSomething()) {
+        return error("Say what to compare with --protocols, --vary or --match-traffic");
+    }
+    return plan;
+}
+
+std::string comparisonText(const ComparisonResult& result, const std::string& folder)
+{
+    const report::Table table = report::armTable(result);
+    std::vector<TableRow> rows(1);
+    for (const report::Table::Column& column : table.columns) {
+        rows.front().push_back(column.title.str());
+    }
+    for (const report::Table::Row& row : table.rows) {
+        rows.emplace_back();
+        for (const LocalizedText& cell : row.cells) {
+            rows.back().push_back(cell.str());
+        }
+    }
+    const Scenario& first = result.plan.firstScenario;
+    std::string text =
+        paragraphText(titleText(first) + (first.clock == Clock::simulated ? ", simulated time" : ", live clock") +
+                      ", seeds: " + std::to_string(result.plan.seeds.size()));
+    text += "\n" + tableText(rows) + paragraphText(table.note.str()) + "\n" + paragraphText(result.verdict.str());
+    for (const ArmResult& arm : result.arms) {
+        for (const LocalizedText& warning : arm.warnings) {
+            text += paragraphText("Warning: " + warning.str());
+        }
+    }
+    if (!result.isComplete) {
+        text += "To continue: gossiplab-cli compare " + folder + " --resume\n";
+    }
+    return text + "Results in " + folder + "\n";
+}
+
+/// Runs a comparison, or prints or continues the one in a folder. Returns the exit code.
+int compareCommand(CompareArguments arguments)
+{
+    const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
+    const auto print = [&arguments](const ExperimentOutcome& outcome, const std::string& folder) {
+        const ComparisonResult result = comparisonResult(outcome, folder);
+        return printOutput(arguments.common.json ? comparisonJson(result) : comparisonText(result, folder));
+    };
+    const bool changesPlan =
+        arguments.variesSomething() || !arguments.settings.empty() || !arguments.seeds.empty() || arguments.tunes;
+    if (!changesPlan && experimentKindOf(arguments.source)) {
+        Result<ExperimentOutcome> there =
+            openExperiment(arguments.source, ExperimentKind::comparison, arguments.common);
+        return there ? revisitExperiment(std::move(*there), arguments.common, load, print)
+                     : printDiagnostic(there.error().str(), kExitBadInput);
+    }
+    Result<ExperimentPlan> plan = planFromArguments(arguments, experimentLoader(arguments.common.quiet));
+    return plan ? runExperiment(std::move(*plan), arguments.common, load, print)
+                : printDiagnostic(plan.error().str(), kExitBadInput);
+}
+
+constexpr const char* kCompareHelp =
+    "The arms are all combinations of the protocols, values and budgets. Every arm runs with every seed, on the same "
+    "data, initial parameters and faults. A file can also list arms, or draw \"random\": N settings from ranges:"
+    R"(
+  {"scenario": "paper-setting", "seeds": [1, 2, 3], "arms": [
+    {"name": "often", "set": {"protocol.probability": 0.1}},
+    {"name": "server", "set": {"protocol.id": "easgd", "protocol.tau": 10}}]}
+  {"scenario": "slow-network", "random": 20, "vary":
+    {"protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}}}
+
+)"
+    "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
+    "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or input, "
+    "128+N stopped by signal N.\n"
+    R"(
+Examples:
+  gossiplab-cli compare slow-network --protocols gosgd,easgd,allreduce
+  gossiplab-cli compare lossy-network --vary network.loss=0,0.2,0.5 -o loss
+  gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
+  gossiplab-cli compare paper-consensus
+  gossiplab-cli compare loss --resume)";
+
+}  // namespace
+
+void addCompareCommand(CLI::App& app, int& exitCode)
+{
+    const auto arguments = std::make_shared<CompareArguments>();
+    CLI::App* command = app.add_subcommand("compare", "Compare protocols or settings on one scenario");
+    addScenarioArgument(*command, arguments->source,
+                        ". Or a comparison: a file, a name from list comparisons, or a folder to print its results");
+    command->add_option("--vary", arguments->vary, "Values to try for a key, e.g. network.loss=0,0.1; may be repeated")
+        ->type_name("KEY=A,...")
+        ->allow_extra_args(false);
+    command
+        ->add_option("--protocols", arguments->protocols,
+                     "Protocols to compare, e.g. gosgd,easgd,allreduce (see list protocols), or all")
+        ->type_name("ID,...")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    command
+        ->add_option("--match-traffic", arguments->trafficBudgets,
+                     "Set each protocol's exchange rate so that a run sends this much, e.g. 100MB or 20MB,100MB")
+        ->type_name("SIZE,...")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    addSeedsOption(*command, arguments->seeds, "five");
+    addSetOption(*command, arguments->settings, "protocol_overrides.easgd.tau=20");
+    command->add_flag("--tune", arguments->tunes,
+                      "Tune each arm: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
+    addExperimentOptions(*command, arguments->common);
+    addShardOption(*command, arguments->common.options);
+    command->footer(kCompareHelp);
+    command->callback([arguments, &exitCode] { exitCode = compareCommand(*arguments); });
+}
+
+}  // namespace gossip::cli

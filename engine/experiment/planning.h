@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "scenario/json_document.h"
+
+#include <gossip/experiment/experiment_plan.h>
+#include <gossip/experiment/trial_result.h>
+
+#include <string>
+#include <vector>
+
+/// The steps of planning that several files share.
+namespace gossip::experiment {
+
+inline constexpr double kDefaultValidationShare = 0.1;
+inline constexpr const char* kLearningRateKey = "training.learning_rate";
+
+/// Returns the scenario of an arm, with the seed of \p document.
+/// \param document  The base scenario.
+/// \param settings  An object with the arm's values by key, which may include `protocol.id`.
+Result<Scenario> armScenario(scenario::Json document, const scenario::Json& settings);
+
+/// Adds the runs of the first round to a plan that has its arms and seeds, and sets its first scenario.
+Result<void> addFirstRound(ExperimentPlan& plan);
+
+/// Appends the other seeds at the chosen learning rates, once every rate has been tried. Returns false otherwise.
+bool addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows);
+
+/// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
+Result<ExperimentPlan> withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured);
+
+/// Returns the value of exchangeRateKey() whose expected traffic without faults is closest to \p budget bytes per run.
+/// Fails if the scenario's stop limits do not tell the number of steps.
+/// \param data  Null for workloads without data.
+Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget);
+
+/// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
+std::string unquoted(const std::string& json);
+
+}  // namespace gossip::experiment

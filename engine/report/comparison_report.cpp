@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/report/comparison_report.h>
+
+#include "report/report_format.h"
+
+#include <gossip/core/format.h>
+#include <gossip/metrics/primary_metric.h>
+#include <gossip/report/curves.h>
+#include <gossip/scenario/key_labels.h>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace gossip::report {
+
+namespace {
+
+constexpr std::size_t kMaxArmCurves = 12;
+constexpr std::size_t kMaxHeatMapSide = 16;
+
+using ArmCell = std::function<std::optional<LocalizedText>(const ArmResult&)>;
+
+ArmCell meanCell(std::optional<Estimate> ArmResult::*metric, std::string (*format)(double))
+{
+    return [metric, format](const ArmResult& arm) {
+        return arm.*metric ? std::optional(verbatim(format((arm.*metric)->mean))) : std::nullopt;
+    };
+}
+
+LocalizedText exchangeRateText(const ExperimentPlan& plan, const Arm& arm)
+{
+    if (arm.trafficBudget <= 0.0) {
+        return {GOSSIP_TEXT("not matched"), {}};
+    }
+    const std::string key = exchangeRateKey(arm.protocol);
+    const auto index = std::size_t(std::ranges::find(plan.keys, key) - plan.keys.begin());
+    return verbatim(index < arm.values.size() ? key.substr(key.find('.') + 1) + " " + arm.values[index] : "–");
+}
+
+/// Returns curves without groups.
+CurveSet emptyCurveSet(const Scenario& scenario)
+{
+    const double target = scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
+    return {{}, scenario.evaluation.metric, target, scenario.clock == Clock::simulated};
+}
+
+/// Draws one line through the budgets of each protocol. A protocol that was not matched is a single dot.
+LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric metric)
+{
+    CurveSet series = emptyCurveSet(result.plan.firstScenario);
+    std::vector<std::vector<Point>> points;
+    for (const ArmResult& arm : result.arms) {
+        if (series.groups.empty() || series.groups.back().name.str() != arm.series.str()) {
+            series.groups.push_back({arm.series, arm.arm.protocol, {}});
+            points.emplace_back();
+        }
+        if (const std::optional<Estimate>& measure = result.measureOf(arm);
+            measure && arm.bytesSent && arm.bytesSent->mean > 0.0) {
+            points.back().push_back({arm.bytesSent->mean, measure->mean, measure->interval});
+        }
+    }
+    LineFigure figure = curveFigure(series, metric, CurveAxis::traffic);  // Supplies the axes and the line styles.
+    figure.title = {GOSSIP_TEXT("%1 against traffic"), {figure.y.title}};
+    figure.x.scale = Axis::Scale::logarithmic;
+    for (std::size_t i = 0; i < points.size(); ++i) {
+        std::ranges::sort(points[i], {}, &Point::x);
+        for (const Point& point : points[i]) {
+            figure.marks.push_back({.x = point.x, .y = point.y, .colorRole = figure.lines[i].colorRole});
+        }
+        figure.lines[i].points = std::move(points[i]);
+    }
+    return figure;
+}
+
+/// A setting in which the arms differ.
+struct GridSide {
+    LocalizedText title;
+    std::vector<LocalizedText> names;  ///< Of the distinct values.
+    std::vector<std::size_t> placeOfArm;
+};
+
+std::vector<GridSide> gridSidesOf(const ExperimentPlan& plan)
+{
+    std::vector<GridSide> sides;
+    for (std::size_t key = 0; key <= plan.keys.size(); ++key) {
+        const bool isProtocol = key == plan.keys.size();
+        GridSide side{keyLabel(isProtocol ? "protocol.id" : plan.keys[key]), {}, {}};
+        std::vector<std::string> values;
+        for (const Arm& arm : plan.arms) {
+            const std::string& value = isProtocol ? arm.protocol : arm.values[key];
+            side.placeOfArm.push_back(std::size_t(std::ranges::find(values, value) - values.begin()));
+            if (side.placeOfArm.back() == values.size()) {
+                values.push_back(value);
+                side.names.push_back(isProtocol      ? nameMessage(protocolLabel(value))
+                                     : value.empty() ? verbatim("–")
+                                                     : valueLabel(plan.keys[key], value));
+            }
+        }
+        if (values.size() > 1) {
+            sides.push_back(std::move(side));
+        }
+    }
+    return sides;
+}
+
+LocalizedText measureTitle(const ComparisonResult& result)
+{
+    return {result.isTraining() ? metricTitle(result.plan.firstScenario.evaluation.metric)
+                                : GOSSIP_TEXT("Consensus distance"),
+            {}};
+}
+
+/// Shades the cells from the worst to the best mean.
+HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, const GridSide& down)
+{
+    HeatMap map{.title = measureTitle(result),
+                .rowTitle = down.title,
+                .columnTitle = across.title,
+                .rowNames = down.names,
+                .columnNames = across.names,
+                .cells = {down.names.size(), std::vector<HeatMap::Cell>(across.names.size())}};
+    std::vector<double> means;
+    for (const ArmResult& arm : result.arms) {
+        if (result.measureOf(arm)) {
+            means.push_back(result.measureOf(arm)->mean);
+        }
+    }
+    for (std::size_t i = 0; i < result.arms.size(); ++i) {
+        if (const std::optional<Estimate>& measure = result.measureOf(result.arms[i])) {
+            const auto [low, high] = std::ranges::minmax(means);
+            map.cells[down.placeOfArm[i]][across.placeOfArm[i]] = {
+                .text = verbatim(result.isTraining() ? formatPercent(measure->mean) : formatDistance(measure->mean)),
+                .score = result.isTraining() ? sharePosition(low, high, measure->mean)
+                                             : sharePosition(high, low, measure->mean),
+                .isBest = result.hasWinner && result.leader == i};
+        }
+    }
+    return map;
+}
+
+}  // namespace
+
+Table armTable(const ComparisonResult& result)
+{
+    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Arm"), {}}}}, .rows = {}};
+    for (const ArmResult& arm : result.arms) {
+        table.rows.push_back({{arm.name}});
+    }
+    const auto addColumn = [&](LocalizedText title, const ArmCell& cellOf) {
+        if (std::ranges::any_of(result.arms, [&](const ArmResult& arm) { return cellOf(arm).has_value(); })) {
+            table.columns.push_back({std::move(title), true});
+            for (std::size_t i = 0; i < result.arms.size(); ++i) {
+                table.rows[i].cells.push_back(cellOf(result.arms[i]).value_or(verbatim("–")));
+            }
+        }
+    };
+    if (result.matchesTraffic()) {
+        addColumn({GOSSIP_TEXT("Exchange rate"), {}},
+                  [&](const ArmResult& arm) { return exchangeRateText(result.plan, arm.arm); });
+    }
+    addColumn({GOSSIP_TEXT("Learning rate"), {}}, [](const ArmResult& arm) {
+        const std::optional<double>& rate = arm.firstRun.learningRate;
+        return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
+    });
+    addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, [&](const ArmResult& arm) {
+        const std::optional<Estimate>& measure = result.measureOf(arm);
+        const auto format = result.isTraining() ? formatPercentagePoints : formatDistance;
+        return measure ? std::optional(verbatim(formatEstimate(*measure, format))) : std::nullopt;
+    });
+    addColumn({GOSSIP_TEXT("Lowest worker"), {}}, meanCell(&ArmResult::lowestScore, formatPercentagePoints));
+    addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&ArmResult::averagedScore, formatPercentagePoints));
+    addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&ArmResult::bytesSent, formatBytes));
+    if (const double target = emptyCurveSet(result.plan.firstScenario).targetAccuracy; target > 0.0) {
+        addColumn({GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(target)}}, [](const ArmResult& arm) {
+            return arm.timeToTargetS ? verbatim(formatSeconds(arm.timeToTargetS->mean))
+                   : arm.reached > 0 ? LocalizedText{GOSSIP_TEXT("%1 of %2 seeds"),
+                                                     {std::to_string(arm.reached), std::to_string(arm.runs)}}
+                   : arm.runs > 0    ? LocalizedText{GOSSIP_TEXT("not reached"), {}}
+                                     : verbatim("–");
+        });
+        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, meanCell(&ArmResult::bytesToTarget, formatBytes));
+    }
+    table.note = {result.isTraining()
+                      ? GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
+                                    "parentheses covers the seeds and the choice of test samples.")
+                      : GOSSIP_TEXT("Means over the seeds and the last half of each run. From three seeds, the 95 % "
+                                    "confidence interval is in parentheses."),
+                  {}};
+    return table;
+}
+
+std::vector<Figure> armFigures(const ComparisonResult& result)
+{
+    const CurveMetric measure = result.isTraining() ? CurveMetric::accuracy : CurveMetric::consensusDistance;
+    std::vector<Figure> figures;
+    const std::vector<GridSide> sides = gridSidesOf(result.plan);
+    if (result.matchesTraffic()) {
+        figures.emplace_back(measureAgainstTraffic(result, measure));
+    } else if (sides.size() == 2 && sides[0].names.size() * sides[1].names.size() == result.arms.size() &&
+               std::max(sides[0].names.size(), sides[1].names.size()) <= kMaxHeatMapSide) {
+        figures.emplace_back(gridHeatMap(result, sides[0], sides[1]));
+    }
+
+    CurveSet curves = emptyCurveSet(result.plan.firstScenario);
+    for (std::size_t i = 0; i < std::min(result.arms.size(), kMaxArmCurves); ++i) {
+        curves.groups.push_back({result.arms[i].name, result.arms[i].arm.protocol, result.arms[i].curves});
+    }
+    if (result.isTraining()) {
+        figures.emplace_back(curveFigure(curves, CurveMetric::accuracy));
+        figures.emplace_back(curveFigure(curves, CurveMetric::loss));
+    }
+    figures.emplace_back(curveFigure(curves, CurveMetric::consensusDistance));
+    return figures;
+}
+
+}  // namespace gossip::report

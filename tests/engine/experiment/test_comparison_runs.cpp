@@ -1,0 +1,535 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/comparisons.h"
+#include "tests/support/run_files.h"
+
+#include <gossip/experiment/comparison_result.h>
+#include <gossip/experiment/experiment.h>
+#include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/run_store/predictions.h>
+#include <gossip/run_store/run_files.h>
+
+#include <QDir>
+#include <QTemporaryDir>
+#include <QTest>
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <filesystem>
+#include <fstream>
+#include <thread>
+
+namespace test_comparison_runs {
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+const char* const kSmall =
+    R"({"name": "small", "dataset": {"id": "stripes"}, "clock": "simulated",
+    "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]},
+    "workers": {"count": 4, "step_jitter": 0.2}, "protocol": {"probability": 0.2}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.1},
+    "network": {"latency_ms": 2, "bandwidth_mbps": 200}, "stop": {"seconds": 1.5}, "faults": [{"at_s": 0.5, "kind": "crash", "workers": [1], "for_s": 0.3}],
+    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "goal": 0.5}})";
+
+const std::vector<std::string> kComparedProtocols = {"gosgd", "easgd", "allreduce", "isolated"};
+
+struct ComparisonOptions {
+    std::vector<std::string> protocols;
+    std::vector<std::uint64_t> seeds;  ///< If empty, only the scenario's.
+    std::string folder;                ///< If empty, a temporary one.
+    int threads = 0;
+    bool tunes = false;
+    bool resume = false;
+};
+
+struct ResultWithRuns : ComparisonResult {
+    std::vector<TrialResult> runs;
+};
+
+/// A running comparison.
+class RunningComparison {
+public:
+    Result<void> start(const Scenario& scenario, const DatasetPtr& data, const ComparisonOptions& options)
+    {
+        Result<ExperimentPlan> plan =
+            planComparison({.scenario = scenario,
+                            .protocols = options.protocols,
+                            .seeds = options.seeds.empty() ? std::vector{scenario.seed} : options.seeds,
+                            .tunesLearningRate = options.tunes});
+        GOSSIP_TRY(plan);
+        m_folder = options.folder.empty() ? m_dir.filePath("comparison").toStdString() : options.folder;
+        auto started = Experiment::start(std::move(*plan), [data](const Scenario&) { return Result<DatasetPtr>(data); },
+                                         {.folder = m_folder, .resume = options.resume, .threads = options.threads});
+        GOSSIP_TRY(started);
+        m_experiment = std::move(*started);
+        return {};
+    }
+    [[nodiscard]] bool hasEnded() const { return m_experiment->hasEnded(); }
+    void requestStop() { m_experiment->requestStop(); }
+    [[nodiscard]] std::vector<TrialResult> active() const { return m_experiment->progress().active; }
+    const ResultWithRuns& wait()
+    {
+        const ExperimentOutcome& outcome = m_experiment->wait();
+        if (outcome.failure || !outcome.problems.empty()) {
+            qFatal("%s", (outcome.failure ? outcome.failure->message : outcome.problems.front().reason).str().c_str());
+        }
+        return m_result = {comparisonResult(outcome, m_folder), outcome.rows};
+    }
+
+private:
+    QTemporaryDir m_dir;
+    std::string m_folder;
+    std::unique_ptr<Experiment> m_experiment;
+    ResultWithRuns m_result;
+};
+
+std::unique_ptr<RunningComparison> started(const Scenario& scenario, const ComparisonOptions& options,
+                                           const DatasetPtr& data = stripes())
+{
+    auto comparison = std::make_unique<RunningComparison>();
+    if (const Result<void> begun = comparison->start(scenario, data, options); !begun) {
+        qFatal("%s", begun.error().str().c_str());
+    }
+    return comparison;
+}
+
+Result<Scenario> armScenario(const Scenario& scenario, const std::string& protocol, std::uint64_t seed)
+{
+    const Result<ExperimentPlan> plan =
+        planComparison({.scenario = scenario, .protocols = {protocol}, .seeds = {seed}});
+    GOSSIP_TRY(plan);
+    return plan->firstScenario;
+}
+
+/// runs.csv, comparison.csv and every run's own CSV files, by path below the comparison folder.
+CsvFiles filesOfComparison(const std::string& folder, const std::vector<std::string>& runs)
+{
+    CsvFiles files{{"runs.csv", withoutWallTime(contentOf(folder + "/runs.csv"))},
+                   {"comparison.csv", contentOf(folder + "/comparison.csv")}};
+    for (const std::string& run : runs) {
+        for (const auto& [name, content] : csvFiles(folder + "/runs/" + run)) {
+            files[run + "/" + name] = content;
+        }
+    }
+    return files;
+}
+
+QList<QByteArrayList> rowsOf(const QByteArray& csv)
+{
+    QList<QByteArrayList> rows;
+    for (const QByteArray& line : csv.trimmed().split('\n')) {
+        rows << line.split(',');
+    }
+    return rows;
+}
+
+ComparisonResult compared(const ComparisonRequest& request)
+{
+    const auto load = [](const Scenario& run) -> Result<DatasetPtr> {
+        return run.workload == Workload::training ? stripes() : nullptr;
+    };
+    const QTemporaryDir dir;
+    const std::string folder = dir.path().toStdString();
+    const Result<ExperimentPlan> plan = planComparison(request, load);
+    const auto running = plan ? Experiment::start(*plan, load, {.folder = folder}) : plan.error();
+    if (!running) {
+        qFatal("%s", running.error().str().c_str());
+    }
+    return comparisonResult((*running)->wait(), folder);
+}
+
+std::string refusal(const Scenario& scenario, const ComparisonOptions& options, const DatasetPtr& data = stripes())
+{
+    const Result<void> comparison = RunningComparison().start(scenario, data, options);
+    return comparison ? "" : comparison.error().str();
+}
+
+}  // namespace
+
+/// Tests complete comparisons of small runs.
+class TestComparisonRuns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void filesDoNotDependOnThreadsOrScheduling();
+    void allStartAlikeAndFailAlike();
+    void aComparisonRunEqualsAStandaloneRun();
+    void overridesReachTheirProtocolOnly();
+    void aRunGoesNoFurtherThanItsHorizon();
+    void aStoppedComparisonLeavesWhatItHas();
+    void aTunedComparisonIsTheSameAfterStops();
+    void aMeasuredStepTimeHoldsForAllRunsAndAfterAResume();
+    void aDestroyedComparisonEnds();
+    void divergenceIsAResult();
+    void withoutATargetAllSeeEquallyManySamples();
+    void theLiveClockIsComparedToo();
+    void badInputIsRefusedWithASentence();
+    void aSmallTestSetGivesNoWinner();
+    void theTrafficMeetsItsBudget();
+    void workloadsWithoutDataAreComparedByConsensus();
+};
+
+void TestComparisonRuns::filesDoNotDependOnThreadsOrScheduling()
+{
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmall);
+    const std::vector<std::string> runs = {"gosgd-3", "easgd-3", "allreduce-3", "isolated-3",
+                                           "gosgd-1", "easgd-1", "allreduce-1", "isolated-1"};
+    std::vector<CsvFiles> seen;
+    int number = 0;
+    for (const int threads : {1, 2}) {
+        const std::string folder = dir.filePath(QString::number(++number)).toStdString();
+        const auto comparison =
+            started(scenario, {.protocols = kComparedProtocols, .seeds = {3, 1}, .folder = folder, .threads = threads});
+        const ResultWithRuns& result = comparison->wait();
+        QVERIFY(result.isComplete);
+        QCOMPARE(result.runs.size(), std::size_t(8));
+        seen.push_back(filesOfComparison(folder, runs));
+        QVERIFY(!QDir(QString::fromStdString(folder + "/runs/gosgd-1/checkpoint")).exists());
+    }
+    for (const auto& [name, content] : seen[0]) {
+        QVERIFY2(!content.isEmpty(), name.c_str());
+        QVERIFY2(seen[1].at(name) == content, name.c_str());
+    }
+    const auto rows = rowsOf(seen[0].at("runs.csv"));
+    QCOMPARE(rows.size(), 9);
+    for (const QByteArrayList& row : rows) {
+        QCOMPARE(row.size(), rows[0].size());
+    }
+    QCOMPARE(rows[2].mid(0, 4), (QByteArrayList{"easgd-3", "easgd", "3", "finished"}));
+    QCOMPARE(rows[2][rows[0].indexOf("busiest_node")], QByteArray("server"));
+    QCOMPARE(rows[4][rows[0].indexOf("bytes_sent")], QByteArray("0"));
+    QCOMPARE(rowsOf(seen[0].at("comparison.csv")).size(), 5);
+}
+
+void TestComparisonRuns::allStartAlikeAndFailAlike()
+{
+    const QTemporaryDir dir;
+    const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
+    started(scenarioFrom(kSmall), {.protocols = kComparedProtocols, .seeds = {}, .folder = folder, .threads = 2})
+        ->wait();
+    QList<QByteArrayList> first;
+    for (const std::string& protocol : kComparedProtocols) {
+        const std::string run = folder + "/runs/" + protocol + "-1";
+        // Loss and accuracy before the first step are equal for all protocols, which share parameters and test images.
+        const QByteArrayList start = rowsOf(contentOf(run + "/metrics.csv"))[1].mid(0, 10);
+        first << start;
+        QCOMPARE(start, first[0]);
+        const QByteArray events = contentOf(run + "/events.csv");
+        QVERIFY(events.contains("\n0.5,crash,1"));
+        QVERIFY(events.contains("\n0.8,crash-end,1"));
+        // Worker 0's first step is over after 0.1 s at the latest; the first steps' loss depends on its images.
+        const auto workers = rowsOf(contentOf(run + "/workers.csv"));
+        QCOMPARE(workers[1].mid(0, 3), (QByteArrayList{"0", "0", "0"}));
+    }
+    // Until the first exchange, infrequent gossip trains exactly like isolated workers.
+    const auto comparison =
+        started(scenarioFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
+                {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
+    const ResultWithRuns& result = comparison->wait();
+    for (const TrialResult& row : result.runs) {
+        QCOMPARE(row.curve.size(), result.runs[0].curve.size());
+        QCOMPARE(row.steps, result.runs[0].steps);
+        QVERIFY(row.curve.back().accuracy == result.runs[0].curve.back().accuracy);
+        QVERIFY(row.consensusDistance == result.runs[0].consensusDistance);
+    }
+}
+
+void TestComparisonRuns::aComparisonRunEqualsAStandaloneRun()
+{
+    const QTemporaryDir dir;
+    const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
+    const Scenario scenario = scenarioFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
+    const auto comparison = started(scenario, {.protocols = {"easgd"}, .seeds = {5}, .folder = folder, .threads = 1});
+    const TrialResult row = comparison->wait().runs[0];
+    const Result<Scenario> own = armScenario(scenario, "easgd", 5);
+    QVERIFY(own);
+    QVERIFY(own->protocol.parameters.at("tau") == 3.0);
+    QVERIFY(own->seed == 5);
+    QVERIFY(own->protocolOverrides.empty());
+    QVERIFY(filesOf(*own, 2) == csvFiles(folder + "/runs/easgd-5"));
+    const auto summary = nlohmann::json::parse(contentOf(folder + "/runs/easgd-5/summary.json").toStdString());
+    QVERIFY(row.timeToTargetS.has_value());
+    QCOMPARE(summary.at("time_to_target_s").get<double>(), *row.timeToTargetS);
+    QCOMPARE(summary.at("bytes_to_target").get<double>(), *row.bytesToTarget);
+    QCOMPARE(summary.at("final").at("bytes_sent").get<double>(), *row.bytesSent);
+    const auto bytes = summary.at("bytes_by_node").get<std::vector<double>>();
+    QCOMPARE(*row.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
+    QVERIFY(row.bottleneckShare > 0.0);
+    QVERIFY(row.bottleneckShare <= 1.0);
+}
+
+void TestComparisonRuns::overridesReachTheirProtocolOnly()
+{
+    const Scenario scenario =
+        scenarioFrom(kSmall, {"protocol_overrides.easgd.learning_rate=0.01", "protocol_overrides.gosgd.probability=0.7",
+                              "protocol_overrides.easgd.momentum=0.5", "protocol_overrides.easgd.nesterov=true"});
+    const Scenario easgd = *armScenario(scenario, "easgd", 1);
+    QVERIFY(easgd.training.learningRate == 0.01);
+    QVERIFY(easgd.training.momentum == 0.5);
+    QVERIFY(easgd.training.nesterov);
+    QVERIFY(easgd.protocol.parameters.count("probability") == 0);
+    const Scenario gosgd = *armScenario(scenario, "gosgd", 1);
+    QVERIFY(gosgd.training.learningRate == 0.1);
+    QVERIFY(gosgd.protocol.parameters.at("probability") == 0.7);
+    // Parameters of the same name are kept, as when protocol.id is changed.
+    QVERIFY(armScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.2);
+    for (const ProtocolInfo& protocol : protocols()) {
+        QVERIFY2(armScenario(scenario, protocol.id, 1), protocol.id.c_str());
+    }
+    const Scenario clash = scenarioFrom(kSmall, {"protocol_overrides.easgd.nesterov=true"});
+    QCOMPARE(armScenario(clash, "easgd", 1).error().str(),
+             std::string("For easgd: training.nesterov: Nesterov momentum requires training.momentum to be above 0"));
+}
+
+void TestComparisonRuns::aRunGoesNoFurtherThanItsHorizon()
+{
+    const auto run = startRun(scenarioFrom(kSmall, {"faults=[]"}), {.folder = {}, .threads = 2, .horizonS = 0.0});
+    RunUpdate update;
+    for (const double untilS : {0.1, 0.35, 0.35, 1.0000000001}) {
+        QVERIFY(run->runUntil(untilS));
+        // Elapsed real time is under test: a run that waits at its horizon must not advance, and it reports nothing.
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+        run->drain(update);
+        QVERIFY(std::abs(update.status.timeS - untilS) <= 1e-9);
+        QVERIFY(update.delta.records.empty() || update.delta.records.back().metrics.timeS <= update.status.timeS);
+    }
+    QVERIFY(!run->runUntil(1e9));
+    QVERIFY(run->hasEnded());
+    QCOMPARE(run->wait().final.metrics.timeS, 1.5);
+    // Stopping does not need the horizon to move.
+    const auto standing = startRun(scenarioFrom(kSmall), {.folder = {}, .threads = 1, .horizonS = 0.2});
+    standing->requestStop();
+    QCOMPARE(standing->wait().outcome, RunState::stopped);
+    // Neither does the destructor.
+    startRun(scenarioFrom(kSmall), {.folder = {}, .threads = 1, .horizonS = 0.0});
+}
+
+void TestComparisonRuns::aStoppedComparisonLeavesWhatItHas()
+{
+    const QTemporaryDir dir;
+    const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
+    const auto comparison = started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
+                                    {.protocols = kComparedProtocols, .seeds = {1, 2}, .folder = folder, .threads = 2});
+    while (comparison->active().empty() || comparison->active()[0].curve.size() < 3) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    comparison->requestStop();
+    const ResultWithRuns& result = comparison->wait();
+    QVERIFY(!result.isComplete);
+    QCOMPARE(comparison->active()[0].outcome, RunState::stopped);
+    QVERIFY(comparison->active()[0].curve.size() >= 3);
+    QCOMPARE(result.arms[0].runs, 0);
+    QCOMPARE(result.verdict.str(), std::string("Nothing is decided yet: 0 of 8 runs have finished."));
+    QCOMPARE(rowsOf(contentOf(folder + "/runs.csv")).size(), 1);
+    QVERIFY(QFile::exists(QString::fromStdString(folder + "/runs/gosgd-1/summary.json")));
+}
+
+void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
+{
+    auto data = std::make_shared<Dataset>(*stripes());
+    data->validation = data->test;
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1"});
+    ComparisonOptions options{.protocols = {"gosgd", "pooled"},
+                              .seeds = {1, 2},
+                              .folder = dir.filePath("whole").toStdString(),
+                              .tunes = true};
+    const ResultWithRuns whole = started(scenario, options, data)->wait();
+    QVERIFY(whole.isComplete);
+    QCOMPARE(whole.arms.at(0).runs, 2);
+    const Result<ExperimentOutcome> read = readExperimentFolder(options.folder);
+    QCOMPARE(read->rows.size(), std::size_t(8));
+    for (const TrialResult& row : read->rows) {
+        QVERIFY(row.validationScore);
+        const std::string& chosen = whole.arms[row.protocol == "gosgd" ? 0 : 1].firstRun.name;
+        QVERIFY(row.seed != 1 ||
+                row.validationScore <= std::ranges::find(whole.runs, chosen, &TrialResult::name)->validationScore);
+    }
+
+    const CsvFiles expected = filesOfComparison(options.folder, {});
+    options.folder = dir.filePath("stopped").toStdString();
+    options.resume = true;
+    const auto endedRuns = [&] { return contentOf(options.folder + "/runs.csv").count('\n'); };
+    for (bool isComplete = false; !isComplete;) {
+        const auto before = std::max<qsizetype>(1, endedRuns());
+        const auto comparison = started(scenario, options, data);
+        QTRY_VERIFY_WITH_TIMEOUT(comparison->hasEnded() || endedRuns() > before, 60'000);
+        comparison->requestStop();
+        isComplete = comparison->wait().isComplete;
+    }
+    QVERIFY(filesOfComparison(options.folder, {}) == expected);
+}
+
+void TestComparisonRuns::aMeasuredStepTimeHoldsForAllRunsAndAfterAResume()
+{
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmall, {"workers.step_ms=measure", "faults=[]", "stop={\"steps\": 20}"});
+    const ComparisonOptions options{.protocols = {"gosgd", "isolated"},
+                                    .seeds = {},
+                                    .folder = dir.filePath("comparison").toStdString(),
+                                    .resume = true};
+    const double stepMs = started(scenario, options)->wait().plan.firstScenario.workers.stepMs;
+    QVERIFY(QDir(dir.filePath("comparison/runs/isolated-1")).removeRecursively());
+    QVERIFY(started(scenario, options)->wait().isComplete);
+    for (const char* run : {"/runs/gosgd-1", "/runs/isolated-1"}) {
+        QCOMPARE(readFolderScenario(options.folder + run)->workers.stepMs, stepMs);
+    }
+}
+
+void TestComparisonRuns::aDestroyedComparisonEnds()
+{
+    started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
+            {.protocols = kComparedProtocols, .seeds = {1, 2}, .folder = {}, .threads = 2});
+}
+
+void TestComparisonRuns::divergenceIsAResult()
+{
+    const Scenario scenario = scenarioFrom(
+        kSmall, {"protocol_overrides.allreduce.learning_rate=100", "protocol_overrides.allreduce.momentum=0.99"});
+    const auto comparison =
+        started(scenario, {.protocols = {"allreduce", "gosgd"}, .seeds = {}, .folder = {}, .threads = 2});
+    const ResultWithRuns& result = comparison->wait();
+    QVERIFY(result.isComplete);
+    QCOMPARE(result.runs[0].outcome, RunState::failed);
+    QVERIFY(result.runs[0].reason.str().find("diverged") != std::string::npos);
+    QCOMPARE(result.runs[1].outcome, RunState::finished);
+    QVERIFY(result.arms[0].warnings.at(0).str().ends_with("gets no verdict: it diverged in 1 of 1 runs."));
+    QVERIFY(!result.arms[0].score);
+    QVERIFY(result.arms[1].score);
+}
+
+void TestComparisonRuns::withoutATargetAllSeeEquallyManySamples()
+{
+    const Scenario scenario = scenarioFrom(kSmall, {"evaluation.goal=0", "stop.seconds=0", "stop.steps=120",
+                                                    "protocol_overrides.pooled.batch_multiple=4"});
+    const auto comparison =
+        started(scenario, {.protocols = {"gosgd", "isolated", "pooled"}, .seeds = {}, .folder = {}});
+    const ResultWithRuns& result = comparison->wait();
+    QVERIFY(result.isComplete);
+    for (const TrialResult& run : result.runs) {
+        QCOMPARE(run.steps, std::uint64_t(run.protocol == "pooled" ? 30 : 120));
+        QCOMPARE(run.epochs, 120.0 * 8.0 / double(stripes()->train.count()));
+        QVERIFY(!run.timeToTargetS);
+    }
+    QVERIFY(std::ranges::all_of(result.arms, [](const ArmResult& arm) { return arm.score.has_value(); }));
+    QVERIFY(result.verdict.str().starts_with("Accuracy: "));
+}
+
+void TestComparisonRuns::theLiveClockIsComparedToo()
+{
+    Scenario scenario = scenarioFrom(
+        kSmall, {"clock=live", "workers.step_jitter=0", "workers.step_ms=0", "faults=[]", "stop={\"steps\": 300}"});
+    const auto comparison =
+        started(scenario, {.protocols = {"gosgd", "allreduce"}, .seeds = {}, .folder = {}, .threads = 2});
+    const ResultWithRuns& result = comparison->wait();
+    QVERIFY(result.isComplete);
+    for (const TrialResult& row : result.runs) {
+        QCOMPARE(row.outcome, RunState::finished);
+        QCOMPARE(row.steps, std::uint64_t(300));
+        QVERIFY(row.progress == 1.0);
+        QVERIFY(!row.curve.empty());
+    }
+}
+
+void TestComparisonRuns::badInputIsRefusedWithASentence()
+{
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmall);
+    const std::string unknown = refusal(scenario, {.protocols = {"gosgd", "gosdg"}, .seeds = {}, .folder = {}});
+    QVERIFY2(unknown.starts_with("protocols[1]: \"gosdg\" is not valid; it must be one of gosgd, "), unknown.c_str());
+    QCOMPARE(refusal(scenario, {.protocols = {"gosgd", "easgd", "gosgd"}, .seeds = {}, .folder = {}}),
+             std::string("protocols[2]: \"gosgd\" is listed twice"));
+    QCOMPARE(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {1, 2, 1}, .folder = {}}),
+             std::string("seeds[2]: 1 is listed twice"));
+    const std::string wild = refusal(scenario, {.protocols = {"gosgd"}, .seeds = {~std::uint64_t{0}}, .folder = {}});
+    QVERIFY2(wild.find("seeds[0]: 18446744073709551615 is out of range") != std::string::npos, wild.c_str());
+    QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = std::vector<std::uint64_t>(101), .folder = {}})
+                .starts_with("seeds: "));
+    QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}, .threads = 5000})
+                .starts_with("threads: 5000"));
+    QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}}, nullptr).find("needs a dataset") !=
+            std::string::npos);
+    QVERIFY(refusal(scenarioFrom(kSmall, {"training.augment.crop=1000"}),
+                    {.protocols = {"gosgd"}, .seeds = {}, .folder = {}})
+                .find("crop") != std::string::npos);
+    QFile file(dir.filePath(QStringLiteral("there")));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    const std::string full =
+        refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = dir.path().toStdString()});
+    QVERIFY2(full.find("is not empty") != std::string::npos, full.c_str());
+}
+
+void TestComparisonRuns::aSmallTestSetGivesNoWinner()
+{
+    // The arms differ in the same two of 40 samples with every seed, which the seeds alone would call significant.
+    const QTemporaryDir dir;
+    const std::string folder = dir.path().toStdString();
+    const auto resultWith = [&folder](std::size_t samples, bool hasLearned) {
+        ExperimentOutcome outcome;
+        outcome.plan = *planComparison({.scenario = scenarioFrom(kSmall), .protocols = {"pooled", "local-sgd"}});
+        outcome.isComplete = true;
+        for (const Trial& run : outcome.plan.runs) {
+            ModelPredictions model;
+            for (std::size_t i = 0; i < samples; ++i) {
+                const bool isWrong = i % 40 < (run.arm == 0 ? 4U : 6U);
+                model.test.labels.push_back(std::uint16_t(i % 2));
+                model.test.predicted.push_back(std::uint16_t((i + (isWrong ? 1 : 0)) % 2));
+            }
+            std::filesystem::create_directories(trialFolder(folder, run));
+            std::ofstream(trialFolder(folder, run) + "/predictions.csv") << predictionsCsv({model});
+            TrialResult& row = outcome.rows.emplace_back();
+            row.run = outcome.rows.size() - 1;
+            row.protocol = run.protocol;
+            row.seed = run.seed;
+            row.messages = 1;
+            row.score = run.arm == 0 ? 0.9 : 0.85;
+            row.hasNotLearned = run.arm == 0 && !hasLearned;
+        }
+        return comparisonResult(outcome, folder);
+    };
+    const ComparisonResult small = resultWith(40, true);
+    QVERIFY2(small.verdict.str().find("no clear winner") != std::string::npos, small.verdict.str().c_str());
+    QVERIFY(small.arms[0].score->interval->low < 0.85);
+    const ComparisonResult large = resultWith(4000, true);
+    QVERIFY(large.hasWinner && large.leader == 0U);
+    const ComparisonResult failed = resultWith(4000, false);
+    QVERIFY(!failed.hasWinner && failed.leader == 1U);
+}
+
+void TestComparisonRuns::theTrafficMeetsItsBudget()
+{
+    const Scenario scenario = scenarioFrom(kSmall, {"faults=[]", "stop={\"steps\": 4000}", "evaluation.every_s=5"});
+    const double budget = 600.0 * *modelBytes(scenario, stripes(), 0, 0);
+    const ComparisonResult result = compared({.scenario = scenario,
+                                              .protocols = {"gosgd", "gosgd-rr", "local-sgd", "easgd", "isolated"},
+                                              .trafficBudgets = {budget},
+                                              .seeds = {1}});
+    for (std::size_t i = 0; i < 4; ++i) {
+        QVERIFY2(std::abs(result.arms[i].bytesSent->mean / budget - 1.0) < 0.15, result.arms[i].name.str().c_str());
+    }
+    QCOMPARE(result.arms[4].arm.trafficBudget, 0.0);
+    QVERIFY(result.arms[0].averagedScore && result.arms[0].lowestScore->mean <= result.arms[0].score->mean + 1e-9);
+
+    const ComparisonResult beyond =
+        compared({.scenario = scenarioFrom(kSmall), .trafficBudgets = {1e12}, .seeds = {1}});
+    QVERIFY(beyond.arms[0].warnings.back().str().find("missed its traffic budget") != std::string::npos);
+}
+
+void TestComparisonRuns::workloadsWithoutDataAreComparedByConsensus()
+{
+    const Scenario walk = scenarioFrom(R"({"workload": "random-walk", "clock": "simulated", "stop": {"steps": 4000},
+        "workers": {"count": 4, "step_ms": 10}, "recording": {"every_s": 0.1}})");
+    const ComparisonResult result = compared({.scenario = walk, .vary = {{"protocol.probability", {"0.02", "1"}}}});
+    QVERIFY(result.arms[0].consensusDistance->interval);
+    QVERIFY2(result.hasWinner && result.leader == 1U, result.verdict.str().c_str());
+}
+
+QTEST_GUILESS_MAIN(TestComparisonRuns)
+
+}  // namespace test_comparison_runs
+
+#include "test_comparison_runs.moc"

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/trial_directory.h"
+#include "tests/support/comparisons.h"
+#include "tests/support/run_files.h"
+
+#include <gossip/experiment/experiment.h>
+#include <gossip/run_store/run_files.h>
+
+#include <QDir>
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <atomic>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace test_experiment_runs {
+
+using namespace gossip;
+using gossip::test::planOf;
+using gossip::test::smallComparison;
+using gossip::test::withoutWallTime;
+
+namespace {
+
+const char* const kEightRuns =
+    R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "vary": {"protocol.probability": [0.1, 0.5, 1]})";
+
+Result<DatasetPtr> load(const Scenario& scenario)
+{
+    return scenario.workload == Workload::training ? gossip::test::stripes() : nullptr;
+}
+
+Result<DatasetPtr> loadNothing(const Scenario&)
+{
+    return error("There are no data here");
+}
+
+}  // namespace
+
+/// Tests that a comparison's table does not depend on how its runs were scheduled or interrupted.
+class TestExperimentRuns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void parallelRunsGiveTheSameTable();
+    void mergedShardsEqualTheWholeExperiment();
+    void aStoppedExperimentResumes();
+    void anInterruptedRunResumesFromItsCheckpoint();
+    void aResumedRunIsPolledFromTheStart();
+    void otherRunsAndSpecificationsAreRefused();
+    void runsOnChangedDataAreRefused();
+    void anInvalidRunIsReportedAndTheOthersContinue();
+
+private:
+    [[nodiscard]] std::string at(const QString& name) const { return m_folder.filePath(name).toStdString(); }
+    ExperimentOutcome run(const ExperimentPlan& plan, ExperimentOptions options, const QString& folder,
+                          const DataLoader& loader = load)
+    {
+        options.folder = at(folder);
+        Result<std::unique_ptr<Experiment>> started = Experiment::start(plan, loader, options);
+        if (!started) {
+            qFatal("%s", started.error().str().c_str());
+        }
+        return (*started)->wait();
+    }
+    [[nodiscard]] QByteArray table(const QString& folder) const
+    {
+        return withoutWallTime(gossip::test::contentOf(at(folder) + "/runs.csv"));
+    }
+
+    QTemporaryDir m_folder;
+    ExperimentPlan m_plan = planOf(smallComparison(kEightRuns));
+    QByteArray m_expected;
+};
+
+void TestExperimentRuns::initTestCase()
+{
+    const ExperimentOutcome outcome = run(m_plan, {.threads = 1}, "whole");
+    QVERIFY(outcome.isComplete);
+    QVERIFY(outcome.problems.empty());
+    QVERIFY(!outcome.failure);
+    QCOMPARE(outcome.rows.size(), std::size_t(8));
+    m_expected = table("whole");
+    QCOMPARE(m_expected.count('\n'), 9);
+    QVERIFY(m_expected.contains("\n3-gosgd-1,gosgd,1,1,finished,"));
+    const std::string one = at("whole/runs/3-gosgd-1");
+    QCOMPARE(runFolderState(one), RunFolderState::finished);
+    QVERIFY(QFile::exists(QString::fromStdString(one + "/model.onnx")));
+    QVERIFY(!QFile::exists(QString::fromStdString(one + "/checkpoint")));
+}
+
+void TestExperimentRuns::parallelRunsGiveTheSameTable()
+{
+    run(m_plan, {.workers = 3, .threads = 3}, "three");
+    QCOMPARE(table("three"), m_expected);
+}
+
+void TestExperimentRuns::mergedShardsEqualTheWholeExperiment()
+{
+    QVERIFY(!run(m_plan, {.shard = 1, .shards = 2}, "first").isComplete);
+    run(m_plan, {.shard = 2, .shards = 2}, "second");
+    QCOMPARE(table("first").count('\n') + table("second").count('\n'), 10);
+    QDir runs(QString::fromStdString(at("second/runs")));
+    for (const QString& name : runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        QVERIFY(runs.rename(name, QString::fromStdString(at("first/runs/")) + name));
+    }
+    const Result<ExperimentOutcome> read = readExperimentFolder(at("first"));
+    QVERIFY(read);
+    QVERIFY(read->isComplete);
+    // Only the table remains to be written, which does not need the dataset.
+    QVERIFY(run(m_plan, {.resume = true}, "first", loadNothing).isComplete);
+    QCOMPARE(table("first"), m_expected);
+}
+
+void TestExperimentRuns::aStoppedExperimentResumes()
+{
+    for (int i = 0; table("stopped") != m_expected; ++i) {
+        QVERIFY2(i < 100, "it does not come to its end");
+        const Result<std::unique_ptr<Experiment>> started =
+            Experiment::start(m_plan, load, {.folder = at("stopped"), .resume = true, .workers = 2, .threads = 2});
+        QVERIFY2(started, started ? "" : started.error().str().c_str());
+        const std::size_t before = (*started)->rows().size();
+        QTRY_VERIFY((*started)->hasEnded() || (*started)->rows().size() > before);
+        (*started)->requestStop();  // Other runs are still in progress.
+        const ExperimentOutcome& outcome = (*started)->wait();
+        QVERIFY(outcome.problems.empty());
+        QVERIFY(!outcome.failure);
+        QVERIFY(outcome.rows.size() > before || outcome.isComplete);
+    }
+}
+
+void TestExperimentRuns::anInterruptedRunResumesFromItsCheckpoint()
+{
+    const ExperimentPlan endless = planOf(smallComparison(R"("vary": {"stop.steps": [1000000000]})"));
+    double before = 0.0;
+    for (int i = 0; i < 2; ++i) {
+        const Result<std::unique_ptr<Experiment>> started =
+            Experiment::start(endless, load, {.folder = at("endless"), .resume = true, .threads = 1});
+        QVERIFY(started);
+        double timeS = 0.0;
+        const auto hasAdvanced = [&] {
+            const ExperimentProgress now = (*started)->progress();
+            timeS = now.active.empty() ? 0.0 : now.active.front().timeS;
+            return timeS > 0.0;
+        };
+        QTRY_VERIFY(hasAdvanced());
+        QVERIFY2(timeS >= before, qPrintable(QStringLiteral("at %1 s after %2 s").arg(timeS).arg(before)));
+        QTRY_VERIFY(hasAdvanced() && timeS > 20.0);
+        before = timeS;
+        (*started)->requestStop();
+        QVERIFY((*started)->wait().rows.empty());
+    }
+}
+
+void TestExperimentRuns::aResumedRunIsPolledFromTheStart()
+{
+    const ExperimentPlan endless = planOf(smallComparison(R"("vary": {"stop.steps": [1000000000]})"));
+    for (int i = 0; i < 2; ++i) {
+        Result<std::unique_ptr<Run>> run = experiment::TrialDirectory(at("looks"), endless, 0)
+                                               .start(endless.firstScenario, gossip::test::stripes(), 1);
+        QVERIFY(run);
+        std::optional<double> beganS;
+        std::vector<double> pollTimes;  // Each is a chance to cancel.
+        const auto onProgress = [&](Run& running, const RunUpdate& update) {
+            if (!beganS) {
+                beganS = update.status.timeS;
+            } else if (pollTimes.emplace_back(update.status.timeS - *beganS) > 2.0) {
+                running.requestStop();
+            }
+        };
+        experiment::runToEnd(std::move(*run), onProgress);
+        QVERIFY(beganS >= 2.0 * i);  // The second run resumes where the first stopped.
+        QVERIFY(!pollTimes.empty());
+        QVERIFY(pollTimes.front() > 0.0);
+        QVERIFY(pollTimes.front() < 0.02);
+    }
+}
+
+void TestExperimentRuns::otherRunsAndSpecificationsAreRefused()
+{
+    const auto refusal = [](const ExperimentPlan& plan, const ExperimentOptions& options) {
+        const Result<std::unique_ptr<Experiment>> started = Experiment::start(plan, load, options);
+        return started ? std::string("it started") : started.error().str();
+    };
+    const std::string folder = at("whole");
+    QVERIFY(refusal(m_plan, {.folder = folder}).find("is not empty") != std::string::npos);
+    const ExperimentPlan other =
+        planOf(smallComparison(R"("seeds": [1, 2], "vary": {"protocol.probability": [0.1, 0.6, 1]})"));
+    QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("other settings") != std::string::npos);
+    // Runs of another comparison are placed in folders with the expected names.
+    const ExperimentPlan alike = planOf(smallComparison(
+        R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "vary": {"protocol.probability": [0.2, 0.5, 1]})"));
+    QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
+    QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
+    const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
+    QVERIFY2(errorText.find("1-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
+    QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is out of range") !=
+            std::string::npos);
+    QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
+}
+
+void TestExperimentRuns::runsOnChangedDataAreRefused()
+{
+    const ExperimentPlan plan = planOf(smallComparison(R"("vary": {"training.learning_rate": [0.05, 0.051]})"));
+    const auto loadChanged = [](const Scenario&) -> Result<DatasetPtr> {
+        auto changed = std::make_shared<Dataset>(*gossip::test::stripes());
+        changed->test.labels[0] = changed->test.labels[0] == 0 ? 1 : 0;
+        return DatasetPtr(changed);
+    };
+    run(plan, {.shard = 1, .shards = 2}, "before");
+    const auto resumed = Experiment::start(plan, loadChanged, {.folder = at("before"), .resume = true});
+    QVERIFY(!resumed);
+    QVERIFY(resumed.error().str().starts_with("The data have changed"));
+
+    run(plan, {.shard = 2, .shards = 2}, "after", loadChanged);
+    QVERIFY(QDir().rename(m_folder.filePath("after/runs/2-gosgd-1"), m_folder.filePath("before/runs/2-gosgd-1")));
+    const Result<ExperimentOutcome> merged = readExperimentFolder(at("before"));
+    QVERIFY(!merged);
+    QVERIFY(merged.error().str().find("2-gosgd-1 used different data") != std::string::npos);
+}
+
+void TestExperimentRuns::anInvalidRunIsReportedAndTheOthersContinue()
+{
+    // The error appears only when the dataset is loaded, because its images are smaller than the crop.
+    const ExperimentPlan plan = planOf(smallComparison(R"("vary": {"training.augment.crop": [0, 100]})"));
+    const ExperimentOutcome outcome = run(plan, {}, "partly");
+    QCOMPARE(outcome.rows.size(), std::size_t(1));
+    QCOMPARE(outcome.problems.size(), std::size_t(1));
+    QCOMPARE(outcome.problems.front().name, std::string("2-gosgd-1"));
+    QVERIFY(!outcome.isComplete);
+    QVERIFY(!outcome.failure);
+}
+
+QTEST_GUILESS_MAIN(TestExperimentRuns)
+
+}  // namespace test_experiment_runs
+
+#include "test_experiment_runs.moc"

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/experiment_plan.h>
+
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QTest>
+
+#include <string>
+
+namespace gossip::test {
+
+/// A scenario in which four workers learn the stripes dataset within a few hundredths of a second.
+inline const std::string kSmallScenario =
+    R"({"name": "small", "dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "workers": {"count": 4},
+    "protocol": {"probability": 0.2}, "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.05}, "stop": {"steps": 200},
+    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.1, "samples": 100, "goal": 0.5}})";
+
+/// Returns a comparison file for kSmallScenario with the JSON members \p rest, such as "vary". It has one
+/// seed unless they say otherwise.
+inline std::string smallComparison(const std::string& rest, const std::string& scenario = kSmallScenario)
+{
+    const char* seeds = rest.find("\"seeds\"") == std::string::npos ? R"(, "seeds": [1], )" : ", ";
+    return "{\"scenario\": " + scenario + seeds + rest + "}";
+}
+
+/// Returns kSmallScenario without its target accuracy.
+inline std::string smallWithoutTarget()
+{
+    std::string scenario = kSmallScenario;
+    return scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0");
+}
+
+inline Result<ExperimentPlan> tryPlan(const std::string& json)
+{
+    return readComparison(json, "/nowhere", [](const std::string& name) -> Result<ScenarioText> {
+        return name == "small" ? Result<ScenarioText>(ScenarioText{kSmallScenario, "/scenarios"})
+                               : error("There is no scenario %1", {name});
+    });
+}
+
+inline ExperimentPlan planOf(const std::string& json)
+{
+    Result<ExperimentPlan> plan = tryPlan(json);
+    if (!plan) {
+        qFatal("%s", plan.error().str().c_str());
+    }
+    return *plan;
+}
+
+/// Returns an experiment's table without its last column, the only one that depends on wall-clock time.
+inline QByteArray withoutWallTime(const QByteArray& csv)
+{
+    QByteArrayList lines = csv.split('\n');
+    for (QByteArray& line : lines) {
+        line.truncate(std::max<qsizetype>(0, line.lastIndexOf(',')));
+    }
+    return lines.join('\n');
+}
+
+}  // namespace gossip::test
