@@ -116,6 +116,17 @@ Key textKey(const std::string& path, Range length, KeyTexts texts, Member member
     return asScalarKey(formatKey(path, format, member), FieldInfo::Type::text, length, std::move(texts));
 }
 
+/// Returns the ids of a catalog's entries.
+template <class Info>
+std::vector<std::string> idsOf(const std::vector<Info>& catalog)
+{
+    std::vector<std::string> ids;
+    for (const Info& info : catalog) {
+        ids.push_back(info.id);
+    }
+    return ids;
+}
+
 /// Creates a key whose value is one of the strings in \p choices. \p get returns the current string and \p set stores a
 /// validated one.
 Key stringChoiceKey(const std::string& path, std::vector<std::string> choices, KeyTexts texts,

@@ -11,27 +11,15 @@ namespace {
 
 constexpr int kSchemaVersion = 1;
 
-Result<void> readScenarioName(const Json& json, Scenario& scenario)
+/// The scenario's name is used for the run directory.
+Result<void> requireFolderName(const std::string& name, const std::string&)
 {
-    const Result<std::string> name = readText(json, "name", 1, 100);
-    GOSSIP_TRY(name);
-    // The name is used for the run directory.
-    if (name->front() == '.' || name->find_first_of("/\\") != std::string::npos) {
+    if (name.front() == '.' || name.find_first_of("/\\") != std::string::npos) {
         return error(
             GOSSIP_TEXT("name: %1 cannot be used as a folder name; it must not contain / or \\ or begin with a dot"),
-            {formatForError(json)});
+            {formatForError(name)});
     }
-    scenario.name = *name;
     return {};
-}
-
-std::vector<std::string> modelIds()
-{
-    std::vector<std::string> ids;
-    for (const ModelInfo& model : models()) {
-        ids.push_back(model.id);
-    }
-    return ids;
 }
 
 Key labelNoiseKey()
@@ -126,12 +114,11 @@ void addRunKeys(Keys& keys)
         version, FieldInfo::Type::integer, {kSchemaVersion, kSchemaVersion},
         {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format. This program reads version 1.")}));
 
-    Key name = textKey(
-        "name", {1, 100},
-        {GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario, also used to name the run folder.")},
-        [](auto& s) -> auto& { return s.name; });
-    name.read = readScenarioName;
-    keys.push_back(name);
+    const Key name = formatKey(
+        "name", textOf(1, 100).checkedBy(requireFolderName), [](auto& s) -> auto& { return s.name; });
+    keys.push_back(asScalarKey(
+        name, FieldInfo::Type::text, {1, 100},
+        {GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario, also used to name the run folder.")}));
     keys.push_back(formatKey(
         "title", textsFormat(200, LineMode::singleLine).omittedIfEmpty(), [](auto& s) -> auto& { return s.title; }));
     keys.push_back(formatKey(
@@ -184,7 +171,7 @@ void addDatasetKeys(Keys& keys)
 void addModelKeys(Keys& keys)
 {
     Key id = stringChoiceKey(
-        "model.id", modelIds(), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The neural network that each worker trains.")},
+        "model.id", idsOf(models()), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The neural network that each worker trains.")},
         [](const Scenario& s) { return s.model.id; },
         [](Scenario& s, const std::string& choice) {
             s.model.id = choice;

@@ -7,19 +7,9 @@
 #include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology_catalog.h>
 
-#include <algorithm>
-
 namespace gossip::scenario {
 
 namespace {
-
-template <class Info>
-std::vector<std::string> idsOf(const std::vector<Info>& infos)
-{
-    std::vector<std::string> ids;
-    std::transform(infos.begin(), infos.end(), std::back_inserter(ids), [](const Info& info) { return info.id; });
-    return ids;
-}
 
 /// Creates the key for the `protocol` section itself. Everything in it other than `id` and `timeout_s` is a parameter
 /// of the protocol.

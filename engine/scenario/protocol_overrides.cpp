@@ -97,10 +97,7 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
         const std::string where = pathTo(path, id);
         const ProtocolInfo* protocol = findProtocol(id);
         if (protocol == nullptr) {
-            std::vector<std::string> ids;
-            std::transform(protocols().begin(), protocols().end(), std::back_inserter(ids),
-                           [](const ProtocolInfo& p) { return p.id; });
-            return unknownKey(where, id, ids);
+            return unknownKey(where, id, idsOf(protocols()));
         }
         GOSSIP_TRY(requireObject(section, where));
         overrides[id];
