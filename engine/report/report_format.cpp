@@ -56,24 +56,6 @@ ByteFormatter makeByteFormatter(double most)
             }};
 }
 
-void useByteUnit(BarFigure& bars)
-{
-    double longest = 0.0;
-    for (const Bar& bar : bars.bars) {
-        longest = std::max(longest, bar.value.value_or(0.0));
-    }
-    const ByteUnit unit = byteUnit(longest);
-    for (Bar& bar : bars.bars) {
-        if (bar.value) {
-            *bar.value /= unit.bytes;
-        }
-        if (bar.interval) {
-            bar.interval = {bar.interval->low / unit.bytes, bar.interval->high / unit.bytes};
-        }
-    }
-    bars.x.title = {GOSSIP_TEXT("Data sent [%1]"), {unit.name}};
-}
-
 ColorRole colorRoleOf(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);

@@ -30,8 +30,6 @@ struct ByteFormatter {
     std::function<std::string(double bytes)> text;
 };
 ByteFormatter makeByteFormatter(double most);
-/// Converts bars whose values are bytes to a common unit and sets the axis title accordingly.
-void useByteUnit(BarFigure& bars);
 
 /// Keeps at most about 400 evenly spaced points, including the last. More cannot be told apart in a chart.
 std::vector<Point> downsamplePoints(const std::vector<Point>& points);

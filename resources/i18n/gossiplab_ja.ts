@@ -1630,10 +1630,6 @@
         <translation>試行%2回中%1回で到達</translation>
     </message>
     <message>
-        <source>Data sent [%1]</source>
-        <translation>通信量［%1］</translation>
-    </message>
-    <message>
         <source>constant</source>
         <translation>一定</translation>
     </message>
@@ -6847,7 +6843,7 @@
     </message>
     <message>
         <source>Averaged model [%]</source>
-        <translation>平均モデル [%]</translation>
+        <translation>共同モデル [%]</translation>
     </message>
     <message>
         <source>not matched</source>

@@ -10,25 +10,11 @@ namespace {
 constexpr double kMaxBarNameShare = 0.4;  // Of the width. Longer names stand above their bars.
 constexpr double kMaxBarRow = 44.0;
 
-/// Fills a rectangle with diagonal hatching.
-void hatch(const QRectF& box, const QString& color, Canvas& canvas)
-{
-    constexpr double kGap = 3.5;
-    for (double from = box.left() - box.height(); from < box.right(); from += kGap) {
-        const double left = std::max(from, box.left());
-        const double right = std::min(from + box.height(), box.right());
-        if (right > left) {
-            canvas.drawPolyline({{left, box.bottom() - (left - from)}, {right, box.bottom() - (right - from)}},
-                                {color, 0.6});
-        }
-    }
-}
-
 /// The room that the parts around the bars need.
 struct BarMargins {
     BarMargins(const report::BarFigure& figure, double width, const TextOf& text)
         : top(figure.columns.empty() ? 0.0 : kFigureTextRow),
-          bottom(2.0 * rowFor(figure.x.title) + rowFor(figure.hatchingLabel) + 2.0)
+          bottom(2.0 * rowFor(figure.x.title) + 2.0)
     {
         for (const report::Bar& bar : figure.bars) {
             left = std::max(left, labelWidth(text(bar.name)) + 6.0);
@@ -51,13 +37,7 @@ void drawBar(const report::Bar& bar, const QRectF& row, const AxisMap& x, const 
     const double middle = row.center().y();
     const double thickness = std::min(0.65 * row.height(), 20.0);
     const QRectF all(x.from, middle - thickness / 2.0, x.position(bar.value.value_or(0.0)) - x.from, thickness);
-    const double waited = std::min(x.position(bar.waited) - x.from, all.width());
-    canvas.fillRect(all.adjusted(0.0, 0.0, -waited, 0.0), color);
-    if (waited > 0.0) {
-        const QRectF end(all.right() - waited, all.top(), waited, thickness);
-        canvas.fillRect(end, color, 0.18);
-        hatch(end, color, canvas);
-    }
+    canvas.fillRect(all, color);
     canvas.drawPolyline({all.topLeft(), all.bottomLeft()}, {QStringLiteral("border")});
     double right = all.right();
     if (bar.interval && bar.interval->high > bar.interval->low) {
@@ -106,13 +86,6 @@ void drawBarAxis(const report::BarFigure& figure, const QRectF& rect, const Figu
         drawTicksBelow(ticks, layout.x, y, rect, canvas);
         y += 2.0 * kFigureTextRow + 1.0;
         drawTitleBelow(context.text(figure.x.title), QRectF(rect.topLeft(), QPointF(rect.right(), y)), plot, canvas);
-    }
-    if (!figure.hatchingLabel.text.empty()) {
-        const QRectF sample(plot.left(), y + 2.0, 14.0, 7.0);
-        canvas.fillRect(sample, QStringLiteral("muted"), 0.18);
-        hatch(sample, QStringLiteral("muted"), canvas);
-        drawLabel({sample.right() + 4.0, sample.center().y()}, context.text(figure.hatchingLabel),
-                  rect.right() - sample.right() - 4.0, Qt::AlignLeft, canvas, "muted");
     }
 }
 

@@ -147,12 +147,6 @@ void TestReportFindings::missedDefectsAreCounted()
 
 void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()
 {
-    BarFigure bars{.title = {},
-                   .x = {},
-                   .bars = {{.name = {}, .value = 50e9, .label = {}}, {.name = {}, .value = 4e7, .label = {}}}};
-    useByteUnit(bars);
-    QCOMPARE(bars.x.title.str(), std::string("Data sent [GB]"));
-    QCOMPARE(*bars.bars[0].value, 50.0);
     const ByteFormatter texts = makeByteFormatter(999.6e6);
     QCOMPARE(texts.unit, std::string("GB"));
     QCOMPARE(texts.text(3e6), std::string("0.003"));

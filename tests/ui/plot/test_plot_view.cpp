@@ -48,7 +48,6 @@ private Q_SLOTS:
     void initTestCase() { m_store = std::make_unique<ThemeStore>(); }
     void everyLineHasALabelOfItsOwn();
     void pointingAtALineHighlightsAndNamesIt();
-    void computingIsSolidAndWaitingHatched();
     void axisValuesAreWrittenPlainly();
 
 private:
@@ -87,24 +86,6 @@ void TestPlotView::pointingAtALineHighlightsAndNamesIt()
     QVERIFY(pixelsOf(view, theme().gossip) < before / 2);
     QCOMPARE(view.toolTipAt(at),
              QStringLiteral("Line 5\nAccuracy: 20 %\n95 % confidence interval: 0 % to 90 %\nTime [s]: 5"));
-}
-
-void TestPlotView::computingIsSolidAndWaitingHatched()
-{
-    const auto solidPixels = [](double waited) {
-        PlotView view;
-        view.resize(1000, 240);
-        view.setFigure(report::BarFigure{
-            {},
-            {},
-            {{.name = {}, .colorRole = report::ColorRole::gossip, .value = 10.0, .waited = waited, .label = {}}}});
-        return pixelsOf(view, theme().gossip);
-    };
-    const int all = solidPixels(0.0);
-    QVERIFY(all > 5000);
-    QVERIFY(solidPixels(5.0) > 0.4 * all);
-    QVERIFY(solidPixels(5.0) < 0.75 * all);
-    QVERIFY(solidPixels(10.0) < 0.5 * all);
 }
 
 void TestPlotView::axisValuesAreWrittenPlainly()

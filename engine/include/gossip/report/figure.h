@@ -115,7 +115,6 @@ struct Bar {
     LocalizedText name;
     ColorRole colorRole = ColorRole::ink;
     std::optional<double> value;                      ///< Nullopt if there is no value; `label` then gives the reason.
-    double waited = 0.0;                              ///< The part of the value spent waiting, drawn hatched.
     std::optional<ConfidenceInterval> interval = {};  ///< Of the value; drawn as whiskers.
     LocalizedText label;                              ///< Drawn at the end of the bar.
     std::vector<LocalizedText> cells = {};            ///< One text for each of BarFigure::columns.
@@ -126,7 +125,6 @@ struct BarFigure {
     LocalizedText title;
     Axis x;
     std::vector<Bar> bars;
-    LocalizedText hatchingLabel = {};         ///< Legend of the hatched parts; empty if there are none.
     std::vector<LocalizedText> columns = {};  ///< Titles of the columns of numbers to the right of the bars.
 };
 
