@@ -225,7 +225,7 @@ void MessageRouter::trace(const ModelMessage& message, MessageStatus fate, doubl
          .sentS = message.sentS,
          .arrivesS = arrivesS,
          .resent = message.attempts > 1,
-         .request = !message.parameters,
+         .request = !message.parameters && !message.code,
          .ageSteps = fate == MessageStatus::delivered
                          ? m_nodes.stepsByNode[std::size_t(message.from)].load() - message.senderStep
                          : 0});

@@ -62,6 +62,7 @@ std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
     const double share = double(outgoing.values.size()) / double(m_nodes.work->flatSize());
     const auto parameters = std::size_t(std::llround(share * double(m_nodes.work->parameterCount())));
     return outgoing.bytes.value_or(wireBytes(parameters, compressionOf(outgoing)) +
+                                   (outgoing.code ? outgoing.code->size() : 0) +
                                    (outgoing.weight.isZero() ? 0 : kWeightBytes));
 }
 
@@ -88,7 +89,9 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     require(outgoing.values.size() == size ||
                 (outgoing.content != MessageContent::model && outgoing.mergePolicy == MergePolicy::never),
             "sent a model or a mergeable message that is not a whole parameter array");
-    if (m_replica.isPrivate() && !outgoing.values.empty()) {
+    require(outgoing.content == MessageContent::encoded ? outgoing.code && outgoing.values.empty() : !outgoing.code,
+            "sent a code that does not agree with the content of its message");
+    if (m_replica.isPrivate() && (!outgoing.values.empty() || outgoing.code)) {
         return;  // Only a protocol that announces a restart gets here.
     }
     ModelMessage& message = m_outbox.emplace_back();
@@ -102,6 +105,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.tag = outgoing.tag;
     message.mergePolicy = outgoing.mergePolicy;
     message.members = outgoing.members;
+    message.code = outgoing.code;
     message.payloadBytes = payloadSize(outgoing);
     message.senderStep = m_replica.steps.load();
     message.senderIncarnation = m_replica.incarnation.load();
@@ -111,10 +115,16 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
         message.parameters = m_nodes.arrays.acquire();
         const auto carried = std::span<float>(*message.parameters).subspan(outgoing.offset, outgoing.values.size());
         std::copy(outgoing.values.begin(), outgoing.values.end(), carried.begin());
-        if (m_replica.corruption) {
-            corrupt(carried, *m_replica.corruption, m_replica.corruptNoise);
-        }
+        applyCorruption(carried);
         quantizeInPlace(carried, compressionOf(outgoing));
+    }
+}
+
+void ReplicaContext::applyCorruption(std::span<float> values)
+{
+    m_replica.mutex.assertHeld();
+    if (m_replica.corruption) {
+        corrupt(values, *m_replica.corruption, m_replica.corruptNoise);
     }
 }
 

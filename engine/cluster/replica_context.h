@@ -52,6 +52,7 @@ public:
         return m_nodes.network.secondsToSend(m_replica.id, outgoing.to, wireSize(outgoing), m_nowS);
     }
     void send(const OutgoingMessage& outgoing) override;
+    void applyCorruption(std::span<float> values) override;
     void robustify(const ReceivedModel& received, std::span<const float> own) override;
     [[nodiscard]] bool hasRobustAggregator() const override { return m_replica.aggregator != nullptr; }
     void reportContributorCount(std::uint32_t workers) override;

@@ -34,6 +34,9 @@ void ModelMessage::serialize(Archive& archive, int nodes)
     archive(weight);
     archive.enumeration(content, MessageContent::stateRequest);
     archive.require(content != MessageContent::model || isWhole());  // restoreState() copies the whole array.
+    if (content == MessageContent::encoded) {
+        serializeCode(archive, code);
+    }
     archive(kind, round, tag);
     archive.enumeration(mergePolicy, MergePolicy::bySum);
     serializeMembership(archive, members, nodes);

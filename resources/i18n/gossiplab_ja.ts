@@ -6897,6 +6897,22 @@
         <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading arm is embedded in this file; drop the file on the window to open it.</source>
         <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
+    <message>
+        <source>Sparse broadcast</source>
+        <translation>スパースブロードキャスト</translation>
+    </message>
+    <message>
+        <source>Synchronous, and not gossip: at every step, each worker sends the largest values of its update to all others and keeps the rest for later. With few workers it comes close to all-reduce at a fraction of the traffic, but every step waits for the slowest worker.</source>
+        <translation>ゴシップではなく、同期型の方式です。毎ステップ、各PCが更新のうち絶対値の大きい値だけをほかの全PCへ送信し、残りは後に持ち越します。台数が少なければ、わずかな通信量でAll-reduceに近い正解率が得られますが、毎ステップ最も遅いPCを待ちます。</translation>
+    </message>
+    <message>
+        <source>Update density</source>
+        <translation>更新の密度</translation>
+    </message>
+    <message>
+        <source>Fraction of the parameters in each update. A lower density saves traffic, but small changes are sent later.</source>
+        <translation>1回の更新で送信するパラメータの割合です。小さくすると通信量は減りますが、小さな変化の送信が遅れます。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

@@ -250,8 +250,10 @@ QString Narrator::describeExchange(const gossip::Scenario& scenario)
     if (protocol != nullptr && protocol->mixing == gossip::MixingModel::pushesInTurn) {
         return tr("and send their model to their peers in turn.");
     }
-    return protocol != nullptr && protocol->barrier ? tr("and average their models synchronously.")
-                                                    : tr("and occasionally send their model to a random peer.");
+    const bool isSynchronous =
+        protocol != nullptr && (protocol->barrier || protocol->family == gossip::ProtocolFamily::allReduce);
+    return isSynchronous ? tr("and average their models synchronously.")
+                         : tr("and occasionally send their model to a random peer.");
 }
 
 }  // namespace gossip::ui

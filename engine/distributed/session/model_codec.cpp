@@ -94,7 +94,7 @@ std::string ModelCodec::encodeHeader(const ModelMessage& message)
 MessageBody ModelCodec::encodeBody(const ModelMessage& message) const
 {
     if (!message.parameters) {
-        return {};
+        return message.code;
     }
     return m_usesMemoryLayout ? encodeValues(message.values(), m_compression)
                               : encodeModel(message.values(), m_compression);
@@ -112,9 +112,14 @@ std::optional<ModelMessage> ModelCodec::decodeMessage(std::string_view header, c
     const bool fits = message.count <= m_flatSize && message.offset <= m_flatSize - message.count &&
                       (isWhole || message.content != MessageContent::model);
     const std::size_t values = isWhole && !m_usesMemoryLayout ? m_parameters : message.count;
-    if (!archive.end() || !fits || message.weight.value() > m_nodes ||
-        (body ? body->size() : 0) != wireBytes(values, m_compression)) {
+    const bool isEncoded = message.content == MessageContent::encoded;
+    const bool hasItsBody = isEncoded ? values == 0 && body && body->size() <= maxBodyBytes()
+                                      : (body ? body->size() : 0) == wireBytes(values, m_compression);
+    if (!archive.end() || !fits || message.weight.value() > m_nodes || !hasItsBody) {
         return std::nullopt;
+    }
+    if (isEncoded) {  // The protocol validates the code. A copy does not keep the transport's large buffer in use.
+        message.code = std::make_shared<const std::string>(*body);
     }
     if (values > 0) {
         message.parameters = arrays.acquire();

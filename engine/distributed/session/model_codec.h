@@ -9,7 +9,7 @@ namespace gossip::distributed {
 
 /// Encodes and decodes model parameters for transmission between PCs. Whole models are sent as plain tensors, whose
 /// layout is the same on every processor. Slices of the parameter array and int8 blocks are sent in their in-memory
-/// layout.
+/// layout, and what a protocol has encoded itself is sent as it is.
 /// Threading: thread-safe.
 class ModelCodec {
 public:

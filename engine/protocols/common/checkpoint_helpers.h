@@ -22,6 +22,16 @@ inline void serializeMembership(Archive& archive, std::shared_ptr<const Membersh
     }
 }
 
+/// Saves or loads the payload of an encoded message, which is never null.
+inline void serializeCode(Archive& archive, std::shared_ptr<const std::string>& code)
+{
+    std::string bytes = archive.isLoading() ? std::string() : *code;
+    archive(bytes);
+    if (archive.isLoading()) {
+        code = std::make_shared<const std::string>(std::move(bytes));
+    }
+}
+
 inline void serializeMessages(Archive& archive, std::vector<ModelMessage>& messages, int nodes)
 {
     archive.sequence(messages, [&](ModelMessage& message) { message.serialize(archive, nodes); });

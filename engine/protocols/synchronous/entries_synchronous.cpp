@@ -5,6 +5,8 @@
 #include "protocols/synchronous/gossip_pga.h"
 #include "protocols/synchronous/local_sgd.h"
 #include "protocols/synchronous/relay.h"
+#include "protocols/synchronous/sparse_broadcast.h"
+#include "protocols/synchronous/sparse_code.h"
 
 namespace gossip::protocol {
 
@@ -124,11 +126,45 @@ ProtocolEntry relay()
         [](const ProtocolSpec& spec, int workers) { return std::make_unique<Relay>(workers, effectiveTimeout(spec)); }};
 }
 
+ProtocolEntry sparseBroadcast()
+{
+    return {{.id = "sparse-broadcast",
+             .label = GOSSIP_TEXT("Sparse broadcast"),
+             .help = GOSSIP_TEXT("Synchronous, and not gossip: at every step, each worker sends the largest values of "
+                                 "its update to all others and keeps the rest for later. With few workers it comes "
+                                 "close to all-reduce at a fraction of the traffic, but every step waits for the "
+                                 "slowest worker."),
+             .source = "after Sattler et al. 2019, arXiv 1903.02891",
+             .parameters = withClipping(
+                 {{.key = "density",
+                   .minimum = 0.0001,
+                   .maximum = 1.0,
+                   .defaultValue = 0.049,
+                   .unit = {},
+                   .label = GOSSIP_TEXT("Update density"),
+                   .help = GOSSIP_TEXT("Fraction of the parameters in each update. A lower density saves traffic, but "
+                                       "small changes are sent later.")}}),
+             .reliable = true,
+             .family = ProtocolFamily::allReduce,
+             .sendsFragments = true},
+            [](const TrafficInputs& c) {
+                const std::size_t count = SparseBroadcast::valueCount(c.parameters.at("density"), c.modelParameters);
+                return trafficOf(c.workers - 1, expectedSparseBytes(count, c.modelParameters));
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<SparseBroadcast>(spec.parameters.at("density"), workers,
+                                                         effectiveTimeout(spec));
+            },
+            {},
+            // The updates have their own code, and a worker that catches up needs the exact model.
+            [](Scenario& scenario) { scenario.network.compression = Compression::none; }};
+}
+
 }  // namespace
 
 std::vector<ProtocolEntry> synchronousEntries()
 {
-    return {allReduce(), localSgd(), dPsgd(), gossipPga(), relay()};
+    return {allReduce(), localSgd(), dPsgd(), gossipPga(), relay(), sparseBroadcast()};
 }
 
 }  // namespace gossip::protocol

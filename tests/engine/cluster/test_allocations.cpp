@@ -141,7 +141,7 @@ void TestAllocations::slowLinksHoldFewModels_data()
     }
     QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
     for (const char* protocol :
-         {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd"}) {  // whole rounds to 7 others
+         {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd", "sparse-broadcast"}) {  // whole rounds to 7 others
         QTest::newRow(protocol) << protocol << 0.0 << 3 * 7 * kWorkers;
     }
     QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << 2 * kWorkers;
@@ -170,7 +170,8 @@ void TestAllocations::slowLinksHoldFewModels()
         rig.listener.traces.clear();
         rig.serial.round(nullptr);
         std::size_t flying = 0;
-        rig.serial.visitMessagesInFlight([&](const ModelMessage& message) { flying += message.parameters ? 1 : 0; });
+        rig.serial.visitMessagesInFlight(
+            [&](const ModelMessage& message) { flying += message.parameters || message.code ? 1 : 0; });
         atMost = std::max(atMost, flying);
     }
     QVERIFY2(atMost >= kWorkers, qPrintable(QString::number(atMost)));
@@ -182,7 +183,8 @@ void TestAllocations::aWorkerNeedsNoMoreInALargerCluster_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const ProtocolInfo& info : protocols()) {
-        if (info.id != "pooled") {  // It supports only training.
+        // The first supports only training, and the second exchanges a message with every other worker by definition.
+        if (info.id != "pooled" && info.id != "sparse-broadcast") {
             QTest::newRow(info.id.c_str()) << QString::fromStdString(info.id);
         }
     }

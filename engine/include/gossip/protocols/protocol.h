@@ -41,6 +41,7 @@ enum class MessageContent : std::uint8_t {
     model,         ///< A complete model. A worker that is rejoining after a crash may restore its state from it.
     part,          ///< Values that are not a usable model on their own: a slice, a difference, a sum.
     headerOnly,    ///< No values; only the protocol-defined header fields.
+    encoded,       ///< No values; bytes that the protocol has encoded itself, in `code`.
     stateRequest,  ///< No values; a rejoining worker asks for a model. Sent by the engine only.
 };
 
@@ -76,13 +77,16 @@ struct OutgoingMessage {
     std::uint32_t round = 0;  ///< Protocol-defined, usually the communication round.
     std::uint32_t tag = 0;    ///< Protocol-defined extra value.
     std::size_t offset = 0;   ///< Index in the parameter array at which `values` begin.
-    /// Payload size on the wire. By default, the size of the values plus kWeightBytes if there is a weight.
+    /// Payload size on the wire. By default, the size of the values or the code, plus kWeightBytes for a weight.
     std::optional<std::size_t> bytes = {};
     bool exact = false;             ///< If true, the scenario's lossy compression is not applied to the values.
     double deliveryTimeoutS = 0.0;  ///< Reliable delivery stops retransmitting after this time [s]; 0 means never.
     /// Merging is allowed only for whole arrays without a delivery timeout.
     MergePolicy mergePolicy = MergePolicy::never;
     std::shared_ptr<const Membership> members = {};  ///< Optional group membership; delivered unchanged.
+    /// The payload of MessageContent::encoded, which all receivers share: at most four bytes per parameter, or 4 KiB if
+    /// that is more. It is neither compressed nor corrupted; see NodeContext::applyCorruption().
+    std::shared_ptr<const std::string> code = {};
 };
 
 /// A message in transit or just delivered. It owns a copy of the values, taken when it was sent. The fields that it
@@ -101,6 +105,7 @@ struct ModelMessage {
     std::uint32_t tag = 0;
     MergePolicy mergePolicy = MergePolicy::never;
     std::shared_ptr<const Membership> members;
+    std::shared_ptr<const std::string> code;
     std::size_t payloadBytes = 0;  ///< Size on the wire without the header.
     std::uint64_t senderStep = 0;  ///< Number of local steps that the sender had completed.
     /// The sender's crash count; pending retransmissions are dropped when it crashes.
@@ -227,6 +232,8 @@ public:
     /// The values must fit into the parameter array at their offset. A message with MessageContent::model or with a
     /// merge policy must carry the whole array.
     virtual void send(const OutgoingMessage& outgoing) = 0;
+    /// Applies this node's corruption fault, if it has one, to values that the protocol is about to encode itself.
+    virtual void applyCorruption(std::span<float> values) = 0;
     /// Returns the number of this node's messages that occupy a bandwidth-limited link, or are queued for one or for
     /// the server.
     [[nodiscard]] virtual int messagesInFlight() const = 0;
