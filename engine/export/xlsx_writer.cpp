@@ -161,9 +161,9 @@ void writeClusterResult(lxw_workbook* book, const ClusterResultText& text, lxw_f
 std::vector<const char*> scoreColumns(Metric metric)
 {
     if (metric == Metric::balancedAccuracy) {
-        return {"balanced_accuracy", "worker_balanced_accuracy_mean", "worker_balanced_accuracy_min"};
+        return {"balanced_accuracy", "worker_balanced_accuracy_min", "averaged_model_balanced_accuracy"};
     }
-    return {"test_accuracy", "worker_accuracy_mean", "worker_accuracy_min"};
+    return {"test_accuracy", "worker_accuracy_min", "averaged_model_accuracy"};
 }
 
 /// Adds a chart of \p columns of metrics.csv over time. \p position is its vertical slot on the sheet.

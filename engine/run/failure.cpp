@@ -284,7 +284,9 @@ std::vector<Remedy> remediesFor(RunWarning warning, const Scenario& scenario, co
     case RunWarning::seenTestImages:
     case RunWarning::droppedClasses:
     case RunWarning::classOrder:
-        break;  // These need other data, not other settings.
+    case RunWarning::undelivered:
+    case RunWarning::partialAveraging:
+        break;  // These need other data or another network, not other training settings.
     }
     return {};
 }

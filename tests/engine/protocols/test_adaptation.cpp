@@ -191,13 +191,13 @@ void TestAdaptation::namedChoicesAreParsedAndWritten()
     QVERIFY(!checkScenario(changed));
     changed.protocol.parameters["adapt"] = std::nan("");
     QVERIFY(!checkScenario(changed));
-    const Result<Scenario> race =
+    const Result<Scenario> compared =
         parseScenario(R"({"protocol_overrides": {"gosgd": {"adapt": "schedule"}, "choco": {"compressor": "int8"}}})");
-    QVERIFY(race);
-    QVERIFY(race->protocolOverrides.at("gosgd").at("adapt") == kSchedule);
-    const Result<Scenario> again = parseScenario(toJson(*race));
+    QVERIFY(compared);
+    QVERIFY(compared->protocolOverrides.at("gosgd").at("adapt") == kSchedule);
+    const Result<Scenario> again = parseScenario(toJson(*compared));
     QVERIFY(again);
-    QVERIFY(again->protocolOverrides == race->protocolOverrides);
+    QVERIFY(again->protocolOverrides == compared->protocolOverrides);
     QVERIFY(!parseScenario(R"({"schema_version": 1, "network": {"compression": "zip"}})"));
     const Result<Scenario> packed = parseScenario(R"({"schema_version": 1, "network": {"compression": "int8"}})");
     QVERIFY(packed);

@@ -82,7 +82,7 @@ private Q_SLOTS:
 void TestHeadline::getsWorseAsMessagesAreLost_data()
 {
     QTest::addColumn<QString>("protocol");
-    for (const ProtocolInfo& protocol : protocolCatalog()) {
+    for (const ProtocolInfo& protocol : protocols()) {
         if (protocol.exchanges) {
             QTest::newRow(protocol.id.c_str()) << QString::fromStdString(protocol.id);
         }
