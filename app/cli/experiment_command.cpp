@@ -5,6 +5,7 @@
 #include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "cli/json.h"
 #include "cli/poll_until_ended.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
@@ -12,8 +13,6 @@
 #include <gossip/core/format.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/run_store/summary_writer.h>
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <memory>
@@ -116,7 +115,6 @@ int printPlannedRuns(const ExperimentPlan& plan, const std::vector<TrialResult>&
     std::erase_if(runs, [&](std::size_t run) {
         return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
-    using Json = nlohmann::ordered_json;
     const std::size_t later = plan.totalRuns - plan.runs.size();
     Json document{{"runs", Json::array()}, {"all_runs", runs.size() + later}};
     std::string text;

@@ -15,11 +15,6 @@ void SeriesBuffer::append(double timeS, double value)
     m_points.emplace_back(timeS, std::isfinite(value) ? value : std::numeric_limits<double>::quiet_NaN());
 }
 
-void SeriesBuffer::setValue(std::size_t index, double value)
-{
-    m_points[index].setY(value);
-}
-
 void SeriesBuffer::clear()
 {
     m_points.clear();

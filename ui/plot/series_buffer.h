@@ -20,8 +20,6 @@ public:
 
     /// Appends a point. A time earlier than the last point's is clamped to that time.
     void append(double timeS, double value);
-    /// Replaces the value at \p index. Used by smoothing, which revises the latest points as new ones arrive.
-    void setValue(std::size_t index, double value);
     void clear();
 
     [[nodiscard]] bool isEmpty() const { return m_points.empty(); }

@@ -4,6 +4,7 @@
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "cli/experiment_command.h"
+#include "cli/json.h"
 #include "cli/report.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
@@ -12,7 +13,6 @@
 #include <gossip/report/comparison_report.h>
 
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 
 #include <filesystem>
 #include <memory>
@@ -44,9 +44,8 @@ struct CompareArguments {
 };
 
 /// Parses values that are separated by commas. A value that is not JSON is a text.
-nlohmann::ordered_json variedValuesJson(const std::string& list)
+Json variedValuesJson(const std::string& list)
 {
-    using Json = nlohmann::ordered_json;
     Json values = Json::parse("[" + list + "]", nullptr, false);
     if (values.is_array()) {
         return values;
@@ -60,7 +59,7 @@ nlohmann::ordered_json variedValuesJson(const std::string& list)
 }
 
 /// Puts the options into a comparison file. They replace its values, except that --set and --vary add to them.
-Result<void> addOptionsToFile(const CompareArguments& arguments, nlohmann::ordered_json& file)
+Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
 {
     for (const std::string& setting : arguments.settings) {
         if (file["set"].is_null() || file["set"].is_array()) {  // Otherwise reading the file reports the mistake.
@@ -77,7 +76,7 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, nlohmann::order
         }
     }
     if (arguments.protocols == std::vector<std::string>{"all"}) {
-        file["protocols"] = nlohmann::ordered_json::array();
+        file["protocols"] = Json::array();
         for (const ProtocolInfo& protocol : protocols()) {
             file["protocols"].push_back(protocol.id);
         }
@@ -108,7 +107,7 @@ Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, cons
     const std::string folder = scenarioFolder(source);
 
     const bool isFile = isComparisonFile(*text);
-    auto file = isFile ? nlohmann::ordered_json::parse(*text) : nlohmann::ordered_json{{"scenario", source}};
+    auto file = isFile ? Json::parse(*text) : Json{{"scenario", source}};
     GOSSIP_TRY(addOptionsToFile(arguments, file));
     const auto resolve = [&](const std::string& name) -> Result<ScenarioText> {
         if (!isFile) {
@@ -119,7 +118,7 @@ Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, cons
         const Result<std::string> found = readScenarioText(where);
         return found ? Result<ScenarioText>(ScenarioText{*found, scenarioFolder(where)}) : found.error();
     };
-    const std::string json = file.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+    const std::string json = file.dump(-1, ' ', false, Json::error_handler_t::replace);
     Result<ExperimentPlan> plan = readComparison(json, isFile ? folder : ".", resolve, load);
     if (plan && !isFile && !arguments.variesSomething()) {
         return error("Say what to compare with --protocols, --vary or --match-traffic");

@@ -4,6 +4,7 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
+#include "cli/json.h"
 #include "cli/report.h"
 #include "cli/scenario_file.h"
 #include "datasets/catalog/catalog.h"
@@ -18,7 +19,6 @@
 #include <gossip/topology/topology_catalog.h>
 
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 
 #include <cctype>
 #include <cmath>
@@ -30,8 +30,6 @@
 
 namespace gossip::cli {
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 /// Arguments of the `list` command.
 struct ListArguments {

@@ -6,13 +6,13 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
+#include "cli/json.h"
 #include "cli/status_line.h"
 #include "datasets/inference/predictor.h"
 
 #include <CLI/CLI.hpp>
 #include <gossip/core/format.h>
 #include <gossip/run_store/cluster_result_text.h>
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -28,7 +28,6 @@ namespace {
 using datasets::Predictor;
 using datasets::SamplePrediction;
 using datasets::Verdict;
-using Json = nlohmann::ordered_json;
 
 enum class PredictionFormat { text, json, csv };
 

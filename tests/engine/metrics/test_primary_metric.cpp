@@ -20,6 +20,15 @@ namespace {
 using Counts = std::vector<std::uint64_t>;
 constexpr Metric kBalanced = Metric::balancedAccuracy;
 
+ClassScore classOf(const char* name, std::uint64_t samples, double localRecall)
+{
+    ClassScore score;
+    score.name = name;
+    score.samples = samples;
+    score.localRecall = localRecall;
+    return score;
+}
+
 /// Returns a confusion matrix in which every mistake is an answer for the next class.
 std::vector<Counts> confusionOf(const Counts& correct, const Counts& sizes)
 {
@@ -42,8 +51,8 @@ private Q_SLOTS:
     void twoDefectsMakeAWideIntervalHoweverManyGoodSamplesThereAre();
     void theIntervalIsAsWideAsTheSpreadOfLargeClasses();
     void recallsOfZeroAndOneLeaveAnInterval();
-    void theResultOfSeparateModelsIsNotThatOfTheirAverage();
-    void theResultIsThatOfTheWholeTestSet();
+    void theResultIsThatOfTheLocalModels();
+    void theIntervalCoversAllTestSamples();
     void sitesAreScoredInThePrimaryMetric();
     void theLimitOfOneSiteIsInThePrimaryMetric();
 };
@@ -113,35 +122,32 @@ void TestPrimaryMetric::recallsOfZeroAndOneLeaveAnInterval()
     QVERIFY(scoreInterval(constant, kBalanced).low < 0.5 && scoreInterval(constant, kBalanced).high > 0.7);
 }
 
-void TestPrimaryMetric::theResultOfSeparateModelsIsNotThatOfTheirAverage()
+void TestPrimaryMetric::theResultIsThatOfTheLocalModels()
 {
     Scenario scenario;
     scenario.evaluation.metric = kBalanced;
     Summary summary;
     QVERIFY(!finalScore(scenario, summary));
-    summary.evaluation = Evaluation{.confusion = confusionOf({10, 80}, {10, 100})};
-    summary.final.metrics.testAccuracy = 90.0 / 110.0;
-    summary.final.metrics.balancedAccuracy = 0.9;
-    QCOMPARE(finalScore(scenario, summary)->value, 0.9);
-    QCOMPARE(finalScore(scenario, summary)->otherValue, summary.final.metrics.testAccuracy);
 
-    summary.final.averagedModelAttainable = false;
-    summary.final.groups = {{0.0, "A", {0}, 0.9, 0.5}, {0.0, "B", {1}, 0.9, 0.7}};
+    // The averaged model is far better than the models that the workers hold.
+    summary.evaluation = Evaluation{.confusion = confusionOf({10, 90}, {10, 100})};
+    summary.classes = {classOf("dent", 10, 0.4), classOf("good", 100, 0.8)};
+    summary.final.metrics.testAccuracy = 84.0 / 110.0;
+    summary.final.metrics.balancedAccuracy = 0.6;
     const RunScore score = *finalScore(scenario, summary);
     QCOMPARE(score.value, 0.6);
-    QVERIFY(score.isOfSeparateModels && !score.otherValue);
-    QVERIFY(score.interval->low < 0.45 && score.interval->high > 0.75 && score.interval->high < 0.9);
+    QCOMPARE(score.otherValue, summary.final.metrics.testAccuracy);
+    QCOMPARE(score.worstClass->name, "dent");
+    QVERIFY(score.interval->low < 0.5 && score.interval->high > 0.7 && score.interval->high < 0.9);
 }
 
-void TestPrimaryMetric::theResultIsThatOfTheWholeTestSet()
+void TestPrimaryMetric::theIntervalCoversAllTestSamples()
 {
     Summary summary;
-    summary.evaluation = Evaluation{.confusion = confusionOf({100, 500}, {400, 600})};
-    summary.final.metrics.testAccuracy = summary.final.metrics.balancedAccuracy = 0.5;  // Of fewer samples.
-    summary.score = 0.6;
+    summary.classes = {classOf("dent", 400, 0.25), classOf("good", 600, 500.0 / 600.0)};
+    summary.final.metrics.testAccuracy = 0.6;
     const RunScore score = *finalScore(Scenario(), summary);
     QVERIFY(score.value == 0.6 && score.samples == 1000 && std::abs(score.interval->low - 0.5693) < 1e-4);
-    QCOMPARE(*score.otherValue, (100.0 / 400.0 + 500.0 / 600.0) / 2.0);
 }
 
 void TestPrimaryMetric::sitesAreScoredInThePrimaryMetric()

@@ -116,10 +116,9 @@ void TestCharts::decimationKeepsExtremesOrderAndEnds()
     std::normal_distribution<double> noise;
     SeriesBuffer buffer;
     for (int i = 0; i < 20000; ++i) {
-        buffer.append(i * 0.1, noise(random));
+        const double spike = i == 777 ? 50.0 : (i == 15001 ? -50.0 : 0.0);
+        buffer.append(i * 0.1, noise(random) + spike);
     }
-    buffer.setValue(777, 50.0);
-    buffer.setValue(15001, -50.0);
     const auto lines = buffer.window(0.0, 2000.0, 1000);
     QCOMPARE(lines.size(), std::size_t(1));
     QVERIFY(lines[0].size() <= 1000);

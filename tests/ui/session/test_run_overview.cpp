@@ -240,9 +240,9 @@ void TestRunOverview::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
     RunOverview overview = trackerAfter({updateAt(8)}).overview();
     overview.targetAccuracy = 0.9;
     overview.targetReachedS = 5.0;
-    overview.averagedBalancedAccuracy = 0.8;
+    overview.balancedAccuracy = 0.8;
     QVERIFY(Narrator::statusText(twoSites(), overview).contains(QStringLiteral("has reached")));
-    overview.averagedBalancedAccuracy = 0.5;
+    overview.balancedAccuracy = 0.5;
     QVERIFY(!Narrator::statusText(twoSites(), overview).contains(QStringLiteral("has reached")));
 }
 
