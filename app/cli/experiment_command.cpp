@@ -145,12 +145,6 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
     addNumberOption(
         command, "-j,--jobs", options.workers, kParallelRunsRange,
         "Number of parallel runs (default: one per thread on the simulated clock if memory allows, otherwise one)");
-    addNumberOption(command, "--workers", options.workers, kParallelRunsRange, "Former name of --jobs");
-    command.get_option("--workers")->each([](const std::string&) {
-        printDiagnostic("Warning: --workers sets the number of parallel runs, like --jobs. The number of workers in a "
-                        "run is the key workers.count",
-                        kExitDone);
-    });
     addThreadsOption(command, options.threads, "Total number of training threads");
     command.add_flag("--json", arguments.json, "Print the results as JSON");
     addQuietFlag(command, arguments.quiet);

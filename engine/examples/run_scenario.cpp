@@ -38,7 +38,7 @@ Result<void> runScenario()
                         std::uintmax_t(row.messagesLost));
         }
     }
-    std::printf("Final accuracy: %.3f\n", summary.evaluation.value().accuracy);
+    std::printf("Final accuracy: %.3f\n", summary.final.metrics.testAccuracy.value());
     return {};
 }
 

@@ -11792,7 +11792,7 @@ The run continues with those that arrive.</source>
         <source>The local models beat the single-site limit (%1).
 Only models were sent, though they can reveal some data.</source>
         <translation>各PCのモデルが1拠点での上限（%1）を超えました。
-送信したのはモデルだけですが、データの一部が推測される可能性はあります。</translation>
+送信はモデルのみ。データ推測の恐れは残ります。</translation>
     </message>
 </context>
 <context>

@@ -10,7 +10,7 @@ import json
 import subprocess
 
 SCENARIOS = "healthy-cluster,uneven-data,slow-network,straggler,many-workers"
-PROTOCOLS = "gosgd,gosgd-rr,local-sgd,easgd,allreduce"
+PROTOCOLS = "gosgd,gosgd-rr,local-sgd,easgd,sparse-broadcast,allreduce"
 BUDGETS = "15MB,50MB,150MB"
 # Only the final models count, so frequent evaluations would just take time.
 SETTINGS = ["evaluation.every_s=5", "evaluation.goal=0"]

@@ -419,7 +419,7 @@ void TestCli::terminalSummaryAndCsvAgree()
     const qsizetype column =
         contentOf(QStringLiteral("r/metrics.csv")).split('\n').first().split(',').indexOf("bytes_sent");
     const double bytes = rowsOf(QStringLiteral("r/metrics.csv")).last().at(column).toDouble();
-    QVERIFY(summary[QStringLiteral("extra_bytes")].toDouble() > 0.0);
+    QVERIFY(summary[QStringLiteral("final_averaging")][QStringLiteral("bytes")].toDouble() > 0.0);
     QCOMPARE(summary[QStringLiteral("final")][QStringLiteral("bytes_sent")].toDouble(), bytes);
     QVERIFY2(out.contains(QString::fromStdString("Data sent " + gossip::formatBytes(bytes))), qPrintable(out));
 
@@ -559,7 +559,7 @@ void TestCli::aShortRunWritesEveryFile()
     QVERIFY(metrics.last()[1].toInt() >= 400);
     QCOMPARE(rowsOf(results.filePath(QStringLiteral("workers.csv"))).size(), metrics.size() * 4);
     QVERIFY(ended.out.contains(QStringLiteral("deep/results")));
-    QVERIFY(ended.out.contains(QStringLiteral("The final accuracy is ")));
+    QVERIFY(ended.out.contains(QStringLiteral("The mean accuracy of the workers' own models is ")));
     QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // Progress is rewritten only on a terminal.
 }
 

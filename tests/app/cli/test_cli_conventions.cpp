@@ -155,7 +155,7 @@ void TestCliConventions::classesWithoutAWorkerAreNamedEvenWhenQuiet()
 
 void TestCliConventions::tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet()
 {
-    const QString line = "run small.json -q --set dataset.id=digits --set model.id=softmax"
+    const QString line = "run small.json -q --workers 4 --set dataset.id=digits --set model.id=softmax"
                          " --set dataset.partition.kind=quantity --set dataset.partition.exponent=";
     const Ended run = command(line + "10");
     QVERIFY2(run.err.contains("Warning: 3 of 4 workers have only "), qPrintable(run.err));
@@ -189,8 +189,8 @@ void TestCliConventions::shortOptionsWorkAndTablesFit()
 
 void TestCliConventions::likelyMistakesAreExplained()
 {
-    const Ended all = command("compare small.json --protocols all --workers 2 --dry-run");
-    QVERIFY2(all.code == 0 && all.err.contains("workers.count"), qPrintable(all.err));
+    QCOMPARE(command("compare small.json --protocols all --dry-run").code, 0);
+    QVERIFY(command("compare small.json --protocols all --workers 2").err.contains("Unexpected arguments: --workers"));
     QVERIFY(command("run small.json -j 2").err.contains("Unexpected arguments: -j 2"));
     QVERIFY(command("run - < /dev/null").err.contains("Standard input is empty"));
 }

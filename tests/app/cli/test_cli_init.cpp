@@ -50,7 +50,7 @@ private Q_SLOTS:
             cli({"compare", "work/next.json", "--protocols", "gosgd,isolated", "--seeds", "1,2", "--out", "compare"}));
         VERIFY_SUCCEEDS(cli({"compare", "compare", "--resume"}));  // It recognizes its finished runs.
 
-        const double accuracy = *readRunFolder("work/first")->records.back().metrics.testAccuracy;
+        const double accuracy = *readRunFolder("work/first")->records.back().metrics.averagedAccuracy;
         int runs = 0;
         for (QDirIterator files(".", {"metrics.csv"}, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
             if (const QString folder = files.nextFileInfo().path(); !folder.endsWith("first")) {

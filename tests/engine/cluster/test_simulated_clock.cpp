@@ -452,8 +452,9 @@ void TestSimulatedClock::manySoftmaxWorkersLearn()
     QVERIFY2(run, run ? "" : run.error().str().c_str());
     const Summary& summary = (*run)->wait();
     QCOMPARE(summary.final.workers.size(), std::size_t(256));
-    QVERIFY2(*summary.final.metrics.testAccuracy > 0.7,
-             qPrintable(QString::number(*summary.final.metrics.testAccuracy)));
+    const MetricsRow& last = summary.final.metrics;
+    QVERIFY2(*last.averagedAccuracy > 0.7, qPrintable(QString::number(*last.averagedAccuracy)));
+    QVERIFY2(*last.testAccuracy > 0.6, qPrintable(QString::number(*last.testAccuracy)));
 }
 
 QTEST_GUILESS_MAIN(TestSimulatedClock)

@@ -147,7 +147,8 @@ void TestSimulatedSchedule::endsAreExact()
     const auto byTarget = startRun(scenarioFrom(kTraining, {"stop.seconds=0", "stop.target_accuracy=0.6"}));
     const Summary& summary = byTarget->wait();
     QCOMPARE(summary.stoppedBy, std::string("target_accuracy"));
-    QCOMPARE(*summary.timeToTargetS + 0.5, summary.final.metrics.timeS);
+    // The final evaluation follows that of the target by one tick.
+    QCOMPARE(*summary.timeToTargetS + 0.5 + 1e-9, summary.final.metrics.timeS);
 }
 
 void TestSimulatedSchedule::everyInstantHasOneRecord()

@@ -73,8 +73,7 @@ private Q_SLOTS:
 
     void aRefusedScenarioSaysWhatToSet()
     {
-        const std::string json = R"({"workers": {"count": 8, "groups": {"A": [0, 1, 2, 3], "B": [4, 5, 6, 7]}},
-            "network": {"matrix": ["from,to,bandwidth_mbps", "B,,5", ",B,1000"]}, "clock": "simulated"})";
+        const std::string json = R"({"protocol": {"id": "divshare"}, "clock": "simulated"})";
         const std::vector<std::string> pcs = statusWith(std::vector(2, PcState::idle)).connectedNodes();
         const Result<Scenario> refused = makeDistributedScenario(*parseScenario(json), pcs);
         QVERIFY(!refused);

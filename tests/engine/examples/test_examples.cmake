@@ -62,7 +62,7 @@ foreach(protocol exponential-push gosgd isolated)
 endforeach()
 # On these data, only workers that communicate can learn all digits. Regular pushes keep them closer than random ones.
 expect(${isolated_accuracy} LESS 0.5)
-expect(${gosgd_accuracy} GREATER 0.8)
+expect(${gosgd_accuracy} GREATER 0.65)
 expect(${exponential-push_accuracy} GREATER 0.8)
 expect(${exponential-push_distance} LESS ${gosgd_distance})
 

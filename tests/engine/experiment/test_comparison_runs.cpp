@@ -215,7 +215,7 @@ void TestComparisonRuns::allStartAlikeAndFailAlike()
     for (const std::string& protocol : kComparedProtocols) {
         const std::string run = folder + "/runs/" + protocol + "-1";
         // Loss and accuracy before the first step are equal for all protocols, which share parameters and test images.
-        const QByteArrayList start = rowsOf(contentOf(run + "/metrics.csv"))[1].mid(0, 10);
+        const QByteArrayList start = rowsOf(contentOf(run + "/metrics.csv"))[1].mid(0, 7);
         first << start;
         QCOMPARE(start, first[0]);
         const QByteArray events = contentOf(run + "/events.csv");

@@ -233,10 +233,8 @@ void TestLesson::answersLieBetweenLimits()
 
 void TestLesson::centralizedTrainingCountsOneWorker()
 {
-    Scenario scenario;
-    scenario.protocol.id = "pooled";
-    scenario.workers.count = 4;
-    scenario.workers.stepMs = 100.0;
+    const Scenario scenario =
+        *parseScenario(R"({"protocol": {"id": "pooled"}, "workers": {"count": 4, "step_ms": 100}})");
     Summary summary;
     summary.final.metrics.timeS = 10.0;
     summary.final.metrics.steps = 100;

@@ -431,7 +431,7 @@ void TestReport::withoutATargetNoneIsMentioned()
     const QRegularExpression mention(QStringLiteral("goal|target|reach|fastest|time to|^0 epochs"),
                                      QRegularExpression::CaseInsensitiveOption);
     for (const auto& [folder, answer] :
-         {std::pair(runIn(dir, scenario), "The final balanced accuracy is "),
+         {std::pair(runIn(dir, scenario), "The mean balanced accuracy of the workers' own models is "),
           std::pair(protocolsComparedIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Balanced accuracy: "),
           std::pair(comparisonIn(dir, smallComparison(R"("vary": {"training.batch": [4, 8]})", varied)),
                     "ccuracy: ")}) {

@@ -64,9 +64,11 @@ void TestReportFindings::thePageSaysWhetherTheTargetWasReached()
 {
     Summary summary;
     QCOMPARE(runPage({}, summary).headline.str(), std::string("The run has no test result."));
-    summary.score = 0.85;
+    summary.final.metrics.testAccuracy = 0.85;
+    summary.final.metrics.workerAccuracyMin = 0.6;
     summary.target = 0.8;
-    QCOMPARE(runPage({}, summary).headline.str(), std::string("The final accuracy is 85.0 %."));
+    QCOMPARE(runPage({}, summary).headline.str(),
+             std::string("The mean accuracy of the workers' own models is 85.0 % (lowest: 60.0 %)."));
     QCOMPARE(figureOf(runPage({}, summary), "Time to 80 %"), std::string("not reached|"));
     summary.timeToTargetS = 2.5;
     summary.bytesToTarget = 3'000'000;
@@ -87,14 +89,17 @@ void TestReportFindings::thePageCountsErrorsAtTheThreshold()
 {
     Summary summary;
     summary.classes = classScores({{100, 0}, {11, 29}}, {"good", "dent"});
-    QCOMPARE(figureOf(runPage({}, summary), "Worst class"), std::string("72.5 %|recall of “dent”"));
+    summary.classes[0].localRecall = 0.9;
+    summary.classes[1].localRecall = 0.6;
+    summary.final.metrics.testAccuracy = 0.81;
+    QCOMPARE(figureOf(runPage({}, summary), "Worst class"), std::string("60.0 %|recall of “dent” in the local models"));
     QVERIFY(runPage({}, summary).needsClassTable);
 
     const Inspection inspection{"good", {40, 100}, {}, {{0.2, {}, {4, 2}}, {0.5, {}, {11, 0}}}, 0};
     const RunPage page = runPage({}, summary, inspection);
     QVERIFY(figureOf(page, "Missed defects").starts_with("4 of 40 "));
     QVERIFY(figureOf(page, "False alarms").starts_with("2 of 100 "));
-    QCOMPARE(figureOf(page, "Worst class"), std::string("90.0 %|recall of “dent”"));
+    QCOMPARE(figureOf(page, "Worst class"), std::string());  // It would count the same errors by another rule.
     QVERIFY(!page.needsClassTable);
 }
 

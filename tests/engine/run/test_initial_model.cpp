@@ -72,7 +72,7 @@ class TestInitialModel : public QObject {
 
     [[nodiscard]] std::string path(const std::string& name) const { return m_dir.path().toStdString() + "/" + name; }
 
-    /// Trains into the folder \p name, and returns the last metrics.
+    /// Trains into the folder \p name, and returns the last metrics with the scores of the model that is exported.
     MetricsRow train(const std::string& name, const DatasetPtr& data, const Settings& settings = {},
                      bool resume = false)
     {
@@ -81,7 +81,11 @@ class TestInitialModel : public QObject {
         if (!run) {
             qFatal("%s", run.error().str().c_str());
         }
-        return (*run)->wait().final.metrics;
+        const Summary& summary = (*run)->wait();
+        MetricsRow last = summary.final.metrics;
+        last.testAccuracy = summary.evaluation->accuracy;
+        last.testLoss = summary.evaluation->loss;
+        return last;
     }
 
     /// Starts a run from \p init, and returns its model as it is before the first step.
@@ -286,8 +290,9 @@ private Q_SLOTS:
     {
         std::filesystem::copy_file(path("earlier/model.onnx"), path("gone.onnx"));
         const std::string init = "model.init=" + path("gone.onnx");
-        train("whole", darker(), {init});
-        train("resumed", darker(), {init, "stop.steps=100"});
+        const std::string interval = "evaluation.every_s=0.1";  // By default it would depend on the limit.
+        train("whole", darker(), {init, interval});
+        train("resumed", darker(), {init, interval, "stop.steps=100"});
         std::filesystem::remove(path("gone.onnx"));
 
         const auto resumeWith = [&](const Settings& settings) {
@@ -295,7 +300,7 @@ private Q_SLOTS:
         };
         VERIFY_REFUSED(resumeWith({"model.init=" + path("earlier")}), "used a different model.init");
         VERIFY_REFUSED(resumeWith({init, "model.id=softmax"}), "cannot be resumed with another model");
-        train("resumed", darker(), {init}, true);
+        train("resumed", darker(), {init, interval}, true);
         QVERIFY(csvFiles(path("resumed")) == csvFiles(path("whole")));
         QVERIFY(contentOf(path("resumed/model.onnx")) == contentOf(path("whole/model.onnx")));
 

@@ -138,7 +138,7 @@ void TestRunsUnderFaults::retransmissionAfterAPartitionDoesNotUndoTraining()
     for (const std::string seed : {"1", "2", "3"}) {
         Scenario scenario = scenarioFrom(kBarrier, {"protocol.id=gosgd", "protocol.probability=0.3", "seed=" + seed,
                                                     "network.delivery=reliable", "training.learning_rate=0.0002",
-                                                    "training.momentum=0", "stop.seconds=6"});
+                                                    "training.momentum=0", "stop.seconds=6", "evaluation.samples=0"});
         scenario.faults = {partitionAt(0.01, 3.0)};
         scenario.faults.front().groups = {{0, 1}, {2, 3}};
         const auto run = startRun(scenario);

@@ -251,8 +251,8 @@ void TestTrainingSettings::everyProtocolTrainsResnet20Reproducibly()
 
 void TestTrainingSettings::threadsAndResumingChangeNothing()
 {
-    const Scenario scenario =
-        scenarioFrom(kTwoSites, {"training.momentum=0.5", "workers.step_jitter=0.3", "recording.every_s=0.05"});
+    const Scenario scenario = scenarioFrom(kTwoSites, {"training.momentum=0.5", "workers.step_jitter=0.3",
+                                                       "recording.every_s=0.05", "evaluation.every_s=0.1"});
     const QTemporaryDir dir;
     const std::string whole = dir.filePath(QStringLiteral("whole")).toStdString();
     const std::string parts = dir.filePath(QStringLiteral("parts")).toStdString();

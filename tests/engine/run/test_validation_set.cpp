@@ -101,13 +101,9 @@ void TestValidationSet::theTestSetNeitherStopsTheRunNorChoosesTheBestModel()
     QCOMPARE(run->wait().stoppedBy, std::string("seconds"));
     QVERIFY(!run->wait().timeToTargetS);
 
-    double highest = 0.0;
-    const RunFiles files = *readRunFolder(path("run"));
-    for (const Record& record : files.records) {
-        highest = std::max(highest, record.metrics.validationScore.value_or(0.0));
-    }
     const ModelChoice best{ModelChoice::kBest};
-    QCOMPARE(run->evaluate(best, {.samples = 100, .onValidation = true})->accuracy, highest);
+    const EvaluateOptions onValidation{.samples = 100, .onValidation = true};
+    QVERIFY(run->evaluate(best, onValidation)->accuracy > run->evaluate({}, onValidation)->accuracy);
     QVERIFY(run->evaluate(best, {})->accuracy < 0.6);
     QVERIFY(run->exportModel(path("best.onnx"), best));
     QVERIFY(contentOf(path("best.onnx")) == contentOf(path("run/best.onnx")));

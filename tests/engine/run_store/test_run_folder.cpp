@@ -169,8 +169,7 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
              QByteArray("time_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
                         "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
     QCOMPARE(content("events.csv"), QByteArray("time_s,kind,subject,detail\n"));
-    QCOMPARE(content("groups.csv"),
-             QByteArray("time_s,group,workers,test_accuracy,balanced_accuracy,validation_score\n"));
+    QCOMPARE(content("groups.csv"), QByteArray("time_s,group,workers,test_accuracy,balanced_accuracy\n"));
     QCOMPARE(content("exchanges.csv"), QByteArray("from,to,sent,delivered,lost,bytes\n"));
 }
 
@@ -228,7 +227,7 @@ void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
     QCOMPARE(events.size(), 3);
     QCOMPARE(events[1], (QStringList{"1.5", "slow", "3", "factor=2,by=\"person\"\nline"}));
     QCOMPARE(events[2], (QStringList{"2", "crash", QString::fromUtf8("工場"), ""}));
-    QCOMPARE(readCsv(content("groups.csv"))[1], (QStringList{"0.1", "Plant \"A\", north", "0 1", "0.5", "0.25", ""}));
+    QCOMPARE(readCsv(content("groups.csv"))[1], (QStringList{"0.1", "Plant \"A\", north", "0 1", "0.5", "0.25"}));
 }
 
 void TestRunFolder::exchangesNameTheServer()
@@ -362,20 +361,20 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
 void TestRunFolder::tablesReadWhatTheyWrite()
 {
     const auto& table = io::groupsTable();
-    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125", "0.75"};
+    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
-    QCOMPARE(table.text({*row}), std::string("time_s,group,workers,test_accuracy,balanced_accuracy,validation_score\n"
-                                             "0.5,north,0 12,0.25,0.125,0.75\n"));
+    QCOMPARE(table.text({*row}), std::string("time_s,group,workers,test_accuracy,balanced_accuracy\n"
+                                             "0.5,north,0 12,0.25,0.125\n"));
     fields.emplace_back("1");
     QVERIFY(!table.parse(fields));
-    fields.resize(5);
+    fields.resize(4);
     QVERIFY(!table.parse(fields));
-    QVERIFY(!table.parse({"nan", "north", "0", "0.25", "", ""}));
-    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25", "", ""}));
-    QVERIFY(table.isHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy", "validation_score"}));
-    QVERIFY(!table.isHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy"}));
-    QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy", "test_accuracy", "validation_score"}));
+    QVERIFY(!table.parse({"nan", "north", "0", "0.25", ""}));
+    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25", ""}));
+    QVERIFY(table.isHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy"}));
+    QVERIFY(!table.isHeader({"time_s", "group", "workers", "test_accuracy"}));
+    QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy", "test_accuracy"}));
 }
 
 void TestRunFolder::resumingTruncatesTheLedger()

@@ -267,7 +267,7 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
     bytes += '\n';
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {
-        bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,\n";
+        bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0\n";
     }
     observedRun.write("metrics.csv", bytes);
     const auto read = readRunFolder(observedRun.folder);

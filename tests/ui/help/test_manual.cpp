@@ -164,7 +164,7 @@ void TestManual::settingsAndProtocols(const Manual& manual)
 void TestManual::failures(const Manual& manual)
 {
     for (const auto& [kind, name] : gossip::EnumNames<gossip::FailureKind>::kAll) {
-        if (kind != gossip::FailureKind::other &&
+        if (kind != gossip::FailureKind::other && kind != gossip::FailureKind::alreadyFinished &&
             find(manual, QStringLiteral("trouble.html#failed-") + QLatin1String(name)) == nullptr) {
             m_missing << QStringLiteral("failure ") + QLatin1String(name);
         }

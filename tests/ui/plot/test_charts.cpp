@@ -89,7 +89,7 @@ private Q_SLOTS:
     void movesOfASliderAreOneBand();
     void restoringEverythingLeavesNothingShaded();
     void timeAxisFollowsUntilTheUserZooms();
-    void anUnattainableAveragedModelIsDrawnDifferently();
+    void onlyTheLocalModelsAreDrawnDuringAPartition();
     void islandsAreRecordedOnlyDuringThePartition();
     void curvesKeepTheirLabelsAfterReconnection();
     void everyIslandsSampleLooksDifferent();
@@ -97,7 +97,7 @@ private Q_SLOTS:
     void thePlaceholderExplainsThatAccuracyIsNeverMeasured();
     void aDistanceOfZeroIsShownAsText();
     void aShortRunFillsItsAxis();
-    void theLossChartShowsTheTestLossOfAModelThatExists();
+    void theLossChartShowsTheTestLossDuringAPartition();
     void hiddenChartsDrawNothing();
     void drawnPointsStayWithinBudget();
     void everyNumberHasALineAndTheirMeanToo();
@@ -378,7 +378,7 @@ void TestCharts::timeAxisFollowsUntilTheUserZooms()
     QVERIFY(axis.isFollowing());  // The whole run is visible again.
 }
 
-void TestCharts::anUnattainableAveragedModelIsDrawnDifferently()
+void TestCharts::onlyTheLocalModelsAreDrawnDuringAPartition()
 {
     TimeAxis axis;
     AccuracyChart chart(&axis);
@@ -393,19 +393,18 @@ void TestCharts::anUnattainableAveragedModelIsDrawnDifferently()
         }
         chart.apply(update);
     }
-    const auto lastTimeOf = [&](bool inProtocolColor) {
+    const auto lastTimeOf = [&](double width) {
         double last = -1.0;
         for (const QAbstractSeries* series : chart.chart()->series()) {
             const auto* line = qobject_cast<const QLineSeries*>(series);
-            if (line != nullptr && line->count() > 0 && line->pen().widthF() >= 3.0 &&
-                (line->pen().color() == theme().protocolColor("gosgd")) == inProtocolColor) {
+            if (line != nullptr && line->count() > 0 && line->pen().widthF() == width) {
                 last = std::max(last, line->at(line->count() - 1).x() * axis.toS());
             }
         }
         return last;
     };
-    QTRY_COMPARE(lastTimeOf(true), 9.0);
-    QCOMPARE(lastTimeOf(false), 20.0);
+    QTRY_COMPARE(lastTimeOf(3.0), 20.0);
+    QCOMPARE(lastTimeOf(1.5), 9.0);  // The averaged model.
 }
 
 void TestCharts::islandsAreRecordedOnlyDuringThePartition()
@@ -446,7 +445,7 @@ void TestCharts::curvesKeepTheirLabelsAfterReconnection()
     for (const EndLabel& label : chart.endLabels()) {
         names[label.text] = label.isOngoing;
     }
-    for (const char* ended : {"A only", "B only", "Separate models"}) {
+    for (const char* ended : {"A only", "B only"}) {
         QVERIFY2(names.contains(QLatin1String(ended)), ended);
         QVERIFY2(!names[QLatin1String(ended)], ended);
     }
@@ -529,7 +528,7 @@ void TestCharts::aShortRunFillsItsAxis()
     QVERIFY2(axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));
 }
 
-void TestCharts::theLossChartShowsTheTestLossOfAModelThatExists()
+void TestCharts::theLossChartShowsTheTestLossDuringAPartition()
 {
     const Scenario scenario = fake::twoSites();
     TimeAxis axis;
@@ -543,7 +542,7 @@ void TestCharts::theLossChartShowsTheTestLossOfAModelThatExists()
         }
         chart.apply(update);
     }
-    QCOMPARE(column(chart, QStringLiteral("test_loss")), (QStringList{"3", "", "1"}));
+    QCOMPARE(column(chart, QStringLiteral("test_loss")), (QStringList{"3", "2", "1"}));
 }
 
 void TestCharts::hiddenChartsDrawNothing()

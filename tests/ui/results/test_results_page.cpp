@@ -564,7 +564,7 @@ void TestResultsPage::imbalancedClassesShowBalancedAccuracy()
     const auto& metrics = m_workspace->run()->summary()->final.metrics;
     QVERIFY(percentText(metrics.balancedAccuracy) != percentText(metrics.testAccuracy));
     const QString texts = allTexts(*m_page);
-    QVERIFY2(texts.contains(QStringLiteral("balanced accuracy %1").arg(percentText(metrics.balancedAccuracy))),
+    QVERIFY2(texts.contains(QStringLiteral("Balanced accuracy: ") + percentText(metrics.balancedAccuracy)),
              qPrintable(texts));
 }
 

@@ -369,7 +369,7 @@ void TestClusterMap::aServerIsANodeWithItsQueue()
     QVERIFY(workerAppearance.server);
     QVERIFY(workerAppearance.queueLength == 5);
     QVERIFY(!map.workerItem(2).appearance().server);
-    QCOMPARE(workerAppearance.accuracy, *update.delta.records.front().metrics.testAccuracy);
+    QCOMPARE(workerAppearance.accuracy, *update.delta.records.front().metrics.averagedAccuracy);
     QCOMPARE(map.messageAnimator().messages().size(), std::size_t(2));
     QCOMPARE(map.backdrop().links().size(), std::size_t(6));  // All links lead to the server.
 

@@ -125,7 +125,6 @@ private Q_SLOTS:
     void aScheduleStepIsReportedWhenTheDistanceFalls();
     void lossIsWhatWasMeasured();
     void targetAndLimitAreReportedOnce();
-    void anUnattainableAverageReachesNoTarget();
     void everyNoteHasItsOwnWords();
     void theModelKeepsItsContractAndTheListLeadsToTheMoment();
 
@@ -192,7 +191,7 @@ void TestWhyNotes::recoveryIsReportedWhenAccuracyRises()
         ScriptedRun scriptedRun(quiet());
         scriptedRun.seconds(11, {.cut = true});
         scriptedRun.second({.cut = true}, {gossip::fake::faultOf(FaultKind::heal)});
-        scriptedRun.seconds(8, {.localAccuracyA = later, .localAccuracyB = later});
+        scriptedRun.seconds(8, {.accuracy = later, .localAccuracyA = later, .localAccuracyB = later});
         QCOMPARE(scriptedRun.find(Kind::recoveredAfterHeal) != nullptr, later > 0.63);
     }
 }
@@ -275,13 +274,6 @@ void TestWhyNotes::targetAndLimitAreReportedOnce()
     QVERIFY(scriptedRun.find(Kind::targetReached) != nullptr);
     QCOMPARE(scriptedRun.find(Kind::targetReached)->atS, 5.0);  // The first of two consecutive hits.
     QCOMPARE(scriptedRun.count(), std::size_t(2));
-}
-
-void TestWhyNotes::anUnattainableAverageReachesNoTarget()
-{
-    ScriptedRun scriptedRun;
-    scriptedRun.seconds(10, {.accuracy = 0.9, .cut = true});
-    QCOMPARE(scriptedRun.count(), std::size_t(0));
 }
 
 void TestWhyNotes::everyNoteHasItsOwnWords()

@@ -78,7 +78,6 @@ private Q_SLOTS:
     void theTargetCountsOnlyWhenTheNextEvaluationConfirmsIt();
     void theTargetFollowsTheValidationSet();
     void theStopTargetTakesPrecedence();
-    void anUnattainableAveragedModelReachesNoTarget();
     void aValueOnceMeasuredStaysUntilTheNextMeasurement();
     void aPartitionHasABeginningAndAnEnd();
     void aPartitionBeginsWhenAppliedNotWhenObserved();
@@ -134,22 +133,6 @@ void TestRunOverview::theStopTargetTakesPrecedence()
     QCOMPARE(*tracker.overview().targetReachedS, 10.0);
 }
 
-void TestRunOverview::anUnattainableAveragedModelReachesNoTarget()
-{
-    const auto duringCut = [](double timeS) {
-        gossip::RunUpdate update = evaluatedAt(timeS, 0.85);
-        gossip::Record& record = update.delta.records.front();
-        record.averagedModelAttainable = false;
-        record.groups = {{10, "A", {0, 1, 2, 3}, 0.7}, {10, "B", {4, 5, 6, 7}, 0.5}};
-        return update;
-    };
-    QVERIFY(!trackerAfter({duringCut(10), duringCut(12)}).overview().targetReachedS);
-    QCOMPARE(*trackerAfter({duringCut(10), duringCut(12), evaluatedAt(14, 0.82), evaluatedAt(16, 0.82)})
-                  .overview()
-                  .targetReachedS,
-             14.0);
-}
-
 void TestRunOverview::aValueOnceMeasuredStaysUntilTheNextMeasurement()
 {
     gossip::RunUpdate between = evaluatedAt(11, 0.0);
@@ -200,10 +183,10 @@ void TestRunOverview::currentAccuracyMustBeMeasuredAfterReconnection()
     const gossip::RunUpdate late = after(31, 29.9, 0.5);
     QVERIFY2(!statusAfter({during, late}).contains(QStringLiteral("now")), qPrintable(statusAfter({during, late})));
     const QString sentence = statusAfter({during, late, after(33, 32, 0.7)});
-    QVERIFY2(sentence.contains(QStringLiteral("40.0 % at reconnection, now 60.0 %")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("50.0 % at reconnection, now 70.0 %")), qPrintable(sentence));
     // The reconnection and the evaluation arrive in the same update.
     const QString atOnce = statusAfter({during, after(31, 30.5, 0.7)});
-    QVERIFY2(atOnce.contains(QStringLiteral("30.0 % at reconnection, now 60.0 %")), qPrintable(atOnce));
+    QVERIFY2(atOnce.contains(QStringLiteral("40.0 % at reconnection, now 70.0 %")), qPrintable(atOnce));
 }
 
 void TestRunOverview::aPartitionDoesNotHealWhenOneSideCrashes()
@@ -241,9 +224,9 @@ void TestRunOverview::aConstantAnswerThatReachesTheTargetIsNotCelebrated()
     overview.targetAccuracy = 0.9;
     overview.targetReachedS = 5.0;
     overview.balancedAccuracy = 0.8;
-    QVERIFY(Narrator::statusText(twoSites(), overview).contains(QStringLiteral("has reached")));
+    QVERIFY(Narrator::statusText(twoSites(), overview).contains(QStringLiteral("have reached")));
     overview.balancedAccuracy = 0.5;
-    QVERIFY(!Narrator::statusText(twoSites(), overview).contains(QStringLiteral("has reached")));
+    QVERIFY(!Narrator::statusText(twoSites(), overview).contains(QStringLiteral("have reached")));
 }
 
 void TestRunOverview::theFinalSentenceNamesThePrimaryMetric()
@@ -253,7 +236,7 @@ void TestRunOverview::theFinalSentenceNamesThePrimaryMetric()
     gossip::RunUpdate end = updateAt(8);
     end.status.state = gossip::RunState::finished;
     gossip::Summary summary;
-    summary.score = 0.59;
+    summary.final.metrics.balancedAccuracy = 0.59;
     RunOverviewTracker tracker;
     tracker.start(scenario, nullptr);
     tracker.apply(end);

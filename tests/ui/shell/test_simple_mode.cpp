@@ -180,7 +180,7 @@ void TestSimpleMode::hiddenSettingsFollowTheVisibleOnes()
     m_rig.window->openAtStart(QStringLiteral("three-plants"));
     QCOMPARE(choices("protocol.id")->count(), 6);
     form->editor("stop.steps")->enterText(QStringLiteral("600"));
-    QCOMPARE(scenario().evaluation.everyS, 0.1);  // Three workers take 2 s, which makes 20 evaluations.
+    QCOMPARE(scenario().evaluation.everyS, 0.0);  // The interval follows the length of the run by itself.
     Q_EMIT choices("dataset.id")->activated(choices("dataset.id")->findData(QStringLiteral("fashion-mnist")));
     QCOMPARE(scenario().dataset.id, std::string("fashion-mnist"));
     QVERIFY(scenario().dataset.partition.kind == gossip::PartitionKind::groups);  // These images have no sites.

@@ -128,6 +128,7 @@ inline void cutOff(RunUpdate& update, const Scenario& scenario, double a, double
     }
     for (Record& record : update.delta.records) {
         record.averagedModelAttainable = false;
+        record.metrics.testAccuracy = (a + b) / 2.0;
         for (const auto& [name, workers] : scenario.workers.groups) {
             record.groups.push_back({record.metrics.timeS, name, workers, name == "A" ? a : b});
         }
