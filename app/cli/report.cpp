@@ -93,7 +93,7 @@ std::string classTable(const std::vector<ClassScore>& classes)
     const auto share = [](const std::optional<double>& value) {
         return padded(value ? formatPercent(*value) : "-", 12, true);
     };
-    std::string text("\n");
+    std::string text("\nThe exported model, by class:\n");
     text += padded("Class", width) + "   samples   precision      recall\n";
     for (const ClassScore& score : classes) {
         text += padded(elided(score.name), width) + padded(formatCount(score.samples), 10, true) +

@@ -77,7 +77,10 @@ private:
     }
     [[nodiscard]] bool isOpen(int from, int to) const
     {
-        return m_faults->canDeliver(from, to) && m_nodes.receivesFrom(from, to) && m_nodes.receivesFrom(to, from);
+        // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
+        constexpr double kMaxUsableLoss = 0.958;
+        return !m_faults->isPartitionedBetween(from, to) && m_faults->link(from, to).loss <= kMaxUsableLoss &&
+               m_nodes.receivesFrom(from, to) && m_nodes.receivesFrom(to, from);
     }
     [[nodiscard]] bool isConnectedToServer(int worker) const
     {

@@ -16,7 +16,7 @@ namespace {
 const ParameterInfo* exchangeRateParameter(const std::string& protocol)
 {
     if (const ProtocolInfo* info = findProtocol(protocol); info != nullptr && info->exchanges) {
-        for (const char* key : {"probability", "tau", "period"}) {
+        for (const char* key : {"probability", "tau", "period", "density"}) {
             const auto found = std::ranges::find(info->parameters, key, &ParameterInfo::key);
             if (found != info->parameters.end()) {
                 return &*found;
@@ -62,8 +62,8 @@ Result<double> experiment::rateForTraffic(Scenario scenario, const DatasetPtr& d
         return steps * expectedTraffic(scenario, std::size_t(*model) / sizeof(float)).bytes - budget;
     };
 
-    // The traffic rises with a probability and falls with a period. Every worker must get to exchange at least once.
-    const bool isPeriod = rate.key != "probability";
+    // The traffic rises with a fraction and falls with a period. Every worker must get to exchange at least once.
+    const bool isPeriod = rate.maximum > 1.0;
     const double stepsPerWorker = std::max(1.0, std::floor(steps / scenario.workers.count));
     double rare = std::clamp(isPeriod ? stepsPerWorker : 1.0 / stepsPerWorker, rate.minimum, rate.maximum);
     double frequent = isPeriod ? rate.minimum : rate.maximum;

@@ -135,6 +135,14 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         }
         return error(GOSSIP_TEXT("%1: the file extension selects the format; use one of %2"), {path, known});
     }
+    std::error_code ignored;
+    const std::filesystem::path target = std::filesystem::weakly_canonical(path, ignored);
+    const bool isResultType = format->info.extension == ".csv" || format->info.extension == ".onnx";
+    if (isResultType && std::filesystem::exists(target, ignored) &&
+        std::filesystem::equivalent(target.parent_path(), folder, ignored)) {
+        return error(GOSSIP_TEXT("%1 belongs to the results that are being exported. Choose another name or folder."),
+                     {path});
+    }
     if (format->write != nullptr) {
         return format->write(folder, path, study);
     }

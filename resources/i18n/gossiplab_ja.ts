@@ -6913,6 +6913,10 @@
         <source>Fraction of the parameters in each update. A lower density saves traffic, but small changes are sent later.</source>
         <translation>1回の更新で送信するパラメータの割合です。小さくすると通信量は減りますが、小さな変化の送信が遅れます。</translation>
     </message>
+    <message>
+        <source>%1 belongs to the results that are being exported. Choose another name or folder.</source>
+        <translation>%1は、出力元の結果ファイルです。別の名前かフォルダーを指定してください。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>

@@ -230,6 +230,8 @@ void TestCliExport::invalidRequestsGiveOneError_data()
                             << QStringLiteral("no tables");
     QTest::newRow("no place") << QStringList{run, folder, QStringLiteral("/proc/nowhere/a.xlsx")}
                               << QStringLiteral("/proc/nowhere");
+    QTest::newRow("own table") << QStringList{run, folder, "%1/gossip/workers.csv"} << "Choose another name";
+    QTest::newRow("own model") << QStringList{run, folder, "%1/gossip/./model.onnx"} << "Choose another name";
     QTest::newRow("no model") << QStringList{run, folder, QStringLiteral("%1/a.onnx"), QStringLiteral("--model=all")}
                               << QStringLiteral("mean, best");
 }

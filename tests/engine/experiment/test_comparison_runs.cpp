@@ -514,6 +514,10 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
     QCOMPARE(result.arms[4].arm.trafficBudget, 0.0);
     QVERIFY(result.arms[0].averagedScore && result.arms[0].lowestScore->mean <= result.arms[0].score->mean + 1e-9);
 
+    const ComparisonResult sparse =
+        compared({.scenario = scenario, .protocols = {"sparse-broadcast"}, .trafficBudgets = {budget}, .seeds = {1}});
+    QVERIFY(std::abs(sparse.arms[0].bytesSent->mean / budget - 1.0) < 0.15);
+
     const ComparisonResult beyond =
         compared({.scenario = scenarioFrom(kSmall), .trafficBudgets = {1e12}, .seeds = {1}});
     QVERIFY(beyond.arms[0].warnings.back().str().find("missed its traffic budget") != std::string::npos);

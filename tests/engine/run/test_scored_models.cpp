@@ -245,7 +245,7 @@ void TestScoredModels::aSplitNetworkLimitsTheFinalAveraging()
     QVERIFY(score.lowest < 0.4);
     QVERIFY(score.averaged > score.value + 0.1);  // The worker that was cut off is not part of the average.
 
-    const SmallRun dead({"network.loss=1", "protocol.probability=0.5"});
+    const SmallRun dead({"network.loss=0.99", "protocol.probability=0.5"});
     QVERIFY(dead.summary.hasWarning(RunWarning::partialAveraging));
     QCOMPARE(dead.summary.finalAveraging.bytes, std::uint64_t{0});
     QCOMPARE(dead.summary.evaluation->loss, dead.engine->evaluate({0}, {})->loss);
