@@ -24,52 +24,28 @@ function(gossip_ui_module folder)
     endif()
 endfunction()
 
-# Shared by the features.
-gossip_ui_module(common common/cluster common/prices common/theme
-    MODULES gossip_engine gossip_datasets gossip_ui_report)
-gossip_ui_module(session
-    MODULES gossip_engine gossip_datasets gossip_ui_common)
-gossip_ui_module(documents
-    MODULES gossip_engine gossip_ui_common gossip_ui_session)
-gossip_ui_module(plot
-    MODULES gossip_engine gossip_ui_plot_layout gossip_ui_report gossip_ui_common gossip_ui_session)
-gossip_ui_module(forms
-    MODULES gossip_engine gossip_datasets gossip_ui_common)
+# Shared by the pages.
+gossip_ui_module(common common/cluster common/forms common/model common/plot common/prices common/session common/theme
+    MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report)
+set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report gossip_ui_common)
 
-# The features. None depends on another, except that lessons are played on the run page.
-gossip_ui_module(prepare
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_plot gossip_ui_forms)
-gossip_ui_module(import
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_forms)
-gossip_ui_module(study
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session)
-gossip_ui_module(run/map
-    MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_common gossip_ui_plot)
-gossip_ui_module(run/timeline
-    MODULES gossip_engine gossip_ui_plot_layout gossip_ui_common gossip_ui_session gossip_ui_plot gossip_ui_run_map)
-gossip_ui_module(run/details
-    MODULES gossip_engine gossip_ui_plot_layout gossip_ui_common gossip_ui_session gossip_ui_plot)
-gossip_ui_module(run
-    MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_common gossip_ui_session gossip_ui_plot gossip_ui_run_map
-            gossip_ui_run_timeline gossip_ui_run_details)
+# The pages. Comparisons start from the Lab's settings, and lessons run in the Lab.
+gossip_ui_module(lab/session
+    MODULES ${shared})
+gossip_ui_module(lab lab/charts lab/cluster lab/demo lab/inspect lab/map lab/settings
+    MODULES ${shared} gossip_ui_lab_session)
+gossip_ui_module(data data/import data/study
+    MODULES ${shared})
 gossip_ui_module(compare
-    MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report gossip_ui_common gossip_ui_session
-            gossip_ui_plot gossip_ui_forms)
-gossip_ui_module(results
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_plot)
-gossip_ui_module(learn
-    MODULES gossip_engine gossip_datasets gossip_ui_report gossip_ui_common gossip_ui_session gossip_ui_documents
-            gossip_ui_plot gossip_ui_run_timeline gossip_ui_run)
-gossip_ui_module(cluster
-    MODULES gossip_engine gossip_ui_common gossip_ui_session)
+    MODULES ${shared} gossip_ui_lab_session)
+gossip_ui_module(lessons
+    MODULES ${shared} gossip_ui_lab_session gossip_ui_lab)
 gossip_ui_module(help
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_forms)
+    MODULES ${shared})
 
-# The main window, which puts the features together.
+# The main window, which puts the pages together.
 gossip_ui_module(shell
-    MODULES gossip_engine gossip_datasets gossip_ui_common gossip_ui_session gossip_ui_documents gossip_ui_plot gossip_ui_forms
-            gossip_ui_prepare gossip_ui_import gossip_ui_run_map gossip_ui_run_timeline gossip_ui_run gossip_ui_compare
-            gossip_ui_study gossip_ui_results gossip_ui_learn gossip_ui_cluster gossip_ui_help)
+    MODULES ${shared} gossip_ui_lab_session gossip_ui_lab gossip_ui_data gossip_ui_compare gossip_ui_lessons gossip_ui_help)
 
 # Embedded resources. Colors and translations belong to the reports, which the command line links without the window.
 set(resources ${PROJECT_SOURCE_DIR}/resources)

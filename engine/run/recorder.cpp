@@ -123,6 +123,7 @@ Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& sc
       m_coordinator(coordinator),
       m_target(scenario),
       m_diagnostics(scenario, cluster, m_net.get()),
+      m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
       m_usesValidation(m_data && !m_data->validationOrder.empty())
 {}
 
@@ -298,7 +299,10 @@ void Recorder::takeRecord(double nowS, Scope scope, std::optional<FlatArray> fin
 Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, PendingRecord& pending) const
 {
     const bool isFinal = pending.scope == Scope::whole;
-    EvaluateOptions options{.samples = isFinal ? 0 : m_scenario.evaluation.samples, .probabilities = isFinal};
+    // The evaluation begins with one sample of each class, so this many mistakes include those on the examples.
+    EvaluateOptions options{.samples = isFinal ? 0 : m_scenario.evaluation.samples,
+                            .mistakes = worker >= 0 ? m_net->classes() : 0,
+                            .probabilities = isFinal};
     PlannedModel planned{worker, pending.job->add(parameters, options)};
     if (m_usesValidation && (isFinal || worker >= 0)) {
         options.onValidation = true;
@@ -398,6 +402,7 @@ void Recorder::complete(PendingRecord& pending)
         const ScoredModel& own = models.local.emplace_back(scored(planned));
         record.workers[std::size_t(own.worker)].testAccuracy = own.test.accuracy;
         record.workers[std::size_t(own.worker)].balancedAccuracy = own.test.balancedAccuracy;
+        record.workers[std::size_t(own.worker)].exampleAnswers = answersOnExamples(own.test);
         loss.add(own.test.loss);
         if (planned.validation) {
             onValidation.add(scoreOf(own.validation, m_scenario.evaluation.metric));
@@ -420,6 +425,20 @@ void Recorder::complete(PendingRecord& pending)
     if (pending.scope == Scope::whole) {
         m_finalModels = std::move(models);
     }
+}
+
+std::map<std::uint32_t, int> Recorder::answersOnExamples(const Evaluation& evaluation) const
+{
+    std::map<std::uint32_t, int> answers;
+    for (const std::uint32_t sample : m_examples) {
+        const int truth = m_data->dataset->test.labels[sample];
+        const std::vector<std::uint64_t>& ofClass = evaluation.confusion[std::size_t(truth)];
+        if (std::ranges::max(ofClass) > 0) {  // A tiny evaluation may not get as far as this class.
+            const auto mistake = std::ranges::find(evaluation.mistakes, sample, &Mistake::image);
+            answers[sample] = mistake == evaluation.mistakes.end() ? truth : mistake->predicted;
+        }
+    }
+    return answers;
 }
 
 void Recorder::keepIfBest(const EvaluationJob& job, std::size_t model)

@@ -105,6 +105,7 @@ private:
     void planWorkers(const ClusterSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     void complete(PendingRecord& pending);
+    [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
     void keepIfBest(const EvaluationJob& job, std::size_t model);
     void publish(bool wait);
     void write(const Record& record, bool evaluated);
@@ -129,6 +130,7 @@ private:
     double m_evaluationCpuSeconds = 0.0;
     double m_lastCostS = 0.0;  ///< How long the latest evaluation took on the run's clock.
     FinalModels m_finalModels;
+    const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
     double m_lastValidationScore = 0.0;  ///< Of the output model.
     mutable Mutex m_bestMutex;

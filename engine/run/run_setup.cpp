@@ -252,6 +252,21 @@ Result<void> checkScheduleFitsRun(const ScheduleSpec& schedule, double runEpochs
 
 }  // namespace
 
+std::vector<std::uint32_t> exampleSamples(const Dataset& dataset)
+{
+    constexpr std::size_t kMaxExamples = 6;
+    std::map<int, std::uint32_t> firstOfClass;
+    for (const std::uint32_t sample : stratifiedOrder(dataset.test, int(dataset.classNames.size()))) {
+        firstOfClass.emplace(dataset.test.labels[sample], sample);
+    }
+    const std::size_t count = std::min(kMaxExamples, firstOfClass.size());
+    std::vector<std::uint32_t> examples;
+    for (std::size_t i = 0; i < count; ++i) {
+        examples.push_back(std::next(firstOfClass.begin(), std::ptrdiff_t(i * firstOfClass.size() / count))->second);
+    }
+    return examples;
+}
+
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
                             const std::optional<NodeShare>& share, const io::InitialModel& initial)
 {

@@ -14,7 +14,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("app", "datasets", "engine", "ui")
 MAX_FILES_PER_FOLDER = 40
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
-FEATURES = {"prepare", "import", "run", "compare", "results", "learn", "cluster", "help"}
+FEATURES = {"lab", "data", "compare", "lessons", "help"}
 
 # Each rule is (text, the paths where it may appear, a planted violation, the reason).
 CONFINED = [
@@ -34,7 +34,7 @@ CONFINED = [
      "cryptography belongs to the transport and to the checksum of a backbone"),
     (r"#include [<\"]curl/|\bcurl_(easy|multi)_", r"engine/backbone/pretrained\.cpp", ("engine/backbone/a.cpp", "#include <curl/curl.h>"),
      "only the download of a backbone uses the internet"),
-    (r"\bdownloadBackbone\([^)]", r"engine/(include/gossip/)?backbone/pretrained\.|app/cli/commands/models\.cpp|ui/forms/backbone_dialog\.cpp",
+    (r"\bdownloadBackbone\([^)]", r"engine/(include/gossip/)?backbone/pretrained\.|app/cli/commands/models\.cpp|ui/common/forms/backbone_dialog\.cpp",
      ("datasets/catalog/a.cpp", "downloadBackbone(backbone);"), "a download starts only where the user has seen the license note"),
     (r"#include <(Qt(Network|WebSockets|WebEngine)|QNetwork|Q(Tcp|Udp|Ssl|Web)(Socket|Server)|QHost"
      r"|boost/asio)", r"$", ("ui/help/a.h", "#include <QTcpSocket>"), "only the transport can send anything"),
@@ -77,7 +77,7 @@ def include_problem(path, header):
 
     (area, feature, *_), (header_area, header_feature, *_) = path.split("/"), header.split("/")
     if area == header_area == "ui" and {feature, header_feature} <= FEATURES and feature != header_feature:
-        if (feature, header_feature) != ("learn", "run"):
+        if (feature, header_feature) not in {("lessons", "lab"), ("compare", "lab")}:
             return "features do not depend on each other"
 
     own, other = (TARGETS.get(str(pathlib.PurePath(each).parent)) for each in (path, header))
@@ -117,7 +117,7 @@ class Architecture(unittest.TestCase):
             ("engine/include/gossip/run/a.h", '#include "core/files.h"', "only public headers"),
             ("datasets/io/a.h", '#include "engine/core/files.h"', "internal to the engine"),
             ("app/cli/a.h", '#include "ui/shell/main_window.h"', "does not belong"),
-            ("ui/results/a.h", '#include "ui/run/run_page.h"', "features do not depend"),
+            ("ui/data/a.h", '#include "ui/lab/lab_page.h"', "features do not depend"),
             ("engine/new/a.h", '#include "core/files.h"', "belongs to no module"),
         ]
         for path, text, reason in planted:

@@ -11,8 +11,9 @@
 #include "tests/bench/stage.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
-#include "ui/forms/field_editor.h"
-#include "ui/import/import_page.h"
+#include "ui/common/forms/field_editor.h"
+#include "ui/data/import/import_page.h"
+#include "ui/data/study/study_screen.h"
 #include "ui/learn/lesson_bar.h"
 #include "ui/results/prediction_panel.h"
 #include "ui/run/details/worker_evaluation_view.h"
@@ -21,7 +22,6 @@
 #include "ui/run/run_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
-#include "ui/study/study_screen.h"
 
 #include <QAbstractButton>
 #include <QDir>

@@ -4,8 +4,8 @@
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
-#include "ui/forms/field_editor.h"
-#include "ui/forms/scenario_form.h"
+#include "ui/common/forms/field_editor.h"
+#include "ui/common/forms/scenario_form.h"
 
 #include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>

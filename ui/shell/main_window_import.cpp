@@ -5,11 +5,11 @@
 #include "ui/common/message_bar.h"
 #include "ui/common/recent_files.h"
 #include "ui/compare/finished_runs_page.h"
+#include "ui/data/import/import_page.h"
+#include "ui/data/import/import_session.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/scenario_files.h"
-#include "ui/import/import_page.h"
 #include "ui/learn/learn_page.h"
-#include "ui/session/import_session.h"
 
 #include <QDropEvent>
 #include <QMimeData>

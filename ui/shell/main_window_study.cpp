@@ -3,14 +3,14 @@
 #include "ui/shell/main_window.h"
 
 #include "ui/common/message_bar.h"
+#include "ui/data/import/run_duration_estimator.h"
+#include "ui/data/study/study_screen.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/scenario_files.h"
 #include "ui/results/results_page.h"
 #include "ui/run/run_bar.h"
-#include "ui/session/run_duration_estimator.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/start_page.h"
-#include "ui/study/study_screen.h"
 
 #include <QScopedValueRollback>
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/manual_controls.h"
 
+#include "ui/common/forms/field_editor.h"
 #include "ui/common/language.h"
 #include "ui/common/page_rail.h"
 #include "ui/compare/finished_runs_page.h"
-#include "ui/forms/field_editor.h"
+#include "ui/data/import/import_page.h"
+#include "ui/data/study/study_screen.h"
 #include "ui/help/manual.h"
-#include "ui/import/import_page.h"
 #include "ui/learn/learn_page.h"
 #include "ui/learn/lesson_bar.h"
 #include "ui/prepare/prepare_page.h"
@@ -16,7 +17,6 @@
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/start_page.h"
-#include "ui/study/study_screen.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>

@@ -3,9 +3,9 @@
 
 #include "ui/common/format.h"
 #include "ui/common/language.h"
+#include "ui/common/session/experiment_controller.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/session/experiment_controller.h"
 #include "ui/session/run_history.h"
 #include "ui/session/workspace.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/window_rig.h"
-#include "ui/forms/scenario_form.h"
+#include "ui/common/forms/scenario_form.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/plot/value_chart.h"
 #include "ui/prepare/prepare_page.h"

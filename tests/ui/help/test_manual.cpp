@@ -5,7 +5,7 @@
 #include "scenario/keys.h"
 #include "spec/enum_names.h"
 #include "tests/ui/support/window_rig.h"
-#include "ui/forms/field_editor.h"
+#include "ui/common/forms/field_editor.h"
 #include "ui/help/manual.h"
 #include "ui/help/manual_window.h"
 #include "ui/run/map/cluster_map.h"

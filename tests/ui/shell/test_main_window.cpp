@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/common/forms/field_editor.h"
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
-#include "ui/forms/field_editor.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/prepare/prepare_page.h"
 #include "ui/run/map/cluster_map.h"

@@ -4,11 +4,11 @@
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
+#include "ui/data/study/study_screen.h"
 #include "ui/prepare/prepare_page.h"
 #include "ui/prepare/scenario_list.h"
 #include "ui/results/results_page.h"
 #include "ui/run/presenter_page.h"
-#include "ui/study/study_screen.h"
 
 #include <QAbstractSlider>
 #include <QDir>

@@ -2,9 +2,9 @@
 // Tests that Start runs the scenario that was viewed or edited last, from every page, and that no edit is lost.
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
-#include "ui/import/import_page.h"
+#include "ui/data/import/import_page.h"
+#include "ui/data/import/import_session.h"
 #include "ui/results/export_panel.h"
-#include "ui/session/import_session.h"
 
 #include <gossip/scenario/parser.h>
 

@@ -3,8 +3,8 @@
 
 #include "tests/ui/support/fake_import.h"
 #include "ui/common/theme/theme.h"
-#include "ui/import/import_page.h"
-#include "ui/session/import_session.h"
+#include "ui/data/import/import_page.h"
+#include "ui/data/import/import_session.h"
 #include "ui/session/workspace.h"
 
 #include <QStandardPaths>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/run_session.h"
+#include "ui/lab/session/run_session.h"
 
 #include <QCoreApplication>
 #include <QEvent>

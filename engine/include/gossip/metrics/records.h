@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -74,6 +75,9 @@ struct WorkerRow {
     std::optional<double> probability;       ///< Current exchange probability, if the protocol has one.
     std::optional<double> value;             ///< For workloads without data: the first element of the worker's vector.
     std::optional<double> balancedAccuracy;  ///< Like testAccuracy, but the mean of the per-class recalls.
+    /// Measured at evaluations, and not written to the file: the class that the worker's model predicts for each of
+    /// exampleSamples(), by the sample's index in the test set.
+    std::map<std::uint32_t, int> exampleAnswers = {};
 };
 
 /// One row of groups.csv: a set of workers that can currently reach each other, and the mean over their local models.

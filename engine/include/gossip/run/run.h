@@ -56,6 +56,10 @@ struct ModelChoice {
 /// Returns the error for ModelChoice::kBest in a run without a validation set. The test set must not choose a model.
 Error noBestModelError();
 
+/// Returns the indices of the test samples on which every evaluation reports each worker's answer: the first of each
+/// class in the order of evaluation, for at most six evenly spaced classes. They depend only on the data.
+std::vector<std::uint32_t> exampleSamples(const Dataset& dataset);
+
 /// Options for an on-demand evaluation with Run::evaluate().
 struct EvaluateOptions {
     int samples = 0;   ///< Number of test images, stratified by class, or 0 for all.

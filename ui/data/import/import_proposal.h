@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/data/import/import_session.h"
+
+#include <QFrame>
+
+#include <cstddef>
+#include <map>
+#include <string>
+
+class QComboBox;
+class QLabel;
+class QPushButton;
+
+namespace gossip::ui {
+
+class ImportFields;
+class ImportModelChoice;
+class AugmentationPreview;
+
+/// Panel that shows the proposed training settings for a user dataset as a form, with the buttons that start
+/// the study or a single run.
+class ImportProposal : public QFrame {
+    Q_OBJECT
+public:
+    /// \param session  Receives the user's edits; must outlive this widget.
+    explicit ImportProposal(ImportSession* session, QWidget* parent = nullptr);
+
+    /// Returns the proposal with the user's overrides applied. The session must have a result.
+    [[nodiscard]] gossip::Scenario scenario() const;
+    /// Returns \p document, which must use the same data, with this page's settings applied. All other settings are
+    /// kept.
+    [[nodiscard]] gossip::Scenario appliedTo(const gossip::Scenario& document) const;
+    /// Adopts this form's fields from \p document as one undoable step, like ImportSession::setOverrides().
+    void loadFromDocument(const gossip::Scenario& document, const QString& what, const std::string& field);
+    void commit();                                  ///< Commits the text that is being typed.
+    [[nodiscard]] QString validationError() const;  ///< The message of the first invalid entry, or an empty string.
+
+Q_SIGNALS:
+    void studyRequested();
+    void trainingRequested();  ///< Requests a single run.
+    void settingsRequested();  ///< Requests the full settings on the Prepare page.
+
+private:
+    void refresh();
+    void updatePreviews(const gossip::Scenario& shown);
+    void connectFields();
+    void fillSizes();
+    void chooseSize(int index);
+    void retranslate();
+    [[nodiscard]] QString sitesText(const gossip::Scenario& scenario) const;
+
+    ImportSession* m_session;
+    QLabel* m_title;
+    ImportModelChoice* m_modelChoice;
+    QLabel* m_sizeLabel;
+    QComboBox* m_size;
+    ImportFields* m_preprocessingFields;
+    ImportFields* m_trainingFields;
+    QLabel* m_sites;
+    QLabel* m_augmentationTitle;
+    ImportFields* m_augmentationFields;
+    QPushButton* m_otherImage;
+    std::map<std::string, AugmentationPreview*> m_previews;  ///< The preview of each augmentation, by scenario key.
+    std::size_t m_previewImage = 0;                          ///< Index of the training image that the previews show.
+    QPushButton* m_study;
+    QPushButton* m_train;
+    QPushButton* m_settings;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/charts/chart_contents.h"
+
+#include "ui/common/theme/theme.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/plot_layout/axis_steps.h"
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kMaxCurvePoints = 300;  // The cost of Qt Charts grows with every point.
+
+QPen curvePen(const QColor& color, double width, Qt::PenStyle style = Qt::SolidLine)
+{
+    return {color, width, style, Qt::FlatCap, Qt::BevelJoin};
+}
+
+/// Returns the duration of a run that is limited only by time, and otherwise 0.
+double plannedSeconds(const Scenario& scenario)
+{
+    return scenario.stop.epochs == 0.0 && scenario.stop.steps == 0 ? scenario.stop.seconds : 0.0;
+}
+
+}  // namespace
+
+ChartContents::ChartContents(const LabSession& lab) : m_lab(lab), m_selected(lab.selected())
+{
+    constexpr double kLongestPlannedAxisS = 120.0;  // On a longer axis, the start of a run would be too small to see.
+    const double plannedS = plannedSeconds(lab.shownScenario());
+    m_common.endS = plannedS <= kLongestPlannedAxisS ? plannedS : 0.0;
+    for (const LabRunPtr& run : lab.runs()) {
+        const double timeS = run->latest().status.timeS;
+        if (timeS > 1.01 * m_common.endS) {
+            m_common.endS = axisEndAfter(timeS);
+        }
+    }
+    m_common.endS = m_common.endS > 0.0 ? m_common.endS : 10.0;
+    if (m_selected) {
+        m_common.marks = RunTexts::marks(*m_selected);
+    }
+}
+
+double ChartContents::axisEndAfter(double timeS)
+{
+    const double stepS = niceStep(std::max(timeS, 0.01) / 4.0);
+    return (std::floor(timeS / stepS) + 1.0) * stepS;
+}
+
+void ChartContents::addCurve(ChartContent& content, const SeriesBuffer& curve, const QPen& pen, const QString& label)
+{
+    const std::vector<QList<QPointF>> stretches = curve.window(0.0, content.endS, kMaxCurvePoints);
+    for (const QList<QPointF>& points : stretches) {
+        content.lines.push_back({points, pen, &points == &stretches.back() ? label : QString()});
+    }
+}
+
+ChartContent ChartContents::withOtherRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve,
+                                          bool isLabeled) const
+{
+    ChartContent content = m_common;
+    content.scale = scale;
+    for (const LabRunPtr& run : m_lab.runs()) {
+        if (run != m_selected) {
+            const QString label =
+                isLabeled ? tr("#%1 %2").arg(run->number).arg(RunTexts::shortDifference(*run, m_lab.experiment()))
+                          : QString();
+            addCurve(content, run->curves().*curve, curvePen(theme().resting, 1.2), label);
+        }
+    }
+    return content;
+}
+
+ChartContent ChartContents::scores() const
+{
+    ChartContent content = withOtherRuns(ChartContent::Scale::percent, &LabCurves::score, true);
+    content.emptyText = m_selected ? QString() : tr("Press Start to train.");
+    if (!m_selected) {
+        return content;
+    }
+    const LabCurves& curves = m_selected->curves();
+    for (const QList<QPointF>& points : curves.lowestScore.window(0.0, content.endS, kMaxCurvePoints)) {
+        content.band << points;
+    }
+    std::reverse(content.band.begin(), content.band.end());
+    for (const QList<QPointF>& points : curves.highestScore.window(0.0, content.endS, kMaxCurvePoints)) {
+        content.band << points;
+    }
+    if (effectiveWorkerCount(m_selected->scenario) > 1) {
+        const bool hasServer = m_selected->latest().status.server.has_value();
+        const QString label = hasServer ? tr("server’s model") : tr("averaged model");
+        addCurve(content, curves.averagedScore, curvePen(theme().primary, 0.8),
+                 curves.averagedScore.newest() ? label : QString());
+    }
+    addCurve(content, curves.score, curvePen(theme().primary, 2.4), tr("#%1").arg(m_selected->number));
+    return content;
+}
+
+ChartContent ChartContents::values() const
+{
+    ChartContent content = m_common;
+    content.emptyText = m_selected ? QString() : tr("Press Start to run.");
+    if (m_selected) {
+        for (const SeriesBuffer& curve : m_selected->curves().values) {
+            addCurve(content, curve, curvePen(theme().primary, 1.0));
+        }
+        if (const std::optional<double> mean = m_selected->curves().trueMean) {
+            content.lines.push_back(
+                {{{0.0, *mean}, {content.endS, *mean}}, curvePen(theme().ink, 1.2, Qt::DashLine), tr("true mean")});
+        }
+    }
+    return content;
+}
+
+ChartContent ChartContents::losses() const
+{
+    ChartContent content = withOtherRuns(ChartContent::Scale::linear, &LabCurves::trainLoss, false);
+    if (m_selected) {
+        addCurve(content, m_selected->curves().testLoss, curvePen(theme().ink, 1.2, Qt::DashLine));
+        addCurve(content, m_selected->curves().trainLoss, curvePen(theme().primary, 1.8));
+    }
+    return content;
+}
+
+ChartContent ChartContents::divergences() const
+{
+    ChartContent content = withOtherRuns(ChartContent::Scale::logarithmic, &LabCurves::divergence, false);
+    if (m_selected) {
+        addCurve(content, m_selected->curves().divergence, curvePen(theme().primary, 1.8));
+        content.emptyText =
+            m_selected->curves().divergence.size() > 1 ? tr("All workers hold the same model.") : QString();
+    }
+    return content;
+}
+
+}  // namespace gossip::ui

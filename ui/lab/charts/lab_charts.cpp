@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/charts/lab_charts.h"
+
+#include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/charts/chart_contents.h"
+#include "ui/lab/session/lab_session.h"
+
+#include <gossip/metrics/primary_metric.h>
+#include <gossip/protocols/catalog.h>
+
+#include <QBoxLayout>
+#include <QLabel>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kCurveLabelWidth = 78;
+
+QString mutedHtml(const QString& text)
+{
+    return QStringLiteral("<span style='color:%1'>%2</span>").arg(theme().muted.name(), text);
+}
+
+QLabel* makeChartTitle(const QString& text, const QString& help)
+{
+    auto* title = new QLabel(text);
+    title->setTextFormat(Qt::RichText);
+    title->setToolTip(help);
+    title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    return title;
+}
+
+}  // namespace
+
+LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
+    : QWidget(parent),
+      m_lab(lab),
+      m_headline(makeChartTitle({}, tr("How well the models that the workers hold do on the test samples. The shaded "
+                                       "band reaches from the worst worker to the best."))),
+      m_lossTitle(makeChartTitle({}, tr("The mean cross-entropy of the workers’ models. Lower is better."))),
+      m_main(new TimeChart(tr("Accuracy"), kCurveLabelWidth)),
+      m_loss(new TimeChart(tr("Loss"), 0)),
+      m_divergence(new TimeChart(tr("Parameter divergence"), 0))
+{
+    auto* lossColumn = new QVBoxLayout;
+    lossColumn->addWidget(m_lossTitle);
+    lossColumn->addWidget(m_loss, 1);
+    auto* divergenceColumn = new QVBoxLayout;
+    divergenceColumn->addWidget(
+        makeChartTitle(QStringLiteral("<b>%1</b>").arg(m_divergence->accessibleName()),
+                       tr("How far the workers’ parameters are from their mean. Gossip pulls them together.")));
+    divergenceColumn->addWidget(m_divergence, 1);
+    auto* lowerRow = new QHBoxLayout;
+    lowerRow->setSpacing(6);
+    lowerRow->addLayout(lossColumn, 1);
+    lowerRow->addLayout(divergenceColumn, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addWidget(m_headline);
+    column->addWidget(m_main, 7);
+    column->addSpacing(8);
+    column->addLayout(lowerRow, 5);
+    for (const TimeChart* chart : {m_main, m_loss, m_divergence}) {
+        connect(chart, &TimeChart::timePicked, this, &LabCharts::timePicked);
+    }
+}
+
+void LabCharts::refresh(std::optional<double> momentS)
+{
+    const ChartContents contents(m_lab);
+    const bool isTraining = m_lab.shownScenario().workload == Workload::training;
+    m_headline->setText(headline(momentS));
+    m_lossTitle->setText(
+        QStringLiteral("<b>%1</b>&nbsp; %2").arg(m_loss->accessibleName(), mutedHtml(tr("— training&nbsp; - - test"))));
+    m_lossTitle->setVisible(isTraining);
+    m_loss->setVisible(isTraining);
+    m_main->setContent(isTraining ? contents.scores() : contents.values());
+    m_loss->setContent(contents.losses());
+    m_divergence->setContent(contents.divergences());
+    for (TimeChart* chart : {m_main, m_loss, m_divergence}) {
+        chart->setCursorTime(momentS);
+    }
+}
+
+QString LabCharts::headline(std::optional<double> momentS) const
+{
+    const Scenario& scenario = m_lab.shownScenario();
+    if (scenario.workload != Workload::training) {
+        return QStringLiteral("<b>%1</b>").arg(tr("The workers’ values"));
+    }
+    const LabRunPtr& run = m_lab.selected();
+    const Record* record = !run ? nullptr : (momentS ? run->momentAt(*momentS) : run->latest()).scored.get();
+    const Metric metric = scenario.evaluation.metric;
+    const MetricsRow row = record != nullptr ? record->metrics : MetricsRow();
+    const QString note = record == nullptr || effectiveWorkerCount(scenario) == 1
+                             ? QString()
+                             : tr("mean of the workers · lowest %1").arg(percentText(lowestLocalScore(row, metric), 0));
+    return QStringLiteral("<b>%1</b>&nbsp; <b style='font-size:%2px; color:%3'>%4</b>&nbsp; %5")
+        .arg(metricTitleText(metric), QString::number(Px(26).rounded()), theme().primary.name(),
+             percentText(scoreOf(row, metric), 0), mutedHtml(note));
+}
+
+}  // namespace gossip::ui

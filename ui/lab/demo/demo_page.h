@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/demo/demo_session.h"
+
+#include <QFrame>
+#include <QTimer>
+
+class QLabel;
+class QPushButton;
+class QStackedWidget;
+
+namespace gossip::ui {
+
+class ClusterMap;
+class TimeChart;
+enum class LabFault;
+
+/// The guided demo, which is meant to fill the screen. It has its own run, so the Lab stays as the user left it.
+/// Deleting the page stops that run.
+class DemoPage : public QFrame {
+    Q_OBJECT
+public:
+    /// \param loader  Must outlive the page.
+    explicit DemoPage(DatasetLoader& loader, QWidget* parent = nullptr);
+    /// Overload for another scenario than the three factories, which must have three workers.
+    DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* parent = nullptr);
+    ~DemoPage() override;
+
+    [[nodiscard]] DemoSession& session() { return m_demo; }
+
+Q_SIGNALS:
+    void left();  ///< The demo is over, and the page should be removed.
+    void failed(const QString& message);
+
+private:
+    QWidget* makeRunView();
+    QLayout* makeFooter();
+    QPushButton* makeFaultButton(LabFault fault, int worker);
+    void refresh();
+    void refreshTexts();
+    void refreshChart();
+
+    DemoSession m_demo;
+    QLabel* m_headline;
+    QLabel* m_explanation;
+    QLabel* m_chartTitle;
+    QLabel* m_scenes;
+    QStackedWidget* m_views;
+    ClusterMap* m_map;
+    TimeChart* m_chart;
+    QPushButton* m_disconnect = nullptr;
+    QPushButton* m_crash = nullptr;
+    QPushButton* m_next = nullptr;
+    QTimer m_refreshTimer;
+};
+
+}  // namespace gossip::ui

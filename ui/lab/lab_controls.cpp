@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/lab_controls.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
+#include "ui/lab/value_slider.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/key_labels.h>
+
+#include <QComboBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QStandardItemModel>
+
+#include <algorithm>
+#include <array>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr std::array kCommonProtocols = {"gosgd", "gosgd-rr", "local-sgd", "allreduce", "easgd", "isolated"};
+constexpr int kMaxLabWorkers = 1000;
+
+std::string jsonString(const QString& text)
+{
+    return '"' + text.toStdString() + '"';
+}
+
+QFrame* makeRule()
+{
+    auto* rule = new QFrame;
+    setRole(rule, "rule");
+    rule->setFixedHeight(1);
+    return rule;
+}
+
+}  // namespace
+
+LabControls::LabControls(LabSession& lab, QWidget* parent)
+    : QFrame(parent),
+      m_lab(lab),
+      m_examples(labExamples()),
+      m_column(new QVBoxLayout(this)),
+      m_example(new QComboBox),
+      m_protocol(new QComboBox),
+      m_workers(new QSpinBox),
+      m_clock(new QComboBox)
+{
+    setRole(this, "sidebar");
+    m_column->setContentsMargins(16, 12, 16, 8);
+    m_column->setSpacing(8);
+    addChoices();
+    addSliders();
+    addFaultButtons();
+    auto* allSettings = new QPushButton(tr("All settings…"));
+    setRole(allSettings, "link");
+    connect(allSettings, &QPushButton::clicked, this, &LabControls::allSettingsRequested);
+    m_rows[LabControl::allSettings] = allSettings;
+    m_column->addSpacing(2);
+    m_column->addWidget(allSettings, 0, Qt::AlignLeft);
+    m_column->addStretch();
+    connect(&lab, &LabSession::settingsChanged, this, &LabControls::refresh);
+    connect(&lab.control(), &RunSession::phaseChanged, this, &LabControls::refresh);
+    refresh();
+}
+
+void LabControls::addRow(LabControl control, const QString& name, QWidget* editor, Qt::Orientation orientation)
+{
+    auto* row = new QWidget;
+    auto* label = new QLabel(name);
+    setRole(label, "muted");
+    editor->setAccessibleName(name);
+    auto* box = new QBoxLayout(orientation == Qt::Vertical ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight, row);
+    box->setContentsMargins({});
+    box->setSpacing(2);
+    box->addWidget(label, 2);
+    box->addWidget(editor, 3);
+    m_column->addWidget(row);
+    m_rows[control] = row;
+}
+
+void LabControls::addChoices()
+{
+    for (QComboBox* box : {m_example, m_protocol, m_clock}) {
+        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        box->setMaxVisibleItems(30);
+    }
+    for (const LabExample& example : m_examples) {
+        m_example->addItem(scenarioTitle(example.scenario), QString::fromStdString(example.scenario.name));
+        m_example->setItemData(m_example->count() - 1, example.advice, Qt::ToolTipRole);
+    }
+    connect(m_example, &QComboBox::activated, this,
+            [this](int index) { m_lab.load(m_examples[std::size_t(index)].scenario); });
+    addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
+
+    fillProtocols();
+    connect(m_protocol, &QComboBox::activated, this,
+            [this] { set("protocol.id", jsonString(m_protocol->currentData().toString())); });
+    addRow(LabControl::protocol, tr("Protocol"), m_protocol, Qt::Vertical);
+
+    m_workers->setKeyboardTracking(false);
+    connect(m_workers, &QSpinBox::valueChanged, this,
+            [this](int count) { set("workers.count", std::to_string(count)); });
+    addRow(LabControl::workers, tr("Workers"), m_workers, Qt::Horizontal);
+
+    m_clock->addItem(tr("Real time"), QString::fromStdString(clockName(Clock::live)));
+    m_clock->addItem(tr("Simulated"), QString::fromStdString(clockName(Clock::simulated)));
+    m_clock->setPlaceholderText(tr("Several PCs"));
+    m_clock->setToolTip(tr("In real time, the workers run side by side on this PC. Simulated time runs as fast as "
+                           "possible, and gives the same result every time."));
+    connect(m_clock, &QComboBox::activated, this,
+            [this] { set("clock", jsonString(m_clock->currentData().toString())); });
+    addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Horizontal);
+}
+
+void LabControls::fillProtocols()
+{
+    const auto add = [this](const ProtocolInfo& protocol) {
+        m_protocol->addItem(protocolText(protocol.id), QString::fromStdString(protocol.id));
+        m_protocol->setItemData(m_protocol->count() - 1, QStringLiteral("<p>%1</p>").arg(engineText(protocol.help)),
+                                Qt::ToolTipRole);
+    };
+    for (const char* id : kCommonProtocols) {
+        add(*findProtocol(id));
+    }
+    m_protocol->insertSeparator(m_protocol->count());
+    m_protocol->addItem(tr("More"));
+    static_cast<QStandardItemModel*>(m_protocol->model())->item(m_protocol->count() - 1)->setEnabled(false);
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (std::ranges::find(kCommonProtocols, protocol.id) == kCommonProtocols.end()) {
+            add(protocol);
+        }
+    }
+}
+
+QWidget* LabControls::addHeading(const QString& text)
+{
+    auto* heading = new QWidget;
+    auto* title = new QLabel(text);
+    setRole(title, "title");
+    auto* box = new QVBoxLayout(heading);
+    box->setContentsMargins(0, 5, 0, 0);
+    box->setSpacing(9);
+    box->addWidget(makeRule());
+    box->addWidget(title);
+    m_column->addWidget(heading);
+    return heading;
+}
+
+ValueSlider* LabControls::addSlider(const QString& name, const std::string& key, std::vector<double> values,
+                                    std::function<QString(double)> format)
+{
+    auto* slider = new ValueSlider(name, std::move(values), std::move(format));
+    slider->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(describeKey(key).help)));
+    connect(slider, &ValueSlider::valuePicked, this,
+            [this, key](double value) { set(key, QString::number(value).toStdString()); });
+    m_column->addWidget(slider);
+    m_sliders[key] = slider;
+    return slider;
+}
+
+void LabControls::addSliders()
+{
+    m_sliderHeading = addHeading(tr("Change while it runs"));
+    addSlider(tr("Gossip probability"), "protocol.probability",
+              {0.0, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 1.0}, compactPercentText);
+    addSlider(tr("Steps between rounds"), "protocol.tau", {1, 2, 5, 10, 20, 50, 100, 200, 500},
+              [](double steps) { return fixedText(steps, 0); });
+    m_rows[LabControl::loss] =
+        addSlider(tr("Message loss"), "network.loss",
+                  {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, compactPercentText);
+    m_rows[LabControl::latency] =
+        addSlider(tr("Latency"), "network.latency_ms", {0, 1, 5, 10, 15, 20, 30, 50, 100, 200, 500, 1000, 2000},
+                  RunTexts::latency);
+    m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), "network.bandwidth_mbps",
+                                              {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
+}
+
+void LabControls::addFaultButtons()
+{
+    m_faultHeading = addHeading(tr("Faults"));
+    auto* buttons = new QWidget;
+    buttons->setToolTip(tr("These buttons act on a run in progress. To choose the worker, click it on the map."));
+    auto* grid = new QGridLayout(buttons);
+    grid->setContentsMargins({});
+    for (const auto& [kind, text] :
+         {std::pair(LabFault::crash, tr("Crash")), std::pair(LabFault::slowDown, tr("Slow down")),
+          std::pair(LabFault::disconnect, tr("Disconnect"))}) {
+        auto* button = new QPushButton(text);
+        connect(button, &QPushButton::clicked, this, [this, fault = kind] {
+            if (const LabRunPtr run = m_lab.runInProgress()) {
+                injectFault(m_lab.control(), fault, defaultTargets(run->scenario, run->latest().status, fault));
+            }
+        });
+        grid->addWidget(button, int(kind) / 2, int(kind) % 2);
+        m_faultButtons[kind] = button;
+    }
+    m_restore = new QPushButton(tr("Restore all"));
+    connect(m_restore, &QPushButton::clicked, this, [this] { restoreAll(m_lab.control()); });
+    grid->addWidget(m_restore, 1, 1);
+    m_column->addWidget(buttons);
+    m_rows[LabControl::faults] = buttons;
+}
+
+void LabControls::set(const std::string& key, const std::string& json)
+{
+    if (const QString error = m_lab.setField(key, json); !error.isEmpty()) {
+        refresh();
+        Q_EMIT failed(error);
+    }
+}
+
+void LabControls::showOnly(std::optional<std::set<LabControl>> controls)
+{
+    m_only = std::move(controls);
+    refresh();
+}
+
+QString LabControls::advice() const
+{
+    const int index = m_only ? -1 : m_example->currentIndex();
+    return index >= 0 ? m_examples[std::size_t(index)].advice : QString();
+}
+
+void LabControls::refresh()
+{
+    const Scenario next = m_lab.nextScenario();
+    m_example->setPlaceholderText(scenarioTitle(next));
+    m_example->setCurrentIndex(m_example->findData(QString::fromStdString(next.name)));
+    m_protocol->setCurrentIndex(m_protocol->findData(QString::fromStdString(next.protocol.id)));
+    m_clock->setCurrentIndex(m_clock->findData(QString::fromStdString(clockName(next.clock))));
+    const QSignalBlocker blocker(m_workers);
+    m_workers->setRange(1, std::max(kMaxLabWorkers, next.workers.count));
+    m_workers->setValue(next.workers.count);
+
+    for (const auto& [control, row] : m_rows) {
+        row->setVisible(isShown(control));
+    }
+    for (const std::string parameter : {"probability", "tau"}) {
+        m_sliders.at("protocol." + parameter)
+            ->setVisible(isShown(LabControl::exchangeRate) && next.protocol.parameters.contains(parameter));
+    }
+    bool hasSlider = false;
+    for (const auto& [key, slider] : m_sliders) {
+        if (!slider->isHidden()) {
+            slider->showValue(QString::fromStdString(fieldValue(next, key)).toDouble());
+            hasSlider = true;
+        }
+    }
+    m_sliderHeading->setVisible(hasSlider);
+    m_faultHeading->setVisible(isShown(LabControl::faults));
+
+    // Workers that count rounds together cannot agree on another length of a round while they run.
+    const bool isFixed = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
+    for (QWidget* fixed :
+         std::initializer_list<QWidget*>{m_protocol, m_workers, m_clock, m_sliders.at("protocol.tau")}) {
+        fixed->setEnabled(!isFixed);
+    }
+    for (const LabControl control : {LabControl::protocol, LabControl::workers, LabControl::clock}) {
+        m_rows.at(control)->setToolTip(isFixed ? tr("Stop the run to change this.") : QString());
+    }
+    refreshFaultButtons();
+}
+
+void LabControls::refreshFaultButtons()
+{
+    const LabRunPtr run = m_lab.runInProgress();
+    for (const auto& [fault, button] : m_faultButtons) {
+        button->setEnabled(run && !defaultTargets(run->scenario, run->latest().status, fault).empty());
+    }
+    m_restore->setEnabled(run && hasFaults(run->latest().status));
+}
+
+}  // namespace gossip::ui

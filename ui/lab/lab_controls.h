@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/session/examples.h"
+
+#include <QFrame>
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+
+class QComboBox;
+class QPushButton;
+class QSpinBox;
+class QVBoxLayout;
+
+namespace gossip::ui {
+
+class LabSession;
+class ValueSlider;
+enum class LabFault;
+
+/// The parts of the Lab's left column. `exchangeRate` is the gossip probability or the steps between rounds.
+enum class LabControl {
+    example,
+    protocol,
+    workers,
+    clock,
+    exchangeRate,
+    loss,
+    latency,
+    bandwidth,
+    faults,
+    allSettings
+};
+
+/// The Lab's left column, with everything that most people change.
+class LabControls : public QFrame {
+    Q_OBJECT
+public:
+    explicit LabControls(LabSession& lab, QWidget* parent = nullptr);
+
+    /// Hides all controls but \p controls, or shows all again.
+    void showOnly(std::optional<std::set<LabControl>> controls);
+    /// Returns what to watch in the current experiment, in one sentence.
+    [[nodiscard]] QString advice() const;
+    void refreshFaultButtons();
+
+Q_SIGNALS:
+    void allSettingsRequested();
+    void failed(const QString& message);
+
+private:
+    void addChoices();
+    void addSliders();
+    void addFaultButtons();
+    void addRow(LabControl control, const QString& name, QWidget* editor, Qt::Orientation orientation);
+    ValueSlider* addSlider(const QString& name, const std::string& key, std::vector<double> values,
+                           std::function<QString(double)> format);
+    QWidget* addHeading(const QString& text);
+    void fillProtocols();
+    void set(const std::string& key, const std::string& json);
+    void refresh();
+    [[nodiscard]] bool isShown(LabControl control) const { return !m_only || m_only->contains(control); }
+
+    LabSession& m_lab;
+    std::vector<LabExample> m_examples;
+    std::optional<std::set<LabControl>> m_only;
+    QVBoxLayout* m_column;
+    std::map<LabControl, QWidget*> m_rows;
+    std::map<std::string, ValueSlider*> m_sliders;  ///< By scenario key.
+    std::map<LabFault, QPushButton*> m_faultButtons;
+    QComboBox* m_example;
+    QComboBox* m_protocol;
+    QSpinBox* m_workers;
+    QComboBox* m_clock;
+    QWidget* m_sliderHeading = nullptr;
+    QWidget* m_faultHeading = nullptr;
+    QPushButton* m_restore = nullptr;
+};
+
+}  // namespace gossip::ui

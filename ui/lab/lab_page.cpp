@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/lab_page.h"
+
+#include "ui/common/label_and_panel.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/charts/lab_charts.h"
+#include "ui/lab/inspect/inspect_dialog.h"
+#include "ui/lab/map/map_panel.h"
+#include "ui/lab/run_bar.h"
+#include "ui/lab/run_list.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/settings/settings_sheet.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kLabRefreshMs = 100;
+constexpr Px kSidebarWidth(250);
+
+void openAndForget(QDialog* dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
+}
+
+}  // namespace
+
+LabPage::LabPage(LabSession& lab, QWidget* parent)
+    : QWidget(parent),
+      m_lab(lab),
+      m_controls(new LabControls(lab)),
+      m_sidebar(scrollable(m_controls)),
+      m_runBar(new RunBar(lab)),
+      m_map(new MapPanel(lab)),
+      m_charts(new LabCharts(lab)),
+      m_runs(new RunList(lab)),
+      m_exporter(new RunExporter(this))
+{
+    auto* sheet = new QFrame;
+    setRole(sheet, "sheet");
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins({});
+    row->setSpacing(0);
+    row->addWidget(m_sidebar);
+    row->addWidget(sheet, 1);
+    auto* middle = new QHBoxLayout;
+    middle->setSpacing(24);
+    middle->addWidget(m_map, 42);
+    middle->addWidget(m_charts, 58);
+    m_column = new QVBoxLayout(sheet);
+    m_column->setContentsMargins(20, 10, 20, 6);
+    m_column->setSpacing(8);
+    m_column->addWidget(m_runBar);
+    m_column->addLayout(middle, 1);
+    m_column->addWidget(makeRunRow());
+
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(kLabRefreshMs);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &LabPage::refresh);
+    connect(&lab, &LabSession::updated, this, &LabPage::scheduleRefresh);
+    connect(&lab, &LabSession::runsChanged, this, &LabPage::refresh);
+    connect(&lab.control(), &RunSession::phaseChanged, this, &LabPage::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LabPage::refresh);
+    connect(m_charts, &LabCharts::timePicked, this, [this](std::optional<double> timeS) {
+        const LabRunPtr& run = m_lab.selected();
+        m_momentS = timeS && run ? std::optional(std::min(*timeS, run->latest().status.timeS)) : std::nullopt;
+        refresh();
+    });
+    connect(m_controls, &LabControls::allSettingsRequested, this,
+            [this] { openAndForget(new SettingsSheet(m_lab, this)); });
+    connect(m_controls, &LabControls::failed, this, &LabPage::failed);
+    connect(m_map, &MapPanel::failed, this, &LabPage::failed);
+    connect(m_exporter, &RunExporter::failed, this, &LabPage::failed);
+    connect(m_exporter, &RunExporter::exported, this, &LabPage::exported);
+    refresh();
+}
+
+QWidget* LabPage::makeRunRow()
+{
+    m_inspect = new QPushButton(tr("Inspect model"));
+    m_exportModel = new QPushButton(tr("Export model"));
+    m_exportCsv = new QPushButton(tr("Export CSV"));
+    connect(m_inspect, &QPushButton::clicked, this,
+            [this] { openAndForget(new InspectDialog(m_lab.selected(), this)); });
+    connect(m_exportModel, &QPushButton::clicked, this, [this] { exportRun(RunExporter::Kind::model); });
+    connect(m_exportCsv, &QPushButton::clicked, this, [this] { exportRun(RunExporter::Kind::csv); });
+    m_runRow = new QWidget;
+    auto* row = new QHBoxLayout(m_runRow);
+    row->setContentsMargins({});
+    row->setSpacing(8);
+    row->addWidget(m_runs, 1);
+    row->addSpacing(16);
+    for (QPushButton* button : {m_inspect, m_exportModel, m_exportCsv}) {
+        row->addWidget(button, 0, Qt::AlignTop);
+    }
+    return m_runRow;
+}
+
+void LabPage::exportRun(RunExporter::Kind kind)
+{
+    if (m_lab.selected()) {
+        m_exporter->exportAs(kind, m_lab.selected());
+    } else {
+        Q_EMIT failed(tr("There is nothing to export yet. Start a run, or select one in the list."));
+    }
+}
+
+void LabPage::setLessonView(const std::optional<LessonView>& view)
+{
+    m_controls->showOnly(view ? std::optional(view->controls) : std::nullopt);
+    m_sidebar->setVisible(!view || !view->controls.empty());
+    m_runRow->setVisible(!view);
+    m_map->setLinksEditable(view && view->areLinksEditable);
+    m_runBar->setStartBlocker(view ? view->startBlocker : QString());
+    refresh();
+}
+
+void LabPage::addStrip(QWidget* strip)
+{
+    m_column->addWidget(strip);
+}
+
+void LabPage::showEvent(QShowEvent*)
+{
+    refresh();
+}
+
+void LabPage::scheduleRefresh()
+{
+    if (isVisible() && !m_refreshTimer.isActive()) {
+        m_refreshTimer.start();
+    }
+}
+
+void LabPage::refresh()
+{
+    const LabRunPtr& run = m_lab.selected();
+    const bool isTraining = m_lab.shownScenario().workload == Workload::training;
+    m_sidebar->setFixedWidth(kSidebarWidth.rounded());
+    m_controls->refreshFaultButtons();
+    m_runBar->refresh(m_controls->advice());
+    m_map->refresh(m_momentS);
+    m_charts->refresh(m_momentS);
+    m_runs->refresh();
+    m_inspect->setEnabled(run != nullptr);
+    m_exportModel->setEnabled(run && isTraining);
+    m_exportCsv->setEnabled(run != nullptr);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/inspect/run_exporter.h"
+#include "ui/lab/lab_controls.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+#include <set>
+
+class QPushButton;
+class QVBoxLayout;
+
+namespace gossip::ui {
+
+class LabCharts;
+class LabSession;
+class MapPanel;
+class RunBar;
+class RunList;
+
+/// The Lab: the controls, the map, the charts and the list of runs, all on one screen.
+class LabPage : public QWidget {
+    Q_OBJECT
+public:
+    /// \param lab  Must outlive the page.
+    explicit LabPage(LabSession& lab, QWidget* parent = nullptr);
+
+    /// Asks where to save, and exports the selected run. Without one, it emits failed().
+    void exportRun(RunExporter::Kind kind);
+
+    /// How a lesson narrows the Lab.
+    struct LessonView {
+        std::set<LabControl> controls;  ///< The others are hidden. If it is empty, so is the left column.
+        bool areLinksEditable = false;
+        QString startBlocker;  ///< If not empty, the reason why no run can be started yet.
+    };
+    /// Narrows the page to what a lesson needs and hides the list of runs, or shows everything again.
+    void setLessonView(const std::optional<LessonView>& view);
+    /// Places \p strip below the map and the charts, and takes ownership of it.
+    void addStrip(QWidget* strip);
+
+Q_SIGNALS:
+    void failed(const QString& message);
+    void exported(const QString& path);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    QWidget* makeRunRow();
+    void scheduleRefresh();
+    void refresh();
+
+    LabSession& m_lab;
+    LabControls* m_controls;
+    QWidget* m_sidebar;
+    RunBar* m_runBar;
+    MapPanel* m_map;
+    LabCharts* m_charts;
+    RunList* m_runs;
+    RunExporter* m_exporter;
+    QVBoxLayout* m_column = nullptr;
+    QWidget* m_runRow = nullptr;
+    QPushButton* m_inspect = nullptr;
+    QPushButton* m_exportModel = nullptr;
+    QPushButton* m_exportCsv = nullptr;
+    std::optional<double> m_momentS;  ///< The time that the user points at on a chart.
+    QTimer m_refreshTimer;
+};
+
+}  // namespace gossip::ui

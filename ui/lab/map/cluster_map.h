@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/map/message_animator.h"
+#include "ui/lab/map/node_painter.h"
+
+#include <gossip/topology/topology.h>
+
+#include <QElapsedTimer>
+#include <QPixmap>
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+#include <set>
+
+namespace gossip::ui {
+
+class LabSession;
+
+/// The map of the Lab's selected run, or of its settings: the nodes, their links and the messages that travel on them.
+/// Nodes are numbered like workers, and the server follows the last of them.
+class ClusterMap : public QWidget {
+    Q_OBJECT
+public:
+    explicit ClusterMap(const LabSession& lab, QWidget* parent = nullptr);
+
+    /// Shows the state of the nodes as it is now or, if \p momentS is set, as it was then.
+    void refresh(std::optional<double> momentS = {});
+    /// Draws a ring around \p node, or around none.
+    void setMarkedNode(std::optional<int> node);
+
+    [[nodiscard]] bool hasCards() const { return m_layout.hasCards; }
+    [[nodiscard]] QRectF nodeRect(int node) const { return m_layout.nodes[std::size_t(node)]; }
+    [[nodiscard]] QStringList describe(int node) const { return m_nodes.describe(node, moment()); }
+    /// Returns the links of the topology, as pairs with the lower number first. It is empty if there are too many.
+    [[nodiscard]] const std::set<std::pair<int, int>>& links() const { return m_links; }
+
+Q_SIGNALS:
+    void nodeActivated(int node);  ///< By a click, or by the arrow keys and Return.
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void rebuild();
+    void findLinks(double timeS);
+    void addMessages(const RunUpdate& update);
+    void paintLinks(QPainter& painter) const;
+    void paintDots(QPainter& painter) const;
+    void paintNodes();
+    [[nodiscard]] const LabMoment* moment() const;
+    [[nodiscard]] std::optional<int> nodeAt(const QPointF& position) const;
+    [[nodiscard]] QLineF visiblePath(int from, int to) const;
+    [[nodiscard]] double animationS() const { return double(m_clock.elapsed()) / 1000.0; }
+
+    const LabSession& m_lab;
+    NodePainter m_nodes;
+    MapLayout m_layout;
+    std::set<std::pair<int, int>> m_links;
+    std::size_t m_topologyChanges = 0;  ///< How many of the scenario's changes m_links includes.
+    std::optional<double> m_momentS;
+    std::optional<int> m_marked;
+    int m_keyboardNode = 0;
+    QPixmap m_nodeLayer;  ///< The nodes change less often than the dots move. Null if they must be drawn again.
+    MessageAnimator m_animator;
+    QElapsedTimer m_clock;
+    QTimer m_frameTimer;
+};
+
+}  // namespace gossip::ui

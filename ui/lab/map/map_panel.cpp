@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/map/map_panel.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/common/theme/role.h"
+#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_session.h"
+
+#include "ui/common/theme/menu_heading.h"
+
+#include <gossip/scenario/parser.h>
+
+#include <QMenu>
+#include <QVBoxLayout>
+
+namespace gossip::ui {
+
+MapPanel::MapPanel(LabSession& lab, QWidget* parent)
+    : QWidget(parent),
+      m_lab(lab),
+      m_map(new ClusterMap(lab)),
+      m_caption(makeRoleLabel(QStringLiteral("muted"), this))
+{
+    m_caption->setWordWrap(false);
+    m_caption->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->addWidget(m_map, 1);
+    column->addWidget(m_caption);
+    connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
+    connect(m_map, &ClusterMap::nodeActivated, this,
+            [this](int node) { isEditingLinks() ? pickLinkEnd(node) : showNodeMenu(node); });
+}
+
+void MapPanel::refresh(std::optional<double> momentS)
+{
+    m_map->refresh(momentS);
+    m_caption->setText(caption(momentS));
+}
+
+void MapPanel::setLinksEditable(bool isEditable)
+{
+    m_areLinksEditable = isEditable;
+    refresh({});
+}
+
+bool MapPanel::isEditingLinks() const
+{
+    return m_areLinksEditable && !m_lab.control().isActive();
+}
+
+QString MapPanel::caption(std::optional<double> momentS) const
+{
+    if (momentS) {
+        return tr("The workers at %1.").arg(secondsText(*momentS));
+    }
+    if (isEditingLinks()) {
+        return tr("Click two workers to add or remove their link.");
+    }
+    return m_map->hasCards() ? tr("Each worker’s own model, on the same test images.")
+                             : tr("Dots are messages. Click a worker for its numbers.");
+}
+
+void MapPanel::showNodeMenu(int node)
+{
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    addMenuHeading(*menu, m_map->describe(node).join(u'\n'));
+    menu->addSeparator();
+    const LabRunPtr run = m_lab.runInProgress();
+    for (const auto& [kind, begin, end] : {std::tuple(LabFault::crash, tr("Crash"), tr("Restart")),
+                                           std::tuple(LabFault::slowDown, tr("Slow down"), tr("Restore the speed")),
+                                           std::tuple(LabFault::disconnect, tr("Disconnect"), tr("Reconnect"))}) {
+        const bool isActive = run && isAffected(run->latest().status, kind, node);
+        QAction* action = menu->addAction(isActive ? end : begin, this, [this, fault = kind, node, isActive] {
+            isActive ? endFault(m_lab.control(), fault, node) : injectFault(m_lab.control(), fault, {node});
+        });
+        action->setEnabled(run != nullptr);
+    }
+    menu->popup(m_map->mapToGlobal(m_map->nodeRect(node).center().toPoint()));
+}
+
+void MapPanel::pickLinkEnd(int worker)
+{
+    const std::optional<int> first =
+        std::exchange(m_firstLinkEnd, m_firstLinkEnd ? std::nullopt : std::optional(worker));
+    m_map->setMarkedNode(m_firstLinkEnd);
+    if (!first || *first == worker) {
+        return;
+    }
+    std::set<std::pair<int, int>> links = m_map->links();
+    if (const std::pair<int, int> link = std::minmax(*first, worker); links.erase(link) == 0) {
+        links.insert(link);
+    }
+    Scenario edited = m_lab.settings();
+    edited.topology = {"edges", {}, {}};
+    for (const auto& [a, b] : links) {
+        edited.topology.edges.insert(edited.topology.edges.end(), {{a, b}, {b, a}});
+    }
+    if (const Result<Scenario> checked = checkScenario(edited)) {
+        m_lab.setSettings(*checked);
+    } else {
+        Q_EMIT failed(engineText(checked.error()));
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/map/node_painter.h"
+
+#include "ui/common/format.h"
+#include "ui/common/mistake_gallery.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/run_texts.h"
+
+#include <gossip/data/partition.h>
+#include <gossip/metrics/primary_metric.h>
+#include <gossip/protocols/catalog.h>
+
+#include <QPainter>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+// A card is drawn at MapLayout::kCardSize and scaled as a whole.
+constexpr double kCardPadding = 10.0;
+constexpr double kTileSide = 46.0;
+constexpr double kTileGap = 5.0;
+constexpr double kTileNameHeight = 14.0;
+constexpr double kTilesTop = 52.0;
+constexpr std::size_t kTilesPerRow = 3;
+
+/// Draws a check or a cross on a disk. The shapes differ so that the marks do not depend on color vision.
+void paintVerdict(QPainter& painter, const QPointF& center, bool isRight)
+{
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(isRight ? theme().running : theme().failed);
+    painter.drawEllipse(center, 7.5, 7.5);
+    painter.setPen(QPen(theme().panel, 1.7, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    if (isRight) {
+        painter.drawPolyline(QPolygonF({{-3.2, 0.2}, {-1.0, 2.5}, {3.2, -2.3}}).translated(center));
+    } else {
+        painter.drawLine(center + QPointF(-2.7, -2.7), center + QPointF(2.7, 2.7));
+        painter.drawLine(center + QPointF(-2.7, 2.7), center + QPointF(2.7, -2.7));
+    }
+}
+
+void drawElided(QPainter& painter, const QRectF& place, int alignment, const QString& text)
+{
+    painter.drawText(place, alignment, painter.fontMetrics().elidedText(text, Qt::ElideRight, int(place.width())));
+}
+
+}  // namespace
+
+NodePainter::NodePainter(const Scenario& scenario, const DatasetPtr& dataset) : m_scenario(scenario)
+{
+    if (!dataset || dataset->test.pixels.empty() || effectiveWorkerCount(scenario) > MapLayout::kMaxCards) {
+        return;
+    }
+    const std::vector<std::string>& classes = dataset->classNames;
+    for (const std::uint32_t sample : exampleSamples(*dataset)) {
+        const int label = dataset->test.labels[sample];
+        m_tiles.push_back({sample, label, sampleImage(dataset->test, dataset->shape, sample),
+                           classText(classes[std::size_t(label)], classes)});
+    }
+    const Result<ClassMatrix> counts = classCounts(scenario, *dataset);
+    for (const std::vector<std::uint32_t>& ofWorker :
+         counts && !isPooled(scenario.protocol) ? *counts : ClassMatrix()) {
+        QStringList held;
+        for (std::size_t label = 0; label < classes.size(); ++label) {
+            if (ofWorker[label] > 0) {
+                held << classText(classes[label], classes);
+            }
+        }
+        m_holdings << (std::size_t(held.size()) == classes.size()
+                           ? tr("Has all classes")
+                           : tr("Has %1").arg(held.join(tr(", ", "between the names of classes"))));
+    }
+}
+
+NodePainter::Look NodePainter::lookOf(int node, const LabMoment* moment) const
+{
+    Look look;
+    if (moment == nullptr) {
+        return look;
+    }
+    const RunStatus& status = moment->status;
+    const auto index = std::size_t(node);
+    const WorkerState state = index < status.workers.size() ? status.workers[index].state : WorkerState::running;
+    look.isDown = state == WorkerState::crashed || isAffected(status, LabFault::crash, node);
+    if (look.isDown) {
+        look.trouble = workerStateText(state == WorkerState::diverged ? state : WorkerState::crashed);
+        look.color = theme().failedText;
+        return look;
+    }
+    if (isAffected(status, LabFault::disconnect, node)) {
+        look.trouble = tr("disconnected");
+        look.color = theme().cut;
+    } else if (isAffected(status, LabFault::slowDown, node)) {
+        look.trouble = workerStateText(WorkerState::slow);
+        look.color = theme().slowText;
+    }
+    if (moment->scored && index < moment->scored->workers.size() && moment->scored->workers[index].testAccuracy) {
+        look.scored = &moment->scored->workers[index];
+        look.number = percentText(scoreOf(*look.scored, m_scenario.evaluation.metric), 0);
+    } else if (moment->measured && index < moment->measured->workers.size() && moment->measured->workers[index].value) {
+        look.number = numberText(moment->measured->workers[index].value, 2);
+    }
+    return look;
+}
+
+void NodePainter::paint(QPainter& painter, const MapLayout& layout, int node, const LabMoment* moment) const
+{
+    const QRectF& place = layout.nodes[std::size_t(node)];
+    const Look look = lookOf(node, moment);
+    painter.save();
+    if (layout.hasCards && node < effectiveWorkerCount(m_scenario)) {
+        const double scale = place.width() / MapLayout::kCardSize.width();
+        painter.translate(place.topLeft());
+        painter.scale(scale, scale);
+        paintCard(painter, node, look);
+    } else {
+        paintCircle(painter, place, layout.nameHeight, node, look);
+    }
+    painter.restore();
+}
+
+void NodePainter::paintCard(QPainter& painter, int worker, const Look& look) const
+{
+    const double width = MapLayout::kCardSize.width();
+    const bool isHealthy = look.trouble.isEmpty();
+    painter.setPen(isHealthy ? QPen(theme().grid.darker(theme().dark ? 70 : 108), 1.0) : QPen(look.color, 1.8));
+    painter.setBrush(theme().panel);
+    painter.drawRoundedRect(QRectF({}, MapLayout::kCardSize), 10.0, 10.0);
+
+    const QRectF heading(kCardPadding, 7.0, width - 2.0 * kCardPadding, 26.0);
+    painter.setFont(unscaledFont(18, true));
+    painter.setPen(theme().primary);
+    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, look.number);
+    const double numberWidth = painter.fontMetrics().horizontalAdvance(look.number) + 4.0;
+    painter.setFont(unscaledFont(13, true));
+    painter.setPen(theme().ink);
+    drawElided(painter, heading.adjusted(0.0, 2.0, -numberWidth, 0.0), Qt::AlignVCenter,
+               RunTexts::nodeTitle(m_scenario, worker));
+    painter.setFont(unscaledFont(11, !isHealthy));
+    painter.setPen(isHealthy ? theme().muted : look.color);
+    drawElided(painter, QRectF(kCardPadding, 31.0, heading.width(), 17.0), Qt::AlignVCenter,
+               isHealthy ? m_holdings.value(worker) : look.trouble);
+
+    painter.setOpacity(look.isDown ? 0.25 : 1.0);
+    for (std::size_t i = 0; i < m_tiles.size(); ++i) {
+        const std::size_t row = i / kTilesPerRow;
+        const auto inRow = double(std::min(kTilesPerRow, m_tiles.size() - row * kTilesPerRow));
+        const double left = (width - inRow * (kTileSide + kTileGap) + kTileGap) / 2.0;
+        const QPointF corner(left + double(i % kTilesPerRow) * (kTileSide + kTileGap),
+                             kTilesTop + double(row) * (kTileSide + kTileNameHeight + 3.0));
+        paintTile(painter, {corner, QSizeF(kTileSide, kTileSide)}, m_tiles[i], look.scored);
+    }
+}
+
+void NodePainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
+{
+    QBrush picture(tile.image);
+    picture.setTransform(QTransform::fromTranslate(place.left(), place.top())
+                             .scale(place.width() / tile.image.width(), place.height() / tile.image.height()));
+    const bool isAnswered = scored != nullptr && scored->exampleAnswers.contains(tile.sample);
+    const bool isWrong = isAnswered && scored->exampleAnswers.at(tile.sample) != tile.label;
+    painter.setBrush(picture);
+    painter.setPen(isWrong ? QPen(theme().failed, 2.2) : QPen(Qt::NoPen));
+    painter.drawRoundedRect(place, 4.0, 4.0);
+    if (isAnswered) {
+        paintVerdict(painter, place.bottomRight() - QPointF(6.5, 6.5), !isWrong);
+    }
+    painter.setFont(unscaledFont(10));
+    painter.setPen(isWrong ? theme().failedText : theme().muted);
+    drawElided(painter, QRectF(place.left() - 2.0, place.bottom() + 1.0, place.width() + 4.0, kTileNameHeight),
+               Qt::AlignCenter, tile.name);
+}
+
+void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int node,
+                              const Look& look) const
+{
+    constexpr double kMinDiameterForText = 30.0;
+    const bool isHealthy = look.trouble.isEmpty();
+    const bool isServer = node == effectiveWorkerCount(m_scenario);
+    // The circle fills like a gauge as the worker's score rises.
+    QLinearGradient gauge(place.bottomLeft(), place.topLeft());
+    const double level =
+        look.scored != nullptr ? scoreOf(*look.scored, m_scenario.evaluation.metric).value_or(0.0) : 0.0;
+    const QColor empty = look.isDown ? theme().grid : theme().panel;
+    gauge.setStops({{0.999 * level, level > 0.0 ? theme().gauge : empty}, {0.999 * level + 0.001, empty}});
+    painter.setBrush(gauge);
+    painter.setPen(QPen(isHealthy ? theme().border : look.color, isHealthy ? 1.0 : std::min(2.5, place.width() / 5.0)));
+    const double rounding = isServer ? place.width() / 6.0 : place.width() / 2.0;
+    painter.drawRoundedRect(place, rounding, rounding);
+    if (look.isDown) {
+        const double inset = place.width() * 0.33;
+        const QRectF cross = place.adjusted(inset, inset, -inset, -inset);
+        painter.drawLine(cross.topLeft(), cross.bottomRight());
+        painter.drawLine(cross.bottomLeft(), cross.topRight());
+    } else if (place.width() >= kMinDiameterForText) {
+        painter.setFont(unscaledFont(int(place.width() / (isServer ? 4.4 : 3.7)), true));
+        painter.setPen(theme().ink);
+        painter.drawText(place, Qt::AlignCenter,
+                         isServer ? RunTexts::nodeTitle(m_scenario, m_scenario.workers.count) : look.number);
+    }
+    if (nameHeight > 0.0 && !isServer) {
+        const QString name = workerText(m_scenario, node);
+        painter.setFont(uiFont(11));
+        painter.setPen(isHealthy ? theme().muted : look.color);
+        drawElided(painter,
+                   QRectF(place.left() - place.width() / 3.0, place.bottom(), place.width() * 5.0 / 3.0, nameHeight),
+                   Qt::AlignCenter, isHealthy ? name : name + u' ' + look.trouble);
+    }
+}
+
+QStringList NodePainter::describe(int node, const LabMoment* moment) const
+{
+    const Look look = lookOf(node, moment);
+    const QString title = RunTexts::nodeTitle(m_scenario, node);
+    QStringList lines{look.trouble.isEmpty() ? title : tr("%1: %2").arg(title, look.trouble)};
+    if (moment == nullptr || std::size_t(node) >= moment->status.workers.size()) {
+        return lines;
+    }
+    const WorkerStatus& worker = moment->status.workers[std::size_t(node)];
+    const bool isTraining = m_scenario.workload == Workload::training;
+    if (!look.number.isEmpty()) {
+        lines << tr("%1: %2").arg(isTraining ? metricTitleText(m_scenario.evaluation.metric) : tr("Value"),
+                                  look.number);
+    }
+    if (isTraining) {
+        lines << tr("Training loss: %1").arg(numberText(worker.trainLoss));
+    }
+    lines << tr("Steps: %1").arg(fixedText(double(worker.steps), 0));
+    if (moment->measured && std::size_t(node) < moment->measured->workers.size()) {
+        lines << tr("Distance from the mean: %1")
+                     .arg(numberText(moment->measured->workers[std::size_t(node)].distanceToMean));
+    }
+    return lines;
+}
+
+}  // namespace gossip::ui

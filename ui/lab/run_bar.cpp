@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/run_bar.h"
+
+#include "datasets/catalog/catalog.h"
+#include "ui/common/format.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
+
+#include <gossip/run/time_left.h>
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QShortcut>
+
+namespace gossip::ui {
+
+using RunPhase = RunSession::Phase;
+
+RunBar::RunBar(LabSession& lab, QWidget* parent)
+    : QWidget(parent),
+      m_lab(lab),
+      m_start(new QPushButton),
+      m_stop(new QPushButton(tr("Stop"))),
+      m_sentence(new QLabel),
+      m_synthetic(new QLabel(tr("Synthetic images"))),
+      m_time(new QLabel)
+{
+    setRole(m_start, "primary");
+    setRole(m_synthetic, "badge");
+    m_start->setToolTip(tr("Start, pause or resume (F5)"));
+    m_stop->setToolTip(tr("Stop the run and keep its results (Shift+F5)"));
+    m_stop->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Minimum);
+    m_sentence->setTextFormat(Qt::PlainText);
+    m_sentence->setWordWrap(true);
+    m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_time->setTextFormat(Qt::RichText);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 2, 0, 2);
+    row->setSpacing(8);
+    row->addWidget(m_start);
+    row->addWidget(m_stop);
+    row->addSpacing(10);
+    row->addWidget(m_sentence, 1);
+    row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
+    row->addWidget(m_time);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
+    connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
+    connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, m_start, &QPushButton::click);
+    connect(new QShortcut(Qt::SHIFT | Qt::Key_F5, this), &QShortcut::activated, m_stop, &QPushButton::click);
+    connect(&lab.control(), &RunSession::loadProgress, this, [this](double share) {
+        m_loadedShare = share;
+        m_sentence->setText(sentence({}));
+    });
+}
+
+void RunBar::startOrPause()
+{
+    RunSession& control = m_lab.control();
+    if (!control.isInProgress()) {
+        m_loadedShare = 0.0;
+        return m_lab.start();
+    }
+    control.phase() == RunPhase::paused ? control.resume() : control.pause();
+}
+
+void RunBar::refresh(const QString& advice)
+{
+    const RunPhase phase = m_lab.control().phase();
+    const bool isRunning = phase == RunPhase::running;
+    const QString action = isRunning ? tr("Pause") : phase == RunPhase::paused ? tr("Resume") : tr("Start");
+    if (action != m_start->text()) {
+        m_start->setText(action);
+        m_start->setIcon(themedIcon(isRunning ? IconShape::pause : IconShape::play, true));
+    }
+    m_start->setMinimumWidth(Px(124).rounded());
+    m_start->setEnabled(m_lab.control().isInProgress() || m_startBlocker.isEmpty());
+    m_stop->setEnabled(m_lab.control().isInProgress() || phase == RunPhase::loading);
+    m_sentence->setText(sentence(advice));
+    const Scenario& scenario = m_lab.shownScenario();
+    m_synthetic->setVisible(scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset));
+    m_time->setText(timeHtml());
+}
+
+QString RunBar::sentence(const QString& advice) const
+{
+    switch (m_lab.control().phase()) {
+    case RunPhase::loading:
+        return m_loadedShare > 0.0 ? tr("Loading the data… %1").arg(percentText(m_loadedShare, 0)) : tr("Starting…");
+    case RunPhase::stopping:
+        return tr("Training has stopped. Testing and saving the models…");
+    case RunPhase::paused:
+        return tr("Paused.");
+    default:
+        break;
+    }
+    if (!m_startBlocker.isEmpty() && !m_lab.control().isActive()) {
+        return m_startBlocker;
+    }
+    const QString state = m_lab.selected() ? RunTexts::state(*m_lab.selected()) : QString();
+    return state.isEmpty() ? advice : state;
+}
+
+QString RunBar::timeHtml() const
+{
+    const StopSpec& stop = m_lab.shownScenario().stop;
+    const LabRunPtr& run = m_lab.selected();
+    const double timeS = run ? run->latest().status.timeS : 0.0;
+    QString progress;
+    if (stop.seconds > 0.0 && stop.epochs == 0.0 && stop.steps == 0) {
+        progress = tr("of %1").arg(clockText(stop.seconds));
+    } else if (run && !run->summary) {
+        progress = tr("%1 done").arg(percentText(shareDone(stop, run->latest().status), 0));
+    }
+    return QStringLiteral("<b>%1</b>&nbsp; <span style='color:%2'>%3</span>")
+        .arg(clockText(timeS), theme().muted.name(), progress);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+
+namespace gossip::ui {
+
+class LabSession;
+
+/// The row above the map and the charts: start, pause and stop, one sentence on the run, and its time.
+class RunBar : public QWidget {
+    Q_OBJECT
+public:
+    explicit RunBar(LabSession& lab, QWidget* parent = nullptr);
+
+    /// \param advice  Shown while there is nothing to say about the run.
+    void refresh(const QString& advice);
+    /// While \p reason is not empty, no run can be started and the bar shows it.
+    void setStartBlocker(const QString& reason) { m_startBlocker = reason; }
+
+private:
+    void startOrPause();
+    [[nodiscard]] QString sentence(const QString& advice) const;
+    [[nodiscard]] QString timeHtml() const;
+
+    LabSession& m_lab;
+    QString m_startBlocker;
+    double m_loadedShare = 0.0;
+    QPushButton* m_start;
+    QPushButton* m_stop;
+    QLabel* m_sentence;
+    QLabel* m_synthetic;
+    QLabel* m_time;
+};
+
+}  // namespace gossip::ui

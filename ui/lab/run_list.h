@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QTableWidget>
+
+namespace gossip::ui {
+
+class LabSession;
+
+/// The table of the Lab's last runs, newest first. Choosing a row selects its run.
+class RunList : public QTableWidget {
+    Q_OBJECT
+public:
+    explicit RunList(LabSession& lab, QWidget* parent = nullptr);
+
+    void refresh();
+
+private:
+    LabSession& m_lab;
+};
+
+}  // namespace gossip::ui

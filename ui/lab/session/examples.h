@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/spec/scenario.h>
+
+#include <QString>
+
+#include <vector>
+
+namespace gossip::ui {
+
+/// A bundled scenario that the Lab offers.
+struct LabExample {
+    Scenario scenario;
+    QString advice;  ///< One translated sentence on what to watch.
+};
+
+/// Reads the Lab's examples, beginning with the default. A file that is missing from the installation is left out, and
+/// the result is never empty.
+std::vector<LabExample> labExamples();
+
+}  // namespace gossip::ui

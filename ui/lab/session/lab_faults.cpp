@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/session/lab_faults.h"
+
+#include "ui/lab/session/run_session.h"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kSlowdownFactor = 4.0;
+
+Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> nodes)
+{
+    std::ranges::replace(nodes, int(status.workers.size()), kServerNode);
+    Fault fault;
+    fault.kind = kind;
+    fault.workers = std::move(nodes);
+    return fault;
+}
+
+/// Returns the command that separates \p nodes from all others, in addition to any partition that exists.
+Fault disconnection(const RunStatus& status, const std::vector<int>& nodes)
+{
+    const int workers = int(status.workers.size());
+    // A partition always leaves the server with worker 0, so these two lose their links instead.
+    if (status.server && std::ranges::any_of(nodes, [workers](int node) { return node == 0 || node == workers; })) {
+        Fault fault = faultFor(FaultKind::link, status, nodes);
+        fault.loss = 1.0;
+        return fault;
+    }
+    std::map<std::pair<int, bool>, std::vector<int>> sides;
+    for (int worker = 0; worker < workers; ++worker) {
+        sides[{status.faults->sides()[std::size_t(worker)], std::ranges::count(nodes, worker) > 0}].push_back(worker);
+    }
+    Fault fault = faultFor(FaultKind::partition, status, {});
+    for (const auto& [side, members] : sides) {
+        fault.groups.push_back(members);
+    }
+    return fault;
+}
+
+std::vector<std::uint64_t> activeFaultIds(const RunStatus& status, const std::function<bool(const Fault&)>& isWanted)
+{
+    std::vector<std::uint64_t> ids;
+    for (const FaultInstance& instance : status.faults->active()) {
+        if (isWanted(instance.fault)) {
+            ids.push_back(instance.id);
+        }
+    }
+    return ids;
+}
+
+std::vector<int> divergedWorkers(const RunStatus& status)
+{
+    std::vector<int> diverged;
+    for (std::size_t worker = 0; worker < status.workers.size(); ++worker) {
+        if (status.workers[worker].state == WorkerState::diverged) {
+            diverged.push_back(int(worker));
+        }
+    }
+    return diverged;
+}
+
+/// A node counts as disconnected if it can reach fewer than half of the others, or half of them without node 0.
+bool isDisconnected(const RunStatus& status, int node)
+{
+    const int nodes = int(status.workers.size()) + (status.server ? 1 : 0);
+    if (!status.faults->isPartitioned() && !status.faults->hasLinkFaults()) {
+        return false;
+    }
+    int reached = 1;
+    for (int other = 0; other < nodes; ++other) {
+        reached += other != node && status.faults->canDeliver(node, other) ? 1 : 0;
+    }
+    return 2 * reached < nodes || (2 * reached == nodes && node != 0 && !status.faults->canDeliver(node, 0));
+}
+
+}  // namespace
+
+std::optional<Fault> settingCommand(const Scenario& scenario, const std::string& path)
+{
+    Fault command;
+    command.kind = FaultKind::network;
+    if (path == "protocol.probability") {
+        command.kind = FaultKind::probability;
+        command.probability = initialExchangeProbability(scenario.protocol).value_or(0.0);
+    } else if (path == "network.loss") {
+        command.loss = scenario.network.loss;
+    } else if (path == "network.latency_ms") {
+        command.latencyMs = scenario.network.latencyMs;
+    } else if (path == "network.bandwidth_mbps") {
+        command.bandwidthMbps = scenario.network.bandwidthMbps;
+    } else {
+        return std::nullopt;
+    }
+    return command;
+}
+
+bool isSetting(const Fault& fault)
+{
+    return (fault.kind == FaultKind::network || fault.kind == FaultKind::probability) && !fault.forS;
+}
+
+bool isAffected(const RunStatus& status, LabFault fault, int node)
+{
+    switch (fault) {
+    case LabFault::crash:
+        return status.faults->isDown(node) || (std::size_t(node) < status.workers.size() &&
+                                               status.workers[std::size_t(node)].state == WorkerState::diverged);
+    case LabFault::slowDown:
+        return status.faults->isSlowed(node);
+    case LabFault::disconnect:
+        return isDisconnected(status, node);
+    }
+    return false;
+}
+
+std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault)
+{
+    // The three buttons begin with different workers, so that their effects can be told apart.
+    const int workers = int(status.workers.size());
+    const int first = fault == LabFault::slowDown ? 0 : fault == LabFault::crash ? workers - 1 : workers / 2;
+    for (int i = 0; i < workers; ++i) {
+        const int worker = (first + workers - i) % workers;
+        if (isAffected(status, fault, worker) || isAffected(status, LabFault::crash, worker)) {
+            continue;
+        }
+        if (fault != LabFault::disconnect) {
+            return {worker};
+        }
+        for (const auto& [site, members] : scenario.workers.groups) {
+            if (std::ranges::count(members, worker) > 0 && int(members.size()) < workers) {
+                return members;
+            }
+        }
+        std::vector<int> rest(std::size_t(i == 0 && workers > 3 ? workers - worker : 1));
+        std::iota(rest.begin(), rest.end(), worker);
+        return workers > 1 ? rest : std::vector<int>();
+    }
+    return {};
+}
+
+void injectFault(RunSession& run, LabFault fault, const std::vector<int>& nodes)
+{
+    const RunStatus& status = run.latest().status;
+    if (nodes.empty()) {
+        return;
+    }
+    if (fault == LabFault::disconnect) {
+        return run.post(disconnection(status, nodes));
+    }
+    Fault command = faultFor(fault == LabFault::crash ? FaultKind::crash : FaultKind::slow, status, nodes);
+    command.factor = fault == LabFault::slowDown ? kSlowdownFactor : 1.0;
+    run.post(command);
+}
+
+void endFault(RunSession& run, LabFault fault, int node)
+{
+    const RunStatus& status = run.latest().status;
+    if (fault == LabFault::disconnect) {
+        return run.endFaults(activeFaultIds(status, [](const Fault& each) {
+            return each.kind == FaultKind::partition || each.kind == FaultKind::link;
+        }));
+    }
+    run.post(faultFor(fault == LabFault::crash ? FaultKind::rejoin : FaultKind::slow, status, {node}));
+}
+
+bool hasFaults(const RunStatus& status)
+{
+    return !activeFaultIds(status, std::not_fn(isSetting)).empty() || !divergedWorkers(status).empty();
+}
+
+void restoreAll(RunSession& run)
+{
+    const RunStatus& status = run.latest().status;
+    run.endFaults(activeFaultIds(status, std::not_fn(isSetting)));
+    if (const std::vector<int> diverged = divergedWorkers(status); !diverged.empty()) {
+        run.post(faultFor(FaultKind::rejoin, status, diverged));
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/metrics/run_status.h>
+#include <gossip/spec/scenario.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The commands that the Lab's sliders and fault buttons give to a run. Nodes are numbered as on the map, where the
+/// server follows the workers.
+namespace gossip::ui {
+
+class RunSession;
+
+/// Returns the command that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
+/// cannot change during a run.
+std::optional<Fault> settingCommand(const Scenario& scenario, const std::string& path);
+/// Returns true if \p fault is a lasting change of such a key. The Lab treats it as a setting and not as a fault.
+bool isSetting(const Fault& fault);
+
+enum class LabFault { crash, slowDown, disconnect };
+
+/// Returns true if \p fault affects \p node now.
+bool isAffected(const RunStatus& status, LabFault fault, int node);
+/// Returns the nodes that a button acts on when the user has not chosen any, or none if all are affected already.
+std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault);
+void injectFault(RunSession& run, LabFault fault, const std::vector<int>& nodes);
+/// Ends \p fault for \p node. Reconnecting one node ends the partition for all.
+void endFault(RunSession& run, LabFault fault, int node);
+
+[[nodiscard]] bool hasFaults(const RunStatus& status);
+/// Ends all faults and restarts the workers that are down. Settings stay as they are.
+void restoreAll(RunSession& run);
+
+}  // namespace gossip::ui

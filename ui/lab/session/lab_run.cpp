@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/session/lab_run.h"
+
+#include <gossip/metrics/primary_metric.h>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr std::size_t kMaxEvents = 5000;
+constexpr std::size_t kMaxValueCurves = 32;
+constexpr std::size_t kMaxMoments = 2000;
+constexpr std::size_t kMaxRememberedWorkerRows = 100'000;  // A moment holds a few hundred bytes per worker.
+
+void appendPercent(SeriesBuffer& curve, double timeS, std::optional<double> fraction)
+{
+    if (fraction) {
+        curve.append(timeS, 100.0 * *fraction);
+    }
+}
+
+}  // namespace
+
+void LabRun::add(const RunUpdate& update)
+{
+    m_latest.status = update.status;
+    for (const Record& record : update.delta.records) {
+        addMeasurements(record);
+        m_latest.measured = std::make_shared<const Record>(record);
+        if (record.metrics.testAccuracy) {
+            addScores(record);
+            m_latest.scored = m_latest.measured;
+        }
+    }
+    for (const Record& preview : update.delta.previews) {
+        addMeasurements(preview);
+    }
+    m_events.insert(m_events.end(), update.delta.events.begin(), update.delta.events.end());
+    if (m_events.size() > kMaxEvents) {
+        m_events.erase(m_events.begin(), m_events.end() - kMaxEvents / 2);
+    }
+    if (!update.delta.records.empty() || !update.delta.events.empty()) {
+        rememberMoment();
+    }
+}
+
+void LabRun::addMeasurements(const Record& record)
+{
+    const MetricsRow& row = record.metrics;
+    if (row.timeS <= m_measuredS) {  // The record has already arrived as a preview.
+        return;
+    }
+    m_measuredS = row.timeS;
+    if (!m_firstMetrics) {
+        m_firstMetrics = row;
+        m_curves.trueMean = row.valueMean;
+    }
+    if (row.trainLoss) {
+        m_curves.trainLoss.append(row.timeS, *row.trainLoss);
+    }
+    if (row.consensusDistance) {
+        m_curves.divergence.append(row.timeS, *row.consensusDistance > 0.0 ? *row.consensusDistance : NAN);
+    }
+    if (scenario.workload != Workload::training) {
+        const std::size_t count = std::min(kMaxValueCurves, record.workers.size());
+        m_curves.values.resize(count);
+        for (std::size_t i = 0; i < count; ++i) {
+            const WorkerRow& worker = record.workers[i * record.workers.size() / count];
+            m_curves.values[i].append(row.timeS, worker.alive ? worker.value.value_or(NAN) : NAN);
+        }
+    }
+}
+
+void LabRun::addScores(const Record& record)
+{
+    const MetricsRow& row = record.metrics;
+    const Metric metric = scenario.evaluation.metric;
+    std::optional<double> highest = scoreOf(row, metric);
+    for (const WorkerRow& worker : record.workers) {
+        highest = std::max(highest, scoreOf(worker, metric));
+    }
+    appendPercent(m_curves.score, row.timeS, scoreOf(row, metric));
+    appendPercent(m_curves.lowestScore, row.timeS, lowestLocalScore(row, metric));
+    appendPercent(m_curves.highestScore, row.timeS, highest);
+    const std::optional<double> averaged = record.averagedModelAttainable ? averagedScore(row, metric) : std::nullopt;
+    appendPercent(m_curves.averagedScore, row.timeS, averaged.value_or(NAN));
+    if (row.testLoss) {
+        m_curves.testLoss.append(row.timeS, *row.testLoss);
+    }
+}
+
+void LabRun::rememberMoment()
+{
+    if (!m_moments.empty() && m_latest.status.timeS < m_moments.back().status.timeS + m_momentIntervalS) {
+        return;
+    }
+    m_moments.push_back(m_latest);
+    const std::size_t limit =
+        std::clamp<std::size_t>(kMaxRememberedWorkerRows / std::size_t(scenario.workers.count), 20, kMaxMoments);
+    if (m_moments.size() > limit) {
+        std::size_t index = 0;
+        std::erase_if(m_moments, [&index](const LabMoment&) { return index++ % 2 == 1; });
+        m_momentIntervalS = m_latest.status.timeS / double(m_moments.size());
+    }
+}
+
+const LabMoment& LabRun::momentAt(double timeS) const
+{
+    if (m_moments.empty() || timeS >= m_latest.status.timeS) {
+        return m_latest;
+    }
+    const auto later =
+        std::ranges::upper_bound(m_moments, timeS, {}, [](const LabMoment& moment) { return moment.status.timeS; });
+    return later == m_moments.begin() ? *later : *std::prev(later);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/session/series_buffer.h"
+
+#include <gossip/run/run.h>
+
+#include <QString>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace gossip::ui {
+
+/// The state of a run at one time, as the map shows it.
+struct LabMoment {
+    RunStatus status;
+    std::shared_ptr<const Record> measured;  ///< The latest record; null before the first.
+    std::shared_ptr<const Record> scored;    ///< The latest record with an evaluation; null before the first.
+};
+
+/// The curves of a run. Scores are in the run's primary metric, from 0 to 100.
+struct LabCurves {
+    SeriesBuffer score;  ///< The mean over the local models.
+    SeriesBuffer lowestScore;
+    SeriesBuffer highestScore;
+    SeriesBuffer averagedScore;
+    SeriesBuffer trainLoss;
+    SeriesBuffer testLoss;
+    SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
+    /// For workloads without data: the values of at most 32 evenly spaced workers, and the mean of all at the start.
+    std::vector<SeriesBuffer> values;
+    std::optional<double> trueMean;
+};
+
+/// One run of the Lab and everything that the window has learned about it. It is in progress, has ended, or was read
+/// from a run folder.
+///
+/// Threading: GUI thread only. A background task may use copies of `engine`, `dataset`, `scenario` and `folder`.
+class LabRun {
+public:
+    int number = 0;     ///< Counts from 1 within one experiment.
+    Scenario scenario;  ///< As the run started.
+    QString folder;
+    DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.
+    std::shared_ptr<Run> engine;     ///< Holds the models, also after the end. Null for a run read from a folder.
+    std::optional<Summary> summary;  ///< Set when the run has ended.
+
+    void add(const RunUpdate& update);
+
+    [[nodiscard]] bool hasStarted() const { return m_latest.status.faults != nullptr; }  ///< True after one update.
+    [[nodiscard]] const LabMoment& latest() const { return m_latest; }
+    /// Returns the last remembered moment at or before \p timeS, or else the first. Long runs are thinned evenly.
+    [[nodiscard]] const LabMoment& momentAt(double timeS) const;
+    [[nodiscard]] const LabCurves& curves() const { return m_curves; }
+    [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
+    /// Returns the first row of the metrics, which lessons compare with the last.
+    [[nodiscard]] const std::optional<MetricsRow>& firstMetrics() const { return m_firstMetrics; }
+
+private:
+    void addMeasurements(const Record& record);
+    void addScores(const Record& record);
+    void rememberMoment();
+
+    LabMoment m_latest;
+    std::vector<LabMoment> m_moments;
+    double m_momentIntervalS = 0.0;
+    double m_measuredS = -1.0;
+    LabCurves m_curves;
+    std::vector<Event> m_events;
+    std::optional<MetricsRow> m_firstMetrics;
+};
+
+using LabRunPtr = std::shared_ptr<const LabRun>;
+
+}  // namespace gossip::ui

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/background_job.h"
+#include "ui/lab/session/lab_run.h"
+#include "ui/lab/session/run_session.h"
+
+#include <QObject>
+
+#include <string>
+#include <vector>
+
+namespace gossip::ui {
+
+/// The state of the Lab: one experiment, with the settings of its next run and its last few runs. It outlives the
+/// widgets that show it.
+///
+/// Threading: GUI thread only.
+class LabSession : public QObject {
+    Q_OBJECT
+public:
+    static constexpr std::size_t kMaxRuns = 4;
+
+    /// \param loader  Must outlive the session.
+    explicit LabSession(DatasetLoader& loader, QObject* parent = nullptr);
+
+    /// Begins another experiment. The active run is stopped and saved, and the earlier runs are forgotten.
+    void load(const Scenario& scenario);
+    /// Like load(), and then shows the run in \p folder. Errors are reported by RunSession::failed().
+    void openFolder(const QString& folder);
+    /// Loads the experiment and settings that were last saved, or else the default example.
+    void restoreSettings();
+    void saveSettings() const;
+
+    [[nodiscard]] const Scenario& experiment() const { return m_experiment; }  ///< As it was loaded.
+    [[nodiscard]] const Scenario& settings() const { return m_settings; }      ///< With the user's changes.
+    /// Returns what start() would run: the settings, with the experiment's tuning for a protocol that the user chose.
+    [[nodiscard]] Scenario nextScenario() const;
+    /// Replaces the settings of the next run, which must be valid. The active run is not affected.
+    void setSettings(const Scenario& scenario);
+    /// Changes one key; see setFieldValue(). The gossip probability and the network's loss, latency and bandwidth also
+    /// act on the run in progress.
+    /// \return A translated error, or an empty string on success.
+    QString setField(const std::string& path, const std::string& json);
+
+    /// Starts a run of nextScenario(), as soon as a run that is stopping has ended.
+    void start();
+    /// Gives access to the phase and failures of the active run, and pauses, stops and disturbs it.
+    [[nodiscard]] RunSession& control() { return m_control; }
+    [[nodiscard]] const RunSession& control() const { return m_control; }
+    [[nodiscard]] DatasetLoader& datasetLoader() const { return m_loader; }
+
+    [[nodiscard]] const std::vector<LabRunPtr>& runs() const { return m_runs; }  ///< The newest is last.
+    /// Returns the run that is shown, inspected and exported. It is null while the settings are shown instead.
+    [[nodiscard]] const LabRunPtr& selected() const { return m_selected; }
+    void select(const LabRunPtr& run);
+    /// Returns the selected run if it accepts commands, and otherwise null.
+    [[nodiscard]] LabRunPtr runInProgress() const;
+    /// These return the scenario and the data of the selected run, or else of the settings. The data may be null.
+    [[nodiscard]] const Scenario& shownScenario() const { return m_selected ? m_selected->scenario : m_settings; }
+    [[nodiscard]] DatasetPtr shownDataset() const;
+
+Q_SIGNALS:
+    void settingsChanged();
+    /// A run has started or ended, or selected(), shownScenario() or shownDataset() has changed.
+    void runsChanged();
+    /// The newest run has received \p update. Emitted at most 30 times a second.
+    void updated(const gossip::RunUpdate& update);
+    void runEnded(const gossip::ui::LabRunPtr& run);  ///< Not emitted for a run of an earlier experiment.
+
+private:
+    void onStarted();
+    void onEnded();
+    void whenIdle(std::function<void()> action);
+    void loadPreview();
+
+    DatasetLoader& m_loader;
+    RunSession m_control;
+    Scenario m_experiment;
+    Scenario m_settings;
+    std::vector<LabRunPtr> m_runs;
+    LabRunPtr m_selected;
+    std::shared_ptr<LabRun> m_active;    ///< Receives the updates. Null if they belong to an earlier experiment.
+    std::function<void()> m_nextAction;  ///< Waits for the active run to end.
+    DatasetSpec m_previewSpec;
+    DatasetPtr m_preview;  ///< The data of m_previewSpec, loaded so that the map has images before the first run.
+    BackgroundJob m_previewJob;
+};
+
+}  // namespace gossip::ui

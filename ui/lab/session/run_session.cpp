@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/session/run_session.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/runs_folder.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/lab/session/run_replay.h"
+
+#include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/learning_check.h>
+#include <gossip/run/failure.h>
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <stop_token>
+#include <tuple>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kRunPollMs = 33;  // 30 updates a second.
+
+}  // namespace
+
+/// The result that the preparation thread passes to the GUI thread.
+struct RunSession::PreparedRun {
+    std::shared_ptr<gossip::Run> run;
+    gossip::DatasetPtr dataset;
+    std::optional<gossip::Error> error;
+};
+
+RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_datasetLoader(data)
+{
+    m_timer.setInterval(kRunPollMs);
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &RunSession::poll);
+}
+
+void RunSession::setPhase(Phase next)
+{
+    if (next != m_phase) {
+        m_phase = next;
+        if (!isActive()) {
+            m_agent.reset();
+        }
+        Q_EMIT phaseChanged(next);
+    }
+}
+
+void RunSession::start(const gossip::Scenario& scenario)
+{
+    begin(scenario, reserveRunFolder(m_reservation, scenario), false);
+}
+
+void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
+{
+    begin(scenario, folder, true);
+}
+
+void RunSession::attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
+                                   std::optional<gossip::StartOptions> startOptions)
+{
+    m_agent = std::move(agent);
+    m_startOptions = std::move(startOptions);
+    start(scenario);
+}
+
+void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume)
+{
+    m_stopRequested = false;
+    m_historyPending = resume;
+    m_previous = {m_scenario, m_folder};
+    m_scenario = scenario;
+    m_folder = folder;
+    gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
+    options.pace = m_pace;
+    load([this, options](const std::stop_token& stop) { return prepare(stop, options); });
+}
+
+void RunSession::load(BackgroundJob::CancelableWork work)
+{
+    setFailure({});
+    setPhase(Phase::loading);
+    if (const QString threadError = m_preparation.startCancelable(std::move(work)); !threadError.isEmpty()) {
+        restorePreviousRun();
+        setPhase(Phase::idle);
+        Q_EMIT failed(threadError);
+    }
+}
+
+/// Runs on the preparation thread.
+BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options)
+{
+    PreparedRun prepared;
+    if (m_scenario.workload == gossip::Workload::training) {
+        const auto loaded = m_datasetLoader.load(m_scenario, [this, stop](double share) {
+            m_preparation.post([this, share] { Q_EMIT loadProgress(share); });
+            return !stop.stop_requested();
+        });
+        if (loaded) {
+            prepared.dataset = *loaded;
+        } else {
+            prepared.error = loaded.error();
+        }
+    }
+    if (!prepared.error && !stop.stop_requested()) {
+        auto begun = launch(prepared.dataset, options, stop);
+        if (begun) {
+            prepared.run = std::move(*begun);
+        } else {
+            prepared.error = begun.error();
+        }
+    }
+    return [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); };
+}
+
+gossip::Result<std::unique_ptr<gossip::Run>>
+RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
+{
+    if (!m_agent) {
+        return gossip::Run::start(m_scenario, dataset, options);
+    }
+    if (m_startOptions) {
+        const auto isWanted = [&stop] { return !stop.stop_requested(); };
+        GOSSIP_TRY(m_agent->start(m_scenario, isWanted, *m_startOptions));
+        if (const gossip::SharedRun run = *m_agent->status().run; run.usesUserDataset) {
+            gossip::Scenario agreed = run.scenario;
+            agreed.dataset.path = m_scenario.dataset.path;
+            agreed.dataset.import.exclude = m_scenario.dataset.import.exclude;
+            const auto loaded = m_datasetLoader.load(agreed, [&](double) { return isWanted(); });
+            GOSSIP_TRY(loaded);
+            dataset = *loaded;
+        }
+    }
+    return m_agent->observe(dataset, m_scenario.dataset.path, options);
+}
+
+/// Restores the scenario and folder of the previous run after loading has failed or was canceled.
+void RunSession::restorePreviousRun()
+{
+    m_reservation.release();
+    std::tie(m_scenario, m_folder) = std::exchange(m_previous, {});
+}
+
+void RunSession::onPrepared(PreparedRun prepared)
+{
+    if (m_stopRequested || prepared.error) {
+        const gossip::Scenario wanted = m_scenario;
+        restorePreviousRun();
+        if (!m_stopRequested && prepared.error->kind != gossip::FailureKind::other) {
+            setFailure(RunFailure{prepared.error->kind,
+                                  prepared.error->message,
+                                  gossip::remediesFor(prepared.error->kind, wanted, {}),
+                                  {}});
+        }
+        setPhase(Phase::idle);
+        if (!m_stopRequested) {
+            Q_EMIT failed(engineText(*prepared.error));
+        }
+        return;
+    }
+    m_run = std::move(prepared.run);
+    m_dataset = std::move(prepared.dataset);
+    m_latest = {};
+    m_summary.reset();
+    m_scenario = m_run->scenario();
+    m_run->setPace(m_pace);  // The pace may have changed during loading.
+    setPhase(Phase::running);
+    Q_EMIT started();
+    m_timer.start();
+}
+
+void RunSession::open(const QString& folder)
+{
+    m_stopRequested = false;
+    m_previous = {m_scenario, m_folder};
+    m_folder = QFileInfo(folder).absoluteFilePath();
+    load([this, path = QDir::toNativeSeparators(m_folder).toStdString()](const std::stop_token&) {
+        return [this, read = gossip::readRunFolder(path)]() mutable {
+            if (read && !m_stopRequested) {
+                return showRunFiles(std::move(*read));
+            }
+            restorePreviousRun();
+            setPhase(Phase::idle);
+            if (!read) {
+                Q_EMIT failed(engineText(read.error()));
+            }
+        };
+    });
+}
+
+void RunSession::showRunFiles(gossip::RunFiles files)
+{
+    m_run.reset();
+    m_dataset.reset();
+    m_latest = {};
+    m_summary.reset();
+    m_scenario = files.scenario;
+    Q_EMIT started();
+    gossip::Summary summary = files.summary.value_or(gossip::Summary());
+    if (!files.summary) {
+        summary.outcome = gossip::RunState::failed;  // A folder without a summary belongs to an interrupted run.
+    }
+    const std::vector<gossip::LocalizedText> damages = files.readWarnings;
+    emitHistory(std::move(files), summary.outcome);
+    setSummary(std::move(summary));
+    setPhase(Phase::ended);
+    Q_EMIT ended();
+    if (!damages.empty()) {
+        Q_EMIT failed(engineText(damages.front()));
+    }
+}
+
+void RunSession::emitHistory(gossip::RunFiles past, gossip::RunState end)
+{
+    RunReplay replay(std::move(past), end);
+    while (replay.next(m_latest)) {
+        Q_EMIT updated(m_latest);
+    }
+}
+
+void RunSession::poll()
+{
+    const bool isFirst = !m_latest.status.faults;
+    const bool over = m_run->hasEnded();  // Checked before draining, so that no update can follow the final drain.
+    m_run->drain(m_latest);
+    if (std::exchange(m_historyPending, false)) {
+        gossip::RunUpdate now = std::exchange(m_latest, {});
+        gossip::RunFiles past;
+        past.scenario = m_scenario;
+        past.records = std::exchange(now.delta.records, {});
+        past.events = std::exchange(now.delta.events, {});
+        emitHistory(std::move(past), gossip::RunState::running);
+        m_latest = std::move(now);
+    }
+    if (const auto late = isFirst ? gossip::lateRecordingNote(m_scenario, m_latest.status.timeS) : std::nullopt) {
+        Q_EMIT failed(engineText(*late));
+    }
+    if (m_latest.status.state == gossip::RunState::paused) {
+        setPhase(Phase::paused);
+    } else if (m_latest.status.state == gossip::RunState::running ||
+               (m_latest.status.state == gossip::RunState::stalled && !over)) {
+        setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
+    } else if (!over) {
+        setPhase(Phase::stopping);  // Also covers a run that has ended but is still writing its files.
+    }
+    Q_EMIT updated(m_latest);
+    if (over) {
+        finish();
+    }
+}
+
+void RunSession::finish()
+{
+    m_timer.stop();
+    setSummary(m_run->wait());  // Does not block, because the run has ended.
+    setPhase(Phase::ended);
+    Q_EMIT ended();
+    if (m_summary->outcome == gossip::RunState::failed) {
+        Q_EMIT failed(engineText(m_summary->reason));
+    }
+}
+
+void RunSession::setSummary(gossip::Summary summary)
+{
+    m_summary = std::move(summary);
+    if (m_summary->outcome == gossip::RunState::failed && m_summary->failure != gossip::FailureKind::other) {
+        setFailure(RunFailure{
+            m_summary->failure, gossip::describeFailure(m_scenario, *m_summary),
+            gossip::remediesFor(m_summary->failure, m_scenario, QDir::toNativeSeparators(m_folder).toStdString()),
+            m_folder});
+    } else if (!m_summary->warnings.empty()) {
+        const gossip::RunWarning warning = m_summary->warnings.front();
+        setFailure(RunFailure{warning, gossip::describeWarning(warning, m_scenario, *m_summary),
+                              gossip::remediesFor(warning, m_scenario, *m_summary), m_folder});
+    }
+}
+
+void RunSession::setFailure(std::optional<RunFailure> failure)
+{
+    const bool changes = failure || m_failure;
+    m_failure = std::move(failure);
+    if (changes) {
+        Q_EMIT failureChanged();
+    }
+}
+
+bool RunSession::canResumeFromCheckpoint() const
+{
+    return m_phase == Phase::ended && m_summary->outcome == gossip::RunState::stopped &&
+           QFileInfo::exists(m_folder + QLatin1String("/checkpoint/state"));
+}
+
+void RunSession::setPace(double timesRealTime)
+{
+    m_pace = timesRealTime;
+    if (m_run) {
+        m_run->setPace(timesRealTime);
+    }
+}
+
+bool RunSession::checkCanCommand()
+{
+    const bool observerOnly = isInProgress() && m_agent && !m_agent->status().roles.controller;
+    if (observerOnly) {
+        Q_EMIT failed(tr("This member file only allows observing. The run was not changed."));
+    }
+    return isInProgress() && !observerOnly;
+}
+
+void RunSession::pause()
+{
+    if (m_phase == Phase::running && checkCanCommand()) {
+        m_run->pause();
+    }
+}
+
+void RunSession::resume()
+{
+    if (m_phase == Phase::paused && checkCanCommand()) {
+        m_run->resume();
+    }
+}
+
+void RunSession::stop()
+{
+    if (isInProgress()) {
+        m_run->requestStop();
+    } else {
+        leave();
+    }
+}
+
+void RunSession::leave()
+{
+    if (m_phase == Phase::loading) {
+        m_stopRequested = true;
+        m_preparation.requestStop();
+        setPhase(Phase::stopping);
+    } else if (isInProgress()) {
+        m_run->leave();
+    }
+}
+
+void RunSession::post(const gossip::Fault& command)
+{
+    if (checkCanCommand()) {
+        m_run->post(command);
+    }
+}
+
+void RunSession::endFaults(const std::vector<std::uint64_t>& faults)
+{
+    if (checkCanCommand()) {
+        m_run->endFaults(faults);
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/catalog/catalog.h"
+#include "ui/common/background_job.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/records.h>
+#include <gossip/run/failure.h>
+#include <gossip/run/run.h>
+#include <gossip/run_store/run_files.h>
+#include <gossip/run_store/summary_writer.h>
+#include <gossip/spec/scenario.h>
+
+#include <QObject>
+#include <QString>
+#include <QTimer>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <stop_token>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace gossip::ui {
+
+class DatasetLoader;
+
+/// Describes why a run failed or could not start, for failures that have a known remedy (see FailureKind), or why its
+/// result cannot be trusted (see RunWarning).
+struct RunFailure {
+    std::variant<gossip::FailureKind, gossip::RunWarning> kind;
+    gossip::LocalizedText what;
+    std::vector<gossip::Remedy> remedies;
+    QString folder;  ///< Empty if the run had no folder.
+
+    [[nodiscard]] bool isWarning() const { return std::holds_alternative<gossip::RunWarning>(kind); }
+};
+
+/// The run being displayed: in progress, ended, or loaded from a run folder. All three emit the same signals, so views
+/// need not distinguish them: started(), then updated() from the beginning of the run, then ended().
+///
+/// Threading: lives on the GUI thread. Datasets and folders are read on a background thread.
+/// Ownership: the destructor cancels loading, stops the run and joins both.
+class RunSession : public QObject {
+    Q_OBJECT
+public:
+    /// `idle` means that no run has started, and `loading` that data or files are being
+    /// read. The other phases correspond to the engine's run states.
+    enum class Phase { idle, loading, running, paused, stopping, ended };
+    Q_ENUM(Phase)
+
+    /// \param data  Must outlive the session.
+    explicit RunSession(DatasetLoader& data, QObject* parent = nullptr);
+
+    [[nodiscard]] Phase phase() const { return m_phase; }
+    [[nodiscard]] bool isActive() const { return m_phase != Phase::idle && m_phase != Phase::ended; }
+    /// Returns true if the run is running or paused, and therefore accepts commands.
+    [[nodiscard]] bool isInProgress() const { return m_phase == Phase::running || m_phase == Phase::paused; }
+    /// True if the active run spans several nodes.
+    [[nodiscard]] bool isDistributed() const { return isActive() && m_agent != nullptr; }
+
+    // The following accessors refer to the current or last run.
+    [[nodiscard]] const gossip::Scenario& scenario() const { return m_scenario; }
+    [[nodiscard]] const gossip::RunUpdate& latest() const { return m_latest; }
+    /// Null until the run has ended.
+    [[nodiscard]] const gossip::Summary* summary() const { return m_summary ? &*m_summary : nullptr; }
+    [[nodiscard]] const gossip::DatasetPtr& dataset() const { return m_dataset; }  ///< May be null.
+    [[nodiscard]] const QString& folder() const { return m_folder; }
+    /// Returns the failure or warning of the last run or start attempt, or nullopt if it had none with a known remedy.
+    [[nodiscard]] const std::optional<RunFailure>& failure() const { return m_failure; }
+    /// Returns the engine's run, which holds the models, or null for a run loaded from a folder. It stays available
+    /// after the run has ended. Code that uses it on another thread must copy the pointer, because the next run
+    /// replaces it.
+    [[nodiscard]] const std::shared_ptr<gossip::Run>& engineRun() const { return m_run; }
+
+    /// Returns true if the user stopped the run and its folder has a checkpoint to resume from.
+    [[nodiscard]] bool canResumeFromCheckpoint() const;
+
+    /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
+    /// setting carries over to later runs.
+    void setPace(double timesRealTime);
+
+    /// Loads the data if necessary and starts a run. This and the next two functions must not be called while a run is
+    /// active.
+    void start(const gossip::Scenario& scenario);
+    /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
+    void resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario);
+    /// Observes a distributed run.
+    /// \param startOptions  If set, the run is first started on the nodes. Otherwise \p scenario is that of the
+    /// existing run.
+    void attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
+                           std::optional<gossip::StartOptions> startOptions);
+    /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.
+    void open(const QString& folder);
+    /// Clears failure(), whose remedy does not apply to another scenario.
+    void clearFailure() { setFailure({}); }
+
+    // These forward to the corresponding functions of gossip::Run. If no run is in progress, they do nothing.
+    void post(const gossip::Fault& command);
+    void endFaults(const std::vector<std::uint64_t>& faults);
+
+public Q_SLOTS:
+    void pause();
+    void resume();
+    void stop();
+    void leave();  ///< Like stop(), but the other nodes of a distributed run continue.
+
+Q_SIGNALS:
+    void phaseChanged(gossip::ui::RunSession::Phase phase);
+    void loadProgress(double share);
+    void started();                                 ///< Emitted before the first updated().
+    void updated(const gossip::RunUpdate& update);  ///< Emitted with one complete update, at most 30 times a second.
+    void ended();                                   ///< Emitted after the last updated(); summary() is available.
+    void failed(const QString& message);            ///< The run could not start, or has failed.
+    void failureChanged();                          ///< Emitted before ended() and failed().
+
+private:
+    struct PreparedRun;
+    void setPhase(Phase next);
+    void begin(const gossip::Scenario& scenario, const QString& folder, bool resume);
+    /// Enters the loading phase and runs \p work on the preparation thread.
+    void load(BackgroundJob::CancelableWork work);
+    [[nodiscard]] bool checkCanCommand();
+    /// Replaces \p dataset if the nodes of a new distributed run agree on another preprocessing.
+    gossip::Result<std::unique_ptr<gossip::Run>> launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options,
+                                                        const std::stop_token& stop);
+    void restorePreviousRun();
+    BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options);
+    void onPrepared(PreparedRun prepared);
+    void showRunFiles(gossip::RunFiles files);
+    void emitHistory(gossip::RunFiles past, gossip::RunState end);
+    void poll();
+    void finish();
+    void setSummary(gossip::Summary summary);
+    void setFailure(std::optional<RunFailure> failure);
+
+    DatasetLoader& m_datasetLoader;
+    Phase m_phase = Phase::idle;
+    gossip::Scenario m_scenario;
+    gossip::RunUpdate m_latest;
+    std::optional<gossip::Summary> m_summary;
+    std::optional<RunFailure> m_failure;
+    gossip::DatasetPtr m_dataset;
+    QString m_folder;
+    /// The scenario and folder of the run before the one being loaded.
+    std::pair<gossip::Scenario, QString> m_previous;
+    gossip::FolderReservation m_reservation;
+    double m_pace = 0.0;
+    bool m_stopRequested = false;
+    bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
+    QTimer m_timer;
+    std::shared_ptr<gossip::NodeAgent> m_agent;          ///< Set while a distributed run is active.
+    std::optional<gossip::StartOptions> m_startOptions;  ///< Set if this window starts that run.
+    std::shared_ptr<gossip::Run> m_run;
+    BackgroundJob m_preparation;  // Declared last, so that its task ends before the other members are destroyed.
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/session/lab_run.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+#include <vector>
+
+namespace gossip::ui {
+
+/// Something that happened during a run, as the charts mark it.
+struct RunMark {
+    double fromS = 0.0;
+    std::optional<double> untilS;  ///< The end of a fault, or the present while it lasts. Unset for a changed setting.
+    QString label;
+};
+
+/// Puts a run into words, in the window's language.
+class RunTexts {
+    Q_DECLARE_TR_FUNCTIONS(RunTexts)
+public:
+    /// Returns the faults and the changes of settings, in order. Of the steps of one slider movement, only the last
+    /// counts.
+    static std::vector<RunMark> marks(const LabRun& run);
+    /// Lists how \p run differs from \p experiment: in its settings, and in what happened while it ran.
+    static QString differences(const LabRun& run, const Scenario& experiment);
+    /// Like differences(), but only the first of them, short enough for the end of a curve. It may be empty.
+    static QString shortDifference(const LabRun& run, const Scenario& experiment);
+    /// Returns one sentence on the state or result of \p run, or an empty string if it simply runs.
+    static QString state(const LabRun& run);
+    /// Returns the name of a node for a heading, such as "Factory A", "Worker 3" or "Server".
+    static QString nodeTitle(const Scenario& scenario, int node);
+
+    /// These format the values of the sliders.
+    static QString latency(double milliseconds);
+    static QString bandwidth(double mbps);
+
+private:
+    static QString markLabel(const Fault& fault, const Scenario& scenario);
+    static QStringList settingDifferences(const Scenario& scenario, const Scenario& experiment);
+    static QString names(const Scenario& scenario, const std::vector<int>& workers);
+};
+
+}  // namespace gossip::ui
