@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -125,6 +126,28 @@ void removeWorker(Scenario& scenario, int removed)
     }
 }
 
+/// Removes the sites without workers. The last remaining site takes over their classes, so that the task stays the
+/// same.
+void removeEmptySites(Scenario& scenario)
+{
+    Groups& sites = scenario.workers.groups;
+    Groups& classes = scenario.dataset.partition.classes;
+    std::vector<int> inherited;
+    for (const auto& site : sites) {
+        const auto held = std::ranges::find(classes, site.first, &Groups::value_type::first);
+        if (site.second.empty() && held != classes.end()) {
+            inherited.insert(inherited.end(), held->second.begin(), held->second.end());
+            classes.erase(held);
+        }
+    }
+    std::erase_if(sites, [](const auto& site) { return site.second.empty(); });
+    if (!inherited.empty() && !classes.empty()) {
+        std::set<int> all(inherited.begin(), inherited.end());
+        all.insert(classes.back().second.begin(), classes.back().second.end());
+        classes.back().second.assign(all.begin(), all.end());
+    }
+}
+
 }  // namespace
 
 void adaptToWorkerCount(Scenario& scenario, int before)
@@ -143,6 +166,10 @@ void adaptToWorkerCount(Scenario& scenario, int before)
             }
         }
         removeWorker(scenario, chosen);
+    }
+    // Samples that record their site cannot move to another one.
+    if (scenario.dataset.partition.kind != PartitionKind::sites) {
+        removeEmptySites(scenario);
     }
 }
 

@@ -182,11 +182,9 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
     QVERIFY(setFieldValue(s, "workers.count", "5"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2}}, {"B", {3, 4}}}));
     QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2"}));
-    const Result<void> one = setFieldValue(s, "workers.count", "1");
-    QVERIFY(!one);
-    QCOMPARE(QString::fromStdString(one.error().str()),
-             QStringLiteral("workers.groups.B: the list is empty; it must contain at least one number"));
-    QCOMPARE(s.workers.count, 5);
+    QVERIFY(setFieldValue(s, "workers.count", "1"));
+    QVERIFY((s.workers.groups == Groups{{"A", {0}}}));
+    QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}}}));
 }
 
 void TestScenarioFields::faultsSurviveFewerWorkers()
