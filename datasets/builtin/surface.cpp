@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <random>
 #include <utility>
+#include <vector>
 
 namespace gossip::datasets {
 namespace {
@@ -28,7 +29,7 @@ struct Lighting {
     double glare;      ///< Strength of a lamp's reflection in the center.
 };
 constexpr std::array<Lighting, kSurfaceMaxSites> kSiteLighting{
-    {{0.55, 0.0, 0.05, 0.0}, {0.42, 0.16, 0.0, 0.0}, {0.58, 0.0, -0.06, 0.14}}};
+    {{0.56, 0.0, 0.05, 0.05}, {0.48, 0.14, 0.0, 0.03}, {0.56, 0.0, -0.06, 0.13}}};
 
 /// Portable random numbers. Standard distributions are avoided because their output is implementation-defined.
 class SurfaceRandom {
@@ -80,104 +81,156 @@ double spotProfile(double dx, double dy, double radius)
     return std::max(0.0, 1.0 - (dx * dx + dy * dy) / (radius * radius));
 }
 
+double pixelAt(const Plate& plate, double x, double y)
+{
+    return plate[std::size_t(y) * std::size_t(kPlateSide) + std::size_t(x)];
+}
+
+/// Returns smooth noise between -1 and 1, whose features are about \p width × \p height pixels large.
+Plate smoothNoise(int width, int height, SurfaceRandom& random)
+{
+    // The grid of random values starts at a random offset, so that no pixel is special.
+    const int left = random.below(width);
+    const int top = random.below(height);
+    const int columns = kPlateSide / width + 3;
+    std::vector<double> grid(std::size_t(columns * (kPlateSide / height + 3)));
+    std::ranges::generate(grid, [&] { return random.between(-1.0, 1.0); });
+    const auto blend = [](double from, double to, double share) {
+        return from + (to - from) * share * share * (3.0 - 2.0 * share);
+    };
+    Plate noise{};
+    auto pixel = noise.begin();
+    for (int y = top; y < top + kPlateSide; ++y) {
+        const double down = double(y % height) / height;
+        for (int x = left; x < left + kPlateSide; ++x) {
+            const double right = double(x % width) / width;
+            const auto above = grid.begin() + (y / height * columns + x / width);
+            const auto below = above + columns;
+            *pixel++ = blend(blend(above[0], above[1], right), blend(below[0], below[1], right), down);
+        }
+    }
+    return noise;
+}
+
+/// Adds the site's lighting and the vignette of the lens.
 void addLighting(Plate& plate, const Lighting& lighting, SurfaceRandom& random)
 {
     constexpr double kMiddle = 0.5 * kPlateSide;
+    constexpr double kVignette = 0.16;
     const double brightness = lighting.brightness + random.between(-0.04, 0.04);
-    const double x0 = kMiddle + random.between(-6.0, 6.0);
-    const double y0 = kMiddle + random.between(-6.0, 6.0);
+    const double x0 = kMiddle + random.between(-10.0, 10.0);
     addBrightness(plate, [&](double x, double y) {
+        // Brushed metal spreads the reflection of a lamp into a band across the grain.
+        const double band = spotProfile(x - x0, 0.0, 30.0);
         return brightness + lighting.fromLeft * (0.5 - x / kPlateSide) + lighting.fromAbove * (0.5 - y / kPlateSide) +
-               lighting.glare * spotProfile(x - x0, y - y0, 30.0);
+               lighting.glare * band * band - kVignette * (1.0 - spotProfile(x - kMiddle, y - kMiddle, kPlateSide));
     });
 }
 
-/// Adds the brushed texture: fine horizontal lines of varying intensity.
+/// Adds the brushed texture: long and short horizontal marks on a faintly clouded ground.
 void addBrushedTexture(Plate& plate, SurfaceRandom& random)
 {
-    constexpr int kFade = 16;  // [pixels]
-    double line = 0.0;
-    for (int y = 0; y < kPlateSide; ++y) {
-        line = 0.5 * line + random.between(-0.05, 0.05);
-        double next = line + random.between(-0.03, 0.03);
-        double last = next;
-        for (int x = 0; x < kPlateSide; ++x) {
-            if (x % kFade == 0) {
-                last = std::exchange(next, line + random.between(-0.03, 0.03));
-            }
-            const double share = double(x % kFade) / kFade;
-            plate[std::size_t(y * kPlateSide + x)] += (1.0 - share) * last + share * next;
-        }
+    struct Grain {
+        int width, height;
+        double contrast;
+    };
+    for (const Grain& grain : {Grain{48, 1, 0.03}, {14, 1, 0.028}, {4, 1, 0.018}, {40, 7, 0.02}}) {
+        const Plate noise = smoothNoise(grain.width, grain.height, random);
+        addBrightness(plate, [&](double x, double y) { return grain.contrast * pixelAt(noise, x, y); });
     }
 }
 
-/// Draws a defect coordinate that keeps a margin from the edge.
-double randomDefectCoordinate(SurfaceRandom& random)
-{
-    return random.between(12.0, kPlateSide - 12.0);
-}
+/// A random position and direction for a defect, well inside the image.
+class DefectFrame {
+public:
+    explicit DefectFrame(SurfaceRandom& random)
+        : m_x(random.between(kMargin, kPlateSide - kMargin)),
+          m_y(random.between(kMargin, kPlateSide - kMargin)),
+          m_direction(random.direction())
+    {}
 
+    /// Returns the distances of a pixel from the defect's center, along its direction and across it.
+    [[nodiscard]] std::pair<double, double> offsetOf(double x, double y) const
+    {
+        const auto [right, down] = m_direction;
+        return {(x - m_x) * right + (y - m_y) * down, (y - m_y) * right - (x - m_x) * down};
+    }
+
+private:
+    static constexpr double kMargin = 20.0;  // In pixels.
+    double m_x;
+    double m_y;
+    std::pair<double, double> m_direction;
+};
+
+/// Adds a curved groove of uneven depth, with a bright burr along one side.
 void addScratch(Plate& plate, SurfaceRandom& random)
 {
-    const double x0 = randomDefectCoordinate(random);
-    const double y0 = randomDefectCoordinate(random);
-    const auto [right, down] = random.direction();
-    const double half = random.between(8.0, 22.0);
-    const double width = random.between(1.0, 2.0);
-    const double contrast = random.between(0.2, 0.4) * (random.chance(0.6) ? 1.0 : -1.0);
-    addBrightness(plate, [&, right = right, down = down](double x, double y) {
-        const double along = std::clamp((x - x0) * right + (y - y0) * down, -half, half);
-        return contrast * spotProfile(x - x0 - along * right, y - y0 - along * down, width);
+    const DefectFrame frame(random);
+    const double halfLength = random.between(20.0, 32.0);
+    const double bend = random.between(0.004, 0.016);
+    const double contrast = random.between(0.38, 0.5);
+    const Plate roughness = smoothNoise(4, 4, random);
+    addBrightness(plate, [&](double x, double y) {
+        const auto [along, across] = frame.offsetOf(x, y);
+        const double rough = pixelAt(roughness, x, y);
+        const double aside = across - bend * along * along + 0.3 * rough;
+        const double depth = std::min(1.0, 2.0 * spotProfile(along, 0.0, halfLength)) * (1.0 + 0.3 * rough);
+        return contrast * depth * (spotProfile(aside, 0.0, 1.4) - 0.45 * spotProfile(aside - 1.9, 0.0, 1.3));
     });
 }
 
-/// Adds a dent, one side of which faces the light while the other is in shadow.
+/// Adds an oval dent. The light comes from above, so its upper wall is in shadow and its lower wall shines.
 void addDent(Plate& plate, SurfaceRandom& random)
 {
-    const double x0 = randomDefectCoordinate(random);
-    const double y0 = randomDefectCoordinate(random);
-    const auto [right, down] = random.direction();
-    const double radius = random.between(6.0, 12.0);
-    const double contrast = random.between(0.45, 0.8);
-    addBrightness(plate, [&, right = right, down = down](double x, double y) {
-        const double slope = ((x - x0) * right + (y - y0) * down) / radius;
-        return contrast * slope * spotProfile(x - x0, y - y0, radius);
+    const DefectFrame frame(random);
+    const double radius = random.between(11.0, 15.0);
+    const double narrowing = random.between(1.0, 1.35);
+    const double contrast = random.between(0.12, 0.16) * radius;
+    const Plate warp = smoothNoise(10, 10, random);
+    addBrightness(plate, [&](double x, double y) {
+        const auto depthAt = [&](double shift) {
+            const auto [along, across] = frame.offsetOf(x + 0.4 * shift, y + shift);
+            const double bowl = spotProfile(along, narrowing * across, radius + 1.5 * pixelAt(warp, x, y));
+            return bowl * std::sqrt(bowl);
+        };
+        return contrast * (depthAt(-0.8) - depthAt(0.8));
     });
 }
 
-/// Adds a few overlapping spots that are slightly darker than the metal.
+/// Adds a dark, blotchy stain with a ragged edge.
 void addStain(Plate& plate, SurfaceRandom& random)
 {
-    struct Drop {
-        double x, y, radius;
-    };
-    const double x0 = randomDefectCoordinate(random);
-    const double y0 = randomDefectCoordinate(random);
-    const double contrast = random.between(0.12, 0.24);
-    std::array<Drop, 4> drops{};
-    for (Drop& drop : drops) {
-        drop = {x0 + random.between(-7.0, 7.0), y0 + random.between(-7.0, 7.0), random.between(4.0, 9.0)};
-    }
+    const DefectFrame frame(random);
+    const double radius = random.between(12.0, 17.0);
+    const double narrowing = random.between(1.0, 1.4);
+    const double darkening = random.between(0.48, 0.62);
+    const Plate lobes = smoothNoise(8, 7, random);
+    const Plate fringes = smoothNoise(3, 2, random);
+    const Plate blotches = smoothNoise(5, 4, random);
     addBrightness(plate, [&](double x, double y) {
-        double strength = 0.0;
-        for (const Drop& drop : drops) {
-            strength = std::max(strength, spotProfile(x - drop.x, y - drop.y, drop.radius));
-        }
-        return -contrast * std::min(1.0, 3.0 * strength);
+        const auto [along, across] = frame.offsetOf(x, y);
+        const double reach = radius + 5.5 * pixelAt(lobes, x, y) + 1.8 * pixelAt(fringes, x, y);
+        const double cover = std::min(1.0, 2.5 * spotProfile(along, narrowing * across, reach));
+        return -pixelAt(plate, x, y) * cover * (darkening + 0.13 * pixelAt(blotches, x, y));
     });
 }
 
-/// Adds a cluster of small dark holes.
+/// Adds scattered dark holes, each with a glint on its lower edge.
 void addPits(Plate& plate, SurfaceRandom& random)
 {
-    const double x0 = randomDefectCoordinate(random);
-    const double y0 = randomDefectCoordinate(random);
-    for (int left = 2 + random.below(4); left > 0; --left) {
-        const double x1 = x0 + random.between(-9.0, 9.0);
-        const double y1 = y0 + random.between(-9.0, 9.0);
-        const double radius = random.between(1.6, 3.0);
-        const double contrast = random.between(0.3, 0.5);
-        addBrightness(plate, [&](double x, double y) { return -contrast * spotProfile(x - x1, y - y1, radius); });
+    const Plate roughness = smoothNoise(2, 2, random);
+    for (int left = 9 + random.below(7); left > 0; --left) {
+        const double x0 = random.between(8.0, kPlateSide - 8.0);
+        const double y0 = random.between(8.0, kPlateSide - 8.0);
+        const double size = random.between(1.4, 2.7);
+        const double darkening = random.between(0.65, 0.85);
+        addBrightness(plate, [&](double x, double y) {
+            const double radius = size + 0.5 * pixelAt(roughness, x, y);
+            const double hole = std::min(1.0, 1.4 * spotProfile(x - x0, y - y0, radius));
+            const double glint = spotProfile(x - x0 - 0.5, y - y0 - 1.4, radius);
+            return 0.14 * glint * (1.0 - hole) - darkening * hole * pixelAt(plate, x, y);
+        });
     }
 }
 

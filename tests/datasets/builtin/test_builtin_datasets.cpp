@@ -101,8 +101,8 @@ void TestBuiltinDatasets::surfacesAreTheSameEveryTime()
     QCOMPARE(data.test.count(), std::size_t(600));
     QCOMPARE(data.groupNames, (std::vector<std::string>{"A", "B", "C"}));
     QCOMPARE(data.train.groups.size(), data.train.count());
-    QCOMPARE(pixelChecksumOf(data.train), 19204);
-    QCOMPARE(pixelChecksumOf(data.test), 30665);
+    QCOMPARE(pixelChecksumOf(data.train), 47861);
+    QCOMPARE(pixelChecksumOf(data.test), 45239);
 }
 
 void TestBuiltinDatasets::surfacesHaveTheImbalanceThatIsAskedFor()

@@ -81,7 +81,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                                "separator": "auto", "sheet": "", "decimal": "auto", "header": "auto", "classes": {}, "exclude": [], "good_class": ""},
                     "split": {"kind": "given", "test_share": 0.2, "validation_share": 0, "seed": 1, "group_from": "folder", "pattern": "",
                               "keep_similar_together": true, "time_column": ""},
-                    "surface": {"count": 3000, "plants": 3, "noise": 0.05, "imbalance": 1}},
+                    "surface": {"count": 3000, "plants": 3, "noise": 0.01, "imbalance": 1}},
         "model": {"id": "lenet5", "init": ""},
         "training": {"batch": 32, "learning_rate": 0.1, "optimizer": "sgd", "momentum": 0, "nesterov": false, "weight_decay": 0,
                      "clip_norm": 2, "label_smoothing": 0, "sampling": "shuffle",

@@ -115,7 +115,7 @@ struct SplitSpec {
 struct SurfaceSpec {
     int count = 3000;  ///< Number of images, training and test combined.
     int sites = 3;
-    double noise = 0.05;     ///< Standard deviation of the sensor noise, as a fraction of full brightness.
+    double noise = 0.01;     ///< Standard deviation of the sensor noise, as a fraction of full brightness.
     double imbalance = 1.0;  ///< Number of defect-free images per defective image.
 };
 
