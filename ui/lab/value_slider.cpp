@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/value_slider.h"
+#include "ui/lab/value_slider.h"
 
 #include "ui/common/theme/role.h"
 
 #include <QSignalBlocker>
 #include <QVBoxLayout>
+
+#include <QMouseEvent>
+#include <QStyle>
 
 #include <algorithm>
 #include <cmath>
@@ -16,21 +19,29 @@ namespace {
 constexpr int kSliderThrottleMs = 100;
 }
 
-ValueSlider::ValueSlider(std::vector<double> values, QWidget* parent)
+ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::function<QString(double)> format,
+                         QWidget* parent)
     : QWidget(parent),
       m_values(std::move(values)),
+      m_format(std::move(format)),
       m_label(new QLabel(this)),
       m_slider(new QSlider(Qt::Horizontal, this))
 {
     m_slider->setRange(0, int(m_values.size()) - 1);
     m_slider->setPageStep(1);
-    setRole(m_label, "muted");
-    m_label->setBuddy(m_slider);
+    m_slider->setAccessibleName(name);
+    auto* nameLabel = new QLabel(name);
+    setRole(nameLabel, "muted");
+    setRole(m_label, "title");
+    auto* labels = new QHBoxLayout;
+    labels->addWidget(nameLabel, 1);
+    labels->addWidget(m_label);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_label);
+    column->addLayout(labels);
     column->addWidget(m_slider);
+    m_slider->installEventFilter(this);
     m_delay.setSingleShot(true);
     m_delay.setInterval(kSliderThrottleMs);
     connect(m_slider, &QSlider::valueChanged, this, [this](int index) {
@@ -47,18 +58,9 @@ ValueSlider::ValueSlider(std::vector<double> values, QWidget* parent)
     });
 }
 
-void ValueSlider::setTexts(const QString& name, const QString& help, std::function<QString(double)> format)
-{
-    m_name = name;
-    m_format = std::move(format);
-    m_slider->setAccessibleName(name);
-    setToolTip(help);
-    refresh();
-}
-
 void ValueSlider::showValue(double value)
 {
-    if (m_slider->isSliderDown() || m_delay.isActive() || value == m_value) {
+    if (m_slider->isSliderDown() || m_delay.isActive()) {
         return;
     }
     const auto nearest = std::min_element(m_values.begin(), m_values.end(), [value](double a, double b) {
@@ -70,11 +72,22 @@ void ValueSlider::showValue(double value)
     refresh();
 }
 
+/// A click on the groove moves the handle there, so that any value is one movement away.
+bool ValueSlider::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::MouseButtonPress && m_slider->isEnabled()) {
+        constexpr int kHandleWidth = 18;
+        const int x = static_cast<QMouseEvent*>(event)->pos().x() - kHandleWidth / 2;
+        m_slider->setValue(
+            QStyle::sliderValueFromPosition(0, m_slider->maximum(), x, m_slider->width() - kHandleWidth));
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
 void ValueSlider::refresh()
 {
-    if (m_format) {
-        m_label->setText(m_name + QLatin1Char(' ') + m_format(m_value));
-    }
+    m_label->setText(m_format(m_value));
+    m_slider->setAccessibleDescription(m_label->text());
 }
 
 }  // namespace gossip::ui

@@ -17,10 +17,11 @@ namespace gossip::ui {
 class ValueSlider : public QWidget {
     Q_OBJECT
 public:
-    /// \param values  The selectable values, in ascending order.
-    ValueSlider(std::vector<double> values, QWidget* parent = nullptr);
+    /// \param values  The selectable values, from left to right.
     /// \param format  Formats a value for the label above the slider.
-    void setTexts(const QString& name, const QString& help, std::function<QString(double)> format);
+    ValueSlider(const QString& name, std::vector<double> values, std::function<QString(double)> format,
+                QWidget* parent = nullptr);
+
     /// Displays \p value without emitting a signal. Ignored while the user is dragging or a picked value has not been
     /// emitted yet.
     void showValue(double value);
@@ -28,12 +29,14 @@ public:
 Q_SIGNALS:
     void valuePicked(double value);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void refresh();
 
     std::vector<double> m_values;
     std::function<QString(double)> m_format;
-    QString m_name;
     double m_value = 0.0;
     double m_lastReported = 0.0;  ///< The last value that was emitted or set with showValue().
     QLabel* m_label;

@@ -122,7 +122,8 @@ QString LabSession::setField(const std::string& path, const std::string& json)
 
 void LabSession::start()
 {
-    if (!m_control.isActive() || m_control.phase() == RunSession::Phase::stopping || !m_active) {
+    const bool isUnderWay = m_control.phase() == RunSession::Phase::loading || (m_active && m_control.isInProgress());
+    if (!isUnderWay) {
         whenIdle([this] { m_control.start(nextScenario()); });
     }
 }
