@@ -34,17 +34,6 @@ double niceStep(double least)
     return 10.0 * decade;
 }
 
-double niceStepBelow(double most)
-{
-    const double decade = std::pow(10.0, std::floor(std::log10(most)));
-    for (auto mantissa = kMantissas.rbegin(); mantissa != kMantissas.rend(); ++mantissa) {
-        if (*mantissa * decade <= most * (1.0 + kTickTolerance)) {
-            return *mantissa * decade;
-        }
-    }
-    return decade;
-}
-
 std::vector<double> linearTicks(double low, double high, int maxLines)
 {
     std::vector<double> ticks;
@@ -88,45 +77,12 @@ std::vector<double> logTicks(double low, double high, int maxLines)
     return ticks;
 }
 
-void SteppedRange::growTo(double low, double high)
+std::pair<double, double> roundedRange(double low, double high)
 {
-    if (m_empty) {
-        return fitTo(low, high);
-    }
-    m_highestValue = std::max(m_highestValue, high);
-    if (low >= m_low && high <= m_high) {
-        return;
-    }
-    // A logarithmic range is padded at the top to a full decade. The padding is not kept when it grows downward.
-    fitTo(std::min(low, m_low), m_scale == Scale::logarithmic ? m_highestValue : std::max(high, m_high));
-}
-
-void SteppedRange::fitTo(double low, double high)
-{
-    m_empty = false;
-    m_highestValue = high;
-    if (m_scale == Scale::logarithmic) {
-        m_low = niceStepBelow(low);
-        m_high = niceStep(high);
-        if (m_high < 10.0 * m_low) {
-            m_high = niceStep(9.0 * m_low);
-        }
-        return;
-    }
     const double below = std::min(low, 0.0);
     const double step = niceStep(std::max(high - below, 1e-12) / kAxisIntervals);
-    m_low = below < 0.0 ? step * std::floor(below / step + kTickTolerance) : 0.0;
-    m_high = step * std::max(1.0, std::ceil(high / step - kTickTolerance));
-}
-
-void SteppedRange::clear()
-{
-    *this = SteppedRange(m_scale);
-}
-
-std::vector<double> SteppedRange::ticks(int maxLines) const
-{
-    return m_scale == Scale::logarithmic ? logTicks(m_low, m_high, maxLines) : linearTicks(m_low, m_high, maxLines);
+    return {step * std::floor(below / step + kTickTolerance),
+            step * std::max(1.0, std::ceil(high / step - kTickTolerance))};
 }
 
 }  // namespace gossip::ui

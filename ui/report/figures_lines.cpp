@@ -46,9 +46,8 @@ AxisMap rangeOf(const report::Axis& axis, const std::vector<double>& values, boo
         map = {.high = map.high};
     }
     if (hasRoundEnds && !isLogarithmic && !axis.isPercent && map.high > map.low) {
-        SteppedRange range;
-        range.fitTo(map.low, map.high);
-        map = {axis.scale, range.low(), range.high()};
+        const auto [low, high] = roundedRange(map.low, map.high);
+        map = {axis.scale, low, high};
     }
     map.low = axis.minimum.value_or(map.low);
     map.high = axis.maximum.value_or(map.high);

@@ -126,6 +126,7 @@ private Q_SLOTS:
     void aSplitNetworkLimitsTheFinalAveraging();
     void lostMessagesAreWarnedAboutAndSentAgain();
     void theWorstClassIsThatOfTheLocalModels();
+    void theAnswersOnTheExamplesAreEachWorkersOwn();
     void everyRunHasAboutFortyEvaluations();
     void manyWorkersAreSampledOnlyDuringTheRun();
     void theAccuracyColumnHasNoGaps();
@@ -257,6 +258,21 @@ void TestScoredModels::lostMessagesAreWarnedAboutAndSentAgain()
     QVERIFY(lossy.files.summary->hasWarning(RunWarning::undelivered));
     QCOMPARE(lossy.summary.finalAveraging.bytes, 10 * 6 * (kModelBytes + kHeader));
     QVERIFY(!SmallRun({"network.loss=0.2", "protocol.probability=0.5"}).summary.hasWarning(RunWarning::undelivered));
+}
+
+void TestScoredModels::theAnswersOnTheExamplesAreEachWorkersOwn()
+{
+    const SmallRun run(
+        {"protocol.id=isolated", R"(faults=[{"at_s": 0, "kind": "corrupt", "workers": [0], "mode": "label-flip"}])"});
+    for (const WorkerRow& row : run.summary.final.workers) {
+        const Evaluation own = *run.engine->evaluate({row.worker}, {.probabilities = true});
+        QCOMPARE(row.exampleAnswers.size(), std::size_t{2});
+        for (const auto& [sample, answer] : row.exampleAnswers) {
+            const auto place = std::size_t(std::ranges::find(own.sampleIndices, sample) - own.sampleIndices.begin());
+            QCOMPARE(answer, own.probabilities[2 * place + 1] > own.probabilities[2 * place] ? 1 : 0);
+        }
+    }
+    QVERIFY(run.summary.final.workers[0].exampleAnswers != run.summary.final.workers[1].exampleAnswers);
 }
 
 void TestScoredModels::theWorstClassIsThatOfTheLocalModels()

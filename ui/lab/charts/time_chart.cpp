@@ -88,9 +88,7 @@ void TimeChart::fitRange()
         m_high = high > 0.0 ? std::ceil(std::log10(high)) : 1.0;
         m_low = std::clamp(high > 0.0 ? std::floor(std::log10(low)) : -1.0, m_high - kMaxDecades, m_high - 1.0);
     } else {
-        const double step = high > low ? niceStep((high - low) / 4.0) : 1.0;
-        m_low = std::floor(low / step) * step;
-        m_high = std::max(m_low + step, std::ceil(high / step) * step);
+        std::tie(m_low, m_high) = roundedRange(low, high > low ? high : 1.0);
     }
 }
 

@@ -15,11 +15,6 @@ void SeriesBuffer::append(double timeS, double value)
     m_points.emplace_back(timeS, std::isfinite(value) ? value : std::numeric_limits<double>::quiet_NaN());
 }
 
-void SeriesBuffer::clear()
-{
-    m_points.clear();
-}
-
 SeriesBuffer::Span SeriesBuffer::indices(double fromS, double toS) const
 {
     const auto earlier = [](const QPointF& point, double timeS) { return point.x() < timeS; };
@@ -105,42 +100,6 @@ QList<QPointF> SeriesBuffer::downsampled(Span segment, std::size_t budget) const
     }
     keep(end - 1);
     return kept;
-}
-
-std::optional<std::pair<double, double>> SeriesBuffer::extremes(double fromS, double toS) const
-{
-    std::optional<std::pair<double, double>> result;
-    const Span span = indices(fromS, toS);
-    for (std::size_t i = span.first; i < span.second; ++i) {
-        const double value = m_points[i].y();
-        if (std::isnan(value)) {
-            continue;
-        }
-        if (!result) {
-            result.emplace(value, value);
-        }
-        result->first = std::min(result->first, value);
-        result->second = std::max(result->second, value);
-    }
-    return result;
-}
-
-std::optional<QPointF> SeriesBuffer::asOf(double timeS) const
-{
-    const auto later = [](double t, const QPointF& point) { return t < point.x(); };
-    const auto after = std::upper_bound(m_points.begin(), m_points.end(), timeS, later);
-    if (after == m_points.begin() || std::isnan((after - 1)->y())) {
-        return std::nullopt;
-    }
-    return *(after - 1);
-}
-
-std::optional<QPointF> SeriesBuffer::lastValue(double timeS) const
-{
-    const auto found = std::find_if(m_points.rbegin(), m_points.rend(), [timeS](const QPointF& point) {
-        return point.x() <= timeS && !std::isnan(point.y());
-    });
-    return found == m_points.rend() ? std::nullopt : std::optional(*found);
 }
 
 std::optional<QPointF> SeriesBuffer::newest() const

@@ -20,7 +20,6 @@ public:
 
     /// Appends a point. A time earlier than the last point's is clamped to that time.
     void append(double timeS, double value);
-    void clear();
 
     [[nodiscard]] bool isEmpty() const { return m_points.empty(); }
     [[nodiscard]] std::size_t size() const { return m_points.size(); }
@@ -29,12 +28,6 @@ public:
     /// Returns the points between two times, plus one on each side, in order and split into segments at gaps. More than
     /// \p maxPoints points are downsampled, keeping each bucket's minimum and maximum and each segment's end points.
     [[nodiscard]] std::vector<QList<QPointF>> window(double fromS, double toS, int maxPoints = kMaxPoints) const;
-    /// Returns the minimum and maximum value between two times, or nullopt if there are no values.
-    [[nodiscard]] std::optional<std::pair<double, double>> extremes(double fromS, double toS) const;
-    /// Returns the last point at or before \p timeS, or nullopt if there is none or it is a gap.
-    [[nodiscard]] std::optional<QPointF> asOf(double timeS) const;
-    /// Returns the last point at or before \p timeS that is not a gap.
-    [[nodiscard]] std::optional<QPointF> lastValue(double timeS) const;
     /// Returns the last point, or nullopt if there is none or it is a gap.
     [[nodiscard]] std::optional<QPointF> newest() const;
 

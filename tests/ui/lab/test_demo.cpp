@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/demo.h"
+#include "tests/ui/support/user.h"
+#include "ui/common/runs_folder.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/demo/demo_page.h"
+#include "ui/lab/session/examples.h"
+
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+
+namespace test_demo {
+
+using namespace gossip;
+using namespace gossip::ui;
+using user::kPatienceMs;
+
+/// Gives the demo as an impatient presenter would. test_demo_story checks its numbers over many seeds.
+class TestDemo : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theStoryUnfolds()
+    {
+        const QTemporaryDir folder;
+        QCoreApplication::setOrganizationName("gossiplab");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder.path());
+        setRunsFolder(folder.filePath("runs"));
+        const ThemeStore themes;
+        DatasetLoader loader;
+        Scenario scenario = labExamples().front().scenario;
+        scenario.clock = Clock::simulated;
+        DemoPage page(loader, scenario);
+        LabSession& lab = page.session().lab();
+        lab.control().setPace(10.0);
+        page.resize(1366, 768);
+        page.show();
+        const auto score = [&lab] { return lab.selected()->curves().score.newest()->y(); };
+        const auto wrongTiles = [&lab] {
+            std::ptrdiff_t count = 0;
+            for (const WorkerRow& worker : lab.selected()->latest().scored->workers) {
+                count += std::ranges::count_if(worker.exampleAnswers, [&lab](const auto& answer) {
+                    return answer.second != lab.shownDataset()->test.labels[answer.first];
+                });
+            }
+            return count;
+        };
+
+        QVERIFY(user::visibleText(page).contains("Synthetic images"));
+        user::click(page, "Next (Space)");
+        user::click(page, "Next (Space)");
+        QCOMPARE(page.session().scene(), DemoSession::Scene::alone);  // The factories first finish training alone.
+        QSignalSpy changed(&page.session(), &DemoSession::changed);
+        QVERIFY(changed.wait(kPatienceMs));
+        QCOMPARE(page.session().scene(), DemoSession::Scene::together);
+        QVERIFY(page.session().levelAlone()->y() < 65.0);
+        QVERIFY(lab.selected()->momentAt(page.session().levelAlone()->x() - 1.0).status.messagesSent == 0);
+        QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0 && wrongTiles() == 0, kPatienceMs);
+
+        user::click(page, "Next (Space)");
+        user::click(page, "Cut the link to Factory B");
+        user::click(page, "Stop the PC of Factory C");
+        QTRY_VERIFY_WITH_TIMEOUT(score() < 80.0 && wrongTiles() > 0, kPatienceMs);
+        user::click(page, "Reconnect Factory B");
+        user::click(page, "Restart the PC of Factory C");
+        QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0, kPatienceMs);
+
+        const QSignalSpy left(&page, &DemoPage::left);
+        user::click(page, "Finish (Space)");
+        QCOMPARE(left.size(), 1);
+    }
+};
+
+QTEST_MAIN(TestDemo)
+
+}  // namespace test_demo
+
+#include "test_demo.moc"

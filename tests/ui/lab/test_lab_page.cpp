@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/user.h"
+#include "ui/common/runs_folder.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/charts/time_chart.h"
+#include "ui/lab/lab_page.h"
+#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_session.h"
+
+#include <gossip/scenario/parser.h>
+
+#include <QMenu>
+#include <QSettings>
+#include <QSlider>
+#include <QSpinBox>
+#include <QTableWidget>
+#include <QTemporaryDir>
+#include <QtTest>
+
+namespace test_lab_page {
+
+using namespace gossip;
+using namespace gossip::ui;
+using user::kPatienceMs;
+
+namespace {
+
+// Three workers that run until they are stopped.
+constexpr const char* kEndless = R"({"name": "small", "dataset": {"id": "stripes"}, "model": {"id": "softmax"},
+    "workers": {"count": 3, "step_ms": 5, "names": ["A", "B", "C"]}, "protocol": {"id": "gosgd", "probability": 0.5},
+    "recording": {"every_s": 0.05}, "evaluation": {"every_s": 0.1, "samples": 40}, "stop": {"seconds": 600}})";
+
+}  // namespace
+
+class TestLabPage : public QObject {
+    Q_OBJECT
+
+    [[nodiscard]] const RunStatus& status() const { return m_lab->runs().back()->latest().status; }
+    [[nodiscard]] const ChartContent& chart(const char* name) const
+    {
+        return user::control<TimeChart>(*m_page, name).content();
+    }
+    [[nodiscard]] ClusterMap& map() const { return user::control<ClusterMap>(*m_page, "Map of the workers"); }
+    [[nodiscard]] QTableWidget& runs() const { return user::control<QTableWidget>(*m_page, "Runs"); }
+    [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*m_page).contains(text); }
+
+    void startAndWaitForAScore()
+    {
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress() && m_lab->selected()->curves().score.size() > 1, kPatienceMs);
+    }
+    void stop()
+    {
+        user::click(*m_page, "Stop");
+        QTRY_VERIFY_WITH_TIMEOUT(!m_lab->control().isActive(), kPatienceMs);
+    }
+
+    QTemporaryDir m_folder;
+    ThemeStore m_themes;
+    DatasetLoader m_loader;
+    std::unique_ptr<LabSession> m_lab;
+    std::unique_ptr<LabPage> m_page;
+
+private Q_SLOTS:
+    void init()
+    {
+        QCoreApplication::setOrganizationName("gossiplab");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
+        QSettings().clear();
+        setRunsFolder(m_folder.filePath("runs"));
+        m_lab = std::make_unique<LabSession>(m_loader);
+        m_lab->load(*parseScenario(kEndless));
+        m_page = std::make_unique<LabPage>(*m_lab);
+        m_page->resize(1366, 700);
+        m_page->show();
+    }
+    void cleanup()
+    {
+        m_page.reset();
+        m_lab.reset();
+    }
+
+    void theFirstStartShowsTheFactoriesAndOneClickTrainsThem()
+    {
+        m_lab->restoreSettings();
+        QCOMPARE(user::control<QComboBox>(*m_page, "Example").currentText(), "Three factories");
+        QTRY_VERIFY_WITH_TIMEOUT(map().hasCards(), kPatienceMs);
+        startAndWaitForAScore();
+        QCOMPARE(m_lab->selected()->scenario.clock, Clock::live);
+        QCOMPARE(m_lab->selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
+        for (const char* name : {"Accuracy", "Loss", "Parameter divergence"}) {
+            QTRY_VERIFY2_WITH_TIMEOUT(!chart(name).lines.empty(), name, kPatienceMs);
+        }
+    }
+
+    void aSliderActsAtOnceIsMarkedAndStays()
+    {
+        startAndWaitForAScore();
+        QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"), Qt::Key_End);
+        QTRY_COMPARE_WITH_TIMEOUT(status().network.loss, 1.0, kPatienceMs);
+        for (const char* name : {"Accuracy", "Loss", "Parameter divergence"}) {
+            QTRY_COMPARE(chart(name).marks.size(), std::size_t{1});
+        }
+        QVERIFY(!user::control<QAbstractButton>(*m_page, "Restore all").isEnabled());  // A setting is not a fault.
+        stop();
+        startAndWaitForAScore();
+        QCOMPARE(m_lab->selected()->scenario.network.loss, 1.0);
+        QTRY_COMPARE(runs().item(0, 1)->text(), "loss 100 %");
+    }
+
+    void restoringEndsTheFaultsAndKeepsTheSettings()
+    {
+        startAndWaitForAScore();
+        QTest::keyClick(&user::control<QSlider>(*m_page, "Gossip probability"), Qt::Key_End);
+        for (const char* fault : {"Slow down", "Disconnect", "Crash"}) {
+            user::click(*m_page, fault);
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(status().faults->isDown(2) && status().probability == 1.0, kPatienceMs);
+        QVERIFY(status().faults->isSlowed(0) && status().faults->isPartitionedBetween(0, 1));
+        QTRY_VERIFY(shows("Down: C."));
+        user::click(*m_page, "Restore all");
+        QTRY_VERIFY_WITH_TIMEOUT(status().islands == std::vector<std::vector<int>>({{0, 1, 2}}), kPatienceMs);
+        QVERIFY(!hasFaults(status()));
+        QCOMPARE(status().probability, 1.0);
+    }
+
+    void aClickOnAWorkerOffersItsFaults()
+    {
+        startAndWaitForAScore();
+        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().nodeRect(0).center().toPoint());
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QVERIFY(menu != nullptr && user::visibleText(*menu).contains("Steps: "));
+        QCOMPARE(menu->actions().back()->text(), "Disconnect");
+        menu->actions().back()->trigger();
+        menu->close();
+        QTRY_VERIFY_WITH_TIMEOUT(shows("Disconnected: A."), kPatienceMs);
+    }
+
+    void earlierRunsStayAndCanBeSelected()
+    {
+        startAndWaitForAScore();
+        stop();
+        user::choose(*m_page, "Protocol", "Local only");
+        startAndWaitForAScore();
+        QTRY_COMPARE(runs().item(0, 1)->text(), "Local only");
+        QCOMPARE(runs().item(1, 1)->text(), "No changes");
+        QCOMPARE(chart("Accuracy").lines.front().pen.color(), theme().resting);
+        runs().selectRow(1);
+        QCOMPARE(m_lab->selected()->number, 1);
+        QCOMPARE(chart("Accuracy").lines.front().label, "#2 Local only");
+    }
+
+    void anotherExampleForgetsTheRunsOfThisOne()
+    {
+        startAndWaitForAScore();
+        user::choose(*m_page, "Example", "Consensus averaging");
+        user::click(*m_page, "Start");  // The earlier run may still be saving.
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->hasStarted(), kPatienceMs);
+        QCOMPARE(m_lab->runs().size(), std::size_t{1});
+        QCOMPARE(m_lab->selected()->scenario.workload, Workload::averaging);
+    }
+
+    void draggingAcrossAChartShowsThatMoment()
+    {
+        startAndWaitForAScore();
+        user::click(*m_page, "Crash");
+        QTRY_VERIFY_WITH_TIMEOUT(map().describe(2).front() != "C", kPatienceMs);
+        QWidget* view = user::control<TimeChart>(*m_page, "Loss").viewport();
+        QTest::mousePress(view, Qt::LeftButton, {}, {1, 20});
+        QCOMPARE(map().describe(2).front(), "C");
+        QTest::mouseRelease(view, Qt::LeftButton);
+        QVERIFY(map().describe(2).front() != "C");
+    }
+
+    void everyExampleAcceptsAnyNumberOfWorkers()
+    {
+        const QSignalSpy failed(m_page.get(), &LabPage::failed);
+        for (const LabExample& example : labExamples()) {
+            for (const int count : {1, 2, 5, 6, 7, 24, 25, 1000}) {
+                m_lab->load(example.scenario);
+                user::control<QSpinBox>(*m_page, "Workers").setValue(count);
+                QVERIFY2(failed.isEmpty(), qPrintable(failed.value(0).value(0).toString()));
+                for (int worker = 0; worker < count; ++worker) {
+                    QVERIFY(QRectF(map().rect()).contains(map().nodeRect(worker)));
+                    QVERIFY(worker == 0 || !map().nodeRect(worker).intersects(map().nodeRect(0)) || !map().hasCards());
+                }
+            }
+        }
+    }
+
+    void aRunFolderOpensAsItEnded()
+    {
+        startAndWaitForAScore();
+        user::click(*m_page, "Disconnect");
+        QTRY_VERIFY_WITH_TIMEOUT(hasFaults(status()), kPatienceMs);
+        stop();
+        const QString score = runs().item(0, 2)->text();
+        const QString folder = m_lab->selected()->folder;
+        m_lab->restoreSettings();
+        m_lab->openFolder(folder);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        QCOMPARE(runs().item(0, 2)->text(), score);
+        QCOMPARE(chart("Accuracy").marks.size(), std::size_t{1});
+        QCOMPARE(m_lab->settings().name, "small");
+    }
+
+    void theSettingsAreRemembered()
+    {
+        user::control<QSpinBox>(*m_page, "Workers").setValue(9);
+        m_lab->saveSettings();
+        LabSession next(m_loader);
+        next.restoreSettings();
+        QCOMPARE(next.settings().workers.count, 9);
+        QCOMPARE(next.experiment().workers.count, 3);
+    }
+};
+
+QTEST_MAIN(TestLabPage)
+
+}  // namespace test_lab_page
+
+#include "test_lab_page.moc"
