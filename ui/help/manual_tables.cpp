@@ -135,12 +135,11 @@ QString parametersHtml(const QString& id)
 
 }  // namespace
 
-QString manualTable(const QString& kind, const QString& argument, const QString& controlsHtml)
+QString manualTable(const QString& kind, const QString& argument)
 {
     return kind == QLatin1String("settings")     ? settingsHtml(argument.split(QLatin1Char(' ')))
            : kind == QLatin1String("protocol")   ? protocolHtml(argument)
            : kind == QLatin1String("parameters") ? parametersHtml(argument)
-           : kind == QLatin1String("controls")   ? controlsHtml
                                                  : QString();
 }
 

@@ -7,8 +7,8 @@ namespace gossip::ui {
 
 /// Generates a reference table for the manual, as HTML in the current language. Returns an empty string for an unknown
 /// \p kind.
-/// \param kind "settings", "protocol", "parameters" or "controls" (returns \p controlsHtml).
+/// \param kind "settings", "protocol" or "parameters".
 /// \param argument For "settings", space-separated key prefixes; for "protocol" and "parameters", the protocol's ID.
-QString manualTable(const QString& kind, const QString& argument, const QString& controlsHtml);
+QString manualTable(const QString& kind, const QString& argument);
 
 }  // namespace gossip::ui
