@@ -63,7 +63,7 @@ fi
 if [[ -x $bin/start_up ]]; then
     section 'Start of the window' "${launcher[@]}" "$bin/start_up"
     for workers in 64 256; do
-        section "The map while all cores train, $workers workers" "${launcher[@]}" "$bin/window_latency" "$workers"
+        section "The map while all cores train, $workers workers" "${launcher[@]}" "$bin/window_latency" iid-reference "$workers"
     done
 fi
 if [[ -x $bin/bench_parts ]]; then

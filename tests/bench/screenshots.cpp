@@ -1,324 +1,169 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes screenshots of every view in both languages, both themes and all sizes, using real runs and a lesson.
+// Takes screenshots of real runs in the main window, on an offscreen display with an aspect ratio of 16:9.
 //
-//   screenshots FOLDER [NAME]...      Works with QT_QPA_PLATFORM=offscreen and takes some minutes.
+//   screenshots FOLDER VIEW-LANGUAGE-THEME-WIDTH [--frames]      For example: screenshots . lab-ja-dark-1366
 //
-// NAME selects screenshots and may contain wildcards: "run-en-light-1366", "study*-1920", "*-ja-*". main() lists the
-// views. screenshots.sh shrinks the images and copies them to resources/screenshots.
-
-#include "tests/bench/user_dataset.h"
-
+// The view "lab" takes three minutes. The view "demo" takes one; it saves scene 3 under the given name and the other
+// scenes as demo1-..., demo2-... and demo4-.... With --frames, it also saves scene 3 as frame-000.png and so on.
 #include "tests/bench/stage.h"
-#include "ui/common/bundled_files.h"
+#include "tests/ui/support/user.h"
 #include "ui/common/format.h"
-#include "ui/common/forms/field_editor.h"
-#include "ui/data/import/import_page.h"
-#include "ui/data/study/study_screen.h"
-#include "ui/learn/lesson_bar.h"
-#include "ui/results/prediction_panel.h"
-#include "ui/run/details/worker_evaluation_view.h"
-#include "ui/run/map/cluster_map.h"
-#include "ui/run/presenter_page.h"
-#include "ui/run/run_page.h"
-#include "ui/shell/actions.h"
+#include "ui/lab/demo/demo_page.h"
+#include "ui/lab/lab_controls.h"
+#include "ui/lab/run_bar.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
 #include "ui/shell/main_window.h"
 
-#include <QAbstractButton>
 #include <QDir>
-#include <QDoubleSpinBox>
-#include <QMouseEvent>
-#include <QPushButton>
+#include <QElapsedTimer>
 #include <QRegularExpression>
-#include <QScrollArea>
+#include <QSignalSpy>
 #include <QSlider>
-#include <QTabWidget>
-#include <QTest>
-#include <QUndoStack>
+#include <QTemporaryFile>
 
-#include <algorithm>
 #include <cstdio>
-#include <functional>
 #include <vector>
 
 using namespace gossip::ui;
 
 namespace {
 
-constexpr int kPatienceMs = 600000;
-constexpr int kSettleMs = 350;   // The displayed metrics are updated four times a second.
-constexpr double kEpochs = 8.0;  // about 55 s of the run
-/// Logical px: 1920×1080 at 200 %, 1366×768 at 125 %, the smallest window, and larger screens at 100 %.
-const QList<QSize> kSizes{{960, 540}, {1092, 614}, {1180, 680}, {1366, 768}, {1920, 1080}, {3840, 2160}};
+constexpr int kSettleMs = 500;  // The pages refresh their texts on a timer.
+constexpr int kFrameMs = 200;   // screenshots.sh plays the frames at this interval.
+constexpr int kFrameCount = 80;
 
-class ScreenshotTaker {
-public:
-    ScreenshotTaker(BenchApplication& stage, MainWindow& window, const QString& folder, const QStringList& wanted)
-        : m_stage(stage),
-          m_window(window),
-          m_folder(folder)
-    {
-        for (const QString& image : wanted) {
-            m_wanted << QRegularExpression::fromWildcard(image);
-        }
-    }
-    [[nodiscard]] bool wantsAny(const QStringList& views) const
-    {
-        return std::any_of(views.begin(), views.end(), [this](const QString& view) { return !imagesOf(view).empty(); });
-    }
-
-    /// Calls \p prepare and captures the window in every selected language, theme and size.
-    void take(const QString& view, const std::function<void()>& prepare = {})
-    {
-        for (const Image& image : imagesOf(view)) {
-            m_window.setWindowState(Qt::WindowNoState);
-            m_window.setMinimumSize(image.size);
-            m_window.resize(image.size);
-            m_stage.language.setChoice(image.language);
-            m_stage.themes.setChoice(image.theme);
-            if (prepare) {
-                prepare();
-            }
-            for (int i = 0; i < 2; ++i) {  // The layout may use up the first wait.
-                QTest::qWait(kSettleMs);
-            }
-            if (!m_window.grab().save(m_folder.filePath(image.name + QStringLiteral(".png")))) {
-                qFatal("%s cannot be written", qPrintable(m_folder.filePath(image.name)));
-            }
-            std::printf("%s\n", qPrintable(image.name));
-            std::fflush(stdout);
-        }
-    }
-
-private:
-    struct Image {
-        QString name;
-        QSize size;
-        QString language;
-        ThemeChoice theme;
-    };
-
-    [[nodiscard]] std::vector<Image> imagesOf(const QString& view) const
-    {
-        std::vector<Image> images;
-        for (const QSize& size : kSizes) {
-            for (const QString& language : {QStringLiteral("en"), QStringLiteral("ja")}) {
-                for (const ThemeChoice theme : {ThemeChoice::light, ThemeChoice::dark}) {
-                    const QString name =
-                        QStringLiteral("%1-%2-%3-%4")
-                            .arg(view, language, QLatin1String(theme == ThemeChoice::dark ? "dark" : "light"))
-                            .arg(size.width());
-                    if (m_wanted.isEmpty() ||
-                        std::any_of(m_wanted.begin(), m_wanted.end(),
-                                    [&](const QRegularExpression& wanted) { return wanted.match(name).hasMatch(); })) {
-                        images.push_back({name, size, language, theme});
-                    }
-                }
-            }
-        }
-        return images;
-    }
-
-    BenchApplication& m_stage;
-    MainWindow& m_window;
-    QDir m_folder;
-    QList<QRegularExpression> m_wanted;
-};
-
-void until(const std::function<bool()>& reached)
+void save(const QPixmap& image, const QString& name)
 {
-    if (!QTest::qWaitFor(reached, kPatienceMs)) {
-        qFatal("it took too long");
+    if (!image.save(name + QStringLiteral(".png"))) {
+        qFatal("%s.png cannot be written.", qPrintable(name));
     }
 }
 
-void openTab(MainWindow& window, int index)
+void capture(MainWindow& window, const QString& name)
 {
-    window.findChild<QTabWidget*>(QStringLiteral("drawerTabs"))->setCurrentIndex(index);
+    QTest::qWait(kSettleMs);
+    save(window.grab(), name);
 }
 
-void moveMouse(MainWindow& window)
+void waitForRunTime(const LabSession& lab, double timeS)
 {
-    QMouseEvent move(QEvent::MouseMove, QPointF(50, 50), QPointF(50, 50), Qt::NoButton, Qt::NoButton, Qt::NoModifier);
-    QApplication::sendEvent(window.runPage().map()->viewport(), &move);
+    waitUntil([&] { return lab.runInProgress() && lab.runInProgress()->latest().status.timeS >= timeS; });
 }
 
-/// Advances the run to \p timeS and then slows it almost to a halt, so that all screenshots of a view show the same
-/// state.
-void goTo(MainWindow& window, double timeS)
+void runToTheEnd(MainWindow& window)
 {
-    window.workspace().run()->setPace(0.0);
-    until([&] { return window.workspace().run()->latest().status.timeS >= timeS; });
-    window.workspace().run()->setPace(0.02);
+    const QSignalSpy ended(&window.lab().control(), &RunSession::ended);
+    user::click(window, RunBar::tr("Start"));
+    waitUntil([&] { return !ended.isEmpty(); });
 }
 
-void captureRunViews(MainWindow& window, ScreenshotTaker& camera)
+void slideProbabilityTo(const MainWindow& window, double probability)
 {
-    QString why;
-    if (!window.workspace().document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why)) {
-        qFatal("%s", qPrintable(why));
+    auto& slider = user::control<QSlider>(window, LabControls::tr("Gossip probability"));
+    slider.setValue(0);
+    while (slider.accessibleDescription() != compactPercentText(probability) && slider.value() < slider.maximum()) {
+        slider.triggerAction(QSlider::SliderSingleStepAdd);
     }
-    // The simulated clock makes the result independent of this computer's load.
-    gossip::Scenario scenario = window.workspace().document()->scenario();
-    scenario.clock = gossip::Clock::simulated;
-    scenario.stop.epochs = kEpochs;
-    window.workspace().document()->setScenario(scenario);
-    window.setPage(Page::run);
-    const auto simple = [&] { window.actions().simple->trigger(); };
-    const auto tab = [&](int index) {
-        return [&window, index] {
-            window.actions().advanced->trigger();
-            openTab(window, index);
-        };
-    };
-    window.actions().start->trigger();
-    until([&] { return window.workspace().run()->phase() == RunSession::Phase::running; });
-    goTo(window, 22.0);
-    camera.take(QStringLiteral("run"), simple);
-    goTo(window, 25.0);
-    window.actions().cut->trigger();
-    goTo(window, 33.0);
-    camera.take(QStringLiteral("partition"), simple);
-    window.setPresenterMode(true);
-    camera.take(QStringLiteral("presenter"), [&] { moveMouse(window); });
-    window.setPresenterMode(false);
-    window.actions().restore->trigger();
-    tab(3)();
-    goTo(window, 48.0);
-    camera.take(QStringLiteral("diagnostics"), tab(3));
-    tab(0)();
-    if (auto* look = window.findChild<QAbstractButton*>(QStringLiteral("look")); look->isVisible()) {
-        look->click();
+    QTest::qWait(kSettleMs);
+}
+
+void captureLab(MainWindow& window, const QString& look)
+{
+    const gossip::Scenario example = window.lab().experiment();
+    user::choose(window, LabControls::tr("Protocol"), protocolText("isolated"));
+    runToTheEnd(window);
+    user::choose(window, LabControls::tr("Protocol"), protocolText(example.protocol.id));
+    slideProbabilityTo(window, 0.02);
+    runToTheEnd(window);
+    slideProbabilityTo(window, 0.5);
+    user::click(window, RunBar::tr("Start"));
+    waitForRunTime(window.lab(), 24.0);
+    user::click(window, LabControls::tr("Disconnect"));
+    waitForRunTime(window.lab(), 34.0);
+    user::click(window, LabControls::tr("Restore all"));
+    waitForRunTime(window.lab(), 46.0);
+    capture(window, QStringLiteral("lab") + look);
+}
+
+/// The frames are kept in memory, because saving them at once would make the window stutter.
+std::vector<QPixmap> recordFrames(MainWindow& window)
+{
+    std::vector<QPixmap> frames;
+    QElapsedTimer clock;
+    clock.start();
+    for (int i = 0; i < kFrameCount; ++i) {
+        waitUntil([&] { return clock.hasExpired(i * kFrameMs); });
+        frames.push_back(window.grab());
     }
-    until([&] { return !window.findChild<WorkerEvaluationView*>()->isEvaluating(); });
-    camera.take(QStringLiteral("worker"), tab(0));
-    window.runPage().history()->lookBack(31.0);
-    camera.take(QStringLiteral("rewind"), simple);
-    window.runPage().history()->backToLive();
-    window.workspace().run()->setPace(0.0);
-    until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
-    camera.take(QStringLiteral("results"), [&] { window.setPage(Page::results); });
+    return frames;
 }
 
-void captureLessonViews(MainWindow& window, ScreenshotTaker& camera)
+std::vector<QPixmap> captureDemo(MainWindow& window, const QString& look)
 {
-    window.setPage(Page::learn);  // The page creates its cards when it is first shown.
-    camera.take(QStringLiteral("learn"));
-    window.findChildren<QPushButton*>(QStringLiteral("beginLesson")).at(3)->click();
-    window.findChild<QSlider*>(QStringLiteral("guess"))->setValue(70);
-    window.actions().start->trigger();
-    until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
-    camera.take(QStringLiteral("lesson"));
-    window.findChild<LessonBar*>()->leave();
+    window.startDemo();
+    DemoSession& demo = window.findChild<DemoPage*>()->session();
+    const QString next = DemoPage::tr("Next (Space)");
+    waitUntil([&] { return demo.lab().shownDataset() != nullptr; });
+    capture(window, QStringLiteral("demo1") + look);
+    user::click(window, next);
+    waitUntil([&] { return demo.levelAlone().has_value(); });
+    capture(window, QStringLiteral("demo2") + look);
+    user::click(window, next);
+    std::vector<QPixmap> frames = recordFrames(window);
+    capture(window, QStringLiteral("demo") + look);
+    user::click(window, next);
+    user::click(window, DemoPage::tr("Cut the link to %1").arg(RunTexts::nodeTitle(demo.lab().shownScenario(), 1)));
+    waitForRunTime(demo.lab(), demo.lab().selected()->latest().status.timeS + 8.0);
+    capture(window, QStringLiteral("demo4") + look);
+    return frames;
 }
 
-/// Captures the previews of some augmentation settings, then undoes them so that the run uses the proposed settings.
-void captureAugmentationViews(MainWindow& window, ScreenshotTaker& camera)
+/// The demo fills the screen, so the screen itself must have the size of the picture.
+void useOffscreenDisplay(QTemporaryFile& configuration, const QSize& size)
 {
-    auto* page = window.findChild<ImportPage*>();
-    const auto field = [page](const char* path) { return page->findChild<FieldEditor*>(QLatin1String(path)); };
-    qobject_cast<QAbstractButton*>(field("training.augment.quarter_turns")->editor())->click();
-    field("training.augment.brightness")->enterText(QStringLiteral("20"));
-    camera.take(QStringLiteral("augmentation"), [&] {
-        QWidget* last = field("training.augment.contrast");
-        for (QWidget* up = last->parentWidget(); up != nullptr; up = up->parentWidget()) {
-            if (auto* area = qobject_cast<QScrollArea*>(up)) {
-                area->ensureWidgetVisible(last);
-                break;
-            }
-        }
-    });
-    auto* session = window.findChild<ImportSession*>();
-    session->history()->undo();
-    session->history()->undo();
-}
-
-/// Runs the study of the data on the import page, and returns to that page.
-void captureStudyViews(MainWindow& window, ScreenshotTaker& camera)
-{
-    const StudySession& session = window.findChild<StudyScreen*>()->session();
-    window.findChild<QPushButton*>(QStringLiteral("importStudy"))->click();
-    until([&] { return session.hasResults(); });
-    camera.take(QStringLiteral("study-running"));
-    until([&] { return !session.isActive() && !session.isOutdated(); });
-    camera.take(QStringLiteral("study"));
-    window.setPresenterMode(true);
-    camera.take(QStringLiteral("study-presenter"));
-    window.setPresenterMode(false);
-    window.setPage(Page::prepare);
-}
-
-const QStringList kStudyViews = {QStringLiteral("study-running"), QStringLiteral("study"),
-                                 QStringLiteral("study-presenter")};
-
-/// Captures the steps from dropping a folder of images to the results of training on it.
-void captureUserDatasetViews(MainWindow& window, ScreenshotTaker& camera)
-{
-    const ExampleUserDataset exampleData;
-    const auto* session = window.findChild<ImportSession*>();
-    const auto open = [&](const QString& path) {
-        window.openAtStart(path);
-        until([&] { return session->isReady(); });
-    };
-    open(exampleData.table());
-    camera.take(QStringLiteral("import-table"));
-    open(exampleData.images());
-    camera.take(QStringLiteral("import"));
-    captureAugmentationViews(window, camera);
-    if (camera.wantsAny(kStudyViews)) {
-        captureStudyViews(window, camera);
+    const QString json = QStringLiteral(R"({"screens": [{"name": "main", "width": %1, "height": %2}]})");
+    if (!configuration.open()) {
+        qFatal("A temporary file cannot be created.");
     }
-    window.findChild<QPushButton*>(QStringLiteral("importNearCopies"))->click();
-    camera.take(QStringLiteral("near-duplicates"));
-    if (!camera.wantsAny({QStringLiteral("inspection"), QStringLiteral("mistakes"), QStringLiteral("try")})) {
-        return;
-    }
-    window.actions().start->trigger();
-    until([&] { return window.workspace().run()->phase() == RunSession::Phase::running; });
-    until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
-    window.setPage(Page::results);
-    auto* tabs = window.findChild<QTabWidget*>(QStringLiteral("resultTabs"));
-    until([&] { return tabs->currentIndex() == 1; });  // Results opens this tab when it has finished.
-    camera.take(QStringLiteral("inspection"), [&] { tabs->setCurrentIndex(1); });
-    camera.take(QStringLiteral("mistakes"), [&] { tabs->setCurrentIndex(2); });
-    tabs->setCurrentIndex(3);
-    auto* predictionPanel = window.findChild<PredictionPanel*>();
-    predictionPanel->predictFiles({exampleData.newPieces()});
-    until([&] { return !predictionPanel->isBusy(); });
-    camera.take(QStringLiteral("try"));
+    configuration.write(json.arg(size.width()).arg(size.height()).toUtf8());
+    configuration.close();
+    qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" + configuration.fileName().toLocal8Bit());
 }
 
 }  // namespace
 
 int main(int argc, char** argv)
 {
-    BenchApplication stage(argc, argv);
-    const QStringList arguments = QApplication::arguments();
-    if (arguments.size() < 2 || !QDir().mkpath(arguments[1])) {
-        std::fprintf(stderr, "usage: screenshots FOLDER [NAME]...\n");
+    const QRegularExpression pattern(
+        QStringLiteral("^(?<view>lab|demo)(?<look>-(?<language>en|ja)-(?<theme>light|dark)-(?<width>\\d+))$"));
+    const QRegularExpressionMatch name = pattern.match(QString::fromLocal8Bit(argc > 2 ? argv[2] : ""));
+    if (!name.hasMatch()) {
+        std::fprintf(stderr, "usage: screenshots FOLDER {lab,demo}-{en,ja}-{light,dark}-WIDTH [--frames]\n");
         return 2;
     }
+    const int width = name.captured(u"width").toInt();
+    const QSize size(width, width * 9 / 16);
+    QTemporaryFile display(QDir::temp().filePath(QStringLiteral("gossiplab-display")));
+    useOffscreenDisplay(display, size);
+    BenchApplication stage(argc, argv);
+    stage.language.setChoice(name.captured(u"language"));
+    stage.themes.setChoice(name.captured(u"theme") == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
     MainWindow window(stage.language);
-    window.openAtStart({});
-    window.resize(1366, 768);
+    if (!QDir::setCurrent(QString::fromLocal8Bit(argv[1]))) {
+        qFatal("The folder %s does not exist.", argv[1]);
+    }
+    window.resize(size);
     window.show();
-    ScreenshotTaker camera(stage, window, arguments[1], arguments.mid(2));
-    QTest::qWait(kSettleMs);
-    camera.take(QStringLiteral("start"), [&] { window.setPage(Page::start); });
-    camera.take(QStringLiteral("prepare"), [&] { window.setPage(Page::prepare); });
-    camera.take(QStringLiteral("study-empty"), [&] { window.setPage(Page::study); });
-    if (camera.wantsAny({QStringLiteral("learn"), QStringLiteral("lesson")})) {
-        captureLessonViews(window, camera);
+    if (name.captured(u"view") == QLatin1String("lab")) {
+        captureLab(window, name.captured(u"look"));
+        return 0;
     }
-    if (camera.wantsAny({QStringLiteral("run"), QStringLiteral("partition"), QStringLiteral("presenter"),
-                         QStringLiteral("diagnostics"), QStringLiteral("worker"), QStringLiteral("rewind"),
-                         QStringLiteral("results")})) {
-        captureRunViews(window, camera);
-    }
-    if (camera.wantsAny(kStudyViews) ||
-        camera.wantsAny({QStringLiteral("import-table"), QStringLiteral("import"), QStringLiteral("augmentation"),
-                         QStringLiteral("near-duplicates"), QStringLiteral("inspection"), QStringLiteral("mistakes"),
-                         QStringLiteral("try")})) {
-        captureUserDatasetViews(window, camera);
+    const std::vector<QPixmap> frames = captureDemo(window, name.captured(u"look"));
+    if (QApplication::arguments().contains(QStringLiteral("--frames"))) {
+        for (std::size_t i = 0; i < frames.size(); ++i) {
+            save(frames[i], QString::asprintf("frame-%03zu", i));
+        }
     }
     return 0;
 }

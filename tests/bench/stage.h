@@ -6,6 +6,9 @@
 
 #include <QApplication>
 #include <QTemporaryDir>
+#include <QTest>
+
+#include <functional>
 
 namespace gossip::ui {
 
@@ -32,5 +35,13 @@ struct BenchApplication {
     Language language;
     ThemeStore themes;
 };
+
+/// Processes events until \p isReached returns true. It ends the program after five minutes.
+inline void waitUntil(const std::function<bool()>& isReached)
+{
+    if (!QTest::qWaitFor(isReached, 300000)) {
+        qFatal("The window did not reach the expected state within five minutes.");
+    }
+}
 
 }  // namespace gossip::ui

@@ -4,22 +4,20 @@
 #include "datasets/catalog/catalog.h"
 
 #include "tests/bench/stage.h"
-#include "ui/plot/time_chart.h"
+#include "tests/ui/support/user.h"
+#include "ui/lab/charts/time_chart.h"
+#include "ui/lab/run_bar.h"
+#include "ui/lab/session/lab_session.h"
 #include "ui/shell/main_window.h"
 
 #include <QElapsedTimer>
 #include <QFile>
-#include <QTimer>
-#include <QXYSeries>
+#include <QWindow>
 
 #include <unistd.h>
 
 #include <algorithm>
 #include <cstdio>
-#include <functional>
-#include <memory>
-#include <utility>
-#include <vector>
 
 using namespace gossip::ui;
 
@@ -41,36 +39,10 @@ double processAgeMs()
     return 1000.0 * (uptime.readAll().split(' ').first().toDouble() - startedS);
 }
 
-bool hasPoints(const TimeChart& chart)
+bool hasPoints(const TimeChart* chart)
 {
-    const auto all = chart.chart()->series();
-    return std::any_of(all.begin(), all.end(), [](QAbstractSeries* series) {
-        const auto* line = qobject_cast<QXYSeries*>(series);
-        return line != nullptr && line->count() > 0;
-    });
+    return std::ranges::any_of(chart->content().lines, [](const auto& line) { return !line.points.isEmpty(); });
 }
-
-/// Invokes a callback after the next paint event for which \p isIt is true.
-class FirstPaint : public QObject {
-public:
-    FirstPaint(QWidget* watched, std::function<bool()> isAwaitedPaint, std::function<void()> then)
-        : m_isAwaitedPaint(std::move(isAwaitedPaint)),
-          m_then(std::move(then))
-    {
-        watched->installEventFilter(this);
-    }
-    bool eventFilter(QObject*, QEvent* event) override
-    {
-        if (event->type() == QEvent::Paint && m_then && m_isAwaitedPaint()) {
-            QTimer::singleShot(0, this, std::exchange(m_then, nullptr));
-        }
-        return false;
-    }
-
-private:
-    std::function<bool()> m_isAwaitedPaint;
-    std::function<void()> m_then;
-};
 
 void measureLoading()
 {
@@ -88,54 +60,22 @@ void measureLoading()
     std::printf("loading Fashion-MNIST                       %6.0f ms (best of %d)\n", best, kRuns);
 }
 
-/// Starts several runs in sequence and measures the time until the first point of each is drawn.
-class Runs : public QObject {
-public:
-    explicit Runs(MainWindow& window) : m_window(window)
-    {
-        connect(window.workspace().run(), &RunSession::started, this, [this] { m_started = true; });
-        connect(window.workspace().run(), &RunSession::ended, this,
-                [this] { QTimer::singleShot(0, this, [this] { next(); }); });
-    }
-    void next()
-    {
-        if (m_count++ == kRuns + 1) {
-            std::printf("run's start to first drawn point, data cached %4.0f ms (best of %d)\n", m_best, kRuns);
-            QCoreApplication::exit();
-            return;
-        }
-        m_started = false;
-        m_clock.start();
-        m_window.workspace().start();
-        m_paints.clear();
-        for (const TimeChart* chart : m_window.findChildren<TimeChart*>()) {
-            const auto isAwaitedPaint = [this, chart] { return m_started && hasPoints(*chart); };
-            m_paints.push_back(std::make_unique<FirstPaint>(chart->viewport(), isAwaitedPaint, [this] { drawn(); }));
-        }
-    }
-
-private:
-    void drawn()
-    {
-        if (!std::exchange(m_started, false)) {
-            return;  // Another chart was painted first.
-        }
-        const double ms = double(m_clock.nsecsElapsed()) * 1e-6;
-        if (m_count == 1) {
-            std::printf("run's start to first drawn point, with loading%4.0f ms\n", ms);
-        } else {
-            m_best = std::min(m_best, ms);
-        }
-        m_window.workspace().run()->stop();
-    }
-
-    MainWindow& m_window;
-    QElapsedTimer m_clock;
-    std::vector<std::unique_ptr<FirstPaint>> m_paints;  ///< Holds one paint watcher per chart.
-    int m_count = 0;
-    bool m_started = false;  ///< True from the start of a run until its first point is drawn.
-    double m_best = 1e9;
-};
+/// Returns the milliseconds from a click on Start until a chart has drawn the run's first point.
+double firstPointMs(MainWindow& window)
+{
+    LabSession& lab = window.lab();
+    lab.load(gossip::Scenario(lab.experiment()));  // Removes the curves of the previous run.
+    const QList<TimeChart*> charts = window.findChildren<TimeChart*>();
+    QElapsedTimer clock;
+    clock.start();
+    user::click(window, RunBar::tr("Start"));
+    waitUntil([&] { return std::ranges::any_of(charts, hasPoints); });
+    QCoreApplication::processEvents();  // Paints the chart.
+    const double ms = double(clock.nsecsElapsed()) * 1e-6;
+    user::click(window, RunBar::tr("Stop"));
+    waitUntil([&] { return !lab.control().isActive(); });
+    return ms;
+}
 
 }  // namespace
 
@@ -143,15 +83,15 @@ int main(int argc, char** argv)
 {
     BenchApplication stage(argc, argv);
     MainWindow window(stage.language);
-    window.openAtStart(QStringLiteral("two-plants"));
-    Runs runs(window);
-    const FirstPaint first(
-        &window, [] { return true; },
-        [&] {
-            std::printf("program's start to first painted window     %6.0f ms\n", processAgeMs());
-            measureLoading();
-            runs.next();
-        });
     window.show();
-    return QApplication::exec();
+    waitUntil([&] { return window.windowHandle()->isExposed(); });  // The window is painted when it is exposed.
+    std::printf("program's start to first painted window     %6.0f ms\n", processAgeMs());
+    std::printf("Start to first drawn point, first run       %6.0f ms\n", firstPointMs(window));
+    double best = 1e9;
+    for (int i = 0; i < kRuns; ++i) {
+        best = std::min(best, firstPointMs(window));
+    }
+    std::printf("Start to first drawn point, later runs      %6.0f ms (best of %d)\n", best, kRuns);
+    measureLoading();
+    return 0;
 }

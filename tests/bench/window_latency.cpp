@@ -2,20 +2,29 @@
 // Measures the window's responsiveness while every core trains: the time from maximizing it to the first paint at the
 // new size, frames per second, event loop delays, and the time from a click to the repaint that shows it.
 //
-//   window_latency [WORKERS] [SECONDS]      Needs a real display or Xvfb; prints one table.
+//   window_latency [SCENARIO] [WORKERS] [SECONDS]      Needs a real display or Xvfb; prints one table.
+//
+// SCENARIO is a file or the name of a bundled scenario. It runs in real time, without its stop limits.
 
 #include "tests/bench/stage.h"
 
-#include "ui/run/map/cluster_map.h"
+#include "tests/ui/support/user.h"
+#include "ui/common/bundled_files.h"
+#include "ui/common/session/scenario_io.h"
+#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/run_bar.h"
+#include "ui/lab/session/lab_session.h"
 #include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
 #include <QElapsedTimer>
+#include <QFileInfo>
 #include <QMouseEvent>
 #include <QScreen>
 #include <QTimer>
 
 #include <algorithm>
+#include <atomic>
 #include <cmath>
 #include <cstdio>
 #include <functional>
@@ -80,12 +89,14 @@ private:
 void postClick(QAbstractButton* button, Observer& observer)
 {
     // Posts the click from another thread, as a display server would, so that a busy event loop delays it.
-    const QPointF middle(button->width() / 2.0, button->height() / 2.0);
+    // The mouse is released beside the button, which repaints it but does not trigger it.
     observer.postedMs = observer.nowMs();
     for (const auto type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease}) {
-        const auto held = type == QEvent::MouseButtonPress ? Qt::LeftButton : Qt::NoButton;
-        QCoreApplication::postEvent(
-            button, new QMouseEvent(type, middle, button->mapToGlobal(middle), Qt::LeftButton, held, Qt::NoModifier));
+        const bool isPress = type == QEvent::MouseButtonPress;
+        const QPointF position = isPress ? QPointF(button->rect().center()) : QPointF(-1.0, -1.0);
+        QCoreApplication::postEvent(button,
+                                    new QMouseEvent(type, position, button->mapToGlobal(position), Qt::LeftButton,
+                                                    isPress ? Qt::LeftButton : Qt::NoButton, Qt::NoModifier));
     }
 }
 
@@ -135,7 +146,7 @@ struct Evaluations {
 void measure(MainWindow& window, Observer& observer, QAbstractButton* button, const std::function<void()>& enlarge,
              int seconds)
 {
-    const RunSession& run = *window.workspace().run();
+    const RunSession& run = window.lab().control();
     const std::optional<double> firstPaintMs = paintedAfterMs(window, observer, enlarge);
     wait(std::chrono::seconds(1));
     observer.frames.clear();
@@ -143,8 +154,9 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     Evaluations evaluations;
     const auto watching = QObject::connect(&run, &RunSession::updated, &window,
                                            [&](const gossip::RunUpdate& update) { evaluations.addUpdate(update); });
-    const std::uint64_t steps = run.latest().status.steps;
-    const double beginS = run.latest().status.timeS;
+    const gossip::RunStatus& status = window.lab().selected()->latest().status;
+    const std::uint64_t steps = status.steps;
+    const double beginS = status.timeS;
     {
         const std::jthread clicker([&](const std::stop_token& stop) {
             while (!stop.stop_requested()) {
@@ -163,10 +175,27 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
                 firstPaintMs.value_or(NAN), double(observer.frames.size()) / seconds, quantile(gaps, 0.95),
                 quantile(gaps, 1.0), quantile(observer.clickLatenciesMs, 0.95),
                 quantile(observer.clickLatenciesMs, 1.0),
-                double(run.latest().status.steps - steps) * run.scenario().training.batch /
-                    (run.latest().status.timeS - beginS),
+                double(status.steps - steps) * run.scenario().training.batch / (status.timeS - beginS),
                 evaluations.count, evaluations.oldestS);
     std::fflush(stdout);
+}
+
+/// Loads a scenario into the Lab, to be run in real time by \p workers until the program ends.
+/// \return An error, or an empty string on success.
+QString loadScenario(LabSession& lab, const QString& name, int workers)
+{
+    QString error;
+    const QString path = QFileInfo(name).isFile() ? name : bundledPath(QStringLiteral("scenarios/%1.json").arg(name));
+    std::optional<gossip::Scenario> scenario = readScenario(path, &error);
+    if (!scenario) {
+        return error;
+    }
+    scenario->clock = gossip::Clock::live;
+    scenario->stop.epochs = 0.0;
+    scenario->stop.steps = 0;
+    scenario->stop.seconds = 3600.0;
+    lab.load(*scenario);
+    return lab.setField("workers.count", std::to_string(workers));
 }
 
 }  // namespace
@@ -175,45 +204,41 @@ int main(int argc, char** argv)
 {
     BenchApplication stage(argc, argv);
     MainWindow window(stage.language);
-    const int workers = argc > 1 ? std::atoi(argv[1]) : 64;
-    const int seconds = argc > 2 ? std::atoi(argv[2]) : 20;
-    auto scenario = gossip::parseScenario(
-        R"({"schema_version": 1, "protocol": {"id": "gosgd", "probability": 0.1}, "stop": {"epochs": 1000}})",
-        {"workers.count=" + std::to_string(workers)});
-    if (!scenario) {
-        std::fprintf(stderr, "%s\n", scenario.error().str().c_str());
+    const QString scenario = QApplication::arguments().value(1, QStringLiteral("iid-reference"));
+    const int workers = argc > 2 ? std::atoi(argv[2]) : 64;
+    const int seconds = argc > 3 ? std::atoi(argv[3]) : 20;
+    if (const QString error = loadScenario(window.lab(), scenario, workers); !error.isEmpty()) {
+        std::fprintf(stderr, "%s\n", qPrintable(error));
         return 2;
     }
-    window.workspace().document()->setScenario(*scenario);
     window.resize(1280, 776);
     window.show();
     auto* map = window.findChild<ClusterMap*>();
-    auto* button = window.findChild<QAbstractButton*>(QStringLiteral("crash"));
-    Observer observer(map->viewport(), button);
+    auto* button = &user::control<QAbstractButton>(window, RunBar::tr("Start"));
+    Observer observer(map, button);
     wait(std::chrono::milliseconds(500));
     // Without a window manager, as in Xvfb, the program has to resize the window to the screen itself.
-    std::function<void()> maximise = [&window] { window.showMaximized(); };
-    std::optional<double> idleMs = paintedAfterMs(window, observer, maximise);
+    std::function<void()> maximize = [&window] { window.showMaximized(); };
+    std::optional<double> idleMs = paintedAfterMs(window, observer, maximize);
     const bool isManaged = idleMs.has_value();
     if (!isManaged) {
-        maximise = [&window] { window.setGeometry(window.screen()->availableGeometry()); };
-        idleMs = paintedAfterMs(window, observer, maximise);
+        maximize = [&window] { window.setGeometry(window.screen()->availableGeometry()); };
+        idleMs = paintedAfterMs(window, observer, maximize);
     }
-    std::printf("%d workers, %d s each; %s; before the run, maximised and painted after %.0f ms\n", workers, seconds,
+    std::printf("%d workers, %d s each; %s; before the run, maximized and painted after %.0f ms\n", workers, seconds,
                 isManaged ? "with a window manager" : "no window manager", idleMs.value_or(NAN));
     window.showNormal();
     window.resize(1280, 776);
-    QObject::connect(window.workspace().run(), &RunSession::started, &window, [] { QCoreApplication::exit(); });
-    window.workspace().start();
-    QApplication::exec();
+    button->click();
+    waitUntil([&] { return window.lab().runInProgress() != nullptr; });
     wait(std::chrono::seconds(3));  // Skips the first evaluation and the cache warm-up.
     std::printf(
         "           first paint    frames  between frames [ms]  click to repaint [ms]              evaluations\n"
-        "window            [ms]  a second     95 %%    longest     95 %%      longest  pictures/s  done  oldest [s]\n");
+        "window            [ms]  a second     95 %%    longest     95 %%      longest    images/s  done  oldest [s]\n");
     window.resize(1024, 700);
     measure(
         window, observer, button, [&window] { window.resize(1280, 776); }, seconds);
-    measure(window, observer, button, maximise, seconds);
+    measure(window, observer, button, maximize, seconds);
     window.showNormal();
     measure(
         window, observer, button, [&window] { window.resize(3840, 2160); }, seconds);
