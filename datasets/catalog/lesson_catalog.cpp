@@ -13,11 +13,9 @@ namespace gossip::datasets {
 
 namespace fs = std::filesystem;
 
-fs::path userLessonsFolder()
-{
-    return dataFolders().front() / "gossiplab" / "lessons";
-}
+namespace {
 
+/// Returns at most 200 non-hidden subdirectories of \p parent, sorted by name.
 std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
 {
     constexpr std::size_t kMaxFolders = 200;
@@ -32,6 +30,13 @@ std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
     std::sort(folders.begin(), folders.end());
     folders.resize(std::min(folders.size(), kMaxFolders));
     return folders;
+}
+
+}  // namespace
+
+fs::path userLessonsFolder()
+{
+    return dataFolders().front() / "gossiplab" / "lessons";
 }
 
 std::vector<fs::path> lessonFolders()

@@ -13,9 +13,6 @@ namespace gossip::datasets {
 /// Returns the directory of the user's own lessons, which has one subdirectory per lesson.
 std::filesystem::path userLessonsFolder();
 
-/// Returns at most 200 non-hidden subdirectories of \p parent, sorted by name.
-std::vector<std::filesystem::path> lessonFoldersIn(const std::filesystem::path& parent);
-
 /// Returns all lesson directories in teaching order: the bundled lessons, then the user's.
 std::vector<std::filesystem::path> lessonFolders();
 

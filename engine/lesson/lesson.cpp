@@ -32,14 +32,12 @@ constexpr std::size_t kMaxReadingLinks = 4;
 constexpr double kMaxMetricValue = 1e6;
 
 using NameList = std::vector<std::string>;
-const NameList kAccuracyMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
-const NameList kTrainingMetrics = {lesson::kAccuracy,     lesson::kAccuracyMean, lesson::kAccuracyWorst,
-                                   lesson::kTimeToTarget, lesson::kStepsDone,    lesson::kTrafficShare};
-const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kMeanError, lesson::kVoices, lesson::kStepsDone,
+const NameList kAccuracyMetrics = {lesson::kAccuracy, lesson::kAccuracyMean};
+const NameList kTrainingMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kTimeToTarget, lesson::kStepsDone,
                                    lesson::kTrafficShare};
-/// The object names of the widgets on the Run page that a step can highlight.
-const NameList kControls = {"probability", "latency", "loss",          "crash",           "slow",    "cut",
-                            "restore",     "map",     "accuracyChart", "divergenceChart", "timeline"};
+const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kMeanError, lesson::kStepsDone,
+                                   lesson::kTrafficShare};
+const NameList kControls = {"probability", "loss", "latency", "bandwidth", "faults", "links"};
 
 bool isOneOf(const NameList& names, const std::string& name)
 {
@@ -88,6 +86,19 @@ Result<TypicalResult> readTypicalResult(const Json& json, const std::string& pat
     return TypicalResult{(*values)[0], (*values)[1], (*values)[2]};
 }
 
+Result<NameList> readControls(const Json& json, const std::string& path)
+{
+    GOSSIP_TRY(scenario::requireList(json, path, kControls.size()));
+    NameList names;
+    for (const Json& name : json) {
+        if (!name.is_string() || !isOneOf(kControls, name.get<std::string>())) {
+            return scenario::notAllowed(pathTo(path, names.size()), name, kControls);
+        }
+        names.push_back(name.get<std::string>());
+    }
+    return names;
+}
+
 /// Returns the lesson's scenario with the step's \p changes applied.
 Result<Scenario> scenarioWithChanges(const std::string& experiment, const Json& changes, const std::string& path)
 {
@@ -114,9 +125,8 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "do") {
         return assign(scenarioWithChanges(experiment, value, path), step.scenario);
     }
-    if (key == "show") {
-        Result<void> read = assign(scenario::readText(value, path, 1, 40), step.control);
-        return !read || isOneOf(kControls, step.control) ? read : scenario::notAllowed(path, value, kControls);
+    if (key == "controls") {
+        return assign(readControls(value, path), step.controls);
     }
     if (key == "observe") {
         return assign(scenario::readText(value, path, 1, 40), step.observed);
@@ -124,16 +134,10 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "limits") {
         return assign(readAscendingValues(value, path, kMaxAnswers - 1), step.limits);
     }
-    if (key == "keep") {
-        return assign(scenario::readBoolean(value, path), step.keepsExperiment);
-    }
-    if (key == "draw") {
-        return assign(scenario::readBoolean(value, path), step.isDrawn);
-    }
     if (key == "typical") {
         return assign(readTypicalResult(value, path), step.typical);
     }
-    return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep", "draw", "typical"});
+    return scenario::unknownKey(path, key, {"id", "do", "controls", "observe", "limits", "typical"});
 }
 
 /// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
@@ -152,7 +156,7 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
         return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
     }
     if (!step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
-        return error(GOSSIP_TEXT("%1: only accuracies can be predicted on the chart; add limits between the answers, "
+        return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
                                  "such as [0.1, 0.5]"),
                      {pathTo(path, "limits")});
     }

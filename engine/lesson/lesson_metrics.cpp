@@ -25,18 +25,18 @@ MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
     return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
 }
 
-/// Returns ‖x̄‖, the norm by which the relative consensus distance is divided.
-MaybeNumber normOfAverage(const MetricsRow& row)
+/// Returns the plain mean of the values that the running workers hold, or nullopt if they train a model instead.
+MaybeNumber meanWorkerValue(const Record& record)
 {
-    return ratio(row.consensusDistance, row.relativeConsensusDistance);
-}
-
-/// Estimates the effective sample size of the consensus value as a fraction of the workers. The initial vectors are
-/// independent, so an average of n of them has 1/n of their variance, and the norm of the consensus reveals n.
-MaybeNumber effectiveSampleFraction(const MetricsRow& first, const MetricsRow& last)
-{
-    const MaybeNumber normRatio = ratio(normOfAverage(first), normOfAverage(last));
-    return normRatio ? MaybeNumber(std::min(1.0, *normRatio * *normRatio)) : std::nullopt;
+    double sum = 0.0;
+    int count = 0;
+    for (const WorkerRow& worker : record.workers) {
+        if (worker.alive && worker.value) {
+            sum += *worker.value;
+            ++count;
+        }
+    }
+    return ratio(sum, double(count));
 }
 
 MaybeNumber meanError(const MetricsRow& first, const Record& last)
@@ -84,19 +84,6 @@ Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, Data
 
 }  // namespace
 
-std::optional<double> meanWorkerValue(const Record& record)
-{
-    double sum = 0.0;
-    int count = 0;
-    for (const WorkerRow& worker : record.workers) {
-        if (worker.alive && worker.value) {
-            sum += *worker.value;
-            ++count;
-        }
-    }
-    return ratio(sum, double(count));
-}
-
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
 {
     const MetricsRow& last = summary.final.metrics;
@@ -104,11 +91,9 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
     const std::pair<const char*, MaybeNumber> all[] = {
         {lesson::kAccuracy, averagedScore(last, scenario.evaluation.metric)},
         {lesson::kAccuracyMean, scoreOf(last, scenario.evaluation.metric)},
-        {lesson::kAccuracyWorst, lowestLocalScore(last, scenario.evaluation.metric)},
         {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
         {lesson::kTimeToTarget, summary.timeToTargetS},
         {lesson::kMeanError, meanError(first, summary.final)},
-        {lesson::kVoices, isTraining ? std::nullopt : effectiveSampleFraction(first, last)},
         {lesson::kStepsDone, stepsDone(scenario, last)},
         {lesson::kTrafficShare, trafficShare(scenario, summary)}};
     LessonMetrics values;
@@ -118,16 +103,6 @@ LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, c
         }
     }
     return values;
-}
-
-bool LessonStep::observesLocalModels() const
-{
-    return observed == lesson::kAccuracyMean || observed == lesson::kAccuracyWorst;
-}
-
-bool LessonStep::observesMeanError() const
-{
-    return observed == lesson::kMeanError;
 }
 
 std::string formatLessonValue(const std::string& metric, double value)

@@ -81,7 +81,7 @@ void TestLesson::init()
 void TestLesson::everyShippedLessonIsSound()
 {
     const QStringList names = QDir(shipped({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-    QCOMPARE(names.size(), 10);
+    QCOMPARE(names.size(), 6);
     for (const QString& name : names) {
         const Result<Lesson> lesson = readLesson(shipped(name).toStdString());
         QVERIFY2(lesson,
@@ -95,6 +95,7 @@ void TestLesson::everyShippedLessonIsSound()
             for (const LessonStep& step : lesson->steps) {
                 QVERIFY2(step.hasAnswer() ? step.typical.has_value() : !step.modelAnswer.at(language).empty(),
                          step.id.c_str());
+                QVERIFY2(step.controls.empty() == step.hasAnswer(), step.id.c_str());
             }
         }
         QVERIFY(lesson->steps.size() >= 3);
@@ -130,8 +131,8 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
         "lesson.json, line 4: steps[0].obsrve: unknown key; did you mean observe?");
     row("unknown figure", "lesson.json", "\"traffic_share\"", "\"trafic\"",
         "lesson.json, line 6: steps[2].observe: \"trafic\" is not");
-    row("unknown control", "lesson.json", "\"show\": \"probability\"", "\"show\": \"window\"",
-        "steps[0].show: \"window\" is not");
+    row("unknown control", "lesson.json", "[\"probability\"]", "[\"window\"]",
+        "steps[3].controls[0]: \"window\" is not");
     row("falling limits", "lesson.json", "[0.1, 0.5]", "[0.5, 0.1]",
         "steps[2].limits[1]: 0.1 is out of range; it must be between 0.5 and");
     row("no limits", "lesson.json", ", \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");

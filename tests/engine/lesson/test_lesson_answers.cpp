@@ -131,18 +131,12 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     row("02-topologies/ring", 0.1, "02-topologies/star");
     row("02-topologies/shortcuts", 0.1, "02-topologies/ring");
     row("03-push/weights", 0.1, "03-push/middle");
-    row("04-one-machine/large", 0.5, "04-one-machine/small");
-    row("04-one-machine/small", 0.1, "04-one-machine/between");
-    row("05-alone/few", 0.1, "05-alone/together");
-    row("05-alone/kinds", 0.3, "05-alone/few");
     row("06-gossip/rarely", 0.5, "06-gossip/often");
     row("07-waiting/good", 4.0, "07-waiting/bad");  // In seconds, like the next two.
     row("07-waiting/server", 4.0, "07-waiting/bad");
     row("07-waiting/gossip", 4.0, "07-waiting/bad");
     row("08-failures/waits", 0.5, "08-failures/goes-on");
     row("08-failures/slow", 0.5, "08-failures/goes-on");
-    row("09-data/uneven", 0.3, "09-data/wrong");
-    row("09-data/wrong", 0.03, "09-data/one");
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()

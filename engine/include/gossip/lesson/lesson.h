@@ -36,27 +36,22 @@ struct TypicalResult {
 /// One experiment of a lesson, with its question.
 struct LessonStep {
     std::string id;
-    Scenario scenario;     ///< Has the lesson's title, and the step's introductory text as its description.
-    std::string control;   ///< Object name of the widget that the GUI highlights. May be empty.
+    Scenario scenario;  ///< Has the lesson's title, and the step's introductory text as its description.
+    /// What the student may change: "probability", "loss", "latency", "bandwidth", "faults" or "links".
+    std::vector<std::string> controls;
     std::string observed;  ///< The metric to guess (see lessonMetrics()). Empty if nothing is guessed.
     /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
-    /// guessed on its chart instead.
+    /// guessed as a percentage instead.
     std::vector<double> limits;
     std::vector<LessonText> answers;  ///< Has one element more than `limits`.
     LessonText question;
     /// Has placeholders for fillPlaceholders(). Empty for an open question, which can be tried repeatedly.
     LessonText explanation;
-    LessonText modelAnswer;        ///< For an open question, shown only on the answer sheet. The texts may be empty.
-    bool keepsExperiment = false;  ///< True if the step continues with the experiment as the user left it.
-    bool isDrawn = false;          ///< True if the user draws the whole curve on the chart, not only its end point.
+    LessonText modelAnswer;                ///< For an open question. The texts may be empty.
     std::optional<TypicalResult> typical;  ///< As measured by the lesson's author.
 
-    /// True if the metric refers to the local models instead of the averaged model.
-    [[nodiscard]] bool observesLocalModels() const;
-    /// True if the metric compares the workers' values with their true mean.
-    [[nodiscard]] bool observesMeanError() const;
     /// Returns true if the experiment is the same for every student and its outcome is guessed.
-    [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty() && !keepsExperiment; }
+    [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty(); }
 };
 
 /// A link to further reading.
@@ -82,9 +77,6 @@ struct Lesson {
 /// Reads and validates a lesson directory, which is untrusted input. An error states the file, the position and what is
 /// allowed.
 Result<Lesson> readLesson(const std::string& folder);
-
-/// Returns the plain mean of the values that the running workers show, or nullopt if they train a model instead.
-std::optional<double> meanWorkerValue(const Record& record);
 
 /// Computes the lesson metrics of a finished run. Metrics that were not measured are omitted.
 /// \param first  The first row of the run's metrics.

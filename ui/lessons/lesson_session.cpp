@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lessons/lesson_session.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/lab/session/lab_session.h"
+
+namespace gossip::ui {
+
+LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent), m_lab(lab)
+{
+    connect(&lab, &LabSession::runEnded, this, &LessonSession::recordResult);
+    connect(&lab.control(), &RunSession::phaseChanged, this, [this] {
+        if (isActive()) {
+            Q_EMIT changed();
+        }
+    });
+    connect(&lab, &LabSession::settingsChanged, this, [this] {
+        if (isActive() && m_lab.experiment().name != step().scenario.name) {
+            forgetLesson();
+        }
+    });
+}
+
+void LessonSession::begin(const Lesson& lesson)
+{
+    if (!isActive()) {
+        m_experimentBefore = m_lab.experiment();
+        m_settingsBefore = m_lab.settings();
+    }
+    m_lesson = lesson;
+    m_stepIndex = 0;
+    m_progress.assign(lesson.steps.size(), StepProgress());
+    m_lab.load(step().scenario);
+    m_lab.control().setPace(1.0);  // At full speed, a simulated run would be over before it could be watched.
+    Q_EMIT changed();
+    Q_EMIT begun();
+}
+
+void LessonSession::end()
+{
+    if (isActive()) {
+        forgetLesson();
+        m_lab.load(m_experimentBefore);
+        m_lab.setSettings(m_settingsBefore);
+    }
+}
+
+void LessonSession::forgetLesson()
+{
+    m_lesson.reset();
+    m_lab.control().setPace(0.0);
+    Q_EMIT changed();
+}
+
+void LessonSession::goToStep(std::size_t index)
+{
+    m_stepIndex = index;
+    if (isRunning()) {
+        m_lab.load(step().scenario);  // The run must not count as a result of the new step.
+    } else {
+        m_lab.setSettings(step().scenario);  // The earlier runs stay on the charts for comparison.
+    }
+    Q_EMIT changed();
+}
+
+bool LessonSession::isRunning() const
+{
+    return m_lab.control().isActive();
+}
+
+bool LessonSession::canGuess() const
+{
+    return !isRunning() && !(step().hasAnswer() && progress().metrics);
+}
+
+void LessonSession::setGuess(int guess)
+{
+    m_progress[m_stepIndex].guess = guess;
+    Q_EMIT changed();
+}
+
+void LessonSession::recordResult(const LabRunPtr& run)
+{
+    if (!isActive()) {
+        return;
+    }
+    StepProgress& current = m_progress[m_stepIndex];
+    current.wasStopped = run->summary->outcome != RunState::finished || !run->firstMetrics();
+    if (!current.wasStopped) {
+        current.metrics = lessonMetrics(run->scenario, *run->firstMetrics(), *run->summary);
+        current.hasAddedFaults =
+            run->hasStarted() && run->latest().status.faults->all().size() > run->scenario.faults.size();
+    }
+    Q_EMIT changed();
+}
+
+std::optional<double> LessonSession::measuredIn(std::size_t index) const
+{
+    const std::optional<LessonMetrics>& metrics = m_progress[index].metrics;
+    const std::string& name = lesson().steps[index].observed;
+    return metrics && metrics->contains(name) ? std::optional(metrics->at(name)) : std::nullopt;
+}
+
+QString LessonSession::explanation() const
+{
+    if (!progress().metrics || step().explanation.empty()) {
+        return {};
+    }
+    LessonMetrics earlier;
+    for (std::size_t index = 0; index < m_stepIndex; ++index) {
+        if (const std::optional<double> value = measuredIn(index)) {
+            earlier[lesson().steps[index].id] = *value;
+        }
+    }
+    const std::string pattern = textInCurrentLanguage(step().explanation).toStdString();
+    QString text = QString::fromStdString(fillPlaceholders(pattern, lesson(), *progress().metrics, earlier));
+    if (step().typical) {
+        text += u' ' + engineText(describeTypicalResult(step()));
+    }
+    return withLocalPercentSigns(text);
+}
+
+}  // namespace gossip::ui

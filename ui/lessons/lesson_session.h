@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/session/lab_run.h"
+
+#include <gossip/lesson/lesson.h>
+
+#include <QObject>
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+namespace gossip::ui {
+
+class LabSession;
+
+/// What a student has done in one step of a lesson.
+struct StepProgress {
+    std::optional<int> guess;              ///< The index of an answer or, if the step has no answers, a percentage.
+    std::optional<LessonMetrics> metrics;  ///< Of the last run that reached its end.
+    bool hasAddedFaults = false;           ///< True if the student injected faults into that run.
+    bool wasStopped = false;               ///< True if the last run ended early, and so gave no metrics.
+};
+
+/// The lesson that runs in the Lab: its current step, and the student's guesses and results. It outlives the widgets
+/// that show it. If something else loads an experiment into the Lab, the lesson ends and that experiment stays.
+///
+/// Threading: GUI thread only.
+class LessonSession : public QObject {
+    Q_OBJECT
+public:
+    /// \param lab  Must outlive the session.
+    explicit LessonSession(LabSession& lab, QObject* parent = nullptr);
+
+    /// Loads the first step of \p lesson into the Lab, in place of any other lesson.
+    void begin(const Lesson& lesson);
+    /// Gives the Lab back the experiment and the settings that it had before. Does nothing if no lesson is active.
+    void end();
+    [[nodiscard]] bool isActive() const { return m_lesson.has_value(); }
+
+    // The following functions require an active lesson.
+    [[nodiscard]] const Lesson& lesson() const { return *m_lesson; }
+    [[nodiscard]] std::size_t stepIndex() const { return m_stepIndex; }
+    [[nodiscard]] const LessonStep& step() const { return m_lesson->steps[m_stepIndex]; }
+    [[nodiscard]] const StepProgress& progress() const { return m_progress[m_stepIndex]; }
+    /// Returns the metric that the step observes, if a run has measured it.
+    [[nodiscard]] std::optional<double> measured() const { return measuredIn(m_stepIndex); }
+    /// Returns the step's explanation with the measured values, in the current language. It is empty until a run has
+    /// reached its end, and for an open question.
+    [[nodiscard]] QString explanation() const;
+    [[nodiscard]] bool isRunning() const;
+    /// Returns false during a run, and once the answer to the question is known.
+    [[nodiscard]] bool canGuess() const;
+    void setGuess(int guess);
+    /// Loads the experiment of another step. A run in progress is stopped.
+    void goToStep(std::size_t index);
+
+Q_SIGNALS:
+    void begun();
+    void changed();
+
+private:
+    [[nodiscard]] std::optional<double> measuredIn(std::size_t index) const;
+    void recordResult(const LabRunPtr& run);
+    void forgetLesson();
+
+    LabSession& m_lab;
+    std::optional<Lesson> m_lesson;
+    std::size_t m_stepIndex = 0;
+    std::vector<StepProgress> m_progress;  ///< Has one element per step.
+    Scenario m_experimentBefore;
+    Scenario m_settingsBefore;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lessons/lesson_strip.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/lab_page.h"
+#include "ui/lessons/lesson_session.h"
+
+#include <QBoxLayout>
+#include <QButtonGroup>
+#include <QLabel>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QSlider>
+
+#include <map>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kAnswerButtons = 4;  // readLesson() accepts no more answers.
+constexpr Px kGuessSliderWidth(260);
+
+QStringList setupParagraphs(const Lesson& lesson)
+{
+    QStringList paragraphs = {textInCurrentLanguage(lesson.setup), textInCurrentLanguage(lesson.formula),
+                              textInCurrentLanguage(lesson.notation)};
+    paragraphs.removeAll(QString());
+    return paragraphs;
+}
+
+}  // namespace
+
+LessonStrip::LessonStrip(LessonSession& session, LabPage& lab)
+    : QFrame(&lab),
+      m_session(session),
+      m_lab(lab),
+      m_heading(new QLabel),
+      m_description(new QLabel),
+      m_text(new QLabel),
+      m_answers(new QButtonGroup(this)),
+      m_percent(new QSlider(Qt::Horizontal)),
+      m_percentText(new QLabel),
+      m_verdict(new QLabel),
+      m_setup(new QPushButton(tr("Setup and symbols"))),
+      m_modelAnswer(new QPushButton(tr("Model answer"))),
+      m_back(new QPushButton(tr("Back"))),
+      m_next(new QPushButton(tr("Next")))
+{
+    setRole(this, "offer");
+    setRole(m_heading, "muted");
+    setRole(m_verdict, "title");
+    for (QLabel* label : {m_heading, m_description, m_text, m_verdict}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+    }
+    m_text->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 2, 0, 4);
+    column->setSpacing(3);
+    column->addLayout(makeHeadingRow());
+    column->addWidget(m_description);
+    column->addWidget(m_text);
+    column->addLayout(makeAnswerRow());
+    lab.addStrip(this);
+
+    connect(&session, &LessonSession::changed, this, &LessonStrip::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LessonStrip::refresh);
+    refresh();
+}
+
+QLayout* LessonStrip::makeHeadingRow()
+{
+    auto* leave = new QPushButton(tr("Leave lesson"));
+    setRole(m_modelAnswer, "link");
+    setRole(m_setup, "link");
+    connect(m_modelAnswer, &QPushButton::clicked, this,
+            [this] { showNotes(m_modelAnswer->text(), {textInCurrentLanguage(m_session.step().modelAnswer)}); });
+    connect(m_setup, &QPushButton::clicked, this,
+            [this] { showNotes(m_setup->text(), setupParagraphs(m_session.lesson())); });
+    connect(m_back, &QPushButton::clicked, this, [this] { m_session.goToStep(m_session.stepIndex() - 1); });
+    connect(m_next, &QPushButton::clicked, this, [this] { m_session.goToStep(m_session.stepIndex() + 1); });
+    connect(leave, &QPushButton::clicked, &m_session, &LessonSession::end);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(m_heading, 1);
+    for (QPushButton* button : {m_modelAnswer, m_setup, m_back, m_next, leave}) {
+        row->addWidget(button);
+    }
+    return row;
+}
+
+QLayout* LessonStrip::makeAnswerRow()
+{
+    auto* row = new QHBoxLayout;
+    row->setSpacing(18);
+    for (int index = 0; index < kAnswerButtons; ++index) {
+        auto* answer = new QRadioButton;
+        m_answers->addButton(answer, index);
+        row->addWidget(answer);
+    }
+    m_percent->setRange(0, 100);
+    m_percent->setAccessibleName(tr("Your prediction"));
+    row->addWidget(m_percent);
+    row->addWidget(m_percentText);
+    row->addWidget(m_verdict, 1);
+    connect(m_answers, &QButtonGroup::idClicked, &m_session, &LessonSession::setGuess);
+    connect(m_percent, &QSlider::valueChanged, &m_session, &LessonSession::setGuess);
+    return row;
+}
+
+/// The box is not modal, so that the student can use the formula while setting up a run.
+void LessonStrip::showNotes(const QString& title, const QStringList& paragraphs)
+{
+    auto* box =
+        new QMessageBox(QMessageBox::NoIcon, title, paragraphs.join(QStringLiteral("\n\n")), QMessageBox::Close, this);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setModal(false);
+    box->show();
+}
+
+void LessonStrip::refresh()
+{
+    setVisible(m_session.isActive());
+    if (!m_session.isActive()) {
+        return m_lab.setLessonView(std::nullopt);
+    }
+    refreshTexts();
+    refreshAnswers();
+    refreshButtons();
+    narrowLab();
+}
+
+void LessonStrip::refreshTexts()
+{
+    const Lesson& lesson = m_session.lesson();
+    const QString explanation = m_session.explanation();
+    m_heading->setText(tr("%1 · Step %2 of %3")
+                           .arg(textInCurrentLanguage(lesson.title), QString::number(m_session.stepIndex() + 1),
+                                QString::number(lesson.steps.size())));
+    m_description->setFont(uiFont(14, true));
+    m_description->setText(scenarioDescription(m_session.step().scenario));
+    m_text->setFont(uiFont(14));
+    m_text->setMinimumHeight(2 * m_text->fontMetrics().lineSpacing());  // The charts keep their size between steps.
+    m_text->setText(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation);
+    m_verdict->setText(m_session.isRunning() ? QString() : verdict());
+}
+
+void LessonStrip::refreshAnswers()
+{
+    const LessonStep& step = m_session.step();
+    const std::optional<int> guess = m_session.progress().guess;
+    m_answers->setExclusive(false);  // An exclusive group always keeps one button checked.
+    for (int index = 0; index < kAnswerButtons; ++index) {
+        QAbstractButton* answer = m_answers->button(index);
+        const bool isOffered = index < int(step.answers.size());
+        answer->setText(isOffered ? textInCurrentLanguage(step.answers[std::size_t(index)]) : QString());
+        answer->setVisible(isOffered);
+        answer->setEnabled(m_session.canGuess());
+        answer->setChecked(isOffered && guess == index);
+    }
+    m_answers->setExclusive(true);
+
+    const bool asksPercentage = !step.observed.empty() && step.answers.empty();
+    const QSignalBlocker blocker(m_percent);
+    m_percent->setValue(guess.value_or(0));
+    m_percent->setFixedWidth(kGuessSliderWidth.rounded());
+    m_percent->setEnabled(m_session.canGuess());
+    m_percent->setVisible(asksPercentage);
+    m_percentText->setText(tr("Your prediction: %1").arg(guess ? percentText(*guess / 100.0, 0) : QStringLiteral("?")));
+    m_percentText->setVisible(asksPercentage);
+}
+
+void LessonStrip::refreshButtons()
+{
+    const LessonStep& step = m_session.step();
+    const bool hasResult = m_session.progress().metrics.has_value();
+    const bool isLast = m_session.stepIndex() + 1 == m_session.lesson().steps.size();
+    m_modelAnswer->setVisible(hasResult && !textInCurrentLanguage(step.modelAnswer).isEmpty());
+    m_setup->setVisible(!setupParagraphs(m_session.lesson()).isEmpty());
+    m_back->setEnabled(m_session.stepIndex() > 0);
+    m_next->setEnabled(!isLast && (hasResult || !step.hasAnswer()));  // Later explanations quote this result.
+}
+
+void LessonStrip::narrowLab()
+{
+    static const std::map<std::string, LabControl> controlsByName = {{"probability", LabControl::exchangeRate},
+                                                                     {"loss", LabControl::loss},
+                                                                     {"latency", LabControl::latency},
+                                                                     {"bandwidth", LabControl::bandwidth},
+                                                                     {"faults", LabControl::faults}};
+    LabPage::LessonView view;
+    for (const std::string& name : m_session.step().controls) {
+        if (name == "links") {
+            view.areLinksEditable = true;
+        } else {
+            view.controls.insert(controlsByName.at(name));
+        }
+    }
+    if (m_session.step().hasAnswer() && !m_session.progress().guess) {
+        view.startBlocker = tr("Make your prediction below, then start the run.");
+    }
+    m_lab.setLessonView(view);
+}
+
+QString LessonStrip::verdict() const
+{
+    const LessonStep& step = m_session.step();
+    const StepProgress& progress = m_session.progress();
+    if (progress.wasStopped) {
+        return tr("The run ended early, so it gives no answer. Start it again.");
+    }
+    if (!progress.metrics || step.observed.empty()) {
+        return {};
+    }
+    const std::optional<double> measured = m_session.measured();
+    if (!measured) {
+        return tr("No result: the run ended before this could be measured.");
+    }
+    if (step.hasAnswer() && progress.hasAddedFaults) {
+        return tr("You added faults, so the explanation may not apply. Start the run again.");
+    }
+    const QString value = withLocalPercentSigns(QString::fromStdString(formatLessonValue(step.observed, *measured)));
+    if (step.answers.empty() || !progress.guess) {
+        return tr("Measured: %1").arg(value);
+    }
+    const std::size_t correct = correctAnswerIndex(step, *measured);
+    return progress.guess == int(correct) ? tr("Measured: %1. Your prediction was correct.").arg(value)
+                                          : tr("Measured: %1. The correct answer is \"%2\".")
+                                                .arg(value, textInCurrentLanguage(step.answers[correct]));
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QFrame>
+
+class QButtonGroup;
+class QLabel;
+class QLayout;
+class QPushButton;
+class QSlider;
+
+namespace gossip::ui {
+
+class LabPage;
+class LessonSession;
+
+/// The text, the question and the explanation of the active lesson, below the Lab's charts. It narrows the Lab to what
+/// the step needs, and hides while no lesson is active.
+class LessonStrip : public QFrame {
+    Q_OBJECT
+public:
+    /// \param session  Must outlive the strip.
+    /// \param lab  Takes ownership of the strip.
+    LessonStrip(LessonSession& session, LabPage& lab);
+
+private:
+    QLayout* makeHeadingRow();
+    QLayout* makeAnswerRow();
+    void showNotes(const QString& title, const QStringList& paragraphs);
+    void refresh();
+    void refreshTexts();
+    void refreshAnswers();
+    void refreshButtons();
+    void narrowLab();
+    [[nodiscard]] QString verdict() const;
+
+    LessonSession& m_session;
+    LabPage& m_lab;
+    QLabel* m_heading;
+    QLabel* m_description;
+    QLabel* m_text;  ///< Shows the question, and later the explanation.
+    QButtonGroup* m_answers;
+    QSlider* m_percent;
+    QLabel* m_percentText;
+    QLabel* m_verdict;
+    QPushButton* m_setup;
+    QPushButton* m_modelAnswer;
+    QPushButton* m_back;
+    QPushButton* m_next;
+};
+
+}  // namespace gossip::ui

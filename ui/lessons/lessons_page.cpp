@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lessons/lessons_page.h"
+
+#include "datasets/catalog/lesson_catalog.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/common/language.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lessons/lesson_session.h"
+#include "ui/report/report_file.h"
+
+#include <gossip/report/worksheet.h>
+
+#include <QBoxLayout>
+#include <QDir>
+#include <QFileDialog>
+#include <QPushButton>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kLessonListWidth(1040);  // Longer lines are hard to read.
+
+QLabel* makeLessonLabel(const QString& text, const char* role, int pixelSize, bool isBold = false)
+{
+    QLabel* label = makeRoleLabel(QLatin1String(role), nullptr);
+    label->setTextFormat(Qt::PlainText);
+    label->setText(text);
+    const auto applyFont = [label, pixelSize, isBold] { label->setFont(uiFont(pixelSize, isBold)); };
+    QObject::connect(&ThemeStore::instance(), &ThemeStore::changed, label, applyFont);
+    applyFont();
+    return label;
+}
+
+QFrame* makeLessonRule()
+{
+    auto* rule = new QFrame;
+    setRole(rule, "rule");
+    rule->setFixedHeight(1);
+    return rule;
+}
+
+/// Runs the experiments of \p lesson and writes their results as a PDF file. Blocks for up to a minute.
+Result<void> writeAnswerKey(const Lesson& lesson, const std::string& path, const std::string& language,
+                            AnswerOptions options)
+{
+    DatasetLoader loader;
+    options.load = [&loader, stop = options.stop](const Scenario& scenario) {
+        return loader.load(scenario, [&stop](double) { return !stop.stop_requested(); });
+    };
+    const Result<LessonAnswers> answers = computeLessonAnswers(lesson, options);
+    if (!answers) {
+        return answers.error();
+    }
+    return writeReport(report::answerSheetOf(lesson, *answers, language), path, language);
+}
+
+}  // namespace
+
+LessonsPage::LessonsPage(LessonSession& session, QWidget* parent)
+    : QWidget(parent),
+      m_session(session),
+      m_status(makeLessonLabel({}, "muted", 13))
+{
+    auto* sheet = new QFrame;
+    setRole(sheet, "sheet");
+    auto* centered = new QHBoxLayout(sheet);
+    centered->addStretch(1);
+    centered->addWidget(makeContent(), 100);
+    centered->addStretch(1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->addWidget(scrollable(sheet));
+}
+
+QWidget* LessonsPage::makeContent()
+{
+    auto* content = new QWidget;
+    content->setMaximumWidth(kLessonListWidth.rounded());
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(12, 16, 12, 8);
+    column->setSpacing(12);
+    column->addWidget(makeLessonLabel(tr("Learn by experiment"), "title", 20, true));
+    column->addWidget(makeLessonLabel(tr("In each step, predict the outcome, run the experiment and read the "
+                                         "explanation. Every lesson ends with an open question."),
+                                      "muted", 14));
+    int number = 0;
+    for (const std::filesystem::path& folder : datasets::lessonFolders()) {
+        column->addWidget(makeLessonRule());
+        if (const Result<Lesson> lesson = readLesson(folder.string())) {
+            column->addLayout(makeLessonRow(++number, *lesson));
+        } else {
+            const QString name = QString::fromStdString(folder.filename().string());
+            column->addWidget(makeLessonLabel(tr("%1: %2").arg(name, engineText(lesson.error())), "error", 13));
+        }
+    }
+    column->addWidget(makeLessonRule());
+    column->addLayout(makeStatusRow());
+    column->addStretch(1);
+    return content;
+}
+
+QLayout* LessonsPage::makeLessonRow(int number, const Lesson& lesson)
+{
+    const QString title = textInCurrentLanguage(lesson.title);
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(2);
+    texts->addWidget(makeLessonLabel(title, "title", 15, true));
+    texts->addWidget(makeLessonLabel(textInCurrentLanguage(lesson.summary), "muted", 13));
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(makeLessonLabel(QString::number(number), "muted", 20));
+    row->addSpacing(10);
+    row->addLayout(texts, 1);
+    row->addSpacing(16);
+    const auto addButton = [this, row, &title](const QString& text, const char* role, std::function<void()> action) {
+        auto* button = new QPushButton(text);
+        setRole(button, role);
+        button->setAccessibleName(tr("%1: %2").arg(text, title));
+        connect(button, &QPushButton::clicked, this, std::move(action));
+        row->addWidget(button);
+    };
+    addButton(tr("Worksheet"), "link", [this, lesson] { saveSheet(lesson, Sheet::worksheet); });
+    addButton(tr("Answer key"), "link", [this, lesson] { saveSheet(lesson, Sheet::answerKey); });
+    addButton(tr("Start lesson"), "", [this, lesson] { m_session.begin(lesson); });
+    return row;
+}
+
+QLayout* LessonsPage::makeStatusRow()
+{
+    auto* openButton = new QPushButton(tr("Open a lesson folder…"));
+    setRole(openButton, "link");
+    openButton->setToolTip(tr("To keep your own lessons in this list, put their folders in %1.")
+                               .arg(QString::fromStdString(datasets::userLessonsFolder().string())));
+    auto* cancel = new QPushButton(tr("Cancel"));
+    cancel->hide();
+    connect(openButton, &QPushButton::clicked, this, &LessonsPage::openFolder);
+    connect(cancel, &QPushButton::clicked, &m_job, &BackgroundJob::requestStop);
+    connect(&m_job, &BackgroundJob::busyChanged, cancel, &QWidget::setVisible);
+    auto* row = new QHBoxLayout;
+    row->addWidget(openButton);
+    row->addWidget(m_status, 1);
+    row->addWidget(cancel);
+    return row;
+}
+
+void LessonsPage::openFolder()
+{
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a lesson folder"));
+    if (folder.isEmpty()) {
+        return;
+    }
+    if (const Result<Lesson> lesson = readLesson(folder.toStdString())) {
+        showStatus({});
+        m_session.begin(*lesson);
+    } else {
+        showStatus(engineText(lesson.error()), true);
+    }
+}
+
+void LessonsPage::saveSheet(const Lesson& lesson, Sheet sheet)
+{
+    const bool isKey = sheet == Sheet::answerKey;
+    const std::string language = Language::current().toStdString();
+    const QString name = QString::fromStdString(lesson.id + (isKey ? "-answers-" : "-worksheet-") + language + ".pdf");
+    const QString path = askWhereToSave(this, isKey ? tr("Answer key") : tr("Worksheet"), QDir::home().filePath(name),
+                                        QStringLiteral("PDF (*.pdf)"));
+    if (path.isEmpty()) {
+        return;
+    }
+    const auto showProgress = [this](double share) {
+        showStatus(tr("Preparing the PDF… %1").arg(percentText(share, 0)));
+    };
+    showProgress(0.0);
+    const QString failure =
+        m_job.startCancelable([this, lesson, isKey, language, path, showProgress](const std::stop_token& stop) {
+            AnswerOptions options;
+            options.stop = stop;
+            options.progress = [this, showProgress](double share) { m_job.post(std::bind_front(showProgress, share)); };
+            const Result<void> written =
+                isKey ? writeAnswerKey(lesson, path.toStdString(), language, options)
+                      : writeReport(report::worksheetOf(lesson, language), path.toStdString(), language);
+            return [this, path, written, isCanceled = stop.stop_requested()] {
+                if (written) {
+                    showStatus(tr("Saved to %1").arg(path));
+                } else {
+                    showStatus(isCanceled ? QString() : engineText(written.error()), true);
+                }
+            };
+        });
+    if (!failure.isEmpty()) {
+        showStatus(failure, true);
+    }
+}
+
+void LessonsPage::showStatus(const QString& text, bool isError)
+{
+    setRole(m_status, isError ? "error" : "muted");
+    m_status->setText(text);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/background_job.h"
+
+#include <gossip/lesson/lesson.h>
+
+#include <QWidget>
+
+class QLabel;
+class QLayout;
+
+namespace gossip::ui {
+
+class LessonSession;
+
+/// The list of the bundled lessons and the user's own. It starts them, and saves their worksheets and answer keys.
+class LessonsPage : public QWidget {
+    Q_OBJECT
+public:
+    /// \param session  Must outlive the page.
+    explicit LessonsPage(LessonSession& session, QWidget* parent = nullptr);
+
+private:
+    enum class Sheet { worksheet, answerKey };
+
+    QWidget* makeContent();
+    QLayout* makeLessonRow(int number, const Lesson& lesson);
+    QLayout* makeStatusRow();
+    void openFolder();
+    void saveSheet(const Lesson& lesson, Sheet sheet);
+    void showStatus(const QString& text, bool isError = false);
+
+    LessonSession& m_session;
+    QLabel* m_status;
+    BackgroundJob m_job;
+};
+
+}  // namespace gossip::ui
