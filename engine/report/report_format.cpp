@@ -47,15 +47,6 @@ std::string formatLocalDate(std::chrono::system_clock::time_point time)
     return isValid ? text : "";
 }
 
-ByteFormatter makeByteFormatter(double most)
-{
-    const ByteUnit unit = byteUnit(most);
-    return {unit.name, [unit](double bytes) {
-                const double value = bytes / unit.bytes;
-                return value < 0.1 ? formatSignificant(value, 3) : formatSeconds(value);
-            }};
-}
-
 ColorRole colorRoleOf(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);

@@ -4,7 +4,6 @@
 #include <gossip/report/report.h>
 
 #include <chrono>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,13 +22,6 @@ LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
 
 /// Returns the date in this computer's time zone, such as "2026-12-22".
 std::string formatLocalDate(std::chrono::system_clock::time_point time);
-
-/// Formats several byte counts in a common unit that suits the largest.
-struct ByteFormatter {
-    std::string unit;  ///< "GB"
-    std::function<std::string(double bytes)> text;
-};
-ByteFormatter makeByteFormatter(double most);
 
 /// Keeps at most about 400 evenly spaced points, including the last. More cannot be told apart in a chart.
 std::vector<Point> downsamplePoints(const std::vector<Point>& points);

@@ -15,7 +15,7 @@ QString runsFolder();
 void setRunsFolder(const QString& folder);
 
 /// Reserves a new folder under runsFolder() for the output of \p scenario and returns its path.
-/// \param prefix  Prepended to the scenario's name: "study-", or empty for a single run.
+/// \param prefix  Prepended to the scenario's name: "study-", "comparison-", or empty for a single run.
 QString reserveRunFolder(gossip::FolderReservation& reservation, gossip::Scenario scenario,
                          const std::string& prefix = {});
 

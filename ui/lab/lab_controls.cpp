@@ -5,6 +5,7 @@
 #include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/session/common_protocols.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
@@ -22,13 +23,11 @@
 #include <QStandardItemModel>
 
 #include <algorithm>
-#include <array>
 
 namespace gossip::ui {
 
 namespace {
 
-constexpr std::array kCommonProtocols = {"gosgd", "gosgd-rr", "local-sgd", "allreduce", "easgd", "isolated"};
 constexpr int kMaxLabWorkers = 1000;
 
 std::string jsonString(const QString& text)

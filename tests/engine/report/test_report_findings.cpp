@@ -57,7 +57,6 @@ private Q_SLOTS:
     void fewImagesAreCalledFew();
     void oneSeedIsNotASpread();
     void missedDefectsAreCounted();
-    void anAxisOfBytesHasAUnitThatSuitsIt();
 };
 
 void TestReportFindings::thePageSaysWhetherTheTargetWasReached()
@@ -148,15 +147,6 @@ void TestReportFindings::missedDefectsAreCounted()
 {
     QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}), "None of the 20 defects"));
     QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}), "Of 20 defects, 1"));
-}
-
-void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()
-{
-    const ByteFormatter texts = makeByteFormatter(999.6e6);
-    QCOMPARE(texts.unit, std::string("GB"));
-    QCOMPARE(texts.text(3e6), std::string("0.003"));
-    QCOMPARE(texts.text(999.6e6), std::string("1.00"));
-    QCOMPARE(makeByteFormatter(999.4e6).unit, std::string("MB"));
 }
 
 QTEST_GUILESS_MAIN(TestReportFindings)

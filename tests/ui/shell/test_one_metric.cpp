@@ -8,7 +8,6 @@
 
 #include <gossip/core/zip_archive.h>
 #include <gossip/export/run_export.h>
-#include <gossip/report/comparison.h>
 #include <gossip/report/report.h>
 #include <gossip/scenario/parser.h>
 
@@ -97,7 +96,6 @@ private Q_SLOTS:
     void theCommandLineShowsIt();
     void theReportShowsItWithTheSameInterval();
     void theWorkbookShowsIt();
-    void finishedRunsShowIt();
     void aReopenedRunShowsIt();
     void trainingAloneHasOneResultToo();
 
@@ -241,17 +239,6 @@ void TestOneMetric::theWorkbookShowsIt()
     const QString chart = workbookPart(path, "xl/charts/chart1.xml");
     VERIFY_CONTAINS(chart, QStringLiteral(">Balanced accuracy<"));
     QVERIFY(!chart.contains(QStringLiteral("test_accuracy")));
-}
-
-void TestOneMetric::finishedRunsShowIt()
-{
-    const gossip::report::Table table = gossip::compareRuns(gossip::findRuns({m_folder.toStdString()}, {}).runs).table;
-    QCOMPARE(table.columns.at(2).title.str(), std::string("Balanced accuracy (final) [%]"));
-    const auto cell = [&](std::size_t column) {
-        return QString::fromStdString(table.rows.at(0).cells.at(column).str());
-    };
-    QCOMPARE(cell(2), percent(m_balanced).chopped(2));
-    QCOMPARE(cell(3), percent(*m_rig.workspace().run()->summary()->final.metrics.averagedBalancedAccuracy).chopped(2));
 }
 
 void TestOneMetric::aReopenedRunShowsIt()

@@ -120,7 +120,8 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 
 void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
 {
-    folder = reserveRunFolder(reservation, first.firstScenario, "study-");
+    const bool isStudy = first.experiment == gossip::ExperimentKind::study;
+    folder = reserveRunFolder(reservation, first.firstScenario, isStudy ? "study-" : "comparison-");
     plan = std::make_shared<const gossip::ExperimentPlan>(first);
     rows.clear();
     progress = {};
@@ -187,7 +188,6 @@ void ExperimentController::Impl::finish()
     experiment.reset();
     const bool wasStopped = phase == Phase::stopping;
     showOutcome(outcome);
-    Q_EMIT controller->ended();
     if (outcome.failure) {
         Q_EMIT controller->failed(engineText(*outcome.failure));
     } else if (!outcome.problems.empty() && !wasStopped) {
@@ -229,24 +229,6 @@ const QString& ExperimentController::folder() const
     return m_impl->folder;
 }
 
-bool ExperimentController::isComplete() const
-{
-    return m_impl->plan != nullptr && m_impl->isComplete;
-}
-
-bool ExperimentController::canRunRemaining() const
-{
-    return !isActive() && m_impl->hasFolder && !m_impl->isComplete;
-}
-
-void ExperimentController::start(const gossip::ExperimentPlan& plan)
-{
-    if (isActive()) {
-        return;
-    }
-    m_impl->beginInNewFolder(plan);
-}
-
 void ExperimentController::planAndStart(const Planner& planner)
 {
     if (isActive()) {
@@ -269,7 +251,7 @@ void ExperimentController::planAndStart(const Planner& planner)
 
 void ExperimentController::runRemaining()
 {
-    if (canRunRemaining()) {
+    if (!isActive() && m_impl->hasFolder && !m_impl->isComplete) {
         m_impl->begin(*m_impl->plan, true);
     }
 }

@@ -35,20 +35,15 @@ public:
     [[nodiscard]] const std::vector<gossip::TrialResult>& rows() const;  ///< The results of the runs that have ended.
     [[nodiscard]] const gossip::ExperimentProgress& progress() const;
     [[nodiscard]] const QString& folder() const;
-    /// Returns true if every run of plan() has ended.
-    [[nodiscard]] bool isComplete() const;
-    /// Returns true if the experiment is idle and some of its runs are still missing.
-    [[nodiscard]] bool canRunRemaining() const;
 
     /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.
     using Planner = std::function<gossip::Result<gossip::ExperimentPlan>(const std::function<bool(double)>& progress)>;
-    /// Like start(), for a plan that depends on the data and therefore takes time to make.
+    /// Makes a plan and starts it in a new folder under runsFolder(). Does nothing while isActive().
     void planAndStart(const Planner& planner);
 
 public Q_SLOTS:
-    void start(const gossip::ExperimentPlan& plan);  ///< Starts it in a new folder under runsFolder().
-    void runRemaining();                             ///< Executes the runs that are missing from folder().
-    void open(const QString& folder);                ///< Loads and displays the experiment in a folder.
+    void runRemaining();               ///< Executes the runs that are missing from folder().
+    void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
     void stop();
 
 Q_SIGNALS:
@@ -56,7 +51,6 @@ Q_SIGNALS:
     void loadProgress(double share);  ///< Emitted while the data are loaded in Phase::preparing.
     /// Emitted several times a second while the experiment runs, at its end, and when a folder has been opened.
     void updated();
-    void ended();  ///< Emitted after the last updated() of an experiment that ran, whether complete or stopped.
     void failed(const QString& message);
 
 private:

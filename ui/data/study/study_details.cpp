@@ -7,7 +7,7 @@
 #include "ui/data/study/study_session.h"
 
 #include <gossip/experiment/study_page.h>
-#include <gossip/report/comparison.h>
+#include <gossip/scenario/differing_keys.h>
 #include <gossip/scenario/key_labels.h>
 
 #include <QDesktopServices>

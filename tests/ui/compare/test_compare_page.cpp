@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/user.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/plot/plot_view.h"
+#include "ui/common/recent_files.h"
+#include "ui/common/runs_folder.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/common/theme/theme.h"
+#include "ui/compare/compare_page.h"
+#include "ui/compare/compare_session.h"
+#include "ui/lab/session/examples.h"
+#include "ui/lab/session/lab_session.h"
+
+#include <gossip/report/comparison_report.h>
+#include <gossip/scenario/parser.h>
+
+#include <QFileInfo>
+#include <QLineEdit>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QSpinBox>
+#include <QTableWidget>
+#include <QTemporaryDir>
+
+namespace test_compare_page {
+
+using namespace gossip;
+using namespace gossip::ui;
+
+namespace {
+
+Scenario tinyScenario()
+{
+    return *parseScenario(R"({"schema_version": 1, "name": "tiny", "title": {"en": "Tiny stripes"}, "clock": "live",
+        "dataset": {"id": "stripes"}, "model": {"id": "softmax"}, "workers": {"count": 2, "step_ms": 10},
+        "protocol": {"id": "gosgd", "probability": 0.5}, "stop": {"steps": 100}})");
+}
+
+/// A page on the tiny scenario, with one seed.
+struct Rig {
+    Rig()
+    {
+        lab.load(tinyScenario());
+        session.form().seeds = 1;
+        rebuild();
+    }
+
+    void rebuild()
+    {
+        page = std::make_unique<ComparePage>(session, lab);
+        page->resize(1366, 680);
+        page->show();
+    }
+
+    void type(const QString& name, const QString& text) const { user::control<QLineEdit>(*page, name).setText(text); }
+
+    [[nodiscard]] bool waitForResult() const
+    {
+        const auto isDone = [this] { return session.canExport() && session.result()->isComplete; };
+        return QTest::qWaitFor([&] { return isDone() || !failures.isEmpty(); }, user::kPatienceMs) && isDone();
+    }
+
+    [[nodiscard]] bool compare() const
+    {
+        user::click(*page, "Start");
+        return waitForResult();
+    }
+
+    [[nodiscard]] QTableWidget& table() const { return user::control<QTableWidget>(*page, "Table of the comparison"); }
+    [[nodiscard]] const report::Figure& figure() const
+    {
+        return user::control<PlotView>(*page, "Chart of the comparison").figure();
+    }
+
+    DatasetLoader loader;
+    LabSession lab{loader};
+    CompareSession session{loader};
+    QSignalSpy failures{&session, &CompareSession::failed};
+    std::unique_ptr<ComparePage> page;
+};
+
+}  // namespace
+
+class TestComparePage : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { setRunsFolder(m_folder.path()); }
+    void theDefaultExampleCanBeComparedInEveryWay();
+    void protocolsGiveTheVerdictAndTableOfTheEngine();
+    void twoSettingsGiveAHeatMapThatFits();
+    void equalTrafficIsPlottedAgainstTraffic();
+    void aMistakeInTheFormIsExplained();
+    void theFormAndTheResultSurviveARebuild();
+    void aComparisonCanBeStopped();
+    void anEarlierComparisonOpensAndExports();
+
+private:
+    ThemeStore m_theme;
+    QTemporaryDir m_folder;
+};
+
+void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
+{
+    using Vary = CompareForm::Vary;
+    for (const auto& [vary, arms] : {std::pair(Vary::protocol, 4), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
+        CompareForm form;
+        form.vary = vary;
+        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front().scenario));
+        QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
+        QCOMPARE(int(plan->arms.size()), arms);
+        QCOMPARE(plan->seeds.size(), kDefaultSeedCount);
+        QVERIFY(plan->firstScenario.clock == Clock::simulated);
+    }
+}
+
+void TestComparePage::protocolsGiveTheVerdictAndTableOfTheEngine()
+{
+    Rig rig;
+    QVERIFY(user::visibleText(*rig.page).contains("press Start"));
+    user::click(*rig.page, protocolText("allreduce"));
+    QVERIFY(rig.compare());
+
+    const std::string folder = rig.session.folder().toStdString();
+    const ComparisonResult result = comparisonResult(*readExperimentFolder(folder), folder);
+    const report::Table table = report::armTable(result);
+    QVERIFY(user::visibleText(*rig.page).contains(engineText(result.verdict)));
+    QVERIFY(!user::visibleText(*rig.page).contains("press Start"));
+    QCOMPARE(rig.table().rowCount(), 3);
+    for (std::size_t column = 0; column < table.columns.size(); ++column) {
+        QCOMPARE(rig.table().item(2, int(column))->text(), engineText(table.rows[2].cells[column]));
+    }
+    QCOMPARE(std::get<report::LineFigure>(rig.figure()).lines.size(), std::size_t(3));
+    QCOMPARE(recentFiles(RecentKind::experiments).value(0), rig.session.folder());
+}
+
+void TestComparePage::twoSettingsGiveAHeatMapThatFits()
+{
+    Rig rig;
+    user::choose(*rig.page, "What to vary", "Two settings");
+    rig.type("Values", QStringLiteral("２０、50 %, 100"));
+    QVERIFY(rig.compare());
+    QCOMPARE(rig.session.result()->plan.firstScenario.protocol.parameters.at("probability"), 0.2);
+    QVERIFY(std::holds_alternative<report::HeatMap>(rig.figure()));
+    QCOMPARE(rig.table().rowCount(), 9);
+    QTRY_VERIFY(!rig.table().verticalScrollBar()->isVisible() && !rig.table().horizontalScrollBar()->isVisible());
+    QCOMPARE(rig.page->size(), QSize(1366, 680));
+}
+
+void TestComparePage::equalTrafficIsPlottedAgainstTraffic()
+{
+    Rig rig;
+    user::click(*rig.page, "Equal traffic");
+    rig.type("Traffic per run", "0.05");
+    QVERIFY(rig.compare());
+    QCOMPARE(rig.session.result()->plan.arms.front().trafficBudget, 50000.0);
+    QVERIFY(std::get<report::LineFigure>(rig.figure()).x.isBytes);
+}
+
+void TestComparePage::aMistakeInTheFormIsExplained()
+{
+    Rig rig;
+    user::choose(*rig.page, "What to vary", "One setting");
+    user::choose(*rig.page, "Setting", "Message loss");
+    for (const char* values : {"", "10, much", "10, 150"}) {
+        rig.type("Values", values);
+        user::click(*rig.page, "Start");
+        QCOMPARE(rig.failures.size(), 1);
+        QCOMPARE(rig.failures.takeFirst().front().toString(),
+                 "Message loss: enter numbers from 0 to 100, separated by commas.");
+        QVERIFY(!rig.session.isActive());
+    }
+}
+
+void TestComparePage::theFormAndTheResultSurviveARebuild()
+{
+    Rig rig;
+    user::choose(*rig.page, "What to vary", "One setting");
+    user::choose(*rig.page, "Setting", "Latency");
+    rig.type("Values", "1, 5");
+    user::control<QSpinBox>(*rig.page, "Number of seeds").setValue(2);
+    QVERIFY(rig.compare());
+
+    Scenario other = tinyScenario();
+    other.title["en"] = "Another";
+    rig.lab.load(other);
+    QVERIFY(user::visibleText(*rig.page).contains("From the Lab: Another"));
+    rig.rebuild();
+    QCOMPARE(user::control<QComboBox>(*rig.page, "Setting").currentText(), "Latency");
+    QCOMPARE(user::control<QLineEdit>(*rig.page, "Values").text(), "1, 5");
+    QCOMPARE(user::control<QSpinBox>(*rig.page, "Number of seeds").value(), 2);
+    QCOMPARE(rig.table().rowCount(), 2);
+    QVERIFY(user::visibleText(*rig.page).contains("Tiny stripes"));
+}
+
+void TestComparePage::aComparisonCanBeStopped()
+{
+    Rig rig;
+    QCOMPARE(rig.lab.setField("stop.steps", "100000000"), QString());
+    user::click(*rig.page, "Start");
+    QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains("0 of 4 runs"), user::kPatienceMs);
+    user::click(*rig.page, "Stop");
+    QTRY_VERIFY_WITH_TIMEOUT(!rig.session.isActive(), user::kPatienceMs);
+    QVERIFY(user::control<QAbstractButton>(*rig.page, "Start").isEnabled());
+    QVERIFY(rig.failures.isEmpty());
+}
+
+void TestComparePage::anEarlierComparisonOpensAndExports()
+{
+    Rig earlier;
+    QVERIFY(earlier.compare());
+    Rig rig;
+    rig.session.open(earlier.session.folder());
+    QVERIFY(rig.waitForResult());
+    QCOMPARE(rig.table().rowCount(), 4);
+    for (const char* name : {"a.pdf", "a.csv", "a.xlsx", "a.png", "a.svg"}) {
+        const QString path = m_folder.filePath(name);
+        rig.session.exportTo(path);
+        QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains(path), user::kPatienceMs);
+        QVERIFY(QFileInfo(path).size() > 0);
+    }
+
+    rig.session.open(m_folder.filePath("missing"));
+    QTRY_COMPARE(rig.failures.size(), 1);
+    QCOMPARE(rig.session.folder(), earlier.session.folder());
+}
+
+QTEST_MAIN(TestComparePage)
+
+}  // namespace test_compare_page
+
+#include "test_compare_page.moc"

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/compare_controls.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/theme/role.h"
+#include "ui/lab/session/common_protocols.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QSpinBox>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+QWidget* makeFormGroup(QBoxLayout::Direction direction, const QList<QWidget*>& parts)
+{
+    auto* group = new QWidget;
+    auto* box = new QBoxLayout(direction, group);
+    box->setContentsMargins({});
+    box->setSpacing(5);
+    for (QWidget* part : parts) {
+        box->addWidget(part);
+    }
+    return group;
+}
+
+QLabel* makeFormLabel(const QString& text)
+{
+    auto* label = new QLabel(text);
+    setRole(label, "muted");
+    return label;
+}
+
+QWidget* makeFormField(const QString& name, QWidget* editor, QBoxLayout::Direction direction)
+{
+    editor->setAccessibleName(name);
+    return makeFormGroup(direction, {makeFormLabel(name), editor});
+}
+
+bool isCommonProtocol(const std::string& id)
+{
+    return std::ranges::find(kCommonProtocols, id) != kCommonProtocols.end();
+}
+
+}  // namespace
+
+CompareControls::CompareControls(CompareForm& form, QWidget* origin, QWidget* parent) : QFrame(parent), m_form(form)
+{
+    setRole(this, "sidebar");
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 12, 16, 8);
+    column->setSpacing(14);
+    column->addWidget(origin);
+
+    auto* vary = new QComboBox;
+    vary->addItems({tr("Protocol"), tr("One setting"), tr("Two settings")});
+    vary->setCurrentIndex(int(form.vary));
+    connect(vary, &QComboBox::activated, this, [this](int index) {
+        m_form.vary = CompareForm::Vary(index);
+        refresh();
+    });
+    column->addWidget(makeFormField(tr("What to vary"), vary, QBoxLayout::TopToBottom));
+
+    m_protocols = makeProtocols();
+    m_traffic = makeTraffic();
+    m_settings = {makeSetting(form.settings[0], tr("Setting"), tr("Values")),
+                  makeSetting(form.settings[1], tr("Second setting"), tr("Values of the second setting"))};
+    for (QWidget* group : {m_protocols, m_traffic, m_settings[0], m_settings[1]}) {
+        column->addWidget(group);
+    }
+
+    auto* seeds = new QSpinBox;
+    seeds->setRange(1, int(kMaxSeeds));
+    seeds->setValue(form.seeds);
+    seeds->setToolTip(tr("Each variant runs once per seed. A winner needs at least three seeds."));
+    connect(seeds, &QSpinBox::valueChanged, this, [this](int count) { m_form.seeds = count; });
+    column->addWidget(makeFormField(tr("Number of seeds"), seeds, QBoxLayout::LeftToRight));
+    column->addStretch();
+    refresh();
+}
+
+QWidget* CompareControls::makeProtocols()
+{
+    QList<QWidget*> parts;
+    for (const std::string id : kCommonProtocols) {
+        auto* box = new QCheckBox(protocolText(id));
+        box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // A long name must not widen the column.
+        box->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(findProtocol(id)->help)));
+        box->setChecked(hasProtocol(id));
+        connect(box, &QCheckBox::toggled, this, [this, id](bool isChecked) { selectProtocol(id, isChecked); });
+        parts << box;
+    }
+    m_more = new QPushButton;
+    setRole(m_more, "menu");
+    m_more->setMenu(new QMenu(m_more));
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (!isCommonProtocol(protocol.id)) {
+            QAction* action = m_more->menu()->addAction(protocolText(protocol.id));
+            action->setCheckable(true);
+            action->setChecked(hasProtocol(protocol.id));
+            connect(action, &QAction::toggled, this,
+                    [this, id = protocol.id](bool isChecked) { selectProtocol(id, isChecked); });
+        }
+    }
+    return makeFormGroup(QBoxLayout::TopToBottom, parts << m_more);
+}
+
+QWidget* CompareControls::makeTraffic()
+{
+    auto* isEqual = new QCheckBox(tr("Equal traffic"));
+    isEqual->setChecked(m_form.hasEqualTraffic);
+    auto* amounts = new QLineEdit(m_form.trafficMb);
+    amounts->setAccessibleName(tr("Traffic per run"));
+    amounts->setEnabled(m_form.hasEqualTraffic);
+    connect(isEqual, &QCheckBox::toggled, this, [this, amounts](bool isChecked) {
+        m_form.hasEqualTraffic = isChecked;
+        amounts->setEnabled(isChecked);
+    });
+    connect(amounts, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.trafficMb = text; });
+    QWidget* row = makeFormGroup(QBoxLayout::LeftToRight, {amounts, makeFormLabel(QStringLiteral("MB"))});
+    QWidget* group = makeFormGroup(QBoxLayout::TopToBottom, {isEqual, row});
+    group->setToolTip(tr("Sets how often each protocol exchanges models, so that a run sends these amounts."));
+    return group;
+}
+
+QWidget* CompareControls::makeSetting(VariedSetting& setting, const QString& name, const QString& valuesName)
+{
+    auto* keys = new QComboBox;
+    keys->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    for (const VariedSetting& offered : variableSettings()) {
+        keys->addItem(engineText(keyLabel(offered.key)), QString::fromStdString(offered.key));
+    }
+    keys->setCurrentIndex(keys->findData(QString::fromStdString(setting.key)));
+    auto* values = new QLineEdit;
+    values->setAccessibleName(valuesName);
+    values->setToolTip(tr("The values to try, separated by commas."));
+    QLabel* unit = makeFormLabel({});
+    const auto showSetting = [&setting, values, unit] {
+        values->setText(setting.values);
+        unit->setText(isPercent(setting.key) ? QStringLiteral("%") : engineText(describeKey(setting.key).unit));
+    };
+    showSetting();
+    connect(keys, &QComboBox::currentIndexChanged, this, [&setting, showSetting](int index) {
+        setting = variableSettings()[std::size_t(index)];
+        showSetting();
+    });
+    connect(values, &QLineEdit::textChanged, this, [&setting](const QString& text) { setting.values = text; });
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormField(name, keys, QBoxLayout::TopToBottom),
+                                                   makeFormGroup(QBoxLayout::LeftToRight, {values, unit})});
+}
+
+bool CompareControls::hasProtocol(const std::string& id) const
+{
+    return std::ranges::count(m_form.protocols, id) > 0;
+}
+
+void CompareControls::selectProtocol(const std::string& id, bool isSelected)
+{
+    std::erase(m_form.protocols, id);
+    if (isSelected) {
+        m_form.protocols.push_back(id);
+    }
+    refresh();
+}
+
+void CompareControls::refresh()
+{
+    m_protocols->setVisible(m_form.vary == CompareForm::Vary::protocol);
+    m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol);
+    for (std::size_t i = 0; i < m_settings.size(); ++i) {
+        m_settings[i]->setVisible(i < m_form.settingCount());
+    }
+    const auto others = std::ssize(m_form.protocols) - std::ranges::count_if(m_form.protocols, isCommonProtocol);
+    m_more->setText(others > 0 ? tr("More (%1 selected)").arg(others) : tr("More"));
+}
+
+}  // namespace gossip::ui

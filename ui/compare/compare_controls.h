@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/compare/compare_form.h"
+
+#include <QFrame>
+
+#include <array>
+
+class QPushButton;
+
+namespace gossip::ui {
+
+/// The left column of the Compare page. It edits a form, which must outlive it.
+class CompareControls : public QFrame {
+    Q_OBJECT
+public:
+    /// \param origin  A label that names the scenario. It is placed above the form.
+    CompareControls(CompareForm& form, QWidget* origin, QWidget* parent = nullptr);
+
+private:
+    QWidget* makeProtocols();
+    QWidget* makeTraffic();
+    QWidget* makeSetting(VariedSetting& setting, const QString& name, const QString& valuesName);
+    [[nodiscard]] bool hasProtocol(const std::string& id) const;
+    void selectProtocol(const std::string& id, bool isSelected);
+    void refresh();
+
+    CompareForm& m_form;
+    QWidget* m_protocols = nullptr;
+    QPushButton* m_more = nullptr;
+    QWidget* m_traffic = nullptr;
+    std::array<QWidget*, 2> m_settings = {};
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/compare_form.h"
+
+#include <gossip/scenario/key_labels.h>
+
+#include <QRegularExpression>
+
+#include <cmath>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kBytesPerMb = 1e6;
+constexpr double kMinTrafficMb = 0.001;
+constexpr double kMaxTrafficMb = 1e6;
+
+/// Reads a list of at least one number. It accepts the full-width characters that Japanese input methods produce.
+Result<std::vector<double>> readNumberList(const QString& text, const LocalizedText& name, double minimum,
+                                           double maximum)
+{
+    static const QRegularExpression separator(QStringLiteral("[,、%\\s]"));
+    const QStringList parts = text.normalized(QString::NormalizationForm_KC).split(separator, Qt::SkipEmptyParts);
+    std::vector<double> numbers;
+    for (const QString& part : parts) {
+        bool isNumber = false;
+        const double number = part.toDouble(&isNumber);
+        if (isNumber && number >= minimum && number <= maximum) {
+            numbers.push_back(number);
+        }
+    }
+    if (numbers.empty() || std::ssize(numbers) != parts.size()) {
+        const auto plain = [](double limit) { return QString::number(limit, 'g', 12).toStdString(); };
+        return error(QT_TRANSLATE_NOOP("engine", "%1: enter numbers from %2 to %3, separated by commas."),
+                     {name, plain(minimum), plain(maximum)});
+    }
+    return numbers;
+}
+
+Result<VariedKey> readVariedSetting(const VariedSetting& setting)
+{
+    const double scale = isPercent(setting.key) ? 100.0 : 1.0;
+    const FieldInfo field = describeKey(setting.key);
+    const auto numbers =
+        readNumberList(setting.values, keyLabel(setting.key), field.minimum * scale, field.maximum * scale);
+    GOSSIP_TRY(numbers);
+    VariedKey varied{setting.key, {}};
+    for (const double number : *numbers) {
+        varied.values.push_back(QString::number(number / scale, 'g', 12).toStdString());
+    }
+    return varied;
+}
+
+Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& request)
+{
+    if (form.protocols.empty()) {
+        return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
+    }
+    request.protocols = form.protocols;
+    if (form.hasEqualTraffic) {
+        const auto budgets = readNumberList(form.trafficMb, {QT_TRANSLATE_NOOP("engine", "Equal traffic"), {}},
+                                            kMinTrafficMb, kMaxTrafficMb);
+        GOSSIP_TRY(budgets);
+        for (const double megabytes : *budgets) {
+            request.trafficBudgets.push_back(std::round(megabytes * kBytesPerMb));
+        }
+    }
+    return {};
+}
+
+Result<void> addVariedSettings(const CompareForm& form, ComparisonRequest& request)
+{
+    if (form.settingCount() == 2 && form.settings[0].key == form.settings[1].key) {
+        return error(QT_TRANSLATE_NOOP("engine", "Choose two different settings."));
+    }
+    const WorkersSpec& workers = request.scenario.workers;
+    for (std::size_t i = 0; i < form.settingCount(); ++i) {
+        if (form.settings[i].key == "workers.count" && !(workers.groups.empty() && workers.names.empty())) {
+            return error(QT_TRANSLATE_NOOP("engine", "The number of workers cannot be varied, because they have names "
+                                                     "or belong to sites. Choose another example in the Lab."));
+        }
+        const Result<VariedKey> varied = readVariedSetting(form.settings[i]);
+        GOSSIP_TRY(varied);
+        request.vary.push_back(*varied);
+    }
+    return {};
+}
+
+}  // namespace
+
+const std::vector<VariedSetting>& variableSettings()
+{
+    static const std::vector<VariedSetting> settings = {{"protocol.probability", QStringLiteral("2, 10, 50")},
+                                                        {"network.loss", QStringLiteral("0, 50, 90")},
+                                                        {"network.latency_ms", QStringLiteral("20, 200, 2000")},
+                                                        {"network.bandwidth_mbps", QStringLiteral("0.1, 1, 100")},
+                                                        {"protocol.tau", QStringLiteral("2, 10, 50")},
+                                                        {"workers.count", QStringLiteral("2, 4, 8")},
+                                                        {"training.learning_rate", QStringLiteral("0.003, 0.01, 0.03")},
+                                                        {"training.batch", QStringLiteral("8, 16, 32")}};
+    return settings;
+}
+
+Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scenario& scenario)
+{
+    ComparisonRequest request{.scenario = scenario};
+    request.scenario.clock = Clock::simulated;
+    for (int i = 0; i < form.seeds; ++i) {
+        request.seeds.push_back(scenario.seed + std::uint64_t(i));
+    }
+    GOSSIP_TRY(form.vary == CompareForm::Vary::protocol ? addVariedProtocols(form, request)
+                                                        : addVariedSettings(form, request));
+    return request;
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/experiment_plan.h>
+
+#include <QString>
+
+#include <array>
+#include <string>
+#include <vector>
+
+namespace gossip::ui {
+
+/// A setting and the values to try for it.
+struct VariedSetting {
+    std::string key;
+    QString values;  ///< As the user typed them: separated by commas, and in percent where isPercent() holds.
+};
+
+/// Returns the settings that the form offers, with their default values.
+const std::vector<VariedSetting>& variableSettings();
+
+/// What the user has entered on the Compare page.
+struct CompareForm {
+    enum class Vary { protocol, oneSetting, twoSettings };
+
+    Vary vary = Vary::protocol;
+    /// The protocols and the traffic apply only to Vary::protocol.
+    std::vector<std::string> protocols = {"gosgd-rr", "local-sgd", "allreduce", "isolated"};
+    bool hasEqualTraffic = false;
+    QString trafficMb = QStringLiteral("2, 10, 30");
+    std::array<VariedSetting, 2> settings = {variableSettings()[0], variableSettings()[1]};
+    int seeds = int(kDefaultSeedCount);
+
+    /// Returns how many of `settings` are varied.
+    [[nodiscard]] std::size_t settingCount() const { return std::size_t(vary); }
+};
+
+/// Returns the comparison that \p form describes, of \p scenario on the simulated clock. An error says which entry to
+/// correct.
+Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scenario& scenario);
+
+}  // namespace gossip::ui

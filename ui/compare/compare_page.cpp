@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/compare_page.h"
+
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/compare/compare_controls.h"
+#include "ui/compare/compare_session.h"
+#include "ui/compare/comparison_view.h"
+#include "ui/lab/session/lab_session.h"
+
+#include <QBoxLayout>
+#include <QDir>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include <cmath>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kCompareSidebarWidth(250);
+constexpr Px kCompareProgressWidth(180);
+constexpr int kCompareProgressSteps = 1000;
+
+}  // namespace
+
+ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget* parent)
+    : QWidget(parent),
+      m_session(session),
+      m_lab(lab),
+      m_origin(makeRoleLabel(QStringLiteral("muted"), nullptr)),
+      m_controls(new CompareControls(session.form(), m_origin)),
+      m_sidebar(scrollable(m_controls)),
+      m_start(new QPushButton(tr("Start"))),
+      m_stop(new QPushButton(tr("Stop"))),
+      m_progress(new QProgressBar),
+      m_activity(makeRoleLabel(QString(), nullptr)),
+      m_export(new QPushButton(tr("Export…"))),
+      m_hint(makeRoleLabel(QStringLiteral("muted"), nullptr)),
+      m_view(new ComparisonView)
+{
+    m_origin->setTextFormat(Qt::PlainText);
+    m_hint->setText(tr("Choose on the left what to vary, and press Start to see which variant does best."));
+    m_hint->setAlignment(Qt::AlignCenter);
+    auto* sheet = new QFrame;
+    setRole(sheet, "sheet");
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins({});
+    row->setSpacing(0);
+    row->addWidget(m_sidebar);
+    row->addWidget(sheet, 1);
+    auto* column = new QVBoxLayout(sheet);
+    column->setContentsMargins(20, 10, 20, 10);
+    column->setSpacing(12);
+    column->addLayout(makeBar());
+    column->addWidget(m_hint, 1);
+    column->addWidget(m_view, 1);
+
+    connect(&session, &CompareSession::changed, this, &ComparePage::refresh);
+    connect(&session, &CompareSession::exported, this,
+            [this](const QString& path) { m_activity->setText(tr("Saved %1").arg(QDir::toNativeSeparators(path))); });
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ComparePage::refresh);
+    connect(&lab, &LabSession::settingsChanged, this, &ComparePage::showOrigin);
+    showOrigin();
+    refresh();
+}
+
+QLayout* ComparePage::makeBar()
+{
+    setRole(m_start, "primary");
+    m_progress->setTextVisible(false);
+    m_progress->setAccessibleName(tr("Progress of the comparison"));
+    m_activity->setTextFormat(Qt::PlainText);
+    // Unlike LabSession::nextScenario(), the settings still hold the tuning of every protocol. Each arm gets its own.
+    connect(m_start, &QPushButton::clicked, this, [this] { m_session.start(m_lab.settings()); });
+    connect(m_stop, &QPushButton::clicked, &m_session, &CompareSession::stop);
+    connect(m_export, &QPushButton::clicked, this, &ComparePage::exportResult);
+    auto* bar = new QHBoxLayout;
+    bar->setSpacing(8);
+    bar->addWidget(m_start);
+    bar->addWidget(m_stop);
+    bar->addSpacing(12);
+    bar->addWidget(m_progress);
+    bar->addWidget(m_activity, 1);
+    bar->addWidget(m_export);
+    return bar;
+}
+
+void ComparePage::exportResult()
+{
+    if (!m_session.canExport()) {
+        Q_EMIT m_session.failed(tr("There is nothing to export yet. Start a comparison, and wait until it has ended."));
+        return;
+    }
+    const QStringList formats = {tr("Report (*.pdf)"), tr("Table (*.csv)"), tr("Excel workbook (*.xlsx)"),
+                                 tr("Chart (*.png)"), tr("Chart (*.svg)")};
+    const QString suggested = QDir::home().filePath(QDir(m_session.folder()).dirName());
+    const QString path = askWhereToSave(this, tr("Export"), suggested, formats.join(QStringLiteral(";;")));
+    if (!path.isEmpty()) {
+        m_session.exportTo(path);
+    }
+}
+
+QString ComparePage::activityText() const
+{
+    const ExperimentProgress& progress = m_session.experiment().progress();
+    switch (m_session.experiment().phase()) {
+    case ExperimentController::Phase::idle:
+        return m_session.isExporting() ? tr("Saving…") : QString();
+    case ExperimentController::Phase::preparing:
+        return tr("Reading the data…");
+    case ExperimentController::Phase::stopping:
+        return tr("Saving what has been trained so far…");
+    case ExperimentController::Phase::running:
+        break;
+    }
+    // Whole minutes keep the text from fluctuating with the estimate.
+    return !progress.secondsLeft          ? QString()
+           : *progress.secondsLeft < 60.0 ? tr("Less than a minute left")
+                                          : tr("About %1 min left").arg(std::lround(*progress.secondsLeft / 60.0));
+}
+
+void ComparePage::showOrigin()
+{
+    const Scenario& settings = m_lab.settings();
+    m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), protocolText(settings.protocol.id)));
+    m_origin->setToolTip(tr("Comparisons use the Lab's settings and scheduled faults, and run in simulated time."));
+}
+
+void ComparePage::refresh()
+{
+    const ExperimentController& experiment = m_session.experiment();
+    const bool isActive = m_session.isActive();
+    const bool isRunning = experiment.phase() == ExperimentController::Phase::running;
+    m_sidebar->setFixedWidth(kCompareSidebarWidth.rounded());
+    m_start->setEnabled(!isActive);
+    m_stop->setEnabled(isActive && experiment.phase() != ExperimentController::Phase::stopping);
+    m_export->setEnabled(m_session.canExport());
+    m_activity->setText(activityText());
+    m_progress->setFixedWidth(kCompareProgressWidth.rounded());
+    m_progress->setVisible(isActive || m_session.isExporting());
+    m_progress->setMaximum(isRunning ? kCompareProgressSteps : 0);  // Without a maximum, the bar shows only activity.
+    m_progress->setValue(isRunning ? int(experiment.progress().fraction * kCompareProgressSteps) : 0);
+
+    if (m_session.result() && m_session.result() != m_shown) {
+        m_view->setResult(*m_session.result());
+    }
+    m_shown = m_session.result();
+    m_hint->setVisible(!m_shown);
+    m_view->setVisible(m_shown != nullptr);
+}
+
+}  // namespace gossip::ui

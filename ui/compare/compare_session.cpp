@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/compare_session.h"
+
+#include "datasets/catalog/catalog.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/language.h"
+#include "ui/common/recent_files.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/report/report_file.h"
+
+#include <gossip/export/run_export.h>
+#include <gossip/report/comparison_report.h>
+
+#include <QFileInfo>
+
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+Result<ComparisonResult> readComparisonResult(const std::string& folder)
+{
+    const Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
+    GOSSIP_TRY(outcome);
+    return comparisonResult(*outcome, folder);
+}
+
+Result<void> writeComparisonFile(const ComparisonResult& result, const std::string& folder, const QString& path,
+                                 const std::string& language)
+{
+    const QString suffix = QFileInfo(path).suffix().toLower();
+    if (suffix == u"csv" || suffix == u"xlsx") {
+        GOSSIP_TRY(exportFolder(folder, path.toStdString()));
+        return {};
+    }
+    const bool isChart = suffix == u"png" || suffix == u"svg";
+    if (!isChart && suffix != u"pdf") {
+        return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
+                     {path.toStdString(), ".pdf, .csv, .xlsx, .png, .svg"});
+    }
+    report::Options options;
+    options.isSynthetic = datasets::isSynthetic;
+    options.datasetLabel = datasets::labelOf;
+    options.areBuiltInClasses = datasets::areBuiltInClasses;
+    Result<report::Document> document = report::buildReport(folder, options);
+    GOSSIP_TRY(document);
+    if (!isChart) {
+        return writeReport(*document, path.toStdString(), language);
+    }
+    // An image has the report's caption, but only the chart that the page shows.
+    const report::FigureRow chart{.figures = {report::armFigures(result).front()}};
+    document->sections = {report::Section{.title = {}, .blocks = {chart}}};
+    return writeCharts(*document, path.toStdString(), language);
+}
+
+}  // namespace
+
+CompareSession::CompareSession(DatasetLoader& loader, QObject* parent)
+    : QObject(parent),
+      m_loader(loader),
+      m_experiment(loader)
+{
+    connect(&m_experiment, &ExperimentController::phaseChanged, this, &CompareSession::onPhaseChanged);
+    connect(&m_experiment, &ExperimentController::failed, this, &CompareSession::failed);
+    connect(&m_experiment, &ExperimentController::updated, this, [this] {
+        const std::size_t ended = m_experiment.rows().size();
+        if (std::exchange(m_endedRuns, ended) != ended && !m_runningFolder.isEmpty()) {
+            read(m_runningFolder);
+        }
+        Q_EMIT changed();
+    });
+    connect(&m_export, &BackgroundJob::busyChanged, this, &CompareSession::changed);
+}
+
+void CompareSession::start(const Scenario& scenario)
+{
+    const Result<ComparisonRequest> request = comparisonRequest(m_form, scenario);
+    if (!request) {
+        Q_EMIT failed(engineText(request.error()));
+        return;
+    }
+    m_experiment.planAndStart([wanted = *request, &loader = m_loader](const std::function<bool(double)>& progress) {
+        return planComparison(wanted, [&](const Scenario& arm) {
+            return arm.workload == Workload::training ? loader.load(arm, progress) : Result<DatasetPtr>(nullptr);
+        });
+    });
+}
+
+void CompareSession::open(const QString& folder)
+{
+    if (isActive()) {
+        Q_EMIT failed(tr("A comparison is running. Stop it before you open another."));
+    } else {
+        read(QFileInfo(folder).absoluteFilePath());
+    }
+}
+
+void CompareSession::onPhaseChanged()
+{
+    // The earlier result stays until the runs begin, so that a mistake in the form does not remove it.
+    if (m_experiment.phase() == ExperimentController::Phase::running) {
+        m_runningFolder = m_experiment.folder();
+        m_result.reset();
+        read(m_runningFolder);
+    } else if (!isActive() && !m_runningFolder.isEmpty()) {
+        read(std::exchange(m_runningFolder, {}));
+    }
+    Q_EMIT changed();
+}
+
+/// Reads run one at a time, and only the latest of the requests that arrive meanwhile is answered.
+void CompareSession::read(const QString& folder)
+{
+    if (m_reading.isBusy()) {
+        m_nextToRead = folder;
+        return;
+    }
+    m_reading.start([this, folder]() -> BackgroundJob::Completion {
+        return [this, folder, found = readComparisonResult(folder.toStdString())] { onRead(folder, found); };
+    });
+}
+
+void CompareSession::onRead(const QString& folder, const Result<ComparisonResult>& found)
+{
+    const QString next = std::exchange(m_nextToRead, {});
+    if (!next.isEmpty()) {
+        read(next);
+        if (next != folder) {
+            return;
+        }
+    }
+    if (!found) {
+        Q_EMIT failed(engineText(found.error()));
+        return;
+    }
+    m_result = std::make_shared<const ComparisonResult>(*found);
+    m_resultFolder = folder;
+    if (m_result->isComplete) {
+        addRecentFile(RecentKind::experiments, folder);
+    }
+    Q_EMIT changed();
+}
+
+void CompareSession::exportTo(const QString& path)
+{
+    if (!canExport()) {
+        return;
+    }
+    m_export.start([this, path, shown = m_result, source = m_resultFolder.toStdString(),
+                    language = Language::current().toStdString()]() -> BackgroundJob::Completion {
+        return [this, path, written = writeComparisonFile(*shown, source, path, language)] {
+            if (written) {
+                Q_EMIT exported(path);
+            } else {
+                Q_EMIT failed(engineText(written.error()));
+            }
+        };
+    });
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/background_job.h"
+#include "ui/common/session/experiment_controller.h"
+#include "ui/compare/compare_form.h"
+
+#include <gossip/experiment/comparison_result.h>
+
+#include <QObject>
+
+#include <memory>
+
+namespace gossip::ui {
+
+/// The state of the Compare page: its form, the comparison in progress and the result. It outlives the widgets that
+/// show it.
+///
+/// Threading: GUI thread only. No member blocks; errors are reported by failed().
+class CompareSession : public QObject {
+    Q_OBJECT
+public:
+    /// \param loader  Must outlive the session.
+    explicit CompareSession(DatasetLoader& loader, QObject* parent = nullptr);
+
+    [[nodiscard]] CompareForm& form() { return m_form; }
+
+    /// Compares the variants of \p scenario that form() describes, in a new folder under runsFolder().
+    void start(const Scenario& scenario);
+    /// Shows the comparison in \p folder. Fails while another one runs.
+    void open(const QString& folder);
+    void stop() { m_experiment.stop(); }  ///< The runs that have ended are kept and shown.
+    [[nodiscard]] bool isActive() const { return m_experiment.isActive(); }
+    [[nodiscard]] const ExperimentController& experiment() const { return m_experiment; }
+
+    /// Returns the comparison as far as it has run, or null if there is none.
+    [[nodiscard]] const std::shared_ptr<const ComparisonResult>& result() const { return m_result; }
+    [[nodiscard]] const QString& folder() const { return m_resultFolder; }  ///< The folder of result().
+
+    /// Saves result() in the format that the extension of \p path names: the report as .pdf, the chart as .png or .svg,
+    /// or the numbers as .csv or .xlsx. Does nothing unless canExport().
+    void exportTo(const QString& path);
+    [[nodiscard]] bool canExport() const { return m_result && !isActive() && !isExporting(); }
+    [[nodiscard]] bool isExporting() const { return m_export.isBusy(); }
+
+Q_SIGNALS:
+    void changed();  ///< The phase, the progress or result() has changed.
+    void exported(const QString& path);
+    void failed(const QString& message);
+
+private:
+    void onPhaseChanged();
+    void read(const QString& folder);
+    void onRead(const QString& folder, const Result<ComparisonResult>& found);
+
+    DatasetLoader& m_loader;
+    CompareForm m_form;
+    ExperimentController m_experiment;
+    std::shared_ptr<const ComparisonResult> m_result;
+    QString m_resultFolder;
+    QString m_runningFolder;  ///< Empty unless runs are being executed.
+    QString m_nextToRead;     ///< A folder that waits for m_reading.
+    std::size_t m_endedRuns = 0;
+    BackgroundJob m_reading;
+    BackgroundJob m_export;
+};
+
+}  // namespace gossip::ui

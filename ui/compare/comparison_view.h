@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/comparison_result.h>
+#include <gossip/report/report.h>
+
+#include <QWidget>
+
+class QLabel;
+class QTableWidget;
+
+namespace gossip::ui {
+
+class PlotView;
+
+/// Shows the result of a comparison: the verdict, one chart and one table, all as the engine gives them.
+class ComparisonView : public QWidget {
+    Q_OBJECT
+public:
+    explicit ComparisonView(QWidget* parent = nullptr);
+
+    void setResult(const ComparisonResult& result);
+
+private:
+    void showTable(const report::Table& table);
+    void showWarnings(const ComparisonResult& result);
+    void applySizes();
+
+    QLabel* m_verdict;
+    QLabel* m_conditions;
+    PlotView* m_chart;
+    QTableWidget* m_table;
+    QLabel* m_warning;
+    QLabel* m_note;
+};
+
+}  // namespace gossip::ui

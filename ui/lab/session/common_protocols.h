@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <array>
+
+namespace gossip::ui {
+
+/// The protocols that the window lists first. The others are under "More".
+inline constexpr std::array kCommonProtocols = {"gosgd", "gosgd-rr", "local-sgd", "allreduce", "easgd", "isolated"};
+
+}  // namespace gossip::ui
