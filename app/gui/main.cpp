@@ -4,9 +4,8 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
-#include "ui/learn/lesson_library.h"
+#include "ui/help/manual.h"
 #include "ui/shell/main_window.h"
-#include "ui/shell/manual_controls.h"
 #include "ui/shell/termination_notifier.h"
 
 #include <gossip/core/process.h>
@@ -42,12 +41,7 @@ void describeArguments(QCommandLineParser& arguments)
           QStringLiteral("FOLDER")},
          {QStringLiteral("lesson"),
           QCoreApplication::translate("main", "Start a lesson, given by its name (such as 06-gossip) or its folder."),
-          QStringLiteral("ID")},
-         {QStringLiteral("locked"),
-          QCoreApplication::translate("main", "With --lesson: show only that lesson and submit the predictions.")},
-         {QStringLiteral("hand-in"),
-          QCoreApplication::translate("main", "With --locked: submit predictions to FOLDER."),
-          QStringLiteral("FOLDER")}});
+          QStringLiteral("ID")}});
     arguments.addPositionalArgument(
         QStringLiteral("path"),
         QCoreApplication::translate("main", "The scenario file, results folder or data to open."),
@@ -74,26 +68,20 @@ void printHelpOrVersion(int argc, char** argv)
 QString openFromCommandLine(gossip::ui::MainWindow& window, const QCommandLineParser& arguments)
 {
     const QString given = arguments.positionalArguments().value(0);
-    const QString handIn = arguments.value(QStringLiteral("hand-in"));
-    const bool hasLesson = arguments.isSet(QStringLiteral("lesson"));
-    const bool isLocked = arguments.isSet(QStringLiteral("locked"));
-    if ((hasLesson ? !given.isEmpty() : isLocked) || (!isLocked && !handIn.isEmpty())) {
-        return QCoreApplication::translate(
-            "main", "To start a lesson, use: gossiplab --lesson ID [--locked [--hand-in FOLDER]]");
-    }
-    if (!hasLesson) {
-        given.isEmpty() ? window.openLastWork() : window.openAtStart(given);
+    if (!arguments.isSet(QStringLiteral("lesson"))) {
+        if (!given.isEmpty()) {
+            window.open(given);
+        }
         return {};
+    }
+    if (!given.isEmpty()) {
+        return QCoreApplication::translate("main", "To start a lesson, use: gossiplab --lesson ID");
     }
     const auto lesson = gossip::datasets::findLesson(arguments.value(QStringLiteral("lesson")).toStdString());
     if (!lesson) {
         return gossip::ui::engineText(lesson.error());
     }
-    if (isLocked) {
-        window.lockTo(*lesson, handIn.isEmpty() ? gossip::ui::handInFolder() : handIn);
-    } else {
-        window.beginLesson(*lesson);
-    }
+    window.beginLesson(*lesson);
     return {};
 }
 

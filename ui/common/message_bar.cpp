@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/message_bar.h"
 
-#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 
@@ -17,7 +16,6 @@ MessageBar::MessageBar(QWidget* parent) : QFrame(parent), m_text(new QLabel(this
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     setRole(m_close, "quiet");
-    m_close->setObjectName(QStringLiteral("closeMessage"));
     m_close->setIcon(themedIcon(IconShape::close));
     m_close->setText(tr("Close"));
     auto* row = new QHBoxLayout(this);
@@ -25,12 +23,6 @@ MessageBar::MessageBar(QWidget* parent) : QFrame(parent), m_text(new QLabel(this
     row->addWidget(m_text, 1);
     row->addWidget(m_close);
     connect(m_close, &QPushButton::clicked, this, &QWidget::hide);
-    onLanguageChange(this, [this] {
-        m_close->setText(tr("Close"));
-        if (m_choices.empty() && !m_isError) {
-            hide();  // A plain notice is now in the wrong language. Errors and open prompts stay visible.
-        }
-    });
     hide();
 }
 
@@ -39,44 +31,35 @@ void MessageBar::showError(const QString& text)
     showWithRole(text, "error");
 }
 
-void MessageBar::dismissError(const QString& text)
-{
-    if (m_isError && m_text->text() == text) {
-        hide();
-    }
-}
-
-void MessageBar::showPrompt(const QString& text, const std::vector<Choice>& choices)
+void MessageBar::showNotice(const QString& text)
 {
     showWithRole(text, {});
-    auto* row = static_cast<QHBoxLayout*>(layout());
-    for (const Choice& choice : choices) {
-        auto* button = new QPushButton(choice.text, this);
-        connect(button, &QPushButton::clicked, this, [this, act = choice.callback] {
-            hide();
-            act();
-        });
-        row->insertWidget(row->count() - 1, button);
-        m_choices.push_back(button);
-    }
+}
+
+QPushButton* MessageBar::addButton(const QString& text, const std::function<void()>& action)
+{
+    auto* button = new QPushButton(text, this);
+    connect(button, &QPushButton::clicked, this, [this, action] {
+        hide();
+        action();
+    });
+    static_cast<QHBoxLayout*>(layout())->insertWidget(layout()->count() - 1, button);
+    button->show();
+    m_choices.push_back(button);
+    return button;
 }
 
 void MessageBar::showWithRole(const QString& text, QAnyStringView role)
 {
     for (QPushButton* choice : m_choices) {
+        choice->hide();
         choice->deleteLater();  // Deferred, because this call may come from the button's own click handler.
     }
     m_choices.clear();
     m_text->setText(text);
-    m_isError = role == QAnyStringView("error");
     setRole(m_text, role);
-    setRole(this, m_isError ? "message" : "offer");
+    setRole(this, role.isEmpty() ? "offer" : "message");
     QFrame::show();
-}
-
-QString MessageBar::message() const
-{
-    return m_text->text();
 }
 
 }  // namespace gossip::ui

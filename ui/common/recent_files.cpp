@@ -9,8 +9,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kMaxRecentFiles = 8;
-constexpr auto kLastWorkKindKey = "last work/kind";
-constexpr auto kLastWorkPathKey = "last work/path";
 
 QString recentFilesSettingsKey(RecentKind kind)
 {
@@ -34,21 +32,6 @@ void addRecentFile(RecentKind kind, const QString& path)
     files.removeAll(absolute);
     files.prepend(absolute);
     QSettings().setValue(recentFilesSettingsKey(kind), files.mid(0, kMaxRecentFiles));
-    setLastWork(kind, path);
-}
-
-LastWork lastWork()
-{
-    const QSettings settings;
-    return {RecentKind(settings.value(QLatin1String(kLastWorkKindKey)).toInt()),
-            settings.value(QLatin1String(kLastWorkPathKey)).toString()};
-}
-
-void setLastWork(RecentKind kind, const QString& path)
-{
-    QSettings settings;
-    settings.setValue(QLatin1String(kLastWorkKindKey), int(kind));
-    settings.setValue(QLatin1String(kLastWorkPathKey), QFileInfo(path).absoluteFilePath());
 }
 
 }  // namespace gossip::ui

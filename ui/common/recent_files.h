@@ -15,14 +15,6 @@ enum class RecentKind {
 };
 
 QStringList recentFiles(RecentKind kind);
-void addRecentFile(RecentKind kind, const QString& path);  ///< Also makes it the last work.
-
-/// What the user worked on most recently, which the program opens at its next start.
-struct LastWork {
-    RecentKind kind = RecentKind::scenarios;
-    QString path;  ///< Empty if there is none.
-};
-LastWork lastWork();
-void setLastWork(RecentKind kind, const QString& path);
+void addRecentFile(RecentKind kind, const QString& path);
 
 }  // namespace gossip::ui

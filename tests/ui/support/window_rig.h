@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/ui/support/user.h"
 #include "tests/ui/support/waiting.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
-#include "ui/plot/time_chart.h"
-#include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/window_sessions.h"
 
-#include <gossip/spec/scenario.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDropEvent>
+#include <QMenuBar>
 #include <QMimeData>
 #include <QSettings>
-#include <QShowEvent>
 #include <QStringList>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QUrl>
 
+#include <algorithm>
 #include <memory>
 
-/// A complete main window with temporary settings, recovery files and run folders.
+/// A complete main window with temporary settings and run folders.
 namespace gossip::ui {
 
 /// The usable area of small or highly scaled screens in logical pixels, without the title bar.
@@ -39,7 +40,8 @@ public:
         m_themes = std::make_unique<ThemeStore>();
     }
 
-    void open(const QString& language = QStringLiteral("en"), const QSize& size = {1280, 800})
+    /// Starts the program for the first time. The Lab has its default example.
+    void open(const QString& language = QStringLiteral("en"), const QSize& size = {1366, 768})
     {
         close();
         QSettings().clear();
@@ -47,7 +49,6 @@ public:
         QSettings().setValue(QStringLiteral("look/language"), language);
         m_language = std::make_unique<Language>();
         window = std::make_unique<MainWindow>(*m_language);
-        window->openAtStart(QStringLiteral("two-plants"));
         window->show();
         window->setWindowState(Qt::WindowNoState);
         window->resize(size);
@@ -59,27 +60,14 @@ public:
     {
         window.reset();
         window = std::make_unique<MainWindow>(*m_language);
-        window->openLastWork();
         window->show();
-    }
-    /// Lays out the window and redraws its charts now, instead of waiting for their refresh timers.
-    void redrawCharts()
-    {
-        processPendingEvents();
-        for (TimeChart* chart : window->findChildren<TimeChart*>()) {
-            if (chart->isVisible()) {
-                QShowEvent shown;  // A chart redraws at once when it is shown.
-                QCoreApplication::sendEvent(chart, &shown);
-            }
-        }
-        processPendingEvents();
     }
     void close()
     {
         window.reset();
         m_language.reset();
     }
-    [[nodiscard]] Workspace& workspace() { return window->workspace(); }
+    [[nodiscard]] LabSession& lab() { return window->lab(); }
     [[nodiscard]] Language& language() { return *m_language; }
     [[nodiscard]] ThemeStore& themes() { return *m_themes; }
 
@@ -90,6 +78,32 @@ private:
     std::unique_ptr<Language> m_language;
     std::unique_ptr<ThemeStore> m_themes;
 };
+
+/// Opens the menus along \p path, such as {"View", "Theme", "Dark"}, and returns the last item, or null.
+inline QAction* findMenuItem(const MainWindow& window, const QStringList& path)
+{
+    QList<QAction*> items = window.findChild<QMenuBar*>()->actions();
+    QAction* item = nullptr;
+    for (const QString& name : path) {
+        const auto found = std::ranges::find(items, name, [](const QAction* one) { return one->text().remove(u'&'); });
+        if (found == items.end()) {
+            return nullptr;
+        }
+        item = *found;
+        if (QMenu* menu = item->menu()) {
+            Q_EMIT menu->aboutToShow();
+            items = menu->actions();
+        }
+    }
+    return item;
+}
+
+inline void chooseMenuItem(const MainWindow& window, const QStringList& path)
+{
+    QAction* item = findMenuItem(window, path);
+    QVERIFY2(item != nullptr && item->isEnabled(), qPrintable(path.join(u'/')));
+    item->trigger();
+}
 
 /// Drops files on the window as a file manager would.
 inline void dropFiles(MainWindow& window, const QStringList& paths)

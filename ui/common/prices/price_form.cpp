@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/prices/price_form.h"
 
-#include "ui/common/explain_control.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/prices/price_store.h"
 
 #include <gossip/run_store/prices_file.h>
@@ -175,7 +173,6 @@ PriceForm::PriceForm(QWidget* parent, Subject subject)
     m_refusal->setTextFormat(Qt::PlainText);
     grid->addWidget(m_refusal, grid->rowCount(), 0, 1, 3 * perRow);
     connect(&PriceStore::instance(), &PriceStore::changed, this, &PriceForm::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -210,7 +207,8 @@ void PriceForm::refresh()
     for (const Row& row : m_rows) {
         const PriceField& field = kPriceFields[row.field];
         row.label->setText(tr(field.label));
-        explainControl(row.edit, row.label->text(), tr(field.help));
+        row.edit->setAccessibleName(row.label->text());
+        row.edit->setToolTip(tr(field.help));
         row.edit->setText(priceFieldText(row.field));
         row.unit->setText(field.unit == PriceUnit::money     ? priceFieldText(kCurrencyField)
                           : field.unit == PriceUnit::percent ? QStringLiteral("%")

@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_sample.h"
@@ -70,14 +69,6 @@ void ImportAssignmentModel::setFilter(const QString& text)
     };
     std::copy_if(m_subset.begin(), m_subset.end(), std::back_inserter(m_shown), fits);
     endResetModel();
-}
-
-void ImportAssignmentModel::retranslate()
-{
-    if (m_result) {
-        Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
-        setFilter(m_filter);  // The translated texts may match the filter differently.
-    }
 }
 
 int ImportAssignmentModel::rowCount(const QModelIndex& parent) const
@@ -188,8 +179,16 @@ ImportAssignments::ImportAssignments(QWidget* parent)
     connect(m_restore, &QPushButton::clicked, this, [this] { Q_EMIT restoreRequested(selectedSamples()); });
     connect(m_save, &QPushButton::clicked, this, &ImportAssignments::askAndSave);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportAssignments::applyTheme);
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
+    m_back->setText(tr("Back"));
+    m_back->setToolTip(tr("Esc"));
+    m_find->setPlaceholderText(tr("Find"));
+    m_find->setAccessibleName(tr("Search by file, class or reason"));
+    m_view->setAccessibleName(tr("Assignment of each sample"));
+    m_exclude->setText(tr("Exclude"));
+    m_restore->setText(tr("Include again"));
+    m_restore->setToolTip(tr("Includes the samples that you excluded manually."));
+    m_save->setText(tr("Save as CSV…"));
+    refreshTitle();
 }
 
 void ImportAssignments::setSamples(const ImportSession::ImportPtr& found, const QString& title,
@@ -200,7 +199,7 @@ void ImportAssignments::setSamples(const ImportSession::ImportPtr& found, const 
     m_find->clear();
     m_model->setSamples(found, subset);
     m_errorLabel->hide();
-    retranslate();
+    refreshTitle();
 }
 
 void ImportAssignments::updateImport(const ImportSession::ImportPtr& found)
@@ -209,7 +208,7 @@ void ImportAssignments::updateImport(const ImportSession::ImportPtr& found)
         m_result = found;
         m_subsetTitle.clear();
         m_model->setSamples(found, {});
-        retranslate();
+        refreshTitle();
     }
 }
 
@@ -288,19 +287,9 @@ void ImportAssignments::applyTheme()
     m_view->setColumnHidden(ImportAssignmentModel::Reason, !anyOut);
 }
 
-void ImportAssignments::retranslate()
+void ImportAssignments::refreshTitle()
 {
-    m_back->setText(tr("Back"));
-    m_back->setToolTip(tr("Esc"));
     m_title->setText(m_subsetTitle.isEmpty() ? tr("Sample assignment") : m_subsetTitle);
-    m_find->setPlaceholderText(tr("Find"));
-    m_find->setAccessibleName(tr("Search by file, class or reason"));
-    m_view->setAccessibleName(tr("Assignment of each sample"));
-    m_exclude->setText(tr("Exclude"));
-    m_restore->setText(tr("Include again"));
-    m_restore->setToolTip(tr("Includes the samples that you excluded manually."));
-    m_save->setText(tr("Save as CSV…"));
-    m_model->retranslate();
     applyTheme();
     refresh();
 }

@@ -28,7 +28,6 @@ public:
     void clear();
     /// Shows only the rows that contain every word of \p text in some column.
     void setFilter(const QString& text);
-    void retranslate();
     [[nodiscard]] std::size_t sampleAt(int row) const { return m_shown[std::size_t(row)]; }
     [[nodiscard]] std::size_t unfilteredCount() const { return m_subset.size(); }
 
@@ -77,7 +76,7 @@ private:
     [[nodiscard]] std::vector<std::size_t> selectedSamples() const;
     void refresh();
     void applyTheme();
-    void retranslate();
+    void refreshTitle();
 
     ImportAssignmentModel* m_model;
     ImportSession::ImportPtr m_result;

@@ -114,14 +114,6 @@ void ImportClassModel::countSamples()
     }
 }
 
-void ImportClassModel::retranslate()
-{
-    if (m_result) {
-        Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
-    }
-}
-
 bool ImportClassModel::isEditable() const
 {
     return m_result && !m_result->report.samples.empty();

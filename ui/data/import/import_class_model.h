@@ -35,7 +35,6 @@ public:
 
     /// \param found  The latest import result. Its counts are shown until a new result arrives.
     void setImport(const ImportSession::ImportPtr& found, const gossip::ImportSpec& import);
-    void retranslate();
 
     [[nodiscard]] ClassTally tally(const QModelIndex& index) const;
     /// Number of samples in the largest class.

@@ -2,7 +2,6 @@
 #include "ui/data/import/import_classes.h"
 
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/class_merging.h"
@@ -153,8 +152,14 @@ ImportClasses::ImportClasses(QWidget* parent)
     makeButtons();
     connectModel();
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportClasses::applyTheme);
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
+    m_legend->setText(tr("solid: training, hatched: test"));
+    m_merge->setText(tr("Merge"));
+    m_merge->setToolTip(tr("Merges the selected classes into one. You can also drag one class onto another."));
+    m_unmerge->setText(tr("Unmerge"));
+    m_okOrNot->setText(tr("OK or not OK"));
+    m_images->setText(tr("View images"));
+    m_view->setAccessibleName(tr("Classes in this dataset"));
+    refreshTitleAndButtons();
 }
 
 void ImportClasses::makeButtons()
@@ -288,7 +293,7 @@ void ImportClasses::setImport(const ImportSession::ImportPtr& found, const gossi
     // Keep the keyboard position without selecting anything.
     m_view->selectionModel()->setCurrentIndex(again, QItemSelectionModel::NoUpdate);
     applyTheme();
-    retranslate();
+    refreshTitleAndButtons();
 }
 
 void ImportClasses::refreshButtons()
@@ -353,22 +358,14 @@ void ImportClasses::applyTheme()
     m_view->doItemsLayout();
 }
 
-void ImportClasses::retranslate()
+void ImportClasses::refreshTitleAndButtons()
 {
     const int classes = m_result ? int(activeClasses(m_import, m_result->report.foundClasses).size()) : 0;
     m_title->setText(tr("%n class(es)", nullptr, classes));
-    m_legend->setText(tr("solid: training, hatched: test"));
     for (QPushButton* each : {m_merge, m_unmerge, m_okOrNot}) {
         each->setVisible(m_model->isEditable());
     }
     m_images->setVisible(m_model->hasImages());
-    m_merge->setText(tr("Merge"));
-    m_merge->setToolTip(tr("Merges the selected classes into one. You can also drag one class onto another."));
-    m_unmerge->setText(tr("Unmerge"));
-    m_okOrNot->setText(tr("OK or not OK"));
-    m_images->setText(tr("View images"));
-    m_view->setAccessibleName(tr("Classes in this dataset"));
-    m_model->retranslate();
     refreshButtons();
 }
 

@@ -43,7 +43,7 @@ private:
     void showImages(const QModelIndex& index);
     void refreshButtons();
     void applyTheme();
-    void retranslate();
+    void refreshTitleAndButtons();
 
     ImportClassModel* m_model;
     QTreeView* m_view;

@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_fields.h"
@@ -38,14 +37,6 @@ void ImportColumnModel::setImport(const ImportSession::ImportPtr& found)
         beginResetModel();
         m_result = found;
         endResetModel();
-    }
-}
-
-void ImportColumnModel::retranslate()
-{
-    if (columnCount() > 0) {
-        Q_EMIT headerDataChanged(Qt::Vertical, 0, rowCount() - 1);
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
     }
 }
 
@@ -186,9 +177,14 @@ ImportColumns::ImportColumns(ImportSession* session, QWidget* parent)
                 applyTextFormat(changed.dataset, path);
             });
     connect(m_session, &ImportSession::changed, this, &ImportColumns::refresh);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportColumns::retranslate);
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportColumns::applyTheme);
+    m_label->setText(tr("Use as class"));
+    m_group->setText(tr("Use as site or lot"));
+    m_exclude->setText(tr("Exclude"));
+    m_include->setText(tr("Use as feature"));
+    m_change->setText(tr("File format options"));
+    m_view->setAccessibleName(tr("Columns of this table"));
+    applyTheme();
 }
 
 void ImportColumns::makeView()
@@ -334,21 +330,14 @@ QString ImportColumns::validationError() const
     return m_formatFields->validationError();
 }
 
-void ImportColumns::retranslate()
+void ImportColumns::applyTheme()
 {
-    m_label->setText(tr("Use as class"));
-    m_group->setText(tr("Use as site or lot"));
-    m_exclude->setText(tr("Exclude"));
-    m_include->setText(tr("Use as feature"));
-    m_change->setText(tr("File format options"));
-    m_view->setAccessibleName(tr("Columns of this table"));
     m_view->verticalHeader()->setMinimumSectionSize(kColumnPreviewRowHeight.rounded());
     m_view->verticalHeader()->setDefaultSectionSize(kColumnPreviewRowHeight.rounded());
     m_view->horizontalHeader()->setMinimumSectionSize(kMinPreviewColumnWidth.rounded());
     m_view->horizontalHeader()->setMaximumSectionSize(kMaxPreviewColumnWidth.rounded());
     // The header and the scroll bar count as one row each.
     m_view->setMinimumHeight((kVisiblePreviewRows + 2) * kColumnPreviewRowHeight.rounded());
-    m_model->retranslate();
     refresh();
 }
 

@@ -25,7 +25,6 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     void setImport(const ImportSession::ImportPtr& found);
-    void retranslate();
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -62,7 +61,7 @@ private:
     [[nodiscard]] QList<int> selectedColumns() const;
     void refresh();
     void refreshButtons();
-    void retranslate();
+    void applyTheme();
 
     ImportSession* m_session;
     ImportColumnModel* m_model;

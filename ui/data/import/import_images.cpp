@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_sample.h"
@@ -85,9 +84,15 @@ ImportImages::ImportImages(QWidget* parent)
     connect(m_exclude, &QPushButton::clicked, this, [this] { Q_EMIT excludeRequested(m_gallery->selectedSamples()); });
     connect(m_gallery, &ImportGallery::selectionChanged, this, &ImportImages::refreshSelection);
     connect(m_toleranceSlider, &QSlider::valueChanged, this, &ImportImages::refresh);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportImages::retranslate);
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportImages::refreshCaptions);
+    m_back->setText(tr("Back"));
+    m_back->setToolTip(tr("Esc"));
+    m_exclude->setText(tr("Exclude"));
+    m_exclude->setToolTip(tr("Excludes the selected images (Del). The files are not changed."));
+    m_gallery->setAccessibleName(tr("Images"));
+    m_toleranceSlider->setAccessibleName(tr("Maximum difference between two images"));
+    m_toleranceLabel->setText(tr("Maximum difference"));
+    refreshCaptions();
 }
 
 void ImportImages::showClasses(const ImportSession::ImportPtr& found, const QString& title,
@@ -164,7 +169,7 @@ void ImportImages::refresh()
         }
         m_gallery->setSamples(m_result, std::move(samples), false);
     }
-    retranslate();
+    refreshCaptions();
 }
 
 void ImportImages::refreshSelection()
@@ -188,17 +193,10 @@ void ImportImages::keyPressEvent(QKeyEvent* event)
     }
 }
 
-void ImportImages::retranslate()
+void ImportImages::refreshCaptions()
 {
     const int shown = int(m_gallery->samples().size());
-    m_back->setText(tr("Back"));
-    m_back->setToolTip(tr("Esc"));
-    m_exclude->setText(tr("Exclude"));
-    m_exclude->setToolTip(tr("Excludes the selected images (Del). The files are not changed."));
-    m_gallery->setAccessibleName(tr("Images"));
     m_toleranceSlider->setFixedWidth(kToleranceSliderWidth.rounded());
-    m_toleranceSlider->setAccessibleName(tr("Maximum difference between two images"));
-    m_toleranceLabel->setText(tr("Maximum difference"));
     m_note->setFont(uiFont(12));
     m_note->setVisible(m_subject == Subject::nearDuplicates);
     if (m_result && m_subject == Subject::warning) {

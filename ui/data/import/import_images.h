@@ -38,7 +38,7 @@ private:
     enum class Subject { classes, warning, nearDuplicates };
     void refresh();
     void refreshSelection();
-    void retranslate();
+    void refreshCaptions();
 
     ImportSession::ImportPtr m_result;
     Subject m_subject = Subject::classes;

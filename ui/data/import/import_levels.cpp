@@ -2,7 +2,6 @@
 #include "ui/data/import/import_levels.h"
 
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 
 #include <QButtonGroup>
@@ -88,7 +87,6 @@ ImportLevels::ImportLevels(ImportSession* session, QWidget* parent)
     });
     connect(m_pattern, &QLineEdit::editingFinished, this, &ImportLevels::commit);
     connect(m_session, &ImportSession::changed, this, &ImportLevels::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -186,7 +184,6 @@ void ImportLevels::refreshRow(std::size_t level, const FolderRoles& roles)
         button->setText(roleText(role));
         button->setAccessibleDescription(row.examples->text());
         button->setToolTip(roleHelp(role));
-        button->setWhatsThis(roleHelp(role));
         if (exists && roles[level] == role) {
             button->setChecked(true);
         }
@@ -221,7 +218,7 @@ void ImportLevels::refreshQuestion()
         }
         m_answers[k]->setText(tr("%1: the classes are %2")
                                   .arg(roles.join(QStringLiteral(" / ")), classes.replace(u'&', QStringLiteral("&&"))));
-        m_answers[k]->setWhatsThis(tr("Gives the folder levels these roles. You can still change each of them."));
+        m_answers[k]->setToolTip(tr("Gives the folder levels these roles. You can still change each of them."));
     }
 }
 
@@ -234,7 +231,7 @@ void ImportLevels::refresh()
     setVisible(!roles.empty() || !proposedPattern.isEmpty() || !import.classPattern.empty());
     m_title->setText(tr("What the folders stand for"));
     m_reset->setText(tr("Use the suggested roles"));
-    m_reset->setWhatsThis(tr("Discards your roles and pattern. The roles are detected again from the names."));
+    m_reset->setToolTip(tr("Discards your roles and pattern. The roles are detected again from the names."));
     m_reset->setVisible(!import.levels.empty() || !import.classPattern.empty());
     while (m_rows.size() < roles.size()) {
         addRow();
@@ -247,8 +244,8 @@ void ImportLevels::refresh()
     m_patternLabel->setText(tr("Class in the file name"));
     m_pattern->setVisible(needsPattern);
     m_pattern->setAccessibleName(m_patternLabel->text());
-    m_pattern->setWhatsThis(tr("A regular expression whose one group is the class. For example, ^([^_]+)_ finds dent "
-                               "in dent_0012.png."));
+    m_pattern->setToolTip(tr("A regular expression whose one group is the class. For example, ^([^_]+)_ finds dent "
+                             "in dent_0012.png."));
     m_pattern->setPlaceholderText(proposedPattern);
     if (!m_pattern->isModified()) {
         m_pattern->setText(QString::fromStdString(import.classPattern));

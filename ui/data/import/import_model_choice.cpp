@@ -4,7 +4,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/backbone_dialog.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/data/import/import_fields.h"
 
@@ -47,7 +46,6 @@ ImportModelChoice::ImportModelChoice(ImportSession* session, QWidget* parent)
     connect(m_download, &QPushButton::clicked, this, &ImportModelChoice::offerDownload);
     connect(m_session, &ImportSession::comparisonProgressed, m_progress, &QProgressBar::setValue);
     connect(m_session, &ImportSession::changed, this, &ImportModelChoice::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 

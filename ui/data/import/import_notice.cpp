@@ -3,7 +3,6 @@
 
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 
@@ -65,9 +64,14 @@ ImportNotice::ImportNotice(ImportSession* session, QWidget* parent)
     connect(m_relocate, &QPushButton::clicked, this, &ImportNotice::relocateRequested);
     connect(m_rescan, &QPushButton::clicked, m_session, &ImportSession::reinspect);
     connect(m_cancel, &QPushButton::clicked, m_session, &ImportSession::cancel);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportNotice::retranslate);
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportNotice::applyTheme);
+    m_progress->setAccessibleName(tr("Scan progress"));
+    m_folder->setText(tr("Choose a folder…"));
+    m_file->setText(tr("Choose a file…"));
+    m_relocate->setText(tr("Locate…"));
+    m_rescan->setText(tr("Rescan"));
+    m_cancel->setText(tr("Cancel"));
+    applyTheme();
 }
 
 void ImportNotice::showMessage(const QString& title, const QString& text)
@@ -130,18 +134,12 @@ QString ImportNotice::remainingTimeText(const ImportSession& session, double sha
                        : tr("About %1 left. Everything stays on this PC.").arg(timeText(*left));
 }
 
-void ImportNotice::retranslate()
+void ImportNotice::applyTheme()
 {
     m_title->setFont(uiFont(16, true));
     m_title->setFixedWidth(kNoticeWidth.rounded());
     m_text->setFixedWidth(kNoticeWidth.rounded());
     m_progress->setFixedWidth(kProgressWidth.rounded());
-    m_progress->setAccessibleName(tr("Scan progress"));
-    m_folder->setText(tr("Choose a folder…"));
-    m_file->setText(tr("Choose a file…"));
-    m_relocate->setText(tr("Locate…"));
-    m_rescan->setText(tr("Rescan"));
-    m_cancel->setText(tr("Cancel"));
     refresh();
 }
 

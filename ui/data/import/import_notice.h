@@ -31,7 +31,7 @@ private:
     void refresh();
     void showProgress(double share);
     void showMessage(const QString& title, const QString& text);
-    void retranslate();
+    void applyTheme();
 
     ImportSession* m_session;
     QLabel* m_title;

@@ -4,8 +4,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
-#include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -31,7 +29,7 @@
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QScopedValueRollback>
+#include <QShortcut>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -61,10 +59,7 @@ QProgressBar* progressBar(QWidget* parent)
 
 }  // namespace
 
-ImportPage::ImportPage(Workspace* workspace, ImportSession* session, QWidget* parent)
-    : QWidget(parent),
-      m_workspace(workspace),
-      m_session(session)
+ImportPage::ImportPage(ImportSession* session, QWidget* parent) : QWidget(parent), m_session(session)
 {
     setObjectName(QStringLiteral("page"));
     m_stack = new QStackedWidget(this);
@@ -74,20 +69,7 @@ ImportPage::ImportPage(Workspace* workspace, ImportSession* session, QWidget* pa
     column->setContentsMargins(8, 8, 8, 8);
     column->addWidget(m_stack);
     connectSignals();
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
-}
-
-QPushButton* ImportPage::makeBackButton(QWidget* parent)
-{
-    QPushButton* back = namedButton("importToForm", parent);
-    connect(back, &QPushButton::clicked, this, [this] {
-        // Leaving before the scan has a result abandons the import.
-        m_ownsScenario = m_ownsScenario && m_session->found() != nullptr;
-        Q_EMIT scenarioFormRequested();
-    });
-    m_backButtons.push_back(back);
-    return back;
+    applyTheme();
 }
 
 QWidget* ImportPage::makeNotice()
@@ -99,7 +81,6 @@ QWidget* ImportPage::makeNotice()
     connect(notice, &ImportNotice::relocateRequested, this, &ImportPage::relocateSource);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(makeBackButton(page), 0, Qt::AlignLeft);
     auto* content = new QWidget(page);
     auto* both = new QVBoxLayout(content);
     both->setContentsMargins(0, 0, 0, 0);
@@ -126,6 +107,13 @@ QWidget* ImportPage::makeHeader()
     m_rescanText = makeRoleLabel(QStringLiteral("muted"), m_rescanBar);
     m_rescanProgress = progressBar(m_rescanBar);
     m_rescanCancel = namedButton("importCancel", m_rescanBar);
+    m_rescanProgress->setAccessibleName(tr("Scan progress"));
+    m_rescanCancel->setText(tr("Cancel"));
+    m_assignmentsButton->setText(tr("Sample assignment"));
+    m_otherDataButton->setText(tr("Other data"));
+    m_otherMenu->addAction(tr("Choose a folder…"), this, &ImportPage::chooseFolder);
+    m_otherMenu->addAction(tr("Choose a file…"), this, &ImportPage::chooseFile);
+    m_otherMenu->addAction(tr("Rescan"), m_session, &ImportSession::reinspect);
     auto* again = new QHBoxLayout(m_rescanBar);
     again->setContentsMargins(0, 0, 0, 0);
     again->addWidget(m_rescanText, 1);
@@ -137,7 +125,6 @@ QWidget* ImportPage::makeHeader()
     labels->addWidget(m_title);
     labels->addWidget(m_pathLabel);
     auto* row = new QHBoxLayout;
-    row->addWidget(makeBackButton(head), 0, Qt::AlignTop);
     row->addLayout(labels, 1);
     row->addWidget(m_assignmentsButton, 0, Qt::AlignTop);
     row->addWidget(m_otherDataButton, 0, Qt::AlignTop);
@@ -195,22 +182,13 @@ void ImportPage::connectSignals()
 {
     connect(m_session, &ImportSession::changed, this, &ImportPage::refresh);
     connect(m_session, &ImportSession::progressed, this, &ImportPage::showProgress);
-    connect(m_workspace, &Workspace::commitRequested, this, &ImportPage::commitEditors);
-    connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_isWritingToDocument) {
-            return;
-        }
-        if (m_workspace->document()->lastChange() == ScenarioChange::replaced) {
-            deactivate();
-        }
-        m_session->skipComparison();  // Its result would overwrite what the user is doing on another page.
-    });
-    connect(m_proposal, &ImportProposal::studyRequested, this, &ImportPage::studyRequested);
-    connect(m_proposal, &ImportProposal::trainingRequested, this, &ImportPage::trainingRequested);
-    connect(m_proposal, &ImportProposal::settingsRequested, this, [this] {
-        commitEditors();
-        Q_EMIT scenarioFormRequested();
-    });
+    connect(m_session, &ImportSession::opened, this, &ImportPage::showOverview);
+    connect(m_proposal, &ImportProposal::studyRequested, this, [this] { emitIfReady(&ImportPage::studyRequested); });
+    connect(m_proposal, &ImportProposal::trainingRequested, this,
+            [this] { emitIfReady(&ImportPage::trainingRequested); });
+    connect(m_proposal, &ImportProposal::labRequested, this, [this] { emitIfReady(&ImportPage::labRequested); });
+    connect(new QShortcut(QKeySequence::Undo, this), &QShortcut::activated, m_session->history(), &QUndoStack::undo);
+    connect(new QShortcut(QKeySequence::Redo, this), &QShortcut::activated, m_session->history(), &QUndoStack::redo);
     connect(m_classes, &ImportClasses::importChangeRequested, this,
             [this](const gossip::ImportSpec& import, const QString& what) {
                 gossip::DatasetSpec dataset = m_session->requested().dataset;
@@ -260,43 +238,11 @@ void ImportPage::connectSignals()
         m_assignments->setFocus();
     });
     connect(m_rescanCancel, &QPushButton::clicked, m_session, &ImportSession::cancel);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportPage::retranslate);
-}
-
-void ImportPage::open(const QString& path, const QStringList& folders)
-{
-    gossip::Scenario asked;
-    for (const QString& folder : folders) {
-        asked.dataset.import.classes.push_back({folder.toStdString(), {folder.toStdString()}});
-    }
-    asked.dataset.path = m_documentDatasetPath = QFileInfo(path).absoluteFilePath().toStdString();
-    const auto checked = gossip::checkScenario(asked);
-    m_lastSynced.reset();
-    m_isOpenedFromDocument = false;
-    m_ownsScenario = true;
-    m_session->open(checked ? *checked : asked, gossip::datasets::ValidationPolicy::proposed);
-    showOverview();
-}
-
-void ImportPage::open(const gossip::Scenario& scenario)
-{
-    m_ownsScenario = true;
-    m_documentDatasetPath = scenario.dataset.path;
-    if (m_session->isEmpty() || m_session->requested().dataset.path != scenario.dataset.path) {
-        m_isOpenedFromDocument = true;
-        m_session->open(scenario);
-        showOverview();
-    } else {
-        applyExternalEdits();
-    }
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportPage::applyTheme);
 }
 
 QString ImportPage::blockingReason() const
 {
-    const bool holdsData = m_session->found() != nullptr || m_session->isInspecting();
-    if (m_session->isEmpty() || !(isVisible() || (m_ownsScenario && holdsData))) {
-        return {};
-    }
     for (const QString& refusal :
          {m_proposal->validationError(), m_split->validationError(), m_columns->validationError()}) {
         if (!refusal.isEmpty()) {
@@ -312,48 +258,16 @@ QString ImportPage::blockingReason() const
                : m_session->failure();
 }
 
-void ImportPage::updateStartBlocker()
+void ImportPage::emitIfReady(void (ImportPage::*request)())
 {
-    m_workspace->setBlocker(Workspace::Blocker::data, !blockingReason().isEmpty());
-}
-
-void ImportPage::commitEditors()
-{
-    if (isVisible() && !m_session->isEmpty()) {
-        m_proposal->commit();
-        m_split->commit();
-        m_columns->commit();
-        m_levels->commit();
+    m_proposal->commit();
+    m_split->commit();
+    m_columns->commit();
+    m_levels->commit();
+    if (const QString reason = blockingReason(); !reason.isEmpty()) {
+        return Q_EMIT failed(reason);
     }
-    updateStartBlocker();
-}
-
-void ImportPage::writeToDocument()
-{
-    const gossip::Scenario shown = m_proposal->scenario();
-    if (m_lastSynced && gossip::toJson(*m_lastSynced) == gossip::toJson(shown)) {
-        return;
-    }
-    const QScopedValueRollback<bool> handingOver(m_isWritingToDocument, true);
-    ScenarioDocument* document = m_workspace->document();
-    // One untouched proposal replaces another, so that the decision on the model does not count as an unsaved change.
-    const bool isOtherProposal = m_lastSynced && m_lastSynced->model.backbone != shown.model.backbone &&
-                                 document->path().isEmpty() && !document->isModified() &&
-                                 gossip::toJson(*m_lastSynced) == gossip::toJson(document->scenario());
-    if (document->scenario().dataset.path != m_documentDatasetPath || isOtherProposal) {
-        document->replaceWith(shown, tr("Your data"));
-    } else {
-        document->edit(m_proposal->appliedTo(document->scenario()), {tr("Your data"), {}, ScenarioChange::edited});
-    }
-    m_lastSynced = shown;
-    m_documentDatasetPath = shown.dataset.path;
-}
-
-void ImportPage::deactivate()
-{
-    m_ownsScenario = false;
-    updateStartBlocker();
-    Q_EMIT scenarioFormRequested();
+    Q_EMIT(this->*request)();
 }
 
 void ImportPage::setExcluded(const std::vector<std::size_t>& samples, bool out)
@@ -402,7 +316,7 @@ void ImportPage::chooseFolder()
 {
     const QString path = QFileDialog::getExistingDirectory(this, tr("Choose a folder of images"));
     if (!path.isEmpty()) {
-        open(path);
+        m_session->openPath(path);
     }
 }
 
@@ -412,7 +326,7 @@ void ImportPage::chooseFile()
                                                       tr("Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv "
                                                          "*.tsv *.txt *.dat *.log *.xlsx *.xlsm);;All files (*)"));
     if (!path.isEmpty()) {
-        open(path);
+        m_session->openPath(path);
     }
 }
 
@@ -443,48 +357,6 @@ void ImportPage::refresh()
         m_assignments->updateImport(m_session->found());
         refreshHeader();
     }
-    updateStartBlocker();
-    if (!m_ownsScenario || !m_session->isReady() || m_isLoadingFromDocument) {
-        return;
-    }
-    m_workspace->datasetLoader().store(m_session->found()->report.proposal.dataset, m_session->found()->data);
-    if (std::exchange(m_isOpenedFromDocument, false)) {
-        const bool isNew = m_session->history()->count() == 0;
-        loadFromDocument();
-        if (isNew) {
-            m_session->history()->clear();  // The initial state cannot be undone.
-        }
-        if (!m_session->isImporting(m_workspace->document()->scenario())) {
-            m_lastSynced.reset();  // The user changed the settings on this page in the meantime.
-        }
-    }
-    writeToDocument();
-}
-
-/// A change to the data, such as an image excluded on the Results page, triggers a rescan and can be undone here too.
-void ImportPage::applyExternalEdits()
-{
-    const gossip::Scenario& wanted = m_workspace->document()->scenario();
-    if (!m_session->isImporting(wanted)) {
-        m_isOpenedFromDocument = true;
-        m_session->setDataAndBackbone(wanted, m_workspace->document()->history()->undoText(), documentUndoKey());
-    } else if (m_session->isReady()) {
-        loadFromDocument();
-    }
-}
-
-void ImportPage::loadFromDocument()
-{
-    const QScopedValueRollback<bool> following(m_isLoadingFromDocument, true);
-    m_proposal->loadFromDocument(m_workspace->document()->scenario(), m_workspace->document()->history()->undoText(),
-                                 documentUndoKey());
-    m_lastSynced = m_proposal->scenario();
-}
-
-/// Returns a key that merges all changes taken from one document state into a single undo step.
-std::string ImportPage::documentUndoKey() const
-{
-    return "document " + std::to_string(m_workspace->document()->history()->index());
 }
 
 QString ImportPage::countsText() const
@@ -541,44 +413,11 @@ void ImportPage::showProgress(double share)
     }
 }
 
-void ImportPage::retranslate()
+void ImportPage::applyTheme()
 {
     m_rescanProgress->setFixedWidth(kRescanProgressWidth.rounded());
     m_title->setFont(uiFont(15, true));
-    for (QPushButton* back : m_backButtons) {
-        back->setText(tr("Back"));
-        back->setToolTip(tr("Returns to the scenario settings without changing them"));
-    }
-    m_rescanProgress->setAccessibleName(tr("Scan progress"));
-    m_rescanCancel->setText(tr("Cancel"));
-    m_assignmentsButton->setText(tr("Sample assignment"));
-    m_otherDataButton->setText(tr("Other data"));
-    m_otherMenu->clear();
-    m_otherMenu->addAction(tr("Choose a folder…"), this, &ImportPage::chooseFolder);
-    m_otherMenu->addAction(tr("Choose a file…"), this, &ImportPage::chooseFile);
-    m_otherMenu->addAction(tr("Rescan"), m_session, &ImportSession::reinspect);
     refresh();
-}
-
-void ImportPage::showEvent(QShowEvent* event)
-{
-    QWidget::showEvent(event);
-    if (m_lastSynced && m_workspace->document()->scenario().dataset.path == m_documentDatasetPath) {
-        m_ownsScenario = true;
-        applyExternalEdits();
-        // Returning here after choosing another scenario reselects this data.
-    } else if (!m_ownsScenario && !m_session->isEmpty()) {
-        m_ownsScenario = true;
-        m_lastSynced.reset();
-        refresh();
-    }
-    updateStartBlocker();
-}
-
-void ImportPage::hideEvent(QHideEvent* event)
-{
-    QWidget::hideEvent(event);
-    updateStartBlocker();
 }
 
 }  // namespace gossip::ui

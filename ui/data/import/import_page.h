@@ -2,12 +2,8 @@
 #pragma once
 
 #include "ui/data/import/import_session.h"
-#include "ui/session/workspace.h"
 
 #include <QWidget>
-
-#include <optional>
-#include <string>
 
 class QLabel;
 class QMenu;
@@ -28,34 +24,23 @@ class ImportSplit;
 
 /// The page for inspecting a user dataset before training: its content, its warnings and the proposed training
 /// settings.
-/// The page is synchronized with the workspace's scenario document in both directions: the document receives every
-/// change as soon as the scan is complete, and the page follows edits made elsewhere. Until another scenario is chosen,
-/// a run can start only with the settings shown here.
 class ImportPage : public QWidget {
     Q_OBJECT
 public:
-    /// \p workspace and \p session must outlive the page.
-    ImportPage(Workspace* workspace, ImportSession* session, QWidget* parent = nullptr);
+    /// \param session  Must outlive the page.
+    explicit ImportPage(ImportSession* session, QWidget* parent = nullptr);
 
-    /// Opens the data at \p path.
-    /// \param folders  The subfolders to use as classes; empty for all.
-    void open(const QString& path, const QStringList& folders = {});
-    /// Opens the data of a scenario, unless the page already shows it.
-    void open(const gossip::Scenario& scenario);
     /// Returns why training cannot start yet, or an empty string if it can.
     [[nodiscard]] QString blockingReason() const;
 
 Q_SIGNALS:
+    // These three are emitted only if ImportSession::scenario() is what the page shows.
     void studyRequested();
-    void trainingRequested();      ///< Requests a single run.
-    void scenarioFormRequested();  ///< Requests the form of the whole scenario, which now uses this data.
-
-protected:
-    void showEvent(QShowEvent* event) override;
-    void hideEvent(QHideEvent* event) override;
+    void trainingRequested();  ///< Requests a single run.
+    void labRequested();       ///< Requests the scenario in the Lab, without starting it.
+    void failed(const QString& message);
 
 private:
-    QPushButton* makeBackButton(QWidget* parent);
     QWidget* makeNotice();
     QWidget* makeContent();
     QWidget* makeHeader();
@@ -63,35 +48,20 @@ private:
     void connectSignals();
     void refresh();
     void refreshHeader();
-    void applyExternalEdits();  ///< Adopts changes that were made to the document on another page.
-    void loadFromDocument();
-    void writeToDocument();  ///< Writes the shown settings to the workspace's document.
-    void deactivate();       ///< Called when another scenario replaces this one.
-    [[nodiscard]] std::string documentUndoKey() const;
     void showProgress(double share);
-    void updateStartBlocker();  ///< Reports to the workspace whether anything prevents training on this data.
-    void commitEditors();       ///< Commits the text that is being typed.
+    /// Commits the text that is being typed, and emits \p request unless something prevents training.
+    void emitIfReady(void (ImportPage::*request)());
     void setExcluded(const std::vector<std::size_t>& samples, bool out);
     void showWarning(std::size_t warningIndex);
     void showOverview();
     void chooseFolder();
     void chooseFile();
     void relocateSource();  ///< Asks for the new location of data that has moved.
-    void retranslate();
+    void applyTheme();
     [[nodiscard]] QString countsText() const;
 
-    Workspace* m_workspace;
     ImportSession* m_session;
-    /// The page's scenario at the last synchronization with the document.
-    std::optional<gossip::Scenario> m_lastSynced;
-    /// True if the data is being read for the document, whose settings then take precedence.
-    bool m_isOpenedFromDocument = false;
-    bool m_isLoadingFromDocument = false;
-    bool m_isWritingToDocument = false;
-    bool m_ownsScenario = false;              ///< True while the page's data defines the window's scenario.
-    std::string m_documentDatasetPath;        ///< The `dataset.path` that identifies a document as using this data.
-    std::vector<QPushButton*> m_backButtons;  ///< They return to the scenario form.
-    QStackedWidget* m_stack = nullptr;        ///< Switches between the notice and the content.
+    QStackedWidget* m_stack = nullptr;  ///< Switches between the notice and the content.
     QLabel* m_title = nullptr;
     QLabel* m_pathLabel = nullptr;
     QPushButton* m_otherDataButton = nullptr;

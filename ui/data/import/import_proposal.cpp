@@ -4,7 +4,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/augmentation_preview.h"
@@ -39,12 +38,6 @@ const std::vector<std::string> kAugmentationFieldPaths = {
     "training.augment.shift", "training.augment.brightness",    "training.augment.contrast"};
 constexpr int kSampleSideChoices[] = {16, 24, 32, 48, 64, 96, 128, 224};  // In pixels.
 
-bool sameSites(const gossip::WorkersSpec& a, const gossip::WorkersSpec& b)
-{
-    return std::equal(a.groups.begin(), a.groups.end(), b.groups.begin(), b.groups.end(),
-                      [](const auto& one, const auto& other) { return one.first == other.first; });
-}
-
 QString sizeText(int height, int width)
 {
     return QStringLiteral("%1 × %2").arg(width).arg(height);
@@ -68,7 +61,7 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
       m_otherImage(new QPushButton(this)),
       m_study(new QPushButton(this)),
       m_train(new QPushButton(this)),
-      m_settings(new QPushButton(this))
+      m_toLab(new QPushButton(this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_size->setObjectName(QStringLiteral("importSize"));
@@ -76,7 +69,7 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     m_study->setObjectName(QStringLiteral("importStudy"));
     m_study->setProperty("role", QStringLiteral("primary"));
     m_study->setIcon(themedIcon(IconShape::play, true));
-    m_settings->setObjectName(QStringLiteral("importSettings"));
+    m_toLab->setObjectName(QStringLiteral("importToLab"));
     m_sizeLabel->setBuddy(m_size);
     m_otherImage->setObjectName(QStringLiteral("importOtherPicture"));
     for (const std::string& path : kAugmentationFieldPaths) {
@@ -122,17 +115,24 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     column->addWidget(m_study);
     auto* others = new QHBoxLayout;
     others->addWidget(m_train);
-    others->addWidget(m_settings);
+    others->addWidget(m_toLab);
     column->addLayout(others);
 
     connectFields();
     connect(m_session, &ImportSession::changed, this, &ImportProposal::refresh);
     connect(m_study, &QPushButton::clicked, this, &ImportProposal::studyRequested);
     connect(m_train, &QPushButton::clicked, this, &ImportProposal::trainingRequested);
-    connect(m_settings, &QPushButton::clicked, this, &ImportProposal::settingsRequested);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportProposal::retranslate);
-    onLanguageChange(this, [this] { retranslate(); });
-    retranslate();
+    connect(m_toLab, &QPushButton::clicked, this, &ImportProposal::labRequested);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportProposal::applyTheme);
+    m_title->setText(tr("Training setup"));
+    m_augmentationTitle->setText(tr("Data augmentation"));
+    m_otherImage->setText(tr("Another image"));
+    m_sizeLabel->setText(tr("Image size"));
+    m_size->setAccessibleName(m_sizeLabel->text());
+    m_study->setText(tr("Is gossip worth it? Run the study"));
+    m_train->setText(tr("Train once"));
+    m_toLab->setText(tr("Open in the Lab"));
+    applyTheme();
 }
 
 void ImportProposal::connectFields()
@@ -141,7 +141,7 @@ void ImportProposal::connectFields()
     connect(m_otherImage, &QPushButton::clicked, this, [this] {
         // A golden-ratio stride visits all classes and avoids short cycles.
         m_previewImage += std::size_t(0.382 * double(m_session->found()->data->train.count())) + 1;
-        updatePreviews(scenario());
+        updatePreviews(m_session->scenario());
     });
     connect(m_preprocessingFields, &ImportFields::edited, this,
             [this](const std::string& path, const std::string&, const gossip::Scenario& changed) {
@@ -157,70 +157,6 @@ void ImportProposal::connectFields()
             }
             m_session->setOverrides(choices, engineText(fields->editor(path)->field().info.label), path);
         });
-    }
-}
-
-gossip::Scenario ImportProposal::scenario() const
-{
-    gossip::Scenario scenario = m_session->found()->report.proposal;
-    for (const auto& [path, json] : m_session->overrides()) {
-        // An override that the latest import no longer allows is skipped.
-        if (auto changed = withField(scenario, path, json)) {
-            scenario = std::move(*changed);
-        }
-    }
-    return scenario;
-}
-
-gossip::Scenario ImportProposal::appliedTo(const gossip::Scenario& document) const
-{
-    const gossip::Scenario shown = scenario();
-    gossip::Scenario next = document;
-    next.dataset.path = shown.dataset.path;
-    next.dataset.import = shown.dataset.import;
-    next.dataset.split = shown.dataset.split;
-    next.model = shown.model;
-    next.model.init = document.model.init;                  // It is chosen on the Prepare page.
-    if (document.model.backbone != shown.model.backbone) {  // A head and a whole network need different recipes.
-        next.training = shown.training;
-        next.stop = shown.stop;
-        next.workers.stepMs = shown.workers.stepMs;
-        if (next.protocol.id == shown.protocol.id) {
-            next.protocol = shown.protocol;
-        }
-    }
-    // The user may have edited the partition, so keep it as long as the workers, classes and sites are unchanged.
-    if (document.workers.count != shown.workers.count || !sameSites(document.workers, shown.workers) ||
-        document.dataset.import.classes != shown.dataset.import.classes) {
-        next.dataset.partition = shown.dataset.partition;
-        next.workers.count = shown.workers.count;
-        next.workers.groups = shown.workers.groups;
-        next.workers.names = shown.workers.names;
-        next.workers.speed.clear();
-    }
-    for (const ImportFields* fields : {m_trainingFields, m_augmentationFields}) {
-        for (const std::string& path : fields->fieldPaths()) {
-            (void)gossip::setFieldValue(next, path, gossip::fieldValue(shown, path));
-        }
-    }
-    const auto checked = gossip::checkScenario(next);
-    return checked ? *checked : shown;
-}
-
-void ImportProposal::loadFromDocument(const gossip::Scenario& document, const QString& what, const std::string& field)
-{
-    const gossip::Scenario& proposal = m_session->found()->report.proposal;
-    ImportSession::Overrides choices = m_session->overrides();
-    for (const ImportFields* fields : {m_trainingFields, m_augmentationFields}) {
-        for (const std::string& path : fields->fieldPaths()) {
-            choices[path] = formValue(document, path);
-            if (choices[path] == formValue(proposal, path)) {
-                choices.erase(path);
-            }
-        }
-    }
-    if (choices != m_session->overrides()) {
-        m_session->setOverrides(choices, what, field);
     }
 }
 
@@ -258,7 +194,7 @@ void ImportProposal::refresh()
     gossip::Scenario defaults = asked;
     defaults.dataset.import = {};
     m_preprocessingFields->setScenario(asked, defaults);
-    const gossip::Scenario shown = scenario();
+    const gossip::Scenario shown = m_session->scenario();
     m_trainingFields->setScenario(shown, report.proposal);
     m_augmentationFields->setScenario(shown, report.proposal);
     m_augmentationTitle->setVisible(images && shown.model.backbone.empty());
@@ -268,7 +204,7 @@ void ImportProposal::refresh()
     m_sites->setVisible(!m_sites->text().isEmpty());
     m_study->setEnabled(m_session->canTrain());
     m_train->setEnabled(m_session->canTrain());
-    m_settings->setEnabled(m_session->canTrain());
+    m_toLab->setEnabled(m_session->canTrain());
 }
 
 /// Previews each augmentation separately, so that the user can see which one makes a defect disappear.
@@ -336,18 +272,10 @@ QString ImportProposal::sitesText(const gossip::Scenario& scenario) const
     return tr("Workers per site: %1. They train only on their own site's data.").arg(sites.join(tr(", ")));
 }
 
-void ImportProposal::retranslate()
+void ImportProposal::applyTheme()
 {
     setFixedWidth(kProposalPanelWidth.rounded());
     m_size->setFixedWidth(kSizeWidth.rounded());
-    m_title->setText(tr("Training setup"));
-    m_augmentationTitle->setText(tr("Data augmentation"));
-    m_otherImage->setText(tr("Another image"));
-    m_sizeLabel->setText(tr("Image size"));
-    m_size->setAccessibleName(m_sizeLabel->text());
-    m_study->setText(tr("Is gossip worth it? Run the study"));
-    m_train->setText(tr("Train once  F5"));
-    m_settings->setText(tr("All settings…"));
     refresh();
 }
 

@@ -27,20 +27,13 @@ public:
     /// \param session  Receives the user's edits; must outlive this widget.
     explicit ImportProposal(ImportSession* session, QWidget* parent = nullptr);
 
-    /// Returns the proposal with the user's overrides applied. The session must have a result.
-    [[nodiscard]] gossip::Scenario scenario() const;
-    /// Returns \p document, which must use the same data, with this page's settings applied. All other settings are
-    /// kept.
-    [[nodiscard]] gossip::Scenario appliedTo(const gossip::Scenario& document) const;
-    /// Adopts this form's fields from \p document as one undoable step, like ImportSession::setOverrides().
-    void loadFromDocument(const gossip::Scenario& document, const QString& what, const std::string& field);
     void commit();                                  ///< Commits the text that is being typed.
     [[nodiscard]] QString validationError() const;  ///< The message of the first invalid entry, or an empty string.
 
 Q_SIGNALS:
     void studyRequested();
     void trainingRequested();  ///< Requests a single run.
-    void settingsRequested();  ///< Requests the full settings on the Prepare page.
+    void labRequested();
 
 private:
     void refresh();
@@ -48,7 +41,7 @@ private:
     void connectFields();
     void fillSizes();
     void chooseSize(int index);
-    void retranslate();
+    void applyTheme();
     [[nodiscard]] QString sitesText(const gossip::Scenario& scenario) const;
 
     ImportSession* m_session;
@@ -66,7 +59,7 @@ private:
     std::size_t m_previewImage = 0;                          ///< Index of the training image that the previews show.
     QPushButton* m_study;
     QPushButton* m_train;
-    QPushButton* m_settings;
+    QPushButton* m_toLab;
 };
 
 }  // namespace gossip::ui

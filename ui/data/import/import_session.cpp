@@ -3,8 +3,12 @@
 
 #include "datasets/images/image_source.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/forms/scenario_form.h"
 #include "ui/common/session/dataset_loader.h"
 
+#include <gossip/scenario/parser.h>
+
+#include <QFileInfo>
 #include <QUndoCommand>
 
 #include <algorithm>
@@ -90,15 +94,31 @@ void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::Valida
     m_decidedFor.reset();
     m_decidesModel = holding == gossip::datasets::ValidationPolicy::proposed && !m_backbone.empty();
     startInspection();
+    Q_EMIT opened();
     Q_EMIT changed();
 }
 
-bool ImportSession::isImporting(const gossip::Scenario& scenario) const
+void ImportSession::openPath(const QString& path, const QStringList& folders)
 {
-    const auto matches = [&scenario](const gossip::Scenario& own) {
-        return loadsSameData(own.dataset, scenario.dataset) && own.model.backbone == scenario.model.backbone;
-    };
-    return !isEmpty() && (matches(m_settings.requested) || (m_found && matches(m_found->report.proposal)));
+    gossip::Scenario asked;
+    for (const QString& folder : folders) {
+        asked.dataset.import.classes.push_back({folder.toStdString(), {folder.toStdString()}});
+    }
+    asked.dataset.path = QFileInfo(path).absoluteFilePath().toStdString();
+    const auto checked = gossip::checkScenario(asked);
+    open(checked ? *checked : asked, gossip::datasets::ValidationPolicy::proposed);
+}
+
+gossip::Scenario ImportSession::scenario() const
+{
+    gossip::Scenario result = m_found->report.proposal;
+    for (const auto& [path, json] : m_settings.overrides) {
+        // An override that the latest import no longer allows is skipped.
+        if (auto edited = withField(result, path, json)) {
+            result = std::move(*edited);
+        }
+    }
+    return result;
 }
 
 bool ImportSession::isInspecting() const
@@ -135,16 +155,6 @@ void ImportSession::setDatasetSpec(const gossip::DatasetSpec& dataset, const QSt
                                    const std::string& field)
 {
     m_history.push(new EditCommand(this, withDataset(dataset), description, field));
-}
-
-void ImportSession::setDataAndBackbone(const gossip::Scenario& scenario, const QString& description,
-                                       const std::string& field)
-{
-    Settings next = withDataset(scenario.dataset);
-    if (std::exchange(next.requested.model.backbone, scenario.model.backbone) != scenario.model.backbone) {
-        leaveModelToUser();
-    }
-    m_history.push(new EditCommand(this, std::move(next), description, field));
 }
 
 void ImportSession::setOverrides(const Overrides& choices, const QString& description, const std::string& field)

@@ -9,7 +9,7 @@
 
 #include <QElapsedTimer>
 #include <QObject>
-#include <QString>
+#include <QStringList>
 #include <QTimer>
 #include <QUndoStack>
 
@@ -50,8 +50,9 @@ public:
     ///                 and the session decides on the model.
     void open(const gossip::Scenario& asked,
               gossip::datasets::ValidationPolicy holding = gossip::datasets::ValidationPolicy::fromScenario);
-    /// Returns true if \p scenario has the data being imported, read in the same way and for the same backbone.
-    [[nodiscard]] bool isImporting(const gossip::Scenario& scenario) const;
+    /// Starts importing the data at \p path with proposed settings.
+    /// \param folders  The subfolders to use as classes; empty for all.
+    void openPath(const QString& path, const QStringList& folders = {});
     [[nodiscard]] bool isEmpty() const { return m_settings.revision == 0; }  ///< True if no dataset has been opened.
 
     /// Returns the most recently requested scenario.
@@ -60,6 +61,8 @@ public:
     [[nodiscard]] const Overrides& overrides() const { return m_settings.overrides; }
     /// Returns the result of the latest successful inspection, or null if there is none yet.
     [[nodiscard]] const ImportPtr& found() const { return m_found; }
+    /// Returns the proposal with the user's overrides applied. There must be a found().
+    [[nodiscard]] gossip::Scenario scenario() const;
     /// Returns the folder levels of found() or, if no inspection has succeeded, those of the source as proposed.
     [[nodiscard]] const std::vector<gossip::datasets::FolderLevelReport>& folderLevels() const
     {
@@ -78,8 +81,6 @@ public:
     /// \param field  Consecutive changes to the same field merge into one undo step. If empty, the step is never
     /// merged.
     void setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description, const std::string& field = {});
-    /// Like setDatasetSpec(), but also takes the backbone from \p scenario.
-    void setDataAndBackbone(const gossip::Scenario& scenario, const QString& description, const std::string& field);
     void setOverrides(const Overrides& choices, const QString& description, const std::string& field);
     void reinspect();  ///< Inspects the data again, in case the files have changed.
     /// Cancels the running inspection or discards a failed one. The settings revert to those of the latest successful
@@ -99,6 +100,7 @@ public:
     void proposeModelAgain();  ///< Decides on the model anew, such as after the backbone has been installed.
 
 Q_SIGNALS:
+    void opened();  ///< Other data has been opened.
     void changed();
     void progressed(double share);
     void comparisonProgressed(int percent);

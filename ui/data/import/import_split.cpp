@@ -4,7 +4,6 @@
 #include "datasets/import/split.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_fields.h"
 #include "ui/data/import/import_sample.h"
@@ -157,7 +156,6 @@ ImportSplit::ImportSplit(ImportSession* session, QWidget* parent)
     connect(&m_lotPreviewTimer, &QTimer::timeout, this, &ImportSplit::updateLotPreview);
     connect(m_session, &ImportSession::changed, this, &ImportSplit::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportSplit::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 

@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_sample.h"
@@ -138,7 +137,6 @@ ImportWarnings::ImportWarnings(QWidget* parent)
     column->addWidget(m_scroll, 1);
     connect(m_nearDuplicates, &QPushButton::clicked, this, &ImportWarnings::nearDuplicatesRequested);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportWarnings::rebuild);
-    onLanguageChange(this, [this] { rebuild(); });
     rebuild();
 }
 
@@ -200,14 +198,14 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
         auto* button = new QPushButton(shown.replace(u'&', QStringLiteral("&&")), line);
         button->setObjectName(QStringLiteral("importAnswer"));
         button->setAccessibleName(label);
-        button->setWhatsThis(tr("Changes how the data is read, as the warning describes. You can undo it."));
+        button->setToolTip(tr("Changes how the data is read, as the warning describes. You can undo it."));
         connect(button, &QPushButton::clicked, this, [this, answer] { Q_EMIT answered(answer); });
         row->addWidget(button);
     }
     if (warning.kind == DataWarning::Kind::unreadable && !warning.samples.empty()) {
         auto* leave = new QPushButton(tr("Exclude these files"), line);
         leave->setObjectName(QStringLiteral("importLeaveUnreadable"));
-        leave->setWhatsThis(tr("Excludes these files from the dataset. The files are not changed."));
+        leave->setToolTip(tr("Excludes these files from the dataset. The files are not changed."));
         connect(leave, &QPushButton::clicked, this,
                 [this, samples = warning.samples] { Q_EMIT excludeRequested(samples); });
         row->addWidget(leave);
@@ -215,7 +213,7 @@ void ImportWarnings::addWarningRow(std::size_t warningIndex)
     if (!warning.samples.empty()) {
         auto* showButton = new QPushButton(tr("Show"), line);
         showButton->setObjectName(QStringLiteral("importShow"));
-        showButton->setWhatsThis(tr("Shows the affected samples without changing anything."));
+        showButton->setToolTip(tr("Shows the affected samples without changing anything."));
         showButton->setAccessibleName(tr("Show: %1").arg(text->text()));
         connect(showButton, &QPushButton::clicked, this, [this, warningIndex] { Q_EMIT showRequested(warningIndex); });
         row->addWidget(showButton);
@@ -245,8 +243,8 @@ void ImportWarnings::addShrinkRow(const gossip::datasets::ShrinkReport& shrinkin
         const QSize size(offer->width, offer->height);
         auto* enlarge = new QPushButton(tr("Use %1 × %2 pixels").arg(size.width()).arg(size.height()), line);
         enlarge->setObjectName(QStringLiteral("importLargerSize"));
-        enlarge->setWhatsThis(tr("Reads the images again at this size, so that smaller defects stay visible. Training "
-                                 "takes longer and needs more memory."));
+        enlarge->setToolTip(tr("Reads the images again at this size, so that smaller defects stay visible. Training "
+                               "takes longer and needs more memory."));
         connect(enlarge, &QPushButton::clicked, this, [this, size] { Q_EMIT imageSizeRequested(size); });
         QLabel* cost = makeRoleLabel(QStringLiteral("muted"), line);
         cost->setText(tr("Training takes about %1 times as long.")

@@ -2,9 +2,7 @@
 #include "ui/data/study/study_progress.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/explain_control.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -57,7 +55,6 @@ StudyProgress::StudyProgress(StudySession* session, QWidget* parent)
             [this](double share) { m_bar->setValue(int(share * kStudyProgressSteps)); });
     connect(&m_session->experiment(), &ExperimentController::updated, this, &StudyProgress::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudyProgress::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -112,13 +109,11 @@ void StudyProgress::refresh()
     m_bar->setAccessibleName(tr("Progress of the study"));
     m_bar->setVisible(isActive);
     m_cancel->setText(tr("Cancel"));
-    explainControl(m_cancel, m_cancel->text(),
-                   tr("Stops the study. What has been trained is kept, and you can resume later."));
+    m_cancel->setToolTip(tr("Stops the study. What has been trained is kept, and you can resume later."));
     m_cancel->setVisible(isActive);
     m_cancel->setEnabled(phase != Phase::stopping);
     m_resume->setText(tr("Resume"));
-    explainControl(m_resume, m_resume->text(),
-                   tr("Continues the study where it stopped. The data must still be in the same place."));
+    m_resume->setToolTip(tr("Continues the study where it stopped. The data must still be in the same place."));
     m_resume->setVisible(!isActive);
 }
 

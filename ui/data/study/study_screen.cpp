@@ -2,9 +2,7 @@
 #include "ui/data/study/study_screen.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/explain_control.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/prices/price_form.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/save_dialog.h"
@@ -44,9 +42,9 @@ gossip::StudyArm exportedArm(const gossip::Study& study)
 
 }  // namespace
 
-StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
+StudyScreen::StudyScreen(StudySession& session, QWidget* parent)
     : QWidget(parent),
-      m_session(workspace),
+      m_session(session),
       m_title(makeRoleLabel(QStringLiteral("muted"), this)),
       m_message(makeRoleLabel(QString(), this)),
       m_buttons(new QWidget(this)),
@@ -58,9 +56,8 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
       m_prices(namedButton("studyPrices", this))
 {
     setObjectName(QStringLiteral("page"));
-    setProperty("manual", QStringLiteral("study.html"));
     auto* body = new QWidget(this);
-    m_intro = new StudyIntro(workspace, &m_session, body);
+    m_intro = new StudyIntro(&m_session, body);
     m_sheet = new StudySheet(body);
     auto* content = new QVBoxLayout(body);
     content->setContentsMargins(0, 0, 0, 0);
@@ -68,8 +65,6 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
     content->addWidget(m_sheet, 0, Qt::AlignTop);
     makeLayout();
 
-    connect(m_intro, &StudyIntro::startRequested, this, &StudyScreen::startRequested);
-    connect(m_intro, &StudyIntro::dataRequested, this, &StudyScreen::dataRequested);
     connect(m_data, &QPushButton::clicked, this, &StudyScreen::dataRequested);
     connect(m_report, &QPushButton::clicked, this, [this] {
         ReportSource source;
@@ -87,7 +82,6 @@ StudyScreen::StudyScreen(Workspace* workspace, QWidget* parent)
     connect(&m_session, &StudySession::failed, this, [this](const QString& message) { showMessage(message, true); });
     connect(&m_exporting, &BackgroundJob::busyChanged, this, &StudyScreen::refreshButtons);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudyScreen::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -104,7 +98,7 @@ void StudyScreen::makeLayout()
     auto* progress = new StudyProgress(&m_session, this);
     connect(progress, &StudyProgress::resumeRequested, this, [this] {
         showMessage({}, false);
-        Q_EMIT resumeRequested();
+        m_session.resume();
     });
     auto* row = new QHBoxLayout(m_buttons);
     row->setContentsMargins(0, 0, 0, 0);
@@ -152,7 +146,7 @@ void StudyScreen::refreshButtons()
 {
     const auto setUp = [](QPushButton* button, const QString& text, const QString& help, const QString& obstacle = {}) {
         button->setText(text);
-        explainControl(button, text, help);
+        button->setToolTip(help);
         button->setEnabled(obstacle.isEmpty());
         if (!obstacle.isEmpty()) {
             button->setToolTip(obstacle);
@@ -176,10 +170,9 @@ void StudyScreen::refreshButtons()
           !hasModel              ? tr("There is no model to export, because training learned nothing from the data.")
           : m_exporting.isBusy() ? tr("Exporting the model…")
                                  : QString());
-    setUp(
-        m_watch, tr("Watch it train"),
-        tr("Repeats the gossip training on the Run page with the study's settings. The study's results do not change."),
-        m_session.isActive() ? tr("Wait until the study has finished, or cancel it.") : QString());
+    setUp(m_watch, tr("Watch it train"),
+          tr("Repeats the gossip training in the Lab with the study's settings. The study's results do not change."),
+          m_session.isActive() ? tr("Wait until the study has finished, or cancel it.") : QString());
     setUp(m_details, tr("Details"),
           tr("Shows the evidence, limitations, data and settings. You can also open the study's folder there."));
     setUp(m_prices, tr("Prices…"),

@@ -14,22 +14,20 @@ namespace gossip::ui {
 class StudyIntro;
 class StudySheet;
 
-/// The Study page of the window: the progress, the StudyPage and what can be done with it.
+/// The screen of a study: the progress, the StudyPage and what can be done with it.
 class StudyScreen : public QWidget {
     Q_OBJECT
 public:
-    /// \param workspace  Must outlive the page.
-    explicit StudyScreen(Workspace* workspace, QWidget* parent = nullptr);
+    /// \param session  Must outlive the page.
+    explicit StudyScreen(StudySession& session, QWidget* parent = nullptr);
 
-    [[nodiscard]] StudySession& session() { return m_session; }
+    [[nodiscard]] QList<QPushButton*> exportButtons() const { return {m_report, m_export}; }
     /// Starts writing the model of centralized training if that is recommended, and otherwise the model of gossip. The
     /// study must have results.
     /// \param path  An ONNX file. Its companion files are written beside it.
     void exportModel(const QString& path);
 
 Q_SIGNALS:
-    void startRequested();
-    void resumeRequested();
     void dataRequested();
     void trainingRequested(const gossip::Scenario& scenario);
 
@@ -45,7 +43,7 @@ private:
     void showPrices();
     void askForPathAndExport();
 
-    StudySession m_session;
+    StudySession& m_session;
     QLabel* m_title;
     StudyIntro* m_intro = nullptr;
     StudySheet* m_sheet = nullptr;

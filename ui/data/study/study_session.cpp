@@ -5,7 +5,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/prices/price_store.h"
-#include "ui/session/workspace.h"
+#include "ui/common/session/dataset_loader.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -33,12 +33,11 @@ gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& 
 
 }  // namespace
 
-StudySession::StudySession(Workspace* workspace, QObject* parent)
+StudySession::StudySession(DatasetLoader& loader, QObject* parent)
     : QObject(parent),
-      m_workspace(workspace),
-      m_experiment(workspace->datasetLoader())
+      m_loader(loader),
+      m_experiment(loader)
 {
-    workspace->track(&m_experiment);
     connect(&m_experiment, &ExperimentController::phaseChanged, this, &StudySession::onPhaseChanged);
     connect(&m_experiment, &ExperimentController::updated, this, &StudySession::onUpdated);
     connect(&m_experiment, &ExperimentController::failed, this, [this](const QString& message) {
@@ -70,15 +69,15 @@ void StudySession::reset(const QString& folder)
     Q_EMIT replaced();
 }
 
-bool StudySession::start()
+bool StudySession::start(const gossip::Scenario& scenario)
 {
-    if (!m_workspace->checkCanStart()) {
+    if (isActive()) {
         return false;
     }
     reset({});
-    m_started = gossip::studyScenario(m_workspace->document()->scenario());
-    m_experiment.planAndStart([scenario = *m_started, &loader = m_workspace->datasetLoader()](const auto& progress) {
-        return loadAndPlanStudy(scenario, loader, progress);
+    m_started = gossip::studyScenario(scenario);
+    m_experiment.planAndStart([studied = *m_started, &loader = m_loader](const auto& progress) {
+        return loadAndPlanStudy(studied, loader, progress);
     });
     return true;
 }
@@ -91,7 +90,7 @@ void StudySession::cancel()
 
 void StudySession::resume()
 {
-    if (canResume() && !m_workspace->run()->isActive() && !m_workspace->checkBlocked(Workspace::Blocker::experiment)) {
+    if (canResume()) {
         m_resumesAfterOpening = true;
         m_experiment.open(m_folder);
     }

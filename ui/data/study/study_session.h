@@ -14,7 +14,7 @@
 
 namespace gossip::ui {
 
-class Workspace;
+class DatasetLoader;
 
 /// The study that the window shows. It starts, cancels, resumes and opens studies, and keeps study() up to date with
 /// the study's folder and with the user's prices.
@@ -23,8 +23,8 @@ class Workspace;
 class StudySession : public QObject {
     Q_OBJECT
 public:
-    /// \param workspace  Must outlive this object.
-    explicit StudySession(Workspace* workspace, QObject* parent = nullptr);
+    /// \param loader  Must outlive this object.
+    explicit StudySession(DatasetLoader& loader, QObject* parent = nullptr);
 
     [[nodiscard]] ExperimentController& experiment() { return m_experiment; }
     /// Returns the results so far. Unset until the folder has been read for the first time.
@@ -38,9 +38,9 @@ public:
     [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
     [[nodiscard]] bool canResume() const { return !isActive() && !m_isOutdated && m_study && !m_study->isComplete; }
 
-    /// Starts a study of the scenario being edited, unless the workspace refuses.
-    /// \return True if it has started.
-    bool start();
+    /// Starts a study of \p scenario.
+    /// \return False if another study is active.
+    bool start(const gossip::Scenario& scenario);
     void cancel();  ///< Keeps the finished runs, so that the study can be resumed.
     void resume();
     /// Shows the study in \p folder. This needs neither the data nor permission to write.
@@ -61,7 +61,7 @@ private:
     void onRead(const gossip::Result<gossip::Study>& study);
     [[nodiscard]] bool hasOtherPrices() const;
 
-    Workspace* m_workspace;
+    DatasetLoader& m_loader;
     ExperimentController m_experiment;
     QString m_folder;
     std::optional<gossip::Scenario> m_started;  ///< The scenario of a study that was started here.

@@ -92,7 +92,6 @@ StudySheet::StudySheet(QWidget* parent)
     column->addWidget(m_advice);
     column->addWidget(m_notes);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudySheet::refresh);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 

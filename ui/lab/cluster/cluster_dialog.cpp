@@ -2,15 +2,16 @@
 #include "ui/lab/cluster/cluster_dialog.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/explain_control.h"
 #include "ui/common/format.h"
-#include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
+#include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/cluster/fetch_result_dialog.h"
 #include "ui/lab/cluster/listed_values_dialog.h"
+#include "ui/lab/session/lab_session.h"
 
 #include <gossip/distributed/run_start.h>
+#include <gossip/scenario/parser.h>
 
 #include <QBoxLayout>
 #include <QDateTime>
@@ -20,6 +21,7 @@
 #include <QRegularExpression>
 #include <QSettings>
 #include <QStyledItemDelegate>
+#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -44,10 +46,10 @@ public:
 
 }  // namespace
 
-ClusterDialog* ClusterDialog::showFor(Workspace* workspace, QWidget* window)
+ClusterDialog* ClusterDialog::showFor(LabSession& lab, QWidget* window)
 {
     auto* dialog = window->findChild<ClusterDialog*>();
-    dialog = dialog ? dialog : new ClusterDialog(workspace, window);
+    dialog = dialog ? dialog : new ClusterDialog(lab, window);
     dialog->show();
     dialog->refresh();
     dialog->raise();
@@ -55,11 +57,11 @@ ClusterDialog* ClusterDialog::showFor(Workspace* workspace, QWidget* window)
     return dialog;
 }
 
-ClusterDialog::ClusterDialog(Workspace* workspace, QWidget* window) : QDialog(window), m_workspace(workspace)
+ClusterDialog::ClusterDialog(LabSession& lab, QWidget* window) : QDialog(window), m_lab(lab)
 {
     makeButtons();
     layOut();
-    retranslate();
+    setTexts();
     resize(QSize(52, 21) * fontMetrics().height());
     const QSettings settings;
     m_address->setText(settings.value(QLatin1String(kPeersKey)).toString());
@@ -73,7 +75,6 @@ ClusterDialog::ClusterDialog(Workspace* workspace, QWidget* window) : QDialog(wi
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, &ClusterDialog::refresh);
     timer->start(kStatusPollMs);
-    onLanguageChange(this, [this] { retranslate(); });
 }
 
 QPushButton* ClusterDialog::makeButton(const char* name, const std::function<void()>& act)
@@ -102,8 +103,8 @@ void ClusterDialog::makeButtons()
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
     m_start = makeButton("startOnPcs", [this] { prepareStart(); });
-    m_watch = makeButton("watchPcs", [this] { attachToRun(m_workspace->document()->scenario(), {}); });
-    m_leave = makeButton("leavePcs", [this] { m_workspace->run()->leave(); });
+    m_watch = makeButton("watchPcs", [this] { attachToRun(m_lab.nextScenario(), {}); });
+    m_leave = makeButton("leavePcs", [this] { m_lab.control().leave(); });
     m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
 }
@@ -154,11 +155,11 @@ void ClusterDialog::layOut()
     addRow({m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
 }
 
-void ClusterDialog::retranslate()
+void ClusterDialog::setTexts()
 {
     const auto name = [](QPushButton* button, const QString& text, const QString& help) {
         button->setText(text);
-        explainControl(button, text, help);
+        button->setToolTip(help);
     };
     setWindowTitle(tr("Several PCs"));
     m_about->setText(
@@ -172,9 +173,9 @@ void ClusterDialog::retranslate()
     name(m_invite, tr("Invite a PC…"),
          tr("Saves a member file for one PC. Copy it to that PC yourself, and keep it as secret as a password."));
     m_grantsControl->setText(tr("Allow the next invited PC to start and watch runs"));
-    explainControl(m_grantsControl, m_grantsControl->text(),
-                   tr("Without this, an invited PC only trains. With it, that PC can also fetch models, which can "
-                      "reveal the data of other sites."));
+    m_grantsControl->setToolTip(
+        tr("Without this, an invited PC only trains. With it, that PC can also fetch models, which can "
+           "reveal the data of other sites."));
     name(m_revoke, tr("Revoke"),
          tr("Invalidates the member file of the selected PC. The other PCs disconnect from it immediately."));
     name(m_start, tr("Start on these PCs"),
@@ -191,12 +192,13 @@ void ClusterDialog::retranslate()
     m_addressLabel->setText(tr("Address of a PC"));
     m_addressLabel->setIndent(2 * fontMetrics().height());
     m_address->setPlaceholderText(tr("only if no PC is found, e.g. 192.168.1.20"));
-    explainControl(m_address, m_addressLabel->text(),
-                   tr("PCs on the same LAN are found automatically. Otherwise, enter the address of one PC; the others "
-                      "are found through it."));
-    explainControl(m_table, windowTitle(),
-                   tr("Compares each PC's measured traffic with the simulator's estimate for the same messages. "
-                      "Monitoring traffic is counted separately."));
+    m_address->setAccessibleName(m_addressLabel->text());
+    m_address->setToolTip(
+        tr("PCs on the same LAN are found automatically. Otherwise, enter the address of one PC; the others "
+           "are found through it."));
+    m_table->setAccessibleName(windowTitle());
+    m_table->setToolTip(tr("Compares each PC's measured traffic with the simulator's estimate for the same messages. "
+                           "Monitoring traffic is counted separately."));
 }
 
 bool ClusterDialog::isOwner() const
@@ -229,9 +231,8 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
     if (status.pcs.empty()) {
         return tr("Invite each PC that will train, including this one if it takes part.");
     }
-    return status.connectedNodes().empty()
-               ? tr("No PC is responding.")
-               : tr("Ready to start “%1”.").arg(scenarioTitle(m_workspace->document()->scenario()));
+    return status.connectedNodes().empty() ? tr("No PC is responding.")
+                                           : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab.settings()));
 }
 
 void ClusterDialog::refresh()
@@ -246,7 +247,7 @@ void ClusterDialog::refresh()
                 : tr("No cluster yet"));
     QStringList hints{nextStepText(status)};
     if (!status.isRunning && !status.connectedNodes().empty()) {
-        for (const gossip::LocalizedText& note : gossip::startNotes(m_workspace->document()->scenario(), status)) {
+        for (const gossip::LocalizedText& note : gossip::startNotes(m_lab.nextScenario(), status)) {
             hints << engineText(note);
         }
     }
@@ -262,7 +263,7 @@ void ClusterDialog::refresh()
     m_problems->setText(problems.join(QLatin1Char('\n')));
     m_problems->setVisible(!problems.isEmpty());
 
-    const RunSession& run = *m_workspace->run();
+    const RunSession& run = m_lab.control();
     const bool mayWatch = !run.isActive() && status.roles.observer && !status.connectedNodes().empty();
     for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
         widget->setEnabled(!run.isDistributed());
@@ -385,20 +386,16 @@ void ClusterDialog::saveResult(const QString& parentFolder)
 
 void ClusterDialog::prepareStart()
 {
-    if (!m_workspace->checkCanStart()) {
-        hide();  // The main window shows why.
-        return;
-    }
-    const gossip::Scenario& scenario = m_workspace->document()->scenario();
+    const gossip::Scenario scenario = m_lab.nextScenario();
     if (scenario.workload != gossip::Workload::training || scenario.dataset.path.empty()) {
         return confirmStart(nullptr);
     }
-    if (const gossip::DatasetPtr cached = m_workspace->datasetLoader().cached(scenario.dataset)) {
+    if (const gossip::DatasetPtr cached = m_lab.datasetLoader().cached(scenario.dataset)) {
         return confirmStart(cached);
     }
     const auto load = [this, spec = scenario.dataset](const std::stop_token& stop) mutable {
         const auto isWanted = [&stop](double) { return !stop.stop_requested(); };
-        DatasetLoader loader;  // That of the workspace may be destroyed before this dialog.
+        DatasetLoader& loader = m_lab.datasetLoader();
         gossip::Result<gossip::DatasetPtr> loaded = loader.load(spec, isWanted);
         if (!loaded) {  // The lists may be incomplete, and then the user is to see what they lack.
             spec.classes.clear();
@@ -417,7 +414,7 @@ void ClusterDialog::prepareStart()
 
 void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
 {
-    gossip::Scenario scenario = m_workspace->document()->scenario();
+    gossip::Scenario scenario = m_lab.nextScenario();
     QStringList absent;
     for (const std::string& name : gossip::absentPcs(scenario, m_agent->status())) {
         absent << QString::fromStdString(name);
@@ -456,18 +453,18 @@ void ClusterDialog::attachToRun(const gossip::Scenario& edited, const std::optio
         if (!m_agent->status().isRunning) {
             return promptSaveResult();
         }
-        m_error =
-            tr("In this run, each PC uses its own data. First drop the images for testing the model on this window.");
+        m_error = tr("In this run, each PC uses its own data. First drop the images for testing the model on this "
+                     "window, and click “Open in the Lab”.");
         return refresh();
     }
     m_error.clear();
     hide();  // The main window shows the run, or why it cannot start.
-    if (m_workspace->checkCanStart()) {
+    if (!m_lab.control().isActive()) {
         gossip::Scenario scenario = existingRun ? existingRun->scenario : edited;
         if (existingRun && existingRun->usesUserDataset) {
             scenario.dataset.path = edited.dataset.path;
         }
-        m_workspace->run()->attachDistributed(m_agent, scenario, startOptions);
+        m_lab.control().attachDistributed(m_agent, scenario, startOptions);
     }
 }
 

@@ -3,7 +3,8 @@
 
 #include "ui/common/background_job.h"
 #include "ui/lab/cluster/node_table_model.h"
-#include "ui/session/workspace.h"
+
+#include <gossip/distributed/node_agent.h>
 
 #include <QCheckBox>
 #include <QDialog>
@@ -17,14 +18,16 @@
 
 namespace gossip::ui {
 
-/// The dialog behind Run ▸ Several PCs. Creates a cluster, invites nodes, shows their status, and starts or attaches to
-/// a distributed run in the main window. The program neither looks for other PCs nor listens on the network until this
+class LabSession;
+
+/// The dialog behind File ▸ Several PCs. Creates a cluster, invites nodes, shows their status, and starts or attaches
+/// to a distributed run in the Lab. The program neither looks for other PCs nor listens on the network until this
 /// dialog is first opened.
 class ClusterDialog : public QDialog {
     Q_OBJECT
 public:
-    /// Shows and raises the dialog of \p window, creating it on first use.
-    static ClusterDialog* showFor(Workspace* workspace, QWidget* window);
+    /// Shows and raises the dialog of \p window, creating it on first use. \p lab must outlive it.
+    static ClusterDialog* showFor(LabSession& lab, QWidget* window);
 
     // The actions of the buttons, once a file has been chosen.
     void createCluster(const QString& folder);
@@ -34,11 +37,11 @@ public:
     void saveResult(const QString& parentFolder);
 
 private:
-    ClusterDialog(Workspace* workspace, QWidget* window);
+    ClusterDialog(LabSession& lab, QWidget* window);
     QPushButton* makeButton(const char* name, const std::function<void()>& act);
     void makeButtons();
     void layOut();
-    void retranslate();
+    void setTexts();
     void refresh();
     [[nodiscard]] QString nextStepText(const gossip::ClusterStatus& status) const;
     [[nodiscard]] bool isOwner() const;
@@ -59,12 +62,12 @@ private:
     /// Starts a new run if \p startOptions is set, and otherwise watches the existing one.
     void attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions);
 
-    Workspace* m_workspace;
+    LabSession& m_lab;
     std::shared_ptr<gossip::NodeAgent> m_agent;
     QString m_memberFile;
     QString m_error;
-    /// The classes and categories that the user last listed, and the dataset for which. They are kept out of the edited
-    /// scenario, where they would stand in the way of changes on the import page.
+    /// The classes and categories that the user last listed, and the dataset for which. They are kept out of the Lab's
+    /// settings, because only a run on several PCs needs them.
     gossip::DatasetSpec m_listed, m_listedFor;
     NodeTableModel m_nodes;
     QLabel* m_title = new QLabel;

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/path_opener.h"
+
+#include "ui/common/bundled_files.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/recent_files.h"
+#include "ui/common/session/scenario_io.h"
+#include "ui/shell/window_sessions.h"
+
+#include <gossip/experiment/experiment.h>
+#include <gossip/model_io/provenance.h>
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr auto kExperimentFiles = "experiment.json prices.json study.json study.csv comparison.csv runs.csv";
+constexpr auto kExportedSuffixes = "png svg pdf xlsx onnx safetensors tfevents json";
+/// Formats that are not read are included, because the import page says what to do with them.
+constexpr auto kDataSuffixes = "zip tar gz tgz csv tsv tab txt dat log xlsx xlsm xls xlsb ods 7z rar xz bz2 zst lzh "
+                               "parquet npy npz h5 hdf5 sqlite lnk";
+
+bool isOneOf(const QString& word, const char* words)
+{
+    return QString::fromLatin1(words).split(u' ').contains(word, Qt::CaseInsensitive);
+}
+
+bool isRunFolder(const QString& folder)
+{
+    return QFileInfo::exists(folder + QLatin1String("/scenario.json"));
+}
+
+}  // namespace
+
+PathOpener::Outcome PathOpener::open(const QStringList& paths)
+{
+    if (paths.size() > 1) {
+        return openClassFolders(paths);
+    }
+    if (QFileInfo::exists(paths.front())) {
+        return openPath(QDir::cleanPath(QFileInfo(paths.front()).absoluteFilePath()));
+    }
+    const QString bundled = bundledPath(QStringLiteral("scenarios/%1.json").arg(paths.front()));
+    return openScenario(QFileInfo::exists(bundled) ? bundled : paths.front());
+}
+
+PathOpener::Outcome PathOpener::openPath(const QString& path)
+{
+    const QFileInfo info(path);
+    if (const std::optional<Outcome> opened = openExperiment(path)) {
+        return *opened;
+    }
+    if (isRunFolder(path)) {
+        return openRunFolder(path);
+    }
+    const QString parent = info.absolutePath();
+    if (const std::optional<Outcome> opened = isRunFolder(parent) ? std::nullopt : openEmbeddedScenario(path)) {
+        return *opened;
+    }
+    const bool isResultJson = info.fileName() == u"summary.json" || path.endsWith(u".onnx.json");
+    if (info.suffix() == u"json" && !isResultJson) {
+        return openScenario(path);
+    }
+    // Any file that a run has written (metrics.csv, model.onnx, checkpoint/state) stands for its folder.
+    for (const QString& folder : {parent, QFileInfo(parent).absolutePath()}) {
+        if (runFolderState(folder.toStdString()) != RunFolderState::none && isRunFolder(folder)) {
+            return openRunFolder(folder);
+        }
+    }
+    if (info.isDir() || isOneOf(info.suffix(), kDataSuffixes)) {
+        m_sessions.yourData.openData(path);
+        return {MainWindow::Page::data};
+    }
+    return {
+        std::nullopt,
+        tr("%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.")
+            .arg(QDir::toNativeSeparators(path))};
+}
+
+PathOpener::Outcome PathOpener::openClassFolders(const QStringList& paths)
+{
+    const QString parent = QFileInfo(paths.front()).absolutePath();
+    QStringList names;
+    for (const QString& path : paths) {
+        const QFileInfo info(path);
+        if (!info.isDir() || info.absolutePath() != parent || isRunFolder(path)) {
+            return {std::nullopt,
+                    tr("To drop several items at once, use image folders that lie side by side, one per class.")};
+        }
+        names << info.fileName();
+    }
+    m_sessions.yourData.openData(parent, names);
+    return {MainWindow::Page::data};
+}
+
+std::optional<PathOpener::Outcome> PathOpener::openExperiment(const QString& path)
+{
+    const QFileInfo info(path);
+    const QString folder = isOneOf(info.fileName(), kExperimentFiles) ? info.absolutePath() : path;
+    const std::optional<ExperimentKind> kind = experimentKindOf(folder.toStdString());
+    if (!kind) {
+        return std::nullopt;
+    }
+    addRecentFile(RecentKind::experiments, folder);
+    if (kind == ExperimentKind::comparison) {
+        m_sessions.compare.open(folder);
+        return Outcome{MainWindow::Page::compare};
+    }
+    const bool isOpen = m_sessions.yourData.openStudy(folder);
+    return Outcome{MainWindow::Page::data,
+                   isOpen ? QString() : tr("A study is running. Wait for it to finish, or cancel it.")};
+}
+
+std::optional<PathOpener::Outcome> PathOpener::openEmbeddedScenario(const QString& path)
+{
+    constexpr qint64 kMaxFileBytes = 512 << 20;  // Reading more would block the window.
+    const QFileInfo info(path);
+    if (!info.isFile() || info.size() > kMaxFileBytes || !isOneOf(info.suffix(), kExportedSuffixes)) {
+        return std::nullopt;
+    }
+    const Result<Provenance> found = provenanceOf(path.toStdString());
+    if (!found) {
+        return std::nullopt;
+    }
+    m_sessions.loadIntoLab(found->scenario);
+    const std::optional<LocalizedText> warning = provenanceWarning(*found);
+    return Outcome{MainWindow::Page::lab, warning ? engineText(*warning) : QString()};
+}
+
+PathOpener::Outcome PathOpener::openRunFolder(const QString& folder)
+{
+    if (!QFileInfo::exists(folder + QLatin1String("/metrics.csv"))) {
+        return openScenario(folder);
+    }
+    m_sessions.lessons.end();
+    m_sessions.lab.openFolder(folder);
+    return {MainWindow::Page::lab};
+}
+
+PathOpener::Outcome PathOpener::openScenario(const QString& path)
+{
+    QString problem;
+    const std::optional<Scenario> scenario = readScenario(path, &problem);
+    if (!scenario) {
+        return {std::nullopt, problem};
+    }
+    m_sessions.loadIntoLab(*scenario);
+    if (!isBundled(path)) {
+        addRecentFile(RecentKind::scenarios, path);
+    }
+    return {MainWindow::Page::lab};
+}
+
+}  // namespace gossip::ui

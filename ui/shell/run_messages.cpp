@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/run_messages.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/shell/window_sessions.h"
+
+#include <gossip/scenario/parser.h>
+
+#include <QDir>
+
+namespace gossip::ui {
+
+RunMessages::RunMessages(WindowSessions& sessions, MessageBar& bar) : QObject(&bar), m_sessions(sessions), m_bar(bar)
+{
+    const RunSession* control = &sessions.lab.control();
+    connect(control, &RunSession::failed, this, &RunMessages::showFailure);
+    connect(control, &RunSession::failureChanged, this, &RunMessages::showWarning);
+    // The offer is queued so that it replaces the note on a last line that the interruption has cut off.
+    connect(control, &RunSession::ended, this, &RunMessages::offerToResume, Qt::QueuedConnection);
+    connect(control, &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
+        if (phase == RunSession::Phase::loading) {
+            m_bar.hide();
+        }
+    });
+}
+
+void RunMessages::showFailure(const QString& message)
+{
+    const std::optional<RunFailure>& failure = m_sessions.lab.control().failure();
+    if (!failure || failure->isWarning()) {  // A warning does not explain an error.
+        return m_bar.showError(message);
+    }
+    m_bar.showError(engineText(failure->what));
+    addRemedies();
+}
+
+/// A run that was stopped early is not expected to have learned, and lessons provoke bad results on purpose.
+void RunMessages::showWarning()
+{
+    const RunSession& control = m_sessions.lab.control();
+    if (!control.failure()) {
+        m_bar.hide();  // The remedies belong to a run that is no longer shown.
+    } else if (control.failure()->isWarning() && control.summary()->outcome != RunState::stopped &&
+               !m_sessions.lessons.isActive()) {
+        m_bar.showNotice(engineText(control.failure()->what));
+        addRemedies();
+    }
+}
+
+void RunMessages::addRemedies()
+{
+    constexpr int kMaxButtons = 2;
+    int count = 0;
+    for (const Remedy& remedy : m_sessions.lab.control().failure()->remedies) {
+        if (remedy.action == Remedy::Action::change && count++ < kMaxButtons) {
+            QPushButton* button = m_bar.addButton(engineText(remedy.title), [this, remedy] { tryRemedy(remedy); });
+            button->setToolTip(engineText(remedy.reason));
+        }
+    }
+}
+
+void RunMessages::tryRemedy(const Remedy& remedy)
+{
+    LabSession& lab = m_sessions.lab;
+    const Result<Scenario> changed = parseScenario(toJson(lab.nextScenario()), remedy.settings);
+    if (!changed) {  // The settings were edited after the failure.
+        return m_bar.showError(engineText(changed.error()));
+    }
+    lab.setSettings(*changed);
+    if (toJson(lab.nextScenario()) != toJson(*changed)) {  // The experiment's tuning would undo the remedy.
+        m_sessions.loadIntoLab(*changed);
+    }
+    lab.start();
+}
+
+void RunMessages::offerToResume()
+{
+    const RunSession& control = m_sessions.lab.control();
+    const QString folder = control.folder();
+    if (control.isActive() || control.engineRun() || control.scenario().clock == Clock::distributed ||
+        runFolderState(folder.toStdString()) != RunFolderState::interrupted) {
+        return;
+    }
+    m_bar.showNotice(tr("The run in %1 was interrupted. It can resume from its last checkpoint.")
+                         .arg(QDir::toNativeSeparators(folder)));
+    m_bar.addButton(tr("Resume the run"), [this, folder, scenario = control.scenario()] {
+        m_sessions.loadIntoLab(scenario);
+        m_sessions.lab.control().resumeFromCheckpoint(folder, scenario);
+    });
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/window_content.h"
+
+#include "ui/common/message_bar.h"
+#include "ui/compare/compare_page.h"
+#include "ui/data/data_page.h"
+#include "ui/help/manual.h"
+#include "ui/lab/cluster/cluster_dialog.h"
+#include "ui/lab/lab_page.h"
+#include "ui/lessons/lesson_strip.h"
+#include "ui/lessons/lessons_page.h"
+#include "ui/shell/about_dialog.h"
+#include "ui/shell/file_menu.h"
+#include "ui/shell/run_messages.h"
+#include "ui/shell/top_row.h"
+#include "ui/shell/view_menu.h"
+#include "ui/shell/window_sessions.h"
+
+#include <QDir>
+#include <QGraphicsView>
+#include <QMenuBar>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+namespace gossip::ui {
+
+WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, Language& language)
+    : QWidget(mainWindow.centralWidget()),
+      m_sessions(sessions),
+      m_topRow(new TopRow(this)),
+      m_messageBar(new MessageBar(this)),
+      m_pages(new QStackedWidget(this))
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addWidget(m_topRow);
+    column->addWidget(m_messageBar);
+    column->addWidget(m_pages, 1);
+    makePages();
+    makeMenus(mainWindow, language);
+    new RunMessages(sessions, *m_messageBar);
+    connect(m_topRow, &TopRow::tabPicked, this, [this](int index) { setPage(MainWindow::Page(index)); });
+    connect(m_topRow, &TopRow::demoRequested, &mainWindow, &MainWindow::startDemo);
+}
+
+void WindowContent::makePages()
+{
+    m_labPage = new LabPage(m_sessions.lab, m_pages);
+    new LessonStrip(m_sessions.lessons, *m_labPage);
+    m_dataPage = new DataPage(m_sessions.yourData, m_pages);
+    m_comparePage = new ComparePage(m_sessions.compare, m_sessions.lab, m_pages);
+    m_pages->addWidget(m_labPage);
+    m_pages->addWidget(m_dataPage);
+    m_pages->addWidget(m_comparePage);
+    m_pages->addWidget(new LessonsPage(m_sessions.lessons, m_pages));
+
+    connect(m_labPage, &LabPage::failed, m_messageBar, &MessageBar::showError);
+    connect(m_labPage, &LabPage::exported, this, &WindowContent::confirmSaved);
+    connect(m_dataPage, &DataPage::failed, m_messageBar, &MessageBar::showError);
+    connect(m_dataPage, &DataPage::labRequested, this, &WindowContent::showInLab);
+    connect(m_dataPage, &DataPage::trainingRequested, this, [this](const Scenario& scenario) {
+        showInLab(scenario);
+        m_sessions.lab.start();
+    });
+    connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
+    connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {
+        m_messageBar->hide();
+        setPage(MainWindow::Page::lab);
+    });
+}
+
+void WindowContent::makeMenus(MainWindow& mainWindow, Language& language)
+{
+    auto* file = new FileMenu(m_sessions.lab, this);
+    connect(file, &FileMenu::openRequested, &mainWindow, &MainWindow::open);
+    connect(file, &FileMenu::exportsRequested, this, &WindowContent::fillExports);
+    connect(file, &FileMenu::clusterRequested, this, &WindowContent::showCluster);
+    connect(file, &FileMenu::quitRequested, &mainWindow, &QWidget::close);
+    connect(file, &FileMenu::saved, this, &WindowContent::confirmSaved);
+    connect(file, &FileMenu::failed, m_messageBar, &MessageBar::showError);
+    m_topRow->menuBar().addMenu(file);
+    m_topRow->menuBar().addMenu(new ViewMenu(language, this));
+    QMenu* help = m_topRow->menuBar().addMenu(tr("&Help"));
+    help->addAction(tr("&Manual"), QKeySequence(Qt::Key_F1), this, [this] {
+        if (!openManual()) {
+            m_messageBar->showError(tr("The manual could not be opened in a web browser. To save it as web pages, run: "
+                                       "gossiplab --manual FOLDER"));
+        }
+    });
+    help->addAction(tr("&About Gossip Lab"), this, [this] { (new AboutDialog(this))->open(); });
+}
+
+MainWindow::Page WindowContent::page() const
+{
+    return MainWindow::Page(m_pages->currentIndex());
+}
+
+void WindowContent::setPage(MainWindow::Page shown)
+{
+    m_pages->setCurrentIndex(int(shown));
+    m_topRow->setCurrentTab(int(shown));
+    for (QGraphicsView* chart : m_pages->currentWidget()->findChildren<QGraphicsView*>()) {
+        chart->viewport()->setAcceptDrops(false);  // Charts would swallow the files that are dropped on the window.
+    }
+}
+
+void WindowContent::fillExports(QMenu* menu)
+{
+    using Kind = RunExporter::Kind;
+    switch (page()) {
+    case MainWindow::Page::lab:
+        menu->addAction(tr("&Model…"), this, [this] { m_labPage->exportRun(Kind::model); });
+        menu->addAction(tr("&CSV…"), this, [this] { m_labPage->exportRun(Kind::csv); });
+        menu->addAction(tr("&Report…"), this, [this] { m_labPage->exportRun(Kind::report); });
+        break;
+    case MainWindow::Page::data:
+        for (QPushButton* button : m_dataPage->exportButtons()) {
+            menu->addAction(button->text(), button, &QPushButton::click)->setEnabled(button->isEnabled());
+        }
+        break;
+    case MainWindow::Page::compare:
+        menu->addAction(tr("&Comparison…"), this, [this] { m_comparePage->exportResult(); });
+        break;
+    case MainWindow::Page::lessons:
+        break;
+    }
+}
+
+void WindowContent::showInLab(const Scenario& scenario)
+{
+    m_messageBar->hide();
+    m_sessions.loadIntoLab(scenario);
+    setPage(MainWindow::Page::lab);
+}
+
+/// A run on several PCs starts from the Lab's settings and is shown there.
+void WindowContent::showCluster()
+{
+    m_sessions.lessons.end();
+    setPage(MainWindow::Page::lab);
+    ClusterDialog::showFor(m_sessions.lab, window());
+}
+
+void WindowContent::confirmSaved(const QString& path)
+{
+    m_messageBar->showNotice(tr("Saved to %1.").arg(QDir::toNativeSeparators(path)));
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/window_sessions.h"
+
+#include "ui/common/recent_files.h"
+
+namespace gossip::ui {
+
+WindowSessions::WindowSessions()
+{
+    lab.restoreSettings();
+    QObject::connect(&lab, &LabSession::settingsChanged, &lessons, [this] {
+        if (!lessons.isActive()) {
+            lab.saveSettings();
+        }
+    });
+    QObject::connect(&lab.control(), &RunSession::started, &lab,
+                     [this] { addRecentFile(RecentKind::runs, lab.control().folder()); });
+}
+
+void WindowSessions::loadIntoLab(const Scenario& scenario)
+{
+    lessons.end();
+    lab.load(scenario);
+}
+
+bool WindowSessions::isStudyingOrComparing() const
+{
+    return yourData.study().isActive() || compare.isActive();
+}
+
+bool WindowSessions::isActive() const
+{
+    return lab.control().isActive() || isStudyingOrComparing();
+}
+
+void WindowSessions::stopAll()
+{
+    lab.control().leave();
+    yourData.study().cancel();
+    compare.stop();
+}
+
+}  // namespace gossip::ui
