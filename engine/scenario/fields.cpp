@@ -10,6 +10,7 @@
 
 #include <gossip/core/utf8.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
 #include <gossip/scenario/parser.h>
 #include <gossip/topology/topology_catalog.h>
 
@@ -23,6 +24,9 @@ namespace gossip {
 namespace {
 
 using scenario::Json;
+
+/// The edge list is part of the key `topology`, but forms edit it separately.
+constexpr auto kEdgeListPath = "topology.edges";
 
 /// Refers to a parameter of the scenario's protocol or topology and to the map that holds its value.
 template <class Values>
@@ -59,6 +63,40 @@ void adaptStepTimeToClock(WorkersSpec& workers, Clock clock)
     workers.measureStep = false;
 }
 
+/// Gives each site the classes that it had, or else those that its first worker had. Without this, the sites and their
+/// classes could only be changed together.
+void adaptClassesToSites(Scenario& scenario, const Scenario& before)
+{
+    const Groups& earlier = before.dataset.partition.classes;
+    const auto classesOf = [&](const std::string& site) {
+        return std::ranges::find(earlier, site, &Groups::value_type::first);
+    };
+    Groups& classes = scenario.dataset.partition.classes;
+    classes.clear();
+    for (const auto& [site, members] : scenario.workers.groups) {
+        auto held = classesOf(site);
+        for (const auto& [earlierSite, earlierMembers] : before.workers.groups) {
+            if (held == earlier.end() && std::ranges::count(earlierMembers, members.front()) > 0) {
+                held = classesOf(earlierSite);
+            }
+        }
+        if (held != earlier.end()) {
+            classes.emplace_back(site, held->second);
+        }
+    }
+}
+
+void adaptToTopology(TopologySpec& topology, int workers)
+{
+    const TopologyInfo& info = *findTopology(topology.id);
+    scenario::dropUnsupportedParameters(topology.parameters, info.parameters);
+    if (info.hasEdgeList && topology.edges.empty() && workers > 1) {
+        for (int worker = 0; worker < workers; ++worker) {
+            topology.edges.emplace_back(worker, (worker + 1) % workers);  // An edge list starts as a directed ring.
+        }
+    }
+}
+
 /// Updates the keys that depend on the changed key \p path, so that the scenario stays consistent.
 void updateDependentKeys(Scenario& scenario, const Scenario& before, std::string_view path)
 {
@@ -68,8 +106,11 @@ void updateDependentKeys(Scenario& scenario, const Scenario& before, std::string
         scenario::dropUnsupportedParameters(scenario.protocol.parameters,
                                             findProtocol(scenario.protocol.id)->parameters);
     } else if (path == "topology.id") {
-        scenario::dropUnsupportedParameters(scenario.topology.parameters,
-                                            findTopology(scenario.topology.id)->parameters);
+        adaptToTopology(scenario.topology, scenario.workers.count);
+    } else if (path == "workers.groups") {
+        adaptClassesToSites(scenario, before);
+    } else if (scenario.dataset.partition.kind != before.dataset.partition.kind) {
+        scenario.dataset.partition.holders.clear();  // A manual assignment would override the new distribution.
     } else if (path == "workload" && scenario.workload != before.workload) {
         scenario.stop = scenario::defaultStop(scenario.workload);
     } else if (path == "clock" && scenario.clock != before.clock) {
@@ -85,11 +126,42 @@ Result<void> setKeyOrParameter(Scenario& scenario, std::string_view path, const 
         (*parameter->values)[parameter->info->key] = *number;
         return {};
     }
+    if (path == kEdgeListPath) {
+        Json topology = scenario::writeTopology(scenario.topology);
+        topology["edges"] = value;
+        return setKeyOrParameter(scenario, "topology", topology);
+    }
     const scenario::Key* key = scenario::findKey(path);
     if (key == nullptr) {
         return error(GOSSIP_TEXT("%1: unknown scenario key"), {truncateForDisplay(path, 200)});
     }
     return key->read(value, scenario);
+}
+
+void appendParameterFields(const std::string& section, const std::vector<ParameterInfo>& parameters,
+                           std::vector<FieldInfo>& fields)
+{
+    using Type = FieldInfo::Type;
+    for (const ParameterInfo& parameter : parameters) {
+        const Type numeric = parameter.integer ? Type::integer : Type::number;
+        fields.push_back({.path = section + "." + parameter.key,
+                          .type = parameter.choices.empty() ? numeric : Type::choice,
+                          .minimum = parameter.minimum,
+                          .maximum = parameter.maximum,
+                          .unit = parameter.unit,
+                          .choices = parameter.choices,
+                          .label = parameter.label,
+                          .help = parameter.help});
+    }
+}
+
+FieldInfo edgeListField()
+{
+    FieldInfo field = describeKey(kEdgeListPath);
+    field.entry = FieldInfo::Entry::list;
+    field.help = GOSSIP_TEXT(
+        "Directed links between workers, numbered from 0. Example: [0, 1], [1, 0] links two workers both ways.");
+    return field;
 }
 
 }  // namespace
@@ -105,6 +177,26 @@ const std::vector<FieldInfo>& scenarioFields()
         }
         return all;
     }();
+    return fields;
+}
+
+std::vector<FieldInfo> editableFields(const Scenario& scenario)
+{
+    std::vector<FieldInfo> fields;
+    for (const scenario::Key& key : scenario::keys()) {
+        const std::string& path = key.info.path;
+        if (path == "protocol") {
+            appendParameterFields(path, findProtocol(scenario.protocol.id)->parameters, fields);
+        } else if (path == "topology") {
+            const TopologyInfo& topology = *findTopology(scenario.topology.id);
+            appendParameterFields(path, topology.parameters, fields);
+            if (topology.hasEdgeList) {
+                fields.push_back(edgeListField());
+            }
+        } else if (path != "schema_version" && (key.isScalar || key.info.entry != FieldInfo::Entry::plain)) {
+            fields.push_back(effectiveFieldInfo(scenario, path).value_or(key.info));
+        }
+    }
     return fields;
 }
 
@@ -132,6 +224,8 @@ std::string fieldValue(const Scenario& scenario, std::string_view path)
                                          *parameter->info);
     } else if (const scenario::Key* key = scenario::findKey(path)) {
         value = key->write(scenario);
+    } else if (path == kEdgeListPath) {
+        value = scenario.topology.edges;
     }
     if (value.is_discarded()) {
         return "\"\"";

@@ -127,15 +127,11 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"false", GOSSIP_TEXT("no")},
 });
 
-/// Labels of the keys whose values are lists or objects.
+/// Labels of the lists and objects that have none in the key table.
 constexpr auto kCompoundKeyLabels = std::to_array<LabelEntry>({
-    {"workers.groups", GOSSIP_TEXT("Workers per site")},
-    {"workers.names", GOSSIP_TEXT("Worker names")},
     {"workers.speed", GOSSIP_TEXT("Worker speeds")},
-    {"dataset.partition.classes", GOSSIP_TEXT("Classes per site")},
     {"dataset.partition.holders", GOSSIP_TEXT("Manual class assignment")},
     {"model.layers", GOSSIP_TEXT("Model layers")},
-    {"training.schedule.at_epochs", GOSSIP_TEXT("Decay at epochs")},
     {"topology.edges", GOSSIP_TEXT("Links")},
     {"topology_changes", GOSSIP_TEXT("Topology changes")},
     {"network.matrix", GOSSIP_TEXT("Per-link settings")},

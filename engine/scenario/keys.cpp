@@ -43,6 +43,20 @@ Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> wr
     return key;
 }
 
+Key asOneLineKey(Key key, FieldInfo::Entry entry, KeyTexts texts)
+{
+    key.info.entry = entry;
+    key.info.label = std::move(texts.label);
+    key.info.help = std::move(texts.help);
+    return key;
+}
+
+Key asFilePathKey(Key key)
+{
+    key.info.entry = FieldInfo::Entry::filePath;
+    return key;
+}
+
 Key asNameList(Key list)
 {
     list.info.type = FieldInfo::Type::text;

@@ -144,6 +144,11 @@ Key enumKey(const std::string& path, KeyTexts texts, Member member)
         [member](Scenario& scenario, const std::string& name) { member(scenario) = *enumFromName<Value>(name); });
 }
 
+/// Lets forms offer the compound key \p key as one line of text.
+Key asOneLineKey(Key key, FieldInfo::Entry entry, KeyTexts texts);
+/// Marks a text key as the path of a file or folder.
+Key asFilePathKey(Key key);
+
 /// Marks a compound key as a list of names, so that the names need no quotation marks in an override.
 Key asNameList(Key list);
 

@@ -65,9 +65,12 @@ void addPartitionKeys(Keys& keys)
         {GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to 1 / "
                                                    "(k + 1) raised to this power. 0 gives equal shares.")},
         [](auto& s) -> auto& { return s.dataset.partition.exponent; }));
-    keys.push_back(formatKey(
+    const Key classes = formatKey(
         "dataset.partition.classes", groupsFormat(indicesFormat(kMaxLabel)),
-        [](auto& s) -> auto& { return s.dataset.partition.classes; }));
+        [](auto& s) -> auto& { return s.dataset.partition.classes; });
+    keys.push_back(asOneLineKey(classes, FieldInfo::Entry::groups,
+                                {GOSSIP_TEXT("Classes per site"),
+                                 GOSSIP_TEXT("The classes at each site, numbered from 0. Example: A: 0-4; B: 5-9.")}));
     keys.push_back(formatKey(
         "dataset.partition.holders", ValueFormat<std::map<int, std::vector<int>>>{readHolders, writeHolders},
         [](auto& s) -> auto& { return s.dataset.partition.holders; }));
@@ -148,13 +151,13 @@ void addDatasetKeys(Keys& keys)
     keys.push_back(textKey(
         "dataset.id", {1, 100}, {GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on.")},
         [](auto& s) -> auto& { return s.dataset.id; }));
-    keys.push_back(textKey(
+    keys.push_back(asFilePathKey(textKey(
         "dataset.path", {0, 4096},
         {GOSSIP_TEXT("Your data"),
          GOSSIP_TEXT("Path to your data, relative to the scenario file: a folder or archive (zip, tar) with one "
                      "subfolder of images per class, an image list or table (CSV, .xlsx), or dataset files (IDX, "
                      "CIFAR-10). Leave it empty to use the built-in dataset.")},
-        [](auto& s) -> auto& { return s.dataset.path; }));
+        [](auto& s) -> auto& { return s.dataset.path; })));
     keys.push_back(valueKey(
         "dataset.train_limit", {0, 1e8},
         {GOSSIP_TEXT("Training sample limit"), GOSSIP_TEXT("Maximum number of training samples to use. 0 uses all.")},
@@ -197,14 +200,14 @@ void addModelKeys(Keys& keys)
         [](auto& s) -> auto& { return s.model.backbone; });
     backbone.write = [](const Scenario& s) { return s.model.backbone.empty() ? omitted() : Json(s.model.backbone); };
     keys.push_back(backbone);
-    keys.push_back(textKey(
+    keys.push_back(asFilePathKey(textKey(
         "model.init", {0, 4096},
         {GOSSIP_TEXT("Initial weights"),
          GOSSIP_TEXT(
              "The weights that all workers start with: a run folder, an exported model (.onnx) or a safetensors "
              "file, relative to the scenario file. The layers must be the same. Leave it empty to start with "
              "random weights.")},
-        [](auto& s) -> auto& { return s.model.init; }));
+        [](auto& s) -> auto& { return s.model.init; })));
 }
 
 }  // namespace gossip::scenario

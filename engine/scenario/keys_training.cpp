@@ -65,8 +65,11 @@ void addScheduleKeys(Keys& keys)
          GOSSIP_TEXT("How the learning rate changes: constant, step (multiplied by a factor at given epochs), cosine "
                      "or linear (decays to 0), or wsd (constant, then linear decay to 0).")},
         [](auto& s) -> auto& { return s.training.schedule.kind; }));
-    keys.push_back(formatKey(
-        "training.schedule.at_epochs", epochsFormat(), [](auto& s) -> auto& { return s.training.schedule.atEpochs; }));
+    const Key epochs = formatKey(
+        "training.schedule.at_epochs", epochsFormat(), [](auto& s) -> auto& { return s.training.schedule.atEpochs; });
+    keys.push_back(asOneLineKey(epochs, FieldInfo::Entry::list,
+                                {GOSSIP_TEXT("Decay at epochs"),
+                                 GOSSIP_TEXT("Epochs in ascending order, separated by commas. Example: 11, 13.")}));
     keys.push_back(valueKey(
         "training.schedule.factor", {0, 10},
         {GOSSIP_TEXT("Decay factor"),
@@ -214,12 +217,19 @@ void addWorkersKeys(Keys& keys)
         {GOSSIP_TEXT("Step time jitter"), GOSSIP_TEXT("In simulated time, the random variation of the step time "
                                                       "(standard deviation of its logarithm). 0 turns this off.")},
         [](auto& s) -> auto& { return s.workers.stepJitter; }));
-    keys.push_back(asNameList(formatKey(
+    const Key names = asNameList(formatKey(
         "workers.names", namesFormat(kMaxWorkers, kMaxWorkerNameLength),
-        [](auto& s) -> auto& { return s.workers.names; })));
-    keys.push_back(dependentKey(
+        [](auto& s) -> auto& { return s.workers.names; }));
+    keys.push_back(
+        asOneLineKey(names, FieldInfo::Entry::list,
+                     {GOSSIP_TEXT("Worker names"),
+                      GOSSIP_TEXT("One name per worker, separated by commas. Empty: workers are numbered.")}));
+    const Key sites = dependentKey(
         "workers.groups", [](const Scenario& s) { return groupsFormat(indicesFormat(s.workers.count - 1)); },
-        [](auto& s) -> auto& { return s.workers.groups; }));
+        [](auto& s) -> auto& { return s.workers.groups; });
+    keys.push_back(asOneLineKey(sites, FieldInfo::Entry::groups,
+                                {GOSSIP_TEXT("Workers per site"),
+                                 GOSSIP_TEXT("The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7.")}));
 }
 
 }  // namespace gossip::scenario

@@ -67,14 +67,14 @@ QString choicesHtml(const gossip::FieldInfo& info)
 }
 
 /// Returns a line with the field's key in the scenario file, its allowed range and its default value.
-QString detailsHtml(const FormField& field, const gossip::Scenario& scenario)
+QString detailsHtml(const FieldInfo& info, const gossip::Scenario& scenario)
 {
-    const gossip::FieldInfo& info = field.info;
-    QStringList details{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(field.keyInFile()))};
-    if (info.type == Type::number || info.type == Type::integer) {
-        details << FieldEditor::rangeText(field).toHtmlEscaped();
+    QStringList details{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(info.path))};
+    const bool isList = info.entry == FieldInfo::Entry::list || info.entry == FieldInfo::Entry::groups;
+    if (!isList && (info.type == Type::number || info.type == Type::integer)) {
+        details << FieldEditor::rangeText(info).toHtmlEscaped();
     }
-    if (const std::string value = formValue(scenario, info.path); !value.empty() && value != "\"\"") {
+    if (const std::string value = fieldValue(scenario, info.path); !isList && value != "\"\"") {
         details
             << ManualTablesTr::tr("default: %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
     }
@@ -82,24 +82,35 @@ QString detailsHtml(const FormField& field, const gossip::Scenario& scenario)
 }
 
 /// \param heading The heading's tag name, such as "h3".
-QString entryHtml(const FormField& field, const gossip::Scenario& scenario, const QString& heading, const QString& id)
+QString entryHtml(const FieldInfo& field, const gossip::Scenario& scenario, const QString& heading, const QString& id)
 {
     return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5%6\n")
-        .arg(heading, id, engineText(field.info.label).toHtmlEscaped(), engineText(field.info.help).toHtmlEscaped(),
-             choicesHtml(field.info), detailsHtml(field, scenario));
+        .arg(heading, id, engineText(field.label).toHtmlEscaped(), engineText(field.help).toHtmlEscaped(),
+             choicesHtml(field), detailsHtml(field, scenario));
 }
 
 QString settingsHtml(const QStringList& prefixes)
 {
     const gossip::Scenario defaults = *gossip::parseScenario("{\"schema_version\": 1}");
     QString html;
-    for (const FormField& field : formFields(defaults)) {
-        const QString path = QString::fromStdString(field.info.path);
-        if (std::any_of(prefixes.begin(), prefixes.end(), [&path](const QString& prefix) {
+    QStringList described;
+    const auto describeFieldsOf = [&](const Scenario& scenario) {
+        for (const FieldInfo& field : formFields(scenario)) {
+            const QString path = QString::fromStdString(field.path);
+            const auto covers = [&path](const QString& prefix) {
                 return path == prefix || path.startsWith(prefix + QLatin1Char('.'));
-            })) {
-            html += entryHtml(field, defaults, QStringLiteral("h3"), path);
+            };
+            if (std::ranges::any_of(prefixes, covers) && !described.contains(path)) {
+                described << path;
+                html += entryHtml(field, scenario, QStringLiteral("h3"), path);
+            }
         }
+    };
+    describeFieldsOf(defaults);
+    for (const TopologyInfo& topology : topologies()) {
+        Scenario other = defaults;
+        other.topology.id = topology.id;
+        describeFieldsOf(other);
     }
     return html;
 }
@@ -124,8 +135,8 @@ QString parametersHtml(const QString& id)
     const auto fields = formFields(*scenario);
     QString html;
     for (const gossip::ParameterInfo& parameter : gossip::findProtocol(scenario->protocol.id)->parameters) {
-        const auto field = std::find_if(fields.begin(), fields.end(), [&parameter](const FormField& each) {
-            return each.info.path == "protocol." + parameter.key;
+        const auto field = std::find_if(fields.begin(), fields.end(), [&parameter](const FieldInfo& each) {
+            return each.path == "protocol." + parameter.key;
         });
         html += entryHtml(*field, *scenario, QStringLiteral("h4"),
                           id + QLatin1Char('.') + QString::fromStdString(parameter.key));

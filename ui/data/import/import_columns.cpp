@@ -276,7 +276,7 @@ void ImportColumns::applyTextFormat(gossip::DatasetSpec dataset, const std::stri
         import.classes.clear();
         import.goodClass.clear();
     }
-    m_session->setDatasetSpec(dataset, engineText(m_formatFields->editor(path)->field().info.label), path);
+    m_session->setDatasetSpec(dataset, engineText(m_formatFields->editor(path)->field().label), path);
 }
 
 void ImportColumns::refresh()

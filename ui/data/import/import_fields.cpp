@@ -3,6 +3,8 @@
 
 #include "ui/common/engine_text.h"
 
+#include <gossip/scenario/effective_settings.h>
+
 #include <algorithm>
 
 namespace gossip::ui {
@@ -27,7 +29,10 @@ bool isImportFieldRelevant(const gossip::Scenario& scenario, const std::string& 
     if (path == "stop.epochs") {
         return scenario.stop.epochs > 0.0;  // Proposals count steps, but a saved scenario may count epochs.
     }
-    return path.starts_with("dataset.") || fieldApplies(scenario, path);
+    if (path.starts_with("training.augment.") && !scenario.model.backbone.empty()) {
+        return false;
+    }
+    return path.starts_with("dataset.") || hasEffect(scenario, path);
 }
 
 gossip::Result<gossip::Scenario> withImportField(gossip::Scenario scenario, const std::string& path,
@@ -55,20 +60,20 @@ void ImportFields::setScenario(const gossip::Scenario& scenario, const gossip::S
 {
     m_scenario = scenario;
     if (m_editors.empty()) {
-        const std::vector<FormField> fields = formFields(scenario);
+        const std::vector<FieldInfo> fields = formFields(scenario);
         const auto isShort = [&fields](const std::string& path) {
             const auto field = std::find_if(fields.begin(), fields.end(),
-                                            [&path](const FormField& each) { return each.info.path == path; });
-            return field != fields.end() && field->info.type != gossip::FieldInfo::Type::choice &&
-                   field->info.type != gossip::FieldInfo::Type::text;
+                                            [&path](const FieldInfo& each) { return each.path == path; });
+            return field != fields.end() && field->type != gossip::FieldInfo::Type::choice &&
+                   field->type != gossip::FieldInfo::Type::text;
         };
         const FieldLayout room =
             std::all_of(m_paths.begin(), m_paths.end(), isShort) ? FieldLayout::numbers : FieldLayout::narrow;
         for (const std::string& path : m_paths) {
             const auto field = std::find_if(fields.begin(), fields.end(),
-                                            [&path](const FormField& each) { return each.info.path == path; });
+                                            [&path](const FieldInfo& each) { return each.path == path; });
             if (field != fields.end()) {
-                auto* made = new FieldEditor(*field, formValue(defaults, path), this, room);
+                auto* made = new FieldEditor(*field, room, this);
                 connect(made, &FieldEditor::edited, this, &ImportFields::onFieldEdited);
                 m_layout->addWidget(made);
                 m_editors.push_back(made);
@@ -79,10 +84,10 @@ void ImportFields::setScenario(const gossip::Scenario& scenario, const gossip::S
         }
     }
     for (FieldEditor* editor : m_editors) {
-        const std::string& path = editor->field().info.path;
-        const std::string value = formValue(scenario, path);
+        const std::string& path = editor->field().path;
+        const std::string value = fieldValue(scenario, path);
         editor->setVisible(isImportFieldRelevant(scenario, path));
-        editor->setDefault(formValue(defaults, path));
+        editor->setDefault(fieldValue(defaults, path));
         // A rejected entry stays until the user corrects it.
         if (editor->errorText().isEmpty() || editor->value() != value) {
             editor->setValue(value);
@@ -93,7 +98,7 @@ void ImportFields::setScenario(const gossip::Scenario& scenario, const gossip::S
 FieldEditor* ImportFields::editor(const std::string& path) const
 {
     const auto found = std::find_if(m_editors.begin(), m_editors.end(),
-                                    [&path](const FieldEditor* each) { return each->field().info.path == path; });
+                                    [&path](const FieldEditor* each) { return each->field().path == path; });
     return found == m_editors.end() ? nullptr : *found;
 }
 
@@ -101,7 +106,7 @@ std::vector<std::string> ImportFields::fieldPaths() const
 {
     std::vector<std::string> paths;
     for (const FieldEditor* editor : m_editors) {
-        paths.push_back(editor->field().info.path);
+        paths.push_back(editor->field().path);
     }
     return paths;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/common/forms/field_editor.h"
+#include "ui/common/forms/scenario_form.h"
 
 #include <gossip/spec/scenario.h>
 

@@ -146,16 +146,16 @@ void ImportProposal::connectFields()
     connect(m_preprocessingFields, &ImportFields::edited, this,
             [this](const std::string& path, const std::string&, const gossip::Scenario& changed) {
                 m_session->setDatasetSpec(changed.dataset,
-                                          engineText(m_preprocessingFields->editor(path)->field().info.label), path);
+                                          engineText(m_preprocessingFields->editor(path)->field().label), path);
             });
     for (ImportFields* fields : {m_trainingFields, m_augmentationFields}) {
         connect(fields, &ImportFields::edited, this, [this, fields](const std::string& path, const std::string& json) {
             ImportSession::Overrides choices = m_session->overrides();
             choices[path] = json;
-            if (json == formValue(m_session->found()->report.proposal, path)) {
+            if (json == fieldValue(m_session->found()->report.proposal, path)) {
                 choices.erase(path);  // A value equal to the proposal is not an override.
             }
-            m_session->setOverrides(choices, engineText(fields->editor(path)->field().info.label), path);
+            m_session->setOverrides(choices, engineText(fields->editor(path)->field().label), path);
         });
     }
 }

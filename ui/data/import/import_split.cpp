@@ -147,8 +147,7 @@ ImportSplit::ImportSplit(ImportSession* session, QWidget* parent)
     for (ImportFields* fields : {m_kind, m_shares}) {
         connect(fields, &ImportFields::edited, this,
                 [this, fields](const std::string& path, const std::string&, const gossip::Scenario& changed) {
-                    m_session->setDatasetSpec(changed.dataset, engineText(fields->editor(path)->field().info.label),
-                                              path);
+                    m_session->setDatasetSpec(changed.dataset, engineText(fields->editor(path)->field().label), path);
                 });
     }
     m_lotPreviewTimer.setSingleShot(true);

@@ -15,6 +15,9 @@ namespace gossip {
 /// The description of one scenario key, for forms and help pages.
 struct FieldInfo {
     enum class Type { integer, number, boolean, choice, text };
+    /// How a form lets the user enter the value. A list holds texts if `type` is `text`, and groups are named lists of
+    /// indices.
+    enum class Entry { plain, filePath, list, groups };
     std::string path;  ///< For example "training.batch".
     Type type = Type::number;
     double minimum = 0.0;
@@ -23,12 +26,19 @@ struct FieldInfo {
     std::vector<std::string> choices;  ///< The allowed values of a choice key, as they are spelled in JSON.
     std::string label;                 ///< Translatable (GOSSIP_TEXT).
     std::string help;                  ///< One or two translatable sentences (GOSSIP_TEXT).
+    Entry entry = Entry::plain;
+
+    bool operator==(const FieldInfo&) const = default;
 };
 
 /// Returns all scalar keys of a scenario in document order. Protocol parameters are described in ProtocolInfo instead.
 const std::vector<FieldInfo>& scenarioFields();
 
-/// Returns the value of a scalar key as JSON text, such as `0.1`, `"iid"` or `true`.
+/// Returns what a form can offer for the valid \p scenario, in document order: the scalar keys, the lists that fit on a
+/// line, and the parameters of its protocol and topology. Some may have no effect; see hasEffect().
+std::vector<FieldInfo> editableFields(const Scenario& scenario);
+
+/// Returns the value of a key as JSON text, such as `0.1`, `"iid"` or `true`.
 std::string fieldValue(const Scenario& scenario, std::string_view path);
 
 /// Sets a key from JSON text, adjusts the keys that depend on it and validates the result. On error, \p scenario is

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QComboBox>
+
+namespace gossip::ui {
+
+/// A combo box that ignores the mouse wheel unless it has focus, so that scrolling a form does not change it. Long
+/// text is elided in the box, but not in its list.
+class ChoiceBox : public QComboBox {
+public:
+    explicit ChoiceBox(QWidget* parent);
+
+    void showPopup() override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/scenario/fields.h>
+
+#include <QJsonArray>
+#include <QJsonValue>
+#include <QString>
+#include <QStringList>
+
+#include <string>
+
+/// Converts between the JSON values of scenario keys and the text that the user edits. Nothing is validated here:
+/// unreadable text is passed on, so that the engine reports the error.
+namespace gossip::ui {
+
+QJsonValue parseJsonValue(const std::string& json);
+std::string toJsonString(const QJsonValue& value);
+
+/// Splits \p text at any of \p separators, and returns the trimmed parts that are not empty.
+QStringList splitEntries(const QString& text, QStringView separators = u",，、");
+
+/// Returns a number, which may have full-width digits, or else \p text as a string.
+QJsonValue numberOrWord(const QString& text);
+
+/// These convert indices to and from text such as "0-3, 7".
+QString indicesText(const QJsonArray& indices);
+QJsonArray indicesFromText(const QString& text);
+
+/// These convert the value of a field that is entered as a list ("11, 13") or as groups ("A: 0-3; B: 4-5, 7").
+QString listText(const FieldInfo& field, const std::string& json);
+std::string listFromText(const FieldInfo& field, const QString& text);
+
+}  // namespace gossip::ui

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/settings/fault_cells.h"
+
+#include "ui/common/forms/value_text.h"
+
+#include <QVariant>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr QLatin1String kFaultTimeKey("at_s");
+constexpr QLatin1String kFaultKindKey("kind");
+constexpr QLatin1String kFaultWorkersKey("workers");
+constexpr QLatin1String kFaultSidesKey("groups");
+constexpr QLatin1String kFaultDurationKey("for_s");
+
+/// Returns the keys of \p fault that are shown in the column `value`.
+QStringList faultValueKeys(QJsonObject fault)
+{
+    for (const QLatin1String key :
+         {kFaultTimeKey, kFaultKindKey, kFaultWorkersKey, kFaultSidesKey, kFaultDurationKey}) {
+        fault.remove(key);
+    }
+    return fault.keys();
+}
+
+QString faultWorkersText(const QJsonObject& fault)
+{
+    QStringList sides;
+    const QJsonArray groups = fault.value(kFaultSidesKey).toArray();
+    for (const QJsonValue side : groups) {
+        sides << indicesText(side.toArray());
+    }
+    return sides.isEmpty() ? indicesText(fault.value(kFaultWorkersKey).toArray()) : sides.join(QStringLiteral("; "));
+}
+
+/// An empty cell removes its key, because QJsonObject does not store an undefined value.
+QJsonValue unlessCellIsEmpty(const QString& text, const QJsonValue& value)
+{
+    return text.isEmpty() ? QJsonValue(QJsonValue::Undefined) : value;
+}
+
+void setFaultWorkers(QJsonObject& fault, const QString& text)
+{
+    if (!kindOfFault(fault).takes(FaultField::groups)) {
+        fault.insert(kFaultWorkersKey, unlessCellIsEmpty(text, indicesFromText(text)));
+        return;
+    }
+    QJsonArray sides;
+    for (const QString& side : splitEntries(text, u";；")) {
+        sides.append(indicesFromText(side));
+    }
+    fault.insert(kFaultSidesKey, sides);
+}
+
+void setFaultValues(QJsonObject& fault, const QString& text)
+{
+    for (const QString& key : faultValueKeys(fault)) {
+        fault.remove(key);
+    }
+    for (const QString& entry : splitEntries(text.normalized(QString::NormalizationForm_KC))) {
+        fault.insert(entry.section(u':', 0, 0).trimmed(), numberOrWord(entry.section(u':', 1).trimmed()));
+    }
+}
+
+/// Returns the cell `value` of a new fault, or an empty string if the kind has no values.
+QString initialFaultValues(const FaultKindInfo& kind)
+{
+    for (const auto& [field, text] :
+         {std::pair(FaultField::factor, "factor: 4"), std::pair(FaultField::linkSettings, "loss: 0.5"),
+          std::pair(FaultField::probability, "probability: 0.1"), std::pair(FaultField::mode, "mode: noise")}) {
+        if (kind.takes(field)) {
+            return QString::fromLatin1(text);
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+const FaultKindInfo& kindOfFault(const QJsonObject& fault)
+{
+    return faultKindInfo(findFaultKind(fault.value(kFaultKindKey).toString().toStdString()).value_or(FaultKind::crash));
+}
+
+bool hasFaultCell(const FaultKindInfo& kind, FaultColumn column)
+{
+    switch (column) {
+    case FaultColumn::workers:
+        return kind.takes(FaultField::workers) || kind.takes(FaultField::groups);
+    case FaultColumn::duration:
+        return kind.takes(FaultField::duration);
+    case FaultColumn::value:
+        return !initialFaultValues(kind).isEmpty();
+    default:
+        return true;
+    }
+}
+
+QString faultCellText(const QJsonObject& fault, FaultColumn column)
+{
+    if (column == FaultColumn::workers) {
+        return faultWorkersText(fault);
+    }
+    if (column != FaultColumn::value) {
+        return fault.value(column == FaultColumn::time ? kFaultTimeKey : kFaultDurationKey).toVariant().toString();
+    }
+    QStringList entries;
+    for (const QString& key : faultValueKeys(fault)) {
+        entries << key + QStringLiteral(": ") + fault.value(key).toVariant().toString();
+    }
+    return entries.join(QStringLiteral(", "));
+}
+
+QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& text)
+{
+    if (column == FaultColumn::workers) {
+        setFaultWorkers(fault, text);
+    } else if (column == FaultColumn::value) {
+        setFaultValues(fault, text);
+    } else {
+        fault.insert(column == FaultColumn::time ? kFaultTimeKey : kFaultDurationKey,
+                     unlessCellIsEmpty(text, numberOrWord(text)));
+    }
+    return fault;
+}
+
+QJsonObject withFaultKind(const QJsonObject& fault, const FaultKindInfo& kind)
+{
+    // Only some kinds accept the server or several lists of workers.
+    QString workers = faultWorkersText(fault).section(u';', 0, 0).remove(QStringLiteral("server"));
+    if (workers.isEmpty()) {
+        workers = QStringLiteral("0");
+    }
+    QJsonObject changed;
+    changed.insert(kFaultKindKey, QLatin1String(kind.name));
+    for (const auto& [column, text] : {std::pair(FaultColumn::time, faultCellText(fault, FaultColumn::time)),
+                                       std::pair(FaultColumn::workers, workers),
+                                       std::pair(FaultColumn::duration, faultCellText(fault, FaultColumn::duration)),
+                                       std::pair(FaultColumn::value, initialFaultValues(kind))}) {
+        if (hasFaultCell(kind, column)) {
+            changed = withFaultCell(changed, column, text);
+        }
+    }
+    return changed;
+}
+
+}  // namespace gossip::ui

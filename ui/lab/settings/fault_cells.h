@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/spec/fault_kinds.h>
+
+#include <QJsonObject>
+#include <QString>
+
+/// Converts between a fault, as it is written in a scenario file, and the cells of its row in the FaultTable.
+namespace gossip::ui {
+
+/// The column `value` holds all keys that have no column of their own, such as "latency_ms: 200, loss: 0.5".
+enum class FaultColumn { time, kind, workers, duration, value };
+
+[[nodiscard]] const FaultKindInfo& kindOfFault(const QJsonObject& fault);
+[[nodiscard]] bool hasFaultCell(const FaultKindInfo& kind, FaultColumn column);
+/// Returns the text of a cell in any column but `kind`.
+[[nodiscard]] QString faultCellText(const QJsonObject& fault, FaultColumn column);
+/// Returns \p fault with the text of one cell replaced. The result may be invalid.
+[[nodiscard]] QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& text);
+/// Returns a valid fault of another kind, which keeps the time, workers and duration of \p fault where it can.
+[[nodiscard]] QJsonObject withFaultKind(const QJsonObject& fault, const FaultKindInfo& kind);
+
+}  // namespace gossip::ui

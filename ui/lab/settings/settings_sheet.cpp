@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/settings/settings_sheet.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/forms/field_editor.h"
+#include "ui/common/forms/scenario_form.h"
+#include "ui/common/forms/value_text.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/settings/fault_table.h"
+
+#include <gossip/scenario/effective_settings.h>
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kSettingsSheetWidth(760);
+constexpr Px kSettingsSheetHeight(640);
+constexpr auto kScheduledFaultsPath = "faults";
+
+/// Returns true if every word of \p query occurs in one of \p texts.
+bool matchesSettingsQuery(const QString& query, const QStringList& texts)
+{
+    const QString all = texts.join(u' ').normalized(QString::NormalizationForm_KC);
+    const QStringList words = splitEntries(query.normalized(QString::NormalizationForm_KC), u" ");
+    return std::ranges::all_of(words, [&all](const QString& word) { return all.contains(word, Qt::CaseInsensitive); });
+}
+
+}  // namespace
+
+SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
+    : QDialog(parent),
+      m_lab(lab),
+      m_search(new QLineEdit(this)),
+      m_faults(new FaultTable(this)),
+      m_noMatch(new QLabel(tr("No setting of this experiment matches the search."), this))
+{
+    setWindowTitle(tr("All settings"));
+    m_search->setPlaceholderText(tr("Search settings"));
+    m_search->setAccessibleName(tr("Search settings"));
+    m_search->setClearButtonEnabled(true);
+    auto* scroll = new QScrollArea(this);
+    scroll->setWidgetResizable(true);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidget(makeSections());
+    scroll->widget()->setAutoFillBackground(false);
+
+    auto* note = new QLabel(tr("Changes apply to the next run. Those that have a slider also act on this one."), this);
+    setRole(note, "muted");
+    auto* resetButton = new QPushButton(tr("Reset"), this);
+    resetButton->setToolTip(tr("Restores the settings with which the experiment was opened."));
+    auto* closeButton = new QPushButton(tr("Close"), this);
+    setRole(closeButton, "primary");
+    // Enter confirms a field, and must not also press a button.
+    resetButton->setAutoDefault(false);
+    closeButton->setAutoDefault(false);
+    auto* bottom = new QHBoxLayout;
+    bottom->addWidget(resetButton);
+    bottom->addWidget(note);
+    bottom->addStretch();
+    bottom->addWidget(closeButton);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(20, 16, 20, 16);
+    column->setSpacing(10);
+    column->addWidget(m_search);
+    column->addWidget(scroll, 1);
+    column->addLayout(bottom);
+
+    const auto showNote = [this, note] { note->setVisible(m_lab.control().isActive()); };
+    connect(&m_lab.control(), &RunSession::phaseChanged, this, showNote);
+    connect(&m_lab, &LabSession::settingsChanged, this, &SettingsSheet::showSettings);
+    connect(m_search, &QLineEdit::textChanged, this, &SettingsSheet::filter);
+    connect(resetButton, &QPushButton::clicked, this, &SettingsSheet::reset);
+    connect(closeButton, &QPushButton::clicked, this, &QDialog::accept);
+    connect(m_faults, &FaultTable::edited, this,
+            [this](const std::string& json) { m_faults->showError(applyEdit(kScheduledFaultsPath, json)); });
+    showNote();
+    showSettings();
+    resize(kSettingsSheetWidth.rounded(), kSettingsSheetHeight.rounded());
+    m_search->setFocus();
+}
+
+/// A field submits its text when it loses the focus, which can happen while the base class is destroyed.
+SettingsSheet::~SettingsSheet()
+{
+    for (QWidget* child : findChildren<QWidget*>()) {
+        child->disconnect(this);
+    }
+}
+
+QWidget* SettingsSheet::makeSections()
+{
+    auto* content = new QWidget(this);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 12, 0);
+    column->setSpacing(0);
+    const auto add = [&](const QString& title, std::vector<std::string> prefixes) {
+        auto* heading = new QLabel(title, content);
+        heading->setFont(uiFont(15, true));
+        heading->setContentsMargins(0, 16, 0, 4);
+        auto* rows = new QVBoxLayout;
+        column->addLayout(rows);
+        rows->addWidget(heading);
+        m_sections.push_back({heading, rows, std::move(prefixes), {}});
+    };
+    add(tr("General"), {});
+    add(tr("Workers"), {"workers."});
+    add(tr("Protocol"), {"protocol."});
+    add(tr("Topology"), {"topology."});
+    add(tr("Network"), {"network."});
+    add(tr("Scheduled faults"), {kScheduledFaultsPath});
+    m_sections.back().rows->addWidget(m_faults);
+    add(tr("Data distribution"), {"dataset.partition.", "workers.groups"});
+    add(tr("Data"), {"dataset."});
+    add(tr("Model"), {"model."});
+    add(tr("Training"), {"training."});
+    add(tr("Stop conditions"), {"stop."});
+    add(tr("Evaluation and recording"), {"evaluation.", "recording.", "checkpoint."});
+    setRole(m_noMatch, "muted");
+    column->addWidget(m_noMatch);
+    column->addStretch();
+    return content;
+}
+
+const SettingsSheet::Section& SettingsSheet::sectionOf(const std::string& path) const
+{
+    const Section* best = &m_sections.front();
+    std::size_t longest = 0;
+    for (const Section& section : m_sections) {
+        for (const std::string& prefix : section.prefixes) {
+            if (path.starts_with(prefix) && prefix.size() > longest) {
+                best = &section;
+                longest = prefix.size();
+            }
+        }
+    }
+    return *best;
+}
+
+/// A field whose value has not changed is left alone, so that rejected text stays until the user corrects it.
+void SettingsSheet::showSettings()
+{
+    const Scenario scenario = m_lab.nextScenario();
+    const std::vector<FieldInfo> all = formFields(scenario);
+    for (Section& section : m_sections) {
+        std::vector<FieldInfo> fields = all;
+        std::erase_if(fields, [&](const FieldInfo& field) {
+            return &sectionOf(field.path) != &section || !hasEffect(scenario, field.path);
+        });
+        updateEditors(section, fields);
+        for (FieldEditor* editor : section.editors) {
+            if (const std::string json = fieldValue(scenario, editor->field().path); json != editor->value()) {
+                editor->setValue(json);
+            }
+        }
+    }
+    if (const std::string json = fieldValue(scenario, kScheduledFaultsPath); json != m_faults->value()) {
+        m_faults->setValue(json);
+    }
+    updateTabOrder();
+    filter();
+}
+
+/// Gives \p section one editor for each of \p fields. Editors that are still needed stay, and keep the focus.
+void SettingsSheet::updateEditors(Section& section, const std::vector<FieldInfo>& fields)
+{
+    std::erase_if(section.editors, [&](FieldEditor* editor) {
+        const bool isObsolete = std::ranges::count(fields, editor->field()) == 0;
+        if (isObsolete) {
+            editor->disconnect(this);
+            section.rows->removeWidget(editor);
+            editor->hide();
+            editor->deleteLater();
+        }
+        return isObsolete;
+    });
+    for (std::size_t i = 0; i < fields.size(); ++i) {
+        if (i == section.editors.size() || section.editors[i]->field() != fields[i]) {
+            FieldEditor* editor = makeEditor(fields[i]);
+            section.editors.insert(section.editors.begin() + std::ptrdiff_t(i), editor);
+            section.rows->insertWidget(int(i) + 1, editor);
+        }
+    }
+}
+
+FieldEditor* SettingsSheet::makeEditor(const FieldInfo& field)
+{
+    auto* editor = new FieldEditor(field, FieldLayout::wide, m_faults->parentWidget());
+    connect(editor, &FieldEditor::edited, this, [this, editor](const std::string& path, const std::string& json) {
+        if (const QString message = applyEdit(path, json); message.isEmpty()) {
+            editor->setValue(fieldValue(m_lab.nextScenario(), path));
+        } else {
+            editor->showError(message);
+        }
+    });
+    return editor;
+}
+
+/// New widgets would otherwise come after the buttons at the bottom.
+void SettingsSheet::updateTabOrder()
+{
+    QWidget* previous = m_search;
+    for (const Section& section : m_sections) {
+        for (int row = 0; row < section.rows->count(); ++row) {
+            for (QWidget* child : section.rows->itemAt(row)->widget()->findChildren<QWidget*>()) {
+                if (child->window() == this && (child->focusPolicy() & Qt::TabFocus) != 0 &&
+                    child->focusProxy() == nullptr) {
+                    setTabOrder(previous, child);
+                    previous = child;
+                }
+            }
+        }
+    }
+}
+
+void SettingsSheet::filter()
+{
+    bool hasAnyMatch = false;
+    for (const Section& section : m_sections) {
+        bool hasMatch = false;
+        const auto showIfMatching = [&](QWidget* row, const QStringList& texts) {
+            const bool isMatch = matchesSettingsQuery(m_search->text(), texts + QStringList(section.heading->text()));
+            row->setVisible(isMatch);
+            hasMatch = hasMatch || isMatch;
+        };
+        for (FieldEditor* editor : section.editors) {
+            const FieldInfo& field = editor->field();
+            showIfMatching(editor,
+                           {engineText(field.label), QString::fromStdString(field.path), engineText(field.help)});
+        }
+        if (&section == &sectionOf(kScheduledFaultsPath)) {
+            showIfMatching(m_faults, {QString::fromLatin1(kScheduledFaultsPath), FaultTable::helpText()});
+        }
+        section.heading->setVisible(hasMatch);
+        hasAnyMatch = hasAnyMatch || hasMatch;
+    }
+    m_noMatch->setVisible(!hasAnyMatch);
+}
+
+/// Returns a translated error, or an empty string on success.
+QString SettingsSheet::applyEdit(const std::string& path, const std::string& json)
+{
+    if (settingCommand(m_lab.settings(), path)) {
+        return m_lab.setField(path, json);  // This also reaches the run in progress.
+    }
+    const Result<Scenario> changed = withField(m_lab.settings(), path, json);
+    if (!changed) {
+        return engineText(changed.error());
+    }
+    m_lab.setSettings(*changed);
+    return {};
+}
+
+void SettingsSheet::reset()
+{
+    const Scenario before = m_lab.settings();
+    m_lab.setSettings(m_lab.experiment());
+    for (const FieldInfo& field : editableFields(m_lab.experiment())) {
+        // The sliders must keep showing the values of the run in progress.
+        const std::string json = fieldValue(m_lab.experiment(), field.path);
+        if (settingCommand(before, field.path) && json != fieldValue(before, field.path)) {
+            m_lab.setField(field.path, json);
+        }
+    }
+    // Rejected text goes too.
+    for (const Section& section : m_sections) {
+        for (FieldEditor* editor : section.editors) {
+            editor->setValue(editor->value());
+        }
+    }
+    m_faults->setValue(m_faults->value());
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/scenario/fields.h>
+
+#include <QDialog>
+
+#include <string>
+#include <vector>
+
+class QLabel;
+class QLineEdit;
+class QVBoxLayout;
+
+namespace gossip::ui {
+
+class FaultTable;
+class FieldEditor;
+class LabSession;
+
+/// "All settings": one searchable sheet with every key that has an effect on the Lab's next run. It is generated from
+/// the engine's key table. A valid edit goes to the session at once; an invalid one shows its error and changes
+/// nothing.
+class SettingsSheet : public QDialog {
+    Q_OBJECT
+public:
+    SettingsSheet(LabSession& lab, QWidget* parent);
+    ~SettingsSheet() override;
+
+private:
+    struct Section {
+        QLabel* heading;
+        QVBoxLayout* rows;                  ///< Starts with the heading.
+        std::vector<std::string> prefixes;  ///< A key belongs to the section with its longest prefix.
+        std::vector<FieldEditor*> editors;
+    };
+
+    QWidget* makeSections();
+    [[nodiscard]] const Section& sectionOf(const std::string& path) const;
+    void showSettings();
+    void updateEditors(Section& section, const std::vector<FieldInfo>& fields);
+    FieldEditor* makeEditor(const FieldInfo& field);
+    void updateTabOrder();
+    void filter();
+    [[nodiscard]] QString applyEdit(const std::string& path, const std::string& json);
+    void reset();
+
+    LabSession& m_lab;
+    QLineEdit* m_search;
+    FaultTable* m_faults;
+    QLabel* m_noMatch;
+    std::vector<Section> m_sections;
+};
+
+}  // namespace gossip::ui
