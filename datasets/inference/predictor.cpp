@@ -43,22 +43,6 @@ Result<Bytes> readSingleFile(const std::string& path)
     return readSourceFile(path);
 }
 
-/// Extracts one test image or table row.
-LabeledSamples testSample(const Dataset& data, std::size_t number)
-{
-    const std::size_t size = data.shape.size();
-    const auto part = [&](const auto& all, auto& one) {
-        if (!all.empty()) {
-            one.assign(all.begin() + std::ptrdiff_t(number * size), all.begin() + std::ptrdiff_t((number + 1) * size));
-        }
-    };
-    LabeledSamples sample;
-    part(data.test.pixels, sample.pixels);
-    part(data.test.values, sample.values);
-    sample.labels = {data.test.labels[number]};
-    return sample;
-}
-
 /// Whether a path is a folder or an archive with files to try.
 bool isContainer(const std::string& path)
 {
@@ -158,10 +142,9 @@ std::string verdictText(const SamplePrediction& prediction)
            (prediction.warning.text.empty() ? "" : "?");
 }
 
-/// A folder, an archive, a single file or a test image.
+/// A folder, an archive or a single file.
 struct Predictor::Source {
     std::string path;
-    DatasetPtr data;                        ///< The dataset of a test image; otherwise null.
     std::unique_ptr<FileTree> tree;         ///< Null for a single file or a source that could not be opened.
     LocalizedText openError;                ///< Why the source could not be opened.
     std::vector<std::size_t> wanted = {0};  ///< Ascending indices into `tree`.
@@ -209,15 +192,6 @@ void Predictor::add(const std::string& path, const LoadProgress& progress)
     } else {
         m_files.push_back({m_sources.size(), 0, path});
     }
-    m_sources.push_back(std::move(source));
-}
-
-void Predictor::addTestImage(DatasetPtr data, std::size_t number, const std::string& name)
-{
-    auto source = std::make_unique<Source>();
-    source->data = std::move(data);
-    source->wanted.front() = number;
-    m_files.push_back({m_sources.size(), number, name});
     m_sources.push_back(std::move(source));
 }
 
@@ -307,11 +281,6 @@ void Predictor::run(const Visitor& visitor) const
     std::size_t first = 0;  // Index of the current source's first file.
     for (const std::unique_ptr<Source>& source : m_sources) {
         const std::vector<std::size_t>& wanted = source->wanted;
-        if (source->data) {
-            finished.add(first, predict(first, Samples{testSample(*source->data, wanted.front()), {0}}));
-            ++first;
-            continue;
-        }
         std::vector<bool> isRead(wanted.size());
         bool shouldContinue = true;
         const Result<void> visited = source->visit(wanted, [&](std::size_t number, Result<Bytes> content) {
@@ -343,9 +312,6 @@ Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
 {
     const File& wanted = m_files[file];
     const Source& source = *m_sources[wanted.source];
-    if (source.data) {
-        return testSample(*source.data, wanted.number);
-    }
     Result<Bytes> content = error(GOSSIP_TEXT("it no longer exists"));
     const Result<void> visited = source.visit(std::array{wanted.number}, [&](std::size_t, Result<Bytes> bytes) {
         content = std::move(bytes);

@@ -49,9 +49,6 @@ public:
     /// \param progress  Polled for cancellation.
     void add(const std::string& path, const LoadProgress& progress = {});
 
-    /// Adds test image (or row) \p number of the model's dataset under the display name \p name.
-    void addTestImage(DatasetPtr data, std::size_t number, const std::string& name);
-
     [[nodiscard]] const ModelFile& model() const { return *m_model; }
     /// Returns the rule with the good class resolved. If its name is empty, no verdicts are given.
     [[nodiscard]] const InspectionRule& rule() const { return m_rule; }

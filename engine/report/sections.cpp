@@ -56,6 +56,13 @@ RunPage RunReportData::page() const
     return runPage(scenario(), soFar);
 }
 
+RunPage runPageSoFar(RunFiles files)
+{
+    RunReportData run;
+    run.files = std::move(files);
+    return run.page();
+}
+
 LocalizedText seedNote(const std::vector<RunReportData>& runs)
 {
     return {GOSSIP_TEXT("Shown for the runs with seed %1."), {std::to_string(runs.front().scenario().seed)}};

@@ -83,6 +83,17 @@ gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip
 
 }  // namespace
 
+gossip::report::Options windowReportOptions()
+{
+    gossip::report::Options options;
+    options.line = PriceStore::assumptions();
+    options.prices.currency = options.line.currency;
+    options.isSynthetic = gossip::datasets::isSynthetic;
+    options.datasetLabel = gossip::datasets::labelOf;
+    options.areBuiltInClasses = gossip::datasets::areBuiltInClasses;
+    return options;
+}
+
 ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     : QDialog(parent),
       m_source(std::move(source)),
@@ -264,13 +275,8 @@ void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
     const bool withImages = m_source.hasImages && m_includeImages->isChecked();
-    const gossip::report::Options options{.prices = PriceStore::resourcePrices(),
-                                          .line = PriceStore::assumptions(),
-                                          .isSynthetic = gossip::datasets::isSynthetic,
-                                          .datasetLabel = gossip::datasets::labelOf,
-                                          .areBuiltInClasses = gossip::datasets::areBuiltInClasses,
-                                          .images = {},
-                                          .study = studyOptions()};
+    gossip::report::Options options = windowReportOptions();
+    options.study = studyOptions();
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();

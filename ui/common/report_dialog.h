@@ -22,6 +22,9 @@ class QPushButton;
 
 namespace gossip::ui {
 
+/// Returns the options that all reports of the window share: the user's prices and the names of the built-in data.
+gossip::report::Options windowReportOptions();
+
 /// The inputs of a report.
 struct ReportSource {
     std::string folder;          ///< The output folder of a run, comparison or study.

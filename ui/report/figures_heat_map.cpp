@@ -149,10 +149,6 @@ FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const F
             }
         }
     }
-    if (figure.markedRow >= 0) {
-        drawOutline({plot.left(), plot.top() + figure.markedRow * cell.height(), plot.width(), cell.height()},
-                    {QStringLiteral("ink"), 0.9}, canvas);
-    }
     for (const auto& [at, isHighlighted] : outlined) {
         drawOutline(at, {QStringLiteral("panel"), 3.0}, canvas);
         drawOutline(at, {QLatin1String(isHighlighted ? "primary" : "ink"), 1.5}, canvas);

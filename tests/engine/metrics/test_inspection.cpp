@@ -110,8 +110,6 @@ private Q_SLOTS:
     void noErrorsOnFewPartsStillLeaveARangeOfCosts();
     void thresholdsReadInPercentAndNeverRoundToAnEnd();
     void noMissedDefectsSaysWhenItCannotBeAttained();
-    void mcNemarTestMatchesTheBinomialDistribution();
-    void onlyImagesThatBothLookedAtAreCompared();
     void theSurestMistakesComeFirst();
     void aRunFolderGivesItBack();
     void malformedSummariesGiveNoInspection();
@@ -402,52 +400,6 @@ void TestInspection::noMissedDefectsSaysWhenItCannotBeAttained()
     QCOMPARE(stored(unconfirmed)["chosen_on"].toString(), QStringLiteral("test"));
     QVERIFY(stored(unconfirmed)["on_validation"].isNull());
     QVERIFY(says(unconfirmed, "chosen on the test set itself"));
-}
-
-/// Pascal's triangle gives the exact binomial probabilities for n coin flips.
-void TestInspection::mcNemarTestMatchesTheBinomialDistribution()
-{
-    std::vector<double> row{1.0};
-    for (std::uint64_t n = 0; n <= 40; ++n) {
-        double tail = 0.0;
-        for (std::uint64_t k = 0; 2 * k <= n; ++k) {
-            tail += row[k];
-            const double chance = std::min(1.0, 2.0 * tail / std::exp2(double(n)));
-            QVERIFY(isNear(mcNemarTest(k, n - k).pValue, chance, 1e-12));
-            QVERIFY(isNear(mcNemarTest(n - k, k).pValue, chance, 1e-12));
-        }
-        std::vector<double> next(n + 2, 1.0);
-        for (std::size_t k = 1; k <= n; ++k) {
-            next[k] = row[k - 1] + row[k];
-        }
-        row = std::move(next);
-    }
-    QVERIFY(!mcNemarTest(0, 5).isSignificant());
-    QVERIFY(mcNemarTest(0, 6).isSignificant());
-    // For large counts the normal approximation applies: 1,900 and 2,100 are √10 standard deviations from the mean,
-    // less a continuity correction.
-    QVERIFY(
-        isNear(mcNemarTest(1900, 2100).pValue, std::erfc((100.0 - 0.5) / std::sqrt(1000.0) / std::sqrt(2.0)), 1e-4));
-    const LocalizedText better = describeMcNemarResult(mcNemarTest(2, 20), "Mean model", "A-1");
-    QCOMPARE(better.str(), std::string("A-1 is significantly better than Mean model: only A-1 is correct on 20 "
-                                       "samples, and only Mean model on 2."));
-    QVERIFY(describeMcNemarResult(mcNemarTest(2, 4), "a", "b").str().find("not statistically significant") !=
-            std::string::npos);
-}
-
-void TestInspection::onlyImagesThatBothLookedAtAreCompared()
-{
-    LabeledSamples images;
-    images.labels = {0, 1, 0, 1};
-    Evaluation first;
-    first.sampleIndices = {3, 2, 1, 0};
-    first.probabilities = {0.1F, 0.9F, 0.8F, 0.2F, 0.3F, 0.7F, 0.9F, 0.1F};  // All are correct.
-    Evaluation second;
-    second.sampleIndices = {3, 2};
-    second.probabilities = {0.8F, 0.2F, 0.8F, 0.2F};  // wrong, right
-    const McNemarResult models = mcNemarTest(first, second, images);
-    QCOMPARE(models.onlyFirst, 1U);
-    QCOMPARE(models.onlySecond, 0U);
 }
 
 void TestInspection::theSurestMistakesComeFirst()

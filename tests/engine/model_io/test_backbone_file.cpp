@@ -20,7 +20,6 @@
 #include <filesystem>
 #include <fstream>
 #include <limits>
-#include <numeric>
 
 namespace test_backbone_file {
 
@@ -86,29 +85,6 @@ private Q_SLOTS:
         const auto description = nlohmann::json::parse(contentOf(path("model.onnx.json")));
         QVERIFY(description["preprocessing"]["brightness"] == nlohmann::json({{"mean", 100.0}, {"deviation", 10.0}}));
         QVERIFY(description["backbone"]["name"] == "net.safetensors");
-    }
-
-    void occlusionCoversPixelsWithTheMeanColor()
-    {
-        const LabeledSamples images = test::randomImages(kImages, 2);
-        const std::vector image(images.pixels.begin() + std::ptrdiff_t(kImages.size()), images.pixels.end());
-        const auto scoreOf = [this](const std::vector<std::uint8_t>& pixels) {
-            const std::vector<double> logits = test::logitsOf(m_model, pixels);
-            return logits[1] - std::accumulate(logits.begin(), logits.end(), 0.0) / 3.0;
-        };
-        const OcclusionMap map = (*ModelFile::read(path("model.onnx")))->explain(images, 1, 1);
-        QCOMPARE(map.side, 4);
-        QCOMPARE(map.patches.size(), 9U * 14U);
-        QCOMPARE(map.pixels.size(), 600U);
-        QVERIFY(std::ranges::max(map.pixels) - std::ranges::min(map.pixels) > 0.01F);
-        for (const OcclusionMap::Patch& patch : map.patches) {
-            std::vector<std::uint8_t> covered = image;
-            for (int i = 0; i < 3 * 16; ++i) {
-                covered[std::size_t(600 * (i / 16) + 30 * (patch.top + i % 16 / 4) + patch.left + i % 4)] =
-                    std::uint8_t(90 + 10 * (i / 16));
-            }
-            QVERIFY(std::abs(scoreOf(image) - scoreOf(covered) - double(patch.drop)) < 1e-4);
-        }
     }
 
     void safetensorsHoldTheHeadAndNameTheBackbone()

@@ -117,8 +117,6 @@ private Q_SLOTS:
     void foreignOrModifiedModelsAreRefused_data();
     void foreignOrModifiedModelsAreRefused();
     void filesThatCannotBeModelsAreNotRead();
-    void occlusionOfALinearModelMatchesItsWeights();
-    void evidenceForAClassIsWhereItsWeightIs();
     void manyThreadsPredictConcurrently();
 
 private:
@@ -412,66 +410,6 @@ void TestModelFile::filesThatCannotBeModelsAreNotRead()
     QVERIFY(!model);
     QVERIFY2(model.error().str().find("too large to be a Gossip Lab model") != std::string::npos,
              model.error().str().c_str());
-}
-
-void TestModelFile::occlusionOfALinearModelMatchesItsWeights()
-{
-    const TrainedModel model = linearModel();
-    write(file(), bytesOf(model));
-    const LabeledSamples images = noise(model.sampleShape, 3);
-    const ModelFilePtr back = read();
-    const auto pixel = [&](int image, int channel, int y, int x) {
-        const std::uint8_t value = images.pixels[std::size_t(((image * 2 + channel) * 9 + y) * 6 + x)];
-        return (double(value) - double(model.mean[std::size_t(channel)])) /
-               double(model.deviation[std::size_t(channel)]);
-    };
-    // The central crop begins at row 2, column 1.
-    const auto weight = [&](int label, int channel, int y, int x) {
-        return double(model.parameters[std::size_t(label * 40 + (channel * 5 + y - 2) * 4 + x - 1)]);
-    };
-    for (int label = 0; label < 3; ++label) {
-        const OcclusionMap map = back->explain(images, 2, label);
-        QCOMPARE(map.label, label);
-        QCOMPARE(map.side, 1);
-        QCOMPARE(map.patches.size(), std::size_t(20));
-        for (const OcclusionMap::Patch& patch : map.patches) {
-            double expected = 0.0;
-            for (int channel = 0; channel < 2; ++channel) {
-                const double all = weight(0, channel, patch.top, patch.left) +
-                                   weight(1, channel, patch.top, patch.left) +
-                                   weight(2, channel, patch.top, patch.left);
-                expected += (weight(label, channel, patch.top, patch.left) - all / 3.0) *
-                            pixel(2, channel, patch.top, patch.left);
-            }
-            QVERIFY2(std::abs(double(patch.drop) - expected) < 1e-3 * std::max(1.0, std::abs(expected)),
-                     qPrintable(QStringLiteral("%1 for %2").arg(double(patch.drop)).arg(expected)));
-            QCOMPARE(map.pixels[std::size_t(patch.top * 6 + patch.left)], patch.drop);
-        }
-        QCOMPARE(map.pixels.size(), std::size_t(54));
-        QCOMPARE(map.pixels.front(), 0.0F);  // The corner is outside the crop.
-        QCOMPARE(map.pixels.back(), 0.0F);
-    }
-}
-
-void TestModelFile::evidenceForAClassIsWhereItsWeightIs()
-{
-    TrainedModel model = linearModel();
-    model.sampleShape = model.input = {1, 30, 40};
-    model.dims = {{3, 1200}, {3}};
-    model.parameters.assign(3603, 0.0F);
-    model.parameters[1200 + 17 * 40 + 39] = 2.0F;  // A weight of the second class, at the right edge.
-    model.mean = {0.0F};
-    model.deviation = {1.0F};
-    write(file(), bytesOf(model));
-    LabeledSamples white;
-    white.pixels.assign(1200, 255);
-    const OcclusionMap map = read()->explain(white, 0, 1);
-    QCOMPARE(map.side, 5);
-    const float most = *std::max_element(map.pixels.begin(), map.pixels.end());
-    QCOMPARE(map.pixels[17 * 40 + 39], most);
-    QVERIFY(std::abs(most - 2.0F * 255.0F * 2.0F / 3.0F) < 0.01F);
-    QCOMPARE(map.pixels[17 * 40 + 30], 0.0F);
-    QVERIFY(read()->explain(white, 0, 2).pixels[17 * 40 + 39] < 0.0F);  // Evidence against class 3.
 }
 
 void TestModelFile::manyThreadsPredictConcurrently()

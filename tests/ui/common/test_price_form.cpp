@@ -75,7 +75,6 @@ void TestPriceForm::allFormsShowTheSamePrices()
 {
     const PriceForm first;
     const PriceForm second;
-    const PriceForm resources(nullptr, PriceForm::Subject::resources);
     const QSignalSpy changed(&PriceStore::instance(), &PriceStore::changed);
     enter(first, "partsPerMonth", "100,000");
     enter(first, "defectRate", "0.5");
@@ -83,12 +82,9 @@ void TestPriceForm::allFormsShowTheSamePrices()
     enter(first, "falseAlarmPrice", "20");
     enter(first, "todaysMonthlyCost", "600000");
     enter(first, "todaysMissRate", "7");
-    enter(resources, "priceCurrency", "EUR");
-    enter(resources, "priceGigabyte", "0.25");
-    QCOMPARE(changed.size(), 8);
+    enter(first, "priceCurrency", "EUR");
+    QCOMPARE(changed.size(), 7);
     QVERIFY((PriceStore::assumptions() == gossip::ProductionAssumptions{5.0, 5000.0, 20.0, 1e5, 6e5, 0.07, "EUR"}));
-    QCOMPARE(PriceStore::resourcePrices().gigabyte, 0.25);
-    QCOMPARE(PriceStore::resourcePrices().currency, std::string("EUR"));
     QCOMPARE(fieldOf(second, "missPrice")->text(), QStringLiteral("5,000"));
     QCOMPARE(fieldOf(second, "todaysMissRate")->text(), QStringLiteral("7"));
     QCOMPARE(fieldOf(second, "priceCurrency")->text(), QStringLiteral("EUR"));
@@ -114,12 +110,8 @@ void TestPriceForm::pricesOfTheLastVersionAreCarriedOver()
     settings.setValue("inspection/defects per thousand", "12");
     settings.setValue("inspection/price of a miss", "300");
     settings.setValue("inspection/price of a false alarm", "4");
-    settings.setValue("prices/machine hour", "50");
-    settings.setValue("prices/gigabyte", "10");
     settings.setValue("prices/currency", "CHF");
     QVERIFY((PriceStore::assumptions() == gossip::ProductionAssumptions{12.0, 300.0, 4.0, 0.0, {}, {}, "CHF"}));
-    QCOMPARE(PriceStore::resourcePrices().machineHour, 50.0);
-    QCOMPARE(PriceStore::resourcePrices().gigabyte, 10.0);
 }
 
 void TestPriceForm::yenStayYenInAnotherLanguage()

@@ -39,13 +39,6 @@ void HeatMapView::setTexts(const QString& axes, CellText cellText, std::function
     showValues();
 }
 
-void HeatMapView::setMarked(int index)
-{
-    if (std::exchange(m_marked, index) != index) {
-        showValues();
-    }
-}
-
 QString HeatMapView::cellText(int row, int column) const
 {
     const bool inside = row >= 0 && row < m_values.rows.size() && column >= 0 && column < m_values.columns.size();
@@ -61,7 +54,6 @@ void HeatMapView::showValues()
     report::HeatMap map;
     map.columnTitle = literalText(m_axes);
     map.hasSquareCells = true;
-    map.markedRow = m_marked < m_values.rows.size() ? m_marked : -1;
     map.legend = {literalText(m_valueText(0.0)), literalText(m_valueText(largest))};
     for (const QString& name : m_values.columns) {
         map.columnNames.push_back(literalText(name));

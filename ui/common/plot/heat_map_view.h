@@ -30,8 +30,6 @@ public:
     void setValues(HeatValues values);
     /// \param axes  A short caption above the matrix that explains rows and columns; may be empty.
     void setTexts(const QString& axes, CellText cellText, std::function<QString(double)> valueText);
-    /// Outlines the row \p index; -1 removes the outline.
-    void setMarked(int index);
     [[nodiscard]] const HeatValues& values() const { return m_values; }
     [[nodiscard]] QString cellText(int row, int column) const;
 
@@ -42,7 +40,6 @@ private:
     QString m_axes;
     CellText m_cellText;
     std::function<QString(double)> m_valueText;
-    int m_marked = -1;
 };
 
 }  // namespace gossip::ui

@@ -27,8 +27,6 @@ enum PriceFieldIndex : std::size_t {
     kFalseAlarmField,
     kTodaysCostField,
     kTodaysMissRateField,
-    kMachineHourField,
-    kGigabyteField,
     kCurrencyField
 };
 enum class PriceUnit { none, money, percent };
@@ -62,14 +60,6 @@ constexpr std::array kPriceFields{
         QT_TRANSLATE_NOOP(
             "gossip::ui::PriceForm",
             "The share of defective parts that pass your present inspection. It is needed for today's cost per year.")},
-    PriceField{
-        "priceHour", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost per PC-hour"),
-        QT_TRANSLATE_NOOP(
-            "gossip::ui::PriceForm",
-            "The cost of one PC for one hour, including power and space. It is used to estimate the cost of the run.")},
-    PriceField{"priceGigabyte", PriceUnit::money, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Cost per GB sent"),
-               QT_TRANSLATE_NOOP("gossip::ui::PriceForm",
-                                 "What it costs to send a gigabyte. Leave it empty if you pay a flat rate.")},
     PriceField{"priceCurrency", PriceUnit::none, QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "Currency"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceForm", "The currency of all prices. Amounts are not converted.")}};
 
@@ -89,12 +79,8 @@ std::optional<double> priceFieldValue(std::size_t field)
         return given(line.falseAlarmPrice);
     case kTodaysCostField:
         return line.todaysMonthlyCost;
-    case kTodaysMissRateField:
-        return line.todaysMissRate ? std::optional(100.0 * *line.todaysMissRate) : std::nullopt;
-    case kMachineHourField:
-        return given(PriceStore::resourcePrices().machineHour);
     default:
-        return given(PriceStore::resourcePrices().gigabyte);
+        return line.todaysMissRate ? std::optional(100.0 * *line.todaysMissRate) : std::nullopt;
     }
 }
 
@@ -118,13 +104,8 @@ void storePriceField(std::size_t field, std::optional<double> value)
     case kTodaysCostField:
         line.todaysMonthlyCost = value;
         break;
-    case kTodaysMissRateField:
-        line.todaysMissRate = value ? std::optional(number / 100.0) : std::nullopt;
-        break;
-    case kMachineHourField:
-        return PriceStore::setResourcePrices(number, PriceStore::resourcePrices().gigabyte);
     default:
-        return PriceStore::setResourcePrices(PriceStore::resourcePrices().machineHour, number);
+        line.todaysMissRate = value ? std::optional(number / 100.0) : std::nullopt;
     }
     PriceStore::setAssumptions(line);
 }
@@ -141,20 +122,13 @@ QString priceFieldText(std::size_t field)
 
 }  // namespace
 
-PriceForm::PriceForm(QWidget* parent, Subject subject)
-    : QWidget(parent),
-      m_refusal(makeRoleLabel(QStringLiteral("error"), this))
+PriceForm::PriceForm(QWidget* parent) : QWidget(parent), m_refusal(makeRoleLabel(QStringLiteral("error"), this))
 {
-    const bool isProduction = subject == Subject::production;
-    const std::vector<std::size_t> fields =
-        isProduction ? std::vector<std::size_t>{kPartsField,      kDefectRateField,     kMissField,    kFalseAlarmField,
-                                                kTodaysCostField, kTodaysMissRateField, kCurrencyField}
-                     : std::vector<std::size_t>{kMachineHourField, kGigabyteField, kCurrencyField};
-    const int perRow = isProduction ? 2 : 3;
+    constexpr int kPerRow = 2;
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(6);
-    for (const std::size_t field : fields) {
+    for (std::size_t field = 0; field < kPriceFields.size(); ++field) {
         const Row row{field, new QLabel(this), new QLineEdit(this), new QLabel(this)};
         row.label->setBuddy(row.edit);
         row.edit->setObjectName(QLatin1String(kPriceFields[field].objectName));
@@ -163,15 +137,15 @@ PriceForm::PriceForm(QWidget* parent, Subject subject)
         row.unit->setTextFormat(Qt::PlainText);
         row.unit->setContentsMargins(0, 0, 8, 0);
         const int place = int(m_rows.size());
-        grid->addWidget(row.label, place / perRow, 3 * (place % perRow));
-        grid->addWidget(row.edit, place / perRow, 3 * (place % perRow) + 1);
-        grid->addWidget(row.unit, place / perRow, 3 * (place % perRow) + 2);
+        grid->addWidget(row.label, place / kPerRow, 3 * (place % kPerRow));
+        grid->addWidget(row.edit, place / kPerRow, 3 * (place % kPerRow) + 1);
+        grid->addWidget(row.unit, place / kPerRow, 3 * (place % kPerRow) + 2);
         connect(row.edit, &QLineEdit::editingFinished, this, [this, row] { commit(row); });
         m_rows.push_back(row);
     }
     m_refusal->setObjectName(QStringLiteral("priceRefusal"));
     m_refusal->setTextFormat(Qt::PlainText);
-    grid->addWidget(m_refusal, grid->rowCount(), 0, 1, 3 * perRow);
+    grid->addWidget(m_refusal, grid->rowCount(), 0, 1, 3 * kPerRow);
     connect(&PriceStore::instance(), &PriceStore::changed, this, &PriceForm::refresh);
     refresh();
 }

@@ -17,11 +17,7 @@ namespace gossip::ui {
 class PriceForm : public QWidget {
     Q_OBJECT
 public:
-    enum class Subject {
-        production,  ///< The ProductionAssumptions and the currency, in two columns.
-        resources    ///< The prices of a machine-hour and a gigabyte, and the currency, in one row.
-    };
-    explicit PriceForm(QWidget* parent = nullptr, Subject subject = Subject::production);
+    explicit PriceForm(QWidget* parent = nullptr);
 
 private:
     struct Row {

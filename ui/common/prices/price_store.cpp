@@ -15,8 +15,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr auto kCurrencySetting = "prices/currency";
-constexpr auto kMachineHourSetting = "prices/machine hour";
-constexpr auto kGigabyteSetting = "prices/gigabyte";
 constexpr auto kDefectsSetting = "inspection/defects per thousand";
 constexpr auto kMissSetting = "inspection/price of a miss";
 constexpr auto kFalseAlarmSetting = "inspection/price of a false alarm";
@@ -74,12 +72,6 @@ gossip::ProductionAssumptions PriceStore::assumptions()
             .currency = storedCurrency()};
 }
 
-gossip::Prices PriceStore::resourcePrices()
-{
-    return {storedAmount(kMachineHourSetting).value_or(0.0), storedAmount(kGigabyteSetting).value_or(0.0),
-            storedCurrency()};
-}
-
 void PriceStore::setAssumptions(const gossip::ProductionAssumptions& assumptions)
 {
     if (assumptions == PriceStore::assumptions()) {
@@ -92,18 +84,6 @@ void PriceStore::setAssumptions(const gossip::ProductionAssumptions& assumptions
     storeAmount(kTodaysCostSetting, assumptions.todaysMonthlyCost);
     storeAmount(kTodaysMissRateSetting, assumptions.todaysMissRate);
     storeCurrency(assumptions.currency);
-    Q_EMIT instance().changed();
-}
-
-void PriceStore::setResourcePrices(double machineHour, double gigabyte)
-{
-    const gossip::Prices before = resourcePrices();
-    if (machineHour == before.machineHour && gigabyte == before.gigabyte) {
-        return;
-    }
-    storeAmount(kMachineHourSetting, machineHour);
-    storeAmount(kGigabyteSetting, gigabyte);
-    storeCurrency(before.currency);
     Q_EMIT instance().changed();
 }
 

@@ -21,12 +21,8 @@ public:
     /// Returns the assumptions about the production line. Until they are first set, the currency is the usual one of
     /// the current language.
     [[nodiscard]] static gossip::ProductionAssumptions assumptions();
-    /// Returns the prices of machine time and traffic, in the currency of assumptions().
-    [[nodiscard]] static gossip::Prices resourcePrices();
     /// Emits changed() if a value differs.
     static void setAssumptions(const gossip::ProductionAssumptions& assumptions);
-    /// Emits changed() if a value differs.
-    static void setResourcePrices(double machineHour, double gigabyte);
 
 Q_SIGNALS:
     void changed();

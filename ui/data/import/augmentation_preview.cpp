@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/augmentation_preview.h"
 
-#include "ui/common/mistake_gallery.h"
+#include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 
 #include <gossip/data/augment.h>

@@ -3,7 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
-#include "ui/common/mistake_gallery.h"
+#include "ui/common/sample_image.h"
 
 #include <QCoreApplication>
 #include <QStringList>

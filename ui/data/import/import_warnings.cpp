@@ -3,7 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/mistake_gallery.h"
+#include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_sample.h"
 #include "ui/data/import/shrink_preview.h"

@@ -2,7 +2,7 @@
 #include "ui/lab/map/node_painter.h"
 
 #include "ui/common/format.h"
-#include "ui/common/mistake_gallery.h"
+#include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/run_texts.h"

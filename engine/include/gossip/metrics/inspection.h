@@ -167,22 +167,6 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
 /// has not ended.
 std::optional<Inspection> readInspection(const std::string& folder);
 
-/// The result of the exact McNemar test, which compares two models on the same images. Only images that exactly one
-/// model classifies correctly count.
-struct McNemarResult {
-    std::uint64_t onlyFirst = 0;  ///< Number of images that only the first model classifies correctly.
-    std::uint64_t onlySecond = 0;
-    double pValue = 1.0;  ///< Probability that two equally good models differ at least this much.
-
-    [[nodiscard]] bool isSignificant() const { return pValue < 0.05; }
-};
-McNemarResult mcNemarTest(std::uint64_t onlyFirst, std::uint64_t onlySecond);
-/// Runs the test on the images that both evaluations cover. Both must include probabilities.
-McNemarResult mcNemarTest(const Evaluation& first, const Evaluation& second, const LabeledSamples& images);
-/// Returns a sentence that says which of the models named \p first and \p second is better, or that the difference is
-/// not significant.
-LocalizedText describeMcNemarResult(const McNemarResult& models, const std::string& first, const std::string& second);
-
 /// The score of a model on the test images from one site.
 struct SiteScore {
     std::string site;

@@ -20,23 +20,6 @@ struct Prediction {
     std::vector<float> probabilities;  ///< One value per class.
 };
 
-/// An occlusion sensitivity map: how much the score of one class drops when a square patch of the image is covered with
-/// the mean color of the training images. The score is the log-probability of the class minus the mean log-probability
-/// of all classes.
-struct OcclusionMap {
-    struct Patch {
-        int top = 0;  ///< In pixels, relative to the uncropped image.
-        int left = 0;
-        float drop = 0.0F;  ///< Positive if the patch is evidence for the class, negative if it is evidence against it.
-    };
-    int label = 0;  ///< The class that is explained.
-    int side = 1;   ///< Side length of every patch, in pixels.
-    std::vector<Patch> patches;
-    /// H × W values for the uncropped image: the weighted mean drop of the patches that cover each pixel, or 0 if none
-    /// does.
-    std::vector<float> pixels;
-};
-
 /// An immutable trained model, loaded from an ONNX file and ready for inference.
 /// Threading: any number of threads may use it concurrently. Each concurrent call needs its own scratch memory.
 class ModelFile {
@@ -67,9 +50,6 @@ public:
     /// Classifies the sample at \p index.
     /// \param samples  Must have the shape shape(). Labels are not needed.
     [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index) const;
-    /// Computes the occlusion map of the image at \p index for the class \p label. This takes about 170 predictions,
-    /// or 80 with a backbone, which are spread over all cores.
-    [[nodiscard]] OcclusionMap explain(const LabeledSamples& samples, std::size_t index, int label) const;
 
 private:
     struct Impl;

@@ -144,7 +144,6 @@ struct HeatMap {
     std::vector<LocalizedText> columnNames;
     std::vector<std::vector<Cell>> cells;  ///< Indexed by row, then column.
     bool hasSquareCells = false;
-    int markedRow = -1;  ///< This row is outlined.
     HeatLegend legend = {};
 };
 

@@ -4,6 +4,7 @@
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/records.h>
 #include <gossip/report/report.h>
+#include <gossip/run_store/run_files.h>
 #include <gossip/spec/scenario.h>
 
 #include <optional>
@@ -27,5 +28,9 @@ struct RunPage {
 /// \param summary  For a run that has not ended, what is known so far, with the outcome RunState::running.
 /// \param inspection  Errors are counted at its selected threshold, which must be that of the exported model.
 RunPage runPage(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection = {});
+
+/// Words what the tables of a run that is in progress or was interrupted say so far.
+/// \param files  Must have at least one record.
+RunPage runPageSoFar(RunFiles files);
 
 }  // namespace gossip::report

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/table_row.h"
+#include "ui/common/model/table_row.h"
 
 #include "datasets/tables/table_preprocessing.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/rotated_header.h"
+#include "ui/common/model/rotated_header.h"
 
 #include "ui/common/theme/theme.h"
 

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/tiny_lab.h"
+#include "ui/lab/inspect/run_exporter.h"
+
+#include <gossip/model_io/model_file.h>
+
+#include <QApplication>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QLineEdit>
+#include <QTimer>
+
+namespace test_export {
+
+using namespace gossip;
+using namespace gossip::ui;
+using Kind = RunExporter::Kind;
+
+namespace {
+
+struct Outcome {
+    QString proposedName;
+    QString path;  ///< Empty unless the file was written.
+    QString message;
+};
+
+/// Exports \p run, types \p path into the file dialog and waits for the outcome.
+Outcome exportTo(Kind kind, const LabRunPtr& run, const QString& path)
+{
+    Outcome outcome;
+    QWidget window;
+    RunExporter exporter(&window);
+    QObject::connect(&exporter, &RunExporter::exported, [&](const QString& written) { outcome.path = written; });
+    QObject::connect(&exporter, &RunExporter::failed, [&](const QString& message) { outcome.message = message; });
+    QTimer typist;
+    QObject::connect(&typist, &QTimer::timeout, [&] {
+        if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+            outcome.proposedName = QFileInfo(dialog->selectedFiles().value(0)).fileName();
+            dialog->findChild<QLineEdit*>()->setText(path);
+            static_cast<QDialog*>(dialog)->accept();
+        }
+    });
+    typist.start(10);
+    exporter.exportAs(kind, run);
+    if (!QTest::qWaitFor([&] { return !outcome.path.isEmpty() || !outcome.message.isEmpty(); }, user::kPatienceMs)) {
+        outcome.message = QStringLiteral("The export did not end.");
+    }
+    return outcome;
+}
+
+QByteArray contentOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+}  // namespace
+
+class TestExport : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs); }
+
+    void theExtensionSelectsTheFormat()
+    {
+        struct Format {
+            Kind kind;
+            const char* name;
+            const char* signature;
+        };
+        TinyLab lab;
+        const LabRunPtr run = lab.finishedRun(TinyLab::training(200));
+        for (const Format& format :
+             {Format{Kind::model, "a.safetensors", "data_offsets"}, Format{Kind::csv, "a.csv", "time_s"},
+              Format{Kind::csv, "a.xlsx", "xl/workbook.xml"}, Format{Kind::report, "a.pdf", "%PDF"},
+              Format{Kind::report, "a.png", "IHDR"}, Format{Kind::report, "a.svg", "<svg"}}) {
+            const Outcome outcome = exportTo(format.kind, run, lab.path(QLatin1String(format.name)));
+            QVERIFY2(!outcome.path.isEmpty(), qPrintable(outcome.message));
+            QVERIFY2(contentOf(outcome.path).contains(format.signature), format.name);
+        }
+    }
+
+    void aRunInProgressCanBeExported()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.runInProgress();
+        const Outcome model = exportTo(Kind::model, run, lab.path(QStringLiteral("now.onnx")));
+        QCOMPARE(model.proposedName, QStringLiteral("tiny-run-1.onnx"));
+        QVERIFY2(bool(ModelFile::read(model.path.toStdString())), qPrintable(model.message));
+        QVERIFY(contentOf(exportTo(Kind::csv, run, lab.path(QStringLiteral("now.csv"))).path).count('\n') >= 2);
+        QVERIFY(!run->summary);
+    }
+
+    void aRunFolderExportsItsModelOrSaysThatItHasNone()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.openedRun(lab.finishedRun(TinyLab::training(200))->folder);
+        const QString path = lab.path(QStringLiteral("saved.onnx"));
+        QCOMPARE(exportTo(Kind::model, run, path).path, path);
+        QVERIFY(QFile::remove(run->folder + QStringLiteral("/model.onnx")));
+        QVERIFY(exportTo(Kind::model, run, path).message.contains(QStringLiteral("no trained model")));
+    }
+};
+
+QTEST_MAIN(TestExport)
+
+}  // namespace test_export
+
+#include "test_export.moc"

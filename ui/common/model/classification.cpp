@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/model/classification.h"
+
+#include "ui/common/sample_image.h"
+
+#include <gossip/run_store/cluster_result_text.h>
+
+#include <QFileInfo>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr std::size_t kMaxShownSamples = 100;
+constexpr std::size_t kMaxFileNotes = 5;
+
+void addPrediction(const datasets::SamplePrediction& prediction, const std::string& path, Classification& result)
+{
+    ++result.total;
+    if (prediction.rejection.text.empty()) {
+        ++result.countByClass[std::size_t(prediction.answer.label)];
+    } else {
+        ++result.unreadable;
+    }
+    result.good += prediction.verdict == datasets::Verdict::good ? 1U : 0U;
+    result.defective += prediction.verdict == datasets::Verdict::defect ? 1U : 0U;
+    result.doubtful += prediction.warning.text.empty() ? 0U : 1U;
+    if (result.notes.size() < kMaxFileNotes) {
+        result.notes.insert(result.notes.end(), prediction.fileNotes.begin(), prediction.fileNotes.end());
+    }
+    if (result.firstSamples.size() < kMaxShownSamples) {
+        result.firstSamples.push_back({prediction, QFileInfo(QString::fromStdString(path)).fileName(), {}});
+    }
+}
+
+}  // namespace
+
+Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths,
+                             const std::function<bool(double share)>& progress)
+{
+    datasets::Predictor predictor(model, model->inspection());
+    for (const QString& path : paths) {
+        predictor.add(path.toStdString(), [&progress](double) { return progress(0.0); });
+    }
+    Classification result;
+    result.classNames = model->classNames();
+    result.countByClass.resize(result.classNames.size());
+    if (const std::optional<LocalizedText> warning = partialModelWarning(model->missingSites())) {
+        result.notes.push_back(*warning);
+    }
+    predictor.run([&](const std::vector<datasets::SamplePrediction>& newest, std::size_t done) {
+        for (const datasets::SamplePrediction& prediction : newest) {
+            addPrediction(prediction, predictor.fileName(prediction.file), result);
+        }
+        return progress(double(done) / double(predictor.fileCount()));
+    });
+    for (Classification::Sample& sample : result.firstSamples) {
+        if (model->isTabular() || !progress(1.0)) {
+            break;
+        }
+        if (const Result<LabeledSamples> input = predictor.samplesOf(sample.prediction.file)) {
+            sample.image = sampleImage(*input, model->shape(), 0);
+        }
+    }
+    return result;
+}
+
+}  // namespace gossip::ui

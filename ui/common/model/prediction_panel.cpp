@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/model/prediction_panel.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/model/classification.h"
+#include "ui/common/model/plain_label.h"
+#include "ui/common/model/sample_grid.h"
+#include "ui/common/theme/role.h"
+
+#include <QBoxLayout>
+#include <QDir>
+#include <QDragEnterEvent>
+#include <QFileDialog>
+#include <QLocale>
+#include <QMimeData>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QUrl>
+
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+QStringList droppedLocalPaths(const QMimeData& dropped)
+{
+    QStringList paths;
+    for (const QUrl& url : dropped.urls()) {
+        if (url.isLocalFile()) {
+            paths << url.toLocalFile();
+        }
+    }
+    return paths;
+}
+
+SampleTile predictionTile(const Classification::Sample& sample, const std::vector<std::string>& classNames)
+{
+    const datasets::SamplePrediction& prediction = sample.prediction;
+    const QString source = prediction.row == 0
+                               ? sample.file
+                               : PredictionPanel::tr("%1, row %2").arg(sample.file, QString::number(prediction.row));
+    const LocalizedText& problem = prediction.rejection.text.empty() ? prediction.warning : prediction.rejection;
+    SampleTile tile;
+    tile.image = sample.image;
+    tile.details = problem.text.empty() ? source : PredictionPanel::tr("%1: %2").arg(source, engineText(problem));
+    if (!prediction.rejection.text.empty()) {
+        tile.caption << PredictionPanel::tr("unreadable");
+        return tile;
+    }
+    const auto label = std::size_t(prediction.answer.label);
+    tile.caption << classText(classNames[label], classNames) << percentText(prediction.answer.probabilities[label], 0);
+    if (prediction.verdict != datasets::Verdict::none) {
+        tile.caption.prepend(QString::fromStdString(datasets::verdictText(prediction)));
+    } else if (!prediction.warning.text.empty()) {
+        tile.caption.front() += u'?';
+    }
+    return tile;
+}
+
+QString predictionCountText(const QString& name, std::size_t count)
+{
+    return PredictionPanel::tr("%1: %2").arg(name, QLocale().toString(qulonglong(count)));
+}
+
+QString classCountsText(const Classification& result)
+{
+    QStringList counts;
+    const auto add = [&counts](const QString& name, std::size_t count) {
+        if (count > 0) {
+            counts << predictionCountText(name, count);
+        }
+    };
+    for (std::size_t label = 0; label < result.classNames.size(); ++label) {
+        add(classText(result.classNames[label], result.classNames), result.countByClass[label]);
+    }
+    add(PredictionPanel::tr("unreadable"), result.unreadable);
+    add(PredictionPanel::tr("with a warning"), result.doubtful);
+    return counts.join(PredictionPanel::tr(" · "));
+}
+
+}  // namespace
+
+PredictionPanel::PredictionPanel(ModelLoader loadModel, QWidget* parent)
+    : QFrame(parent),
+      m_loadModel(std::move(loadModel)),
+      m_progress(new QProgressBar),
+      m_cancel(new QPushButton(tr("Cancel"))),
+      m_status(makePlainLabel({})),
+      m_grid(new SampleGrid(this))
+{
+    setRole(this, "panel");
+    setAcceptDrops(true);
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setTextVisible(false);
+    m_grid->setAccessibleName(tr("Predictions"));
+    auto* choose = new QPushButton(tr("Choose files…"));
+    const QString hint = tr("Drop images, a folder or a table here to classify them.\nThey are preprocessed like the "
+                            "training data and stay on this PC.");
+    auto* row = new QHBoxLayout;
+    row->addWidget(makePlainLabel(hint, "muted"), 3);
+    row->addWidget(m_progress, 1);
+    row->addWidget(m_cancel);
+    row->addWidget(choose);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 16, 16, 16);
+    column->addLayout(row);
+    column->addWidget(m_status);
+    column->addWidget(m_grid);
+    m_progress->hide();
+    m_cancel->hide();
+    m_status->hide();
+
+    connect(choose, &QPushButton::clicked, this,
+            [this] { classify(QFileDialog::getOpenFileNames(this, tr("Choose data to classify"), QDir::homePath())); });
+    connect(m_cancel, &QPushButton::clicked, &m_job, &BackgroundJob::requestStop);
+    connect(&m_job, &BackgroundJob::busyChanged, m_progress, &QWidget::setVisible);
+    connect(&m_job, &BackgroundJob::busyChanged, m_cancel, &QWidget::setVisible);
+}
+
+void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)
+{
+    event->setAccepted(!droppedLocalPaths(*event->mimeData()).isEmpty());
+}
+
+void PredictionPanel::dropEvent(QDropEvent* event)
+{
+    classify(droppedLocalPaths(*event->mimeData()));
+    event->setDropAction(Qt::CopyAction);  // After a move, the file manager would delete the files.
+    event->accept();
+}
+
+void PredictionPanel::classify(const QStringList& paths)
+{
+    if (paths.isEmpty()) {
+        return;
+    }
+    m_grid->setTiles({});
+    m_progress->setValue(0);
+    const QString failure = m_job.startCancelable(
+        [this, paths, load = m_loadModel](const std::stop_token& stop) -> BackgroundJob::Completion {
+            const Result<ModelFilePtr> model = load();
+            if (!model) {
+                return [this, why = model.error()] { showStatus(engineText(why), "error"); };
+            }
+            const Classification result = classifyFiles(*model, paths, [this, &stop](double share) {
+                m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); });
+                return !stop.stop_requested();
+            });
+            if (stop.stop_requested()) {
+                return {};
+            }
+            return [this, result] { showClassification(result); };
+        });
+    showStatus(failure, "error");
+}
+
+void PredictionPanel::showClassification(const Classification& result)
+{
+    if (result.total == 0) {
+        return showStatus(tr("No files were found that this model can classify."), "error");
+    }
+    QStringList lines;
+    if (result.good + result.defective > 0) {
+        lines << predictionCountText(QStringLiteral("OK"), result.good) + tr(" · ") +
+                     predictionCountText(QStringLiteral("NG"), result.defective);
+    }
+    lines << classCountsText(result);
+    for (const LocalizedText& note : result.notes) {
+        lines << engineText(note);
+    }
+    if (result.firstSamples.size() < result.total) {
+        lines << tr("Only the first %1 are shown.").arg(result.firstSamples.size());
+    }
+    showStatus(lines.join(u'\n'), "");
+    std::vector<SampleTile> tiles;
+    for (const Classification::Sample& sample : result.firstSamples) {
+        tiles.push_back(predictionTile(sample, result.classNames));
+    }
+    m_grid->setTiles(tiles);
+}
+
+void PredictionPanel::showStatus(const QString& text, const char* role)
+{
+    setRole(m_status, role);
+    m_status->setText(text);
+    m_status->setVisible(!text.isEmpty());
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/model/sample_grid.h"
+
+#include "ui/common/theme/theme.h"
+
+#include <QTextDocument>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kTileImageSide(64);
+constexpr Px kTileWidth(96);
+constexpr Px kTileHeight(126);
+constexpr std::size_t kTilesInOneRow = 5;
+
+QIcon tileIcon(const QImage& image)
+{
+    const int side = kTileImageSide.rounded();
+    if (image.isNull()) {
+        QPixmap blank(side, side);
+        blank.fill(theme().grid);
+        return blank;
+    }
+    const bool isEnlarged = std::max(image.width(), image.height()) < side;  // Smoothing would blur small images.
+    return QPixmap::fromImage(
+        image.scaled(side, side, Qt::KeepAspectRatio, isEnlarged ? Qt::FastTransformation : Qt::SmoothTransformation));
+}
+
+}  // namespace
+
+SampleGrid::SampleGrid(QWidget* parent) : QListWidget(parent)
+{
+    setIconSize({kTileImageSide.rounded(), kTileImageSide.rounded()});
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setTabKeyNavigation(false);
+    hide();
+}
+
+void SampleGrid::setTiles(const std::vector<SampleTile>& tiles)
+{
+    const bool hasImages = std::ranges::any_of(tiles, [](const SampleTile& tile) { return !tile.image.isNull(); });
+    const QSize tileSize(kTileWidth.rounded(), kTileHeight.rounded());
+    clear();
+    setViewMode(hasImages ? IconMode : ListMode);
+    setMovement(Static);
+    setResizeMode(Adjust);
+    setWordWrap(!hasImages);
+    setGridSize(hasImages ? tileSize : QSize());
+    for (const SampleTile& tile : tiles) {
+        auto* entry = new QListWidgetItem(this);
+        if (hasImages) {
+            entry->setIcon(tileIcon(tile.image));
+            entry->setText(tile.caption.join(u'\n'));
+            entry->setFont(uiFont(11));
+            entry->setTextAlignment(Qt::AlignHCenter | Qt::AlignTop);
+            entry->setSizeHint(tileSize);
+            entry->setToolTip(Qt::convertFromPlainText(tile.details, Qt::WhiteSpaceNormal));
+            entry->setData(Qt::AccessibleDescriptionRole, tile.details);
+        } else {
+            entry->setText(tile.caption.join(u' ') + u'\n' + tile.details);
+        }
+    }
+    setFixedHeight((tiles.size() > kTilesInOneRow ? 2 : 1) * tileSize.height() + 4);
+    setVisible(!tiles.empty());
+}
+
+}  // namespace gossip::ui

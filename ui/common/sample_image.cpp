@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/sample_image.h"
+
+namespace gossip::ui {
+
+QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number)
+{
+    if (split.pixels.empty()) {
+        return {};
+    }
+    const std::size_t area = std::size_t(shape.height) * std::size_t(shape.width);
+    const std::uint8_t* pixels = split.pixels.data() + number * shape.size();
+    QImage image(shape.width, shape.height, QImage::Format_RGB32);
+    for (int y = 0; y < shape.height; ++y) {
+        for (int x = 0; x < shape.width; ++x) {
+            const std::size_t at = std::size_t(y) * std::size_t(shape.width) + std::size_t(x);
+            const auto channel = [&](int c) {
+                return int(pixels[std::size_t(shape.channels < 3 ? 0 : c) * area + at]);
+            };
+            image.setPixel(x, y, qRgb(channel(0), channel(1), channel(2)));
+        }
+    }
+    return image;
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+
+#include <QImage>
+
+namespace gossip::ui {
+
+/// Returns one image of a dataset split, grayscale or RGB. Returns a null image for tabular data.
+QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number);
+
+}  // namespace gossip::ui

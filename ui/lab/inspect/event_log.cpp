@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/inspect/event_log.h"
+
+#include "ui/common/fault_text.h"
+#include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+
+#include <gossip/network/event_format.h>
+#include <gossip/spec/fault_kinds.h>
+
+#include <QHeaderView>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kEventLogHeight(240);
+constexpr Px kEventTimeWidth(70);
+constexpr Px kEventSourceWidth(110);
+
+QString loggedNetworkChangeText(const Fault& fault)
+{
+    QStringList changes;
+    if (fault.latencyMs) {
+        changes << EventLog::tr("latency %1 ms").arg(numberText(fault.latencyMs));
+    }
+    if (fault.jitterMs) {
+        changes << EventLog::tr("jitter %1 ms").arg(numberText(fault.jitterMs));
+    }
+    if (fault.bandwidthMbps) {
+        changes << (*fault.bandwidthMbps > 0.0
+                        ? EventLog::tr("bandwidth %1 Mbit/s").arg(numberText(fault.bandwidthMbps))
+                        : EventLog::tr("bandwidth unlimited"));
+    }
+    if (fault.loss) {
+        changes << EventLog::tr("message loss %1").arg(percentText(fault.loss, 0));
+    }
+    return changes.join(EventLog::tr(", "));
+}
+
+QString loggedFaultText(const Fault& fault, Event::Phase phase)
+{
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
+    const FaultTexts texts = faultTextsOf(fault);
+    const QString settings = info.takes(FaultField::factor)        ? numberText(fault.factor)
+                             : info.takes(FaultField::probability) ? percentText(fault.probability, 0)
+                                                                   : loggedNetworkChangeText(fault);
+    return filledFaultText(phase == Event::Phase::ends ? texts.ended : texts.began, {settings});
+}
+
+QString loggedEventKindText(const Event& event)
+{
+    switch (event.kind) {
+    case EventKind::started:
+        return EventLog::tr("Run started");
+    case EventKind::rejoined:
+        return EventLog::tr("Rejoined and resumed training");
+    case EventKind::diverged:
+        return EventLog::tr("Diverged and stopped; the others continue");
+    case EventKind::rejected:
+        return EventLog::tr("Rejected a corrupt model");
+    case EventKind::pcUp:
+        return EventLog::tr("PC connected");
+    case EventKind::pcSilent:
+        return EventLog::tr("PC not responding");
+    case EventKind::pcDead:
+        return EventLog::tr("PC unreachable for a long time; it can still rejoin");
+    case EventKind::pcCut:
+        return EventLog::tr("Some PCs cannot reach each other");
+    case EventKind::pcHealed:
+        return EventLog::tr("All responding PCs can reach each other");
+    case EventKind::paused:
+        return EventLog::tr("Paused");
+    case EventKind::resumed:
+        return EventLog::tr("Resumed");
+    case EventKind::step:
+        return EventLog::tr("Advanced by one step");
+    case EventKind::replanned:
+        return EventLog::tr("Fault schedule changed");
+    case EventKind::finished:
+        return EventLog::tr("Run finished");
+    case EventKind::stopped:
+        return EventLog::tr("Run stopped");
+    case EventKind::stalled:
+        return EventLog::tr("Run stalled: no worker can proceed");
+    case EventKind::failed:
+        return EventLog::tr("Run failed");
+    case EventKind::unknown:
+    case EventKind::fault:
+    case EventKind::counted:
+        break;  // These have no fixed text.
+    }
+    return QString::fromStdString(eventKindName(event));
+}
+
+QString loggedEventText(const Event& event)
+{
+    if (event.counted) {
+        return EventLog::tr("Workers now included in its average: %1").arg(*event.counted);
+    }
+    return event.fault ? loggedFaultText(*event.fault, event.phase) : loggedEventKindText(event);
+}
+
+QString loggedEventSubject(const Event& event, const Scenario& scenario)
+{
+    if (event.fault && !event.fault->workers.empty()) {
+        return workerListText(scenario, event.fault->workers);
+    }
+    const QString subject = QString::fromStdString(event.subject);
+    if (subject == QLatin1String("network")) {
+        return EventLog::tr("network");
+    }
+    if (subject == QLatin1String("run")) {
+        return EventLog::tr("run");
+    }
+    bool isNumber = false;
+    const int worker = subject.toInt(&isNumber);
+    return isNumber && !isPcEvent(event) ? workerText(scenario, worker) : subject;
+}
+
+}  // namespace
+
+EventLog::EventLog(const std::vector<Event>& events, const Scenario& scenario, QWidget* parent) : QTreeWidget(parent)
+{
+    setAccessibleName(tr("Event log"));
+    setHeaderLabels({tr("Time"), tr("Source"), tr("Event")});
+    setRootIsDecorated(false);
+    setUniformRowHeights(true);
+    setMinimumHeight(kEventLogHeight.rounded());
+    header()->resizeSection(0, kEventTimeWidth.rounded());
+    header()->resizeSection(1, kEventSourceWidth.rounded());
+    QList<QTreeWidgetItem*> rows;
+    for (const Event& logged : events) {
+        const QString what = loggedEventText(logged);
+        auto* row =
+            new QTreeWidgetItem(QStringList{timeText(logged.timeS), loggedEventSubject(logged, scenario), what});
+        row->setToolTip(2, what);
+        if (logged.kind == EventKind::diverged || logged.kind == EventKind::failed) {
+            row->setForeground(2, theme().failedText);
+        }
+        rows << row;
+    }
+    addTopLevelItems(rows);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/network/events.h>
+#include <gossip/spec/scenario.h>
+
+#include <QTreeWidget>
+
+#include <vector>
+
+namespace gossip::ui {
+
+/// A table of a run's events, oldest first.
+class EventLog : public QTreeWidget {
+    Q_OBJECT
+public:
+    EventLog(const std::vector<Event>& events, const Scenario& scenario, QWidget* parent = nullptr);
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/inspect/run_exporter.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/language.h"
+#include "ui/common/report_dialog.h"
+#include "ui/common/save_dialog.h"
+#include "ui/lab/inspect/run_model.h"
+#include "ui/report/report_file.h"
+
+#include <gossip/export/run_export.h>
+
+#include <QDir>
+#include <QWidget>
+
+namespace gossip::ui {
+
+namespace {
+
+using ExportResult = Result<std::vector<LocalizedText>>;
+using ExportTask = std::function<ExportResult()>;
+
+QString exportPathWithoutExtension(const LabRun& run)
+{
+    QString name;
+    for (const QChar character : QString::fromStdString(run.scenario.name)) {
+        name += character.isLetterOrNumber() ? character : QChar(u'-');
+    }
+    return QDir::home().filePath(QStringLiteral("%1-run-%2").arg(name).arg(run.number));
+}
+
+ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::string& path)
+{
+    const std::string folder = run.folder.toStdString();
+    if (kind == RunExporter::Kind::model) {
+        return [model = RunModel(run), path] { return model.save(path); };
+    }
+    if (kind == RunExporter::Kind::csv) {
+        return [folder, path] { return exportFolder(folder, path); };
+    }
+    return [folder, path, options = windowReportOptions(),
+            language = Language::current().toStdString()]() -> ExportResult {
+        const Result<report::Document> document = report::buildReport(folder, options);
+        GOSSIP_TRY(document);
+        const auto write = hasReportExtension(path) ? writeReport : writeCharts;
+        GOSSIP_TRY(write(*document, path, language));
+        return std::vector<LocalizedText>();
+    };
+}
+
+}  // namespace
+
+RunExporter::RunExporter(QWidget* window) : QObject(window), m_window(window) {}
+
+// The pointer is taken by value because the Lab may forget the run while the file dialog is open.
+void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
+{
+    if (m_job.isBusy()) {
+        Q_EMIT failed(tr("Another export is in progress. Try again in a moment."));
+        return;
+    }
+    if (kind == Kind::model && !RunModel(*run).exists()) {
+        Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
+        return;
+    }
+    const QString path = askForPath(kind, *run);
+    if (path.isEmpty()) {
+        return;
+    }
+    m_job.start([this, path, task = makeExportTask(kind, *run, path.toStdString())]() -> BackgroundJob::Completion {
+        return [this, path, written = task()] {
+            if (!written) {
+                Q_EMIT failed(engineText(written.error()));
+                return;
+            }
+            Q_EMIT exported(path);
+            QStringList sentences{tr("Saved to %1.").arg(QDir::toNativeSeparators(path))};
+            for (const LocalizedText& note : *written) {
+                sentences << engineText(note);
+            }
+            if (!written->empty()) {
+                Q_EMIT failed(sentences.join(u' '));
+            }
+        };
+    });
+}
+
+QString RunExporter::askForPath(Kind kind, const LabRun& run) const
+{
+    const auto ask = [&](const QString& title, const char* extension, const QStringList& filters) {
+        return askWhereToSave(m_window, title, exportPathWithoutExtension(run) + QLatin1String(extension),
+                              filters.join(QLatin1String(";;")));
+    };
+    if (kind == Kind::model) {
+        return ask(tr("Export the model"), ".onnx",
+                   {tr("ONNX model (*.onnx)"), QStringLiteral("safetensors (*.safetensors)")});
+    }
+    if (kind == Kind::csv) {
+        return ask(tr("Export the metrics"), ".csv", {tr("CSV table (*.csv)"), tr("Excel workbook (*.xlsx)")});
+    }
+    return ask(tr("Export the report"), ".pdf",
+               {tr("PDF report (*.pdf)"), tr("Charts as PNG (*.png)"), tr("Charts as SVG (*.svg)")});
+}
+
+}  // namespace gossip::ui

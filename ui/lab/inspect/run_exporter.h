@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/background_job.h"
+
+#include <QObject>
+#include <QString>
+
+#include <memory>
+
+class QWidget;
+
+namespace gossip::ui {
+
+class LabRun;
+
+/// Saves the model, the metrics or the report of a run, which may be in progress, to a file that the user chooses.
+///
+/// Threading: GUI thread only. The file is written in the background, and the destructor waits for it.
+class RunExporter : public QObject {
+    Q_OBJECT
+public:
+    enum class Kind { model, csv, report };
+
+    /// \param window  Owns the exporter and its file dialogs.
+    explicit RunExporter(QWidget* window);
+
+    /// Asks for a file, whose extension selects the format, and writes it. Emits nothing if the user cancels.
+    void exportAs(Kind kind, std::shared_ptr<const LabRun> run);
+
+Q_SIGNALS:
+    void exported(const QString& path);
+    /// Also follows exported() if the file comes with a warning, for example that the model is partial.
+    void failed(const QString& message);
+
+private:
+    [[nodiscard]] QString askForPath(Kind kind, const LabRun& run) const;
+
+    QWidget* m_window;
+    BackgroundJob m_job;
+};
+
+}  // namespace gossip::ui

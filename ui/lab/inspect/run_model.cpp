@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/inspect/run_model.h"
+
+#include <gossip/export/run_export.h>
+
+#include <QTemporaryDir>
+
+namespace gossip::ui {
+
+RunModel::RunModel(const LabRun& run)
+    : m_isTraining(run.scenario.workload == Workload::training),
+      m_folder(run.folder.toStdString()),
+      m_file(run.summary ? modelFileIn(m_folder, {}) : std::string()),
+      m_engine(m_file.empty() ? run.engine : nullptr)
+{}
+
+Result<std::vector<LocalizedText>> RunModel::save(const std::string& path) const
+{
+    if (!m_engine) {
+        return exportFolder(m_folder, path);
+    }
+    GOSSIP_TRY(m_engine->exportModel(path, {}));
+    return std::vector<LocalizedText>();
+}
+
+Result<ModelFilePtr> RunModel::load() const
+{
+    if (!m_engine) {
+        return ModelFile::read(m_file);
+    }
+    const QTemporaryDir scratch;
+    const std::string path = scratch.filePath(QStringLiteral("model.onnx")).toStdString();
+    GOSSIP_TRY(m_engine->exportModel(path, {}));
+    return ModelFile::read(path);
+}
+
+}  // namespace gossip::ui
