@@ -153,6 +153,7 @@ int main(int argc, char** argv)
     if (!QDir::setCurrent(QString::fromLocal8Bit(argv[1]))) {
         qFatal("The folder %s does not exist.", argv[1]);
     }
+    window.setWindowState(Qt::WindowNoState);  // On a small screen, the window starts maximized.
     window.resize(size);
     window.show();
     if (name.captured(u"view") == QLatin1String("lab")) {

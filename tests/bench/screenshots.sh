@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Retakes the pictures in resources/screenshots, or takes those that are named, such as lab-en-dark-1920.png.
 #   tests/bench/screenshots.sh BUILD_FOLDER [NAME]...
-# It needs pngquant and ImageMagick, and takes up to three minutes per picture because the runs are real.
+# It needs ImageMagick, and takes up to three minutes per picture because the runs are real.
 set -eu
 program=$(cd "$1" && pwd)/bin/screenshots
 shift
@@ -32,6 +32,6 @@ for name in "$@"; do
         record_animation
     else
         "$program" . "${name%.png}"
-        pngquant --nofs --strip --force --output "$pictures/${name%.png}.png" 128 "${name%.png}.png"
+        convert "${name%.png}.png" +dither -colors 256 -strip "$pictures/${name%.png}.png"
     fi
 done

@@ -212,7 +212,7 @@ int main(int argc, char** argv)
         return 2;
     }
     window.resize(1280, 776);
-    window.show();
+    window.showNormal();
     auto* map = window.findChild<ClusterMap*>();
     auto* button = &user::control<QAbstractButton>(window, RunBar::tr("Start"));
     Observer observer(map, button);
