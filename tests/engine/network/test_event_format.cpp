@@ -59,7 +59,7 @@ private Q_SLOTS:
         for (const FaultKindInfo& info : faultKinds()) {
             QCOMPARE(int(info.kind), next++);
             const FaultTexts& texts = info.texts;
-            QVERIFY2(*texts.label && *texts.menu && *texts.mark && *texts.began, info.name);
+            QVERIFY2(*texts.label && *texts.mark && *texts.began, info.name);
             Fault fault;
             fault.kind = info.kind;
             fault.factor = 2.0;

@@ -39,7 +39,6 @@ enum class FaultStyle { neutral, failure, slowdown, cut };
 /// the probability if the kind takes one, and otherwise the affected workers.
 struct FaultTexts {
     const char* label = "";  ///< The name of the kind in the fault editor.
-    const char* menu = "";   ///< The timeline's menu item that plans the fault; %1 is the selected worker.
     const char* mark = "";   ///< The label on the timeline. For a single link, %1 and %2 are its ends.
     const char* band = "";   ///< The label of the period in which the fault is active, in charts and reports.
     const char* began = "";  ///< The event log's entry for the start; %1 is the factor, probability or link settings.
