@@ -102,7 +102,6 @@ std::string supportReportText(const SupportReportContext& context)
         redacted.dataset.import.exclude.clear();  // These are image file names.
         redacted.dataset.import.list = std::filesystem::path(redacted.dataset.import.list).filename().string();
         redacted.description.clear();
-        redacted.scenes.clear();
         addField("Scenario", nlohmann::ordered_json::parse(toEffectiveJson(redacted)).dump());
     }
     return stripDirectories(text);

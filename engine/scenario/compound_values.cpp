@@ -104,41 +104,6 @@ Result<std::vector<double>> readSpeed(const Json& json, const std::string& path,
     return listOf(numberIn<double>(kMinSpeed, kMaxSpeed), kMaxWorkers).read(json, path);
 }
 
-ObjectFields<Scene> sceneFields()
-{
-    constexpr std::size_t kMaxSentenceLength = 120;  // In characters: one line across the screen.
-    return {{"at_s", &Scene::atS, numberIn<double>(0, kMaxSeconds)},
-            {"for_s", &Scene::forS, numberIn<double>(0, kMaxSeconds)},
-            {"sentence", &Scene::sentence,
-             textsFormat(kMaxSentenceLength, LineMode::singleLine)
-                 .nonEmpty(GOSSIP_TEXT(
-                     "%1: the text is missing; specify one per language, such as {\"en\": …, \"ja\": …}"))}};
-}
-
-Result<Scene> readScene(const Json& json, const std::string& path)
-{
-    Scene scene;
-    GOSSIP_TRY(readFields(sceneFields(), json, path, scene));
-    for (const char* needed : {"at_s", "sentence"}) {
-        if (!json.contains(needed)) {
-            return error(GOSSIP_TEXT("%1: this key is required for a scene"), {pathTo(path, needed)});
-        }
-    }
-    return scene;
-}
-
-Result<void> requireScenesInOrder(const std::vector<Scene>& scenes, const std::string& path)
-{
-    for (std::size_t i = 1; i < scenes.size(); ++i) {
-        if (scenes[i].atS <= scenes[i - 1].atS) {
-            return error(
-                GOSSIP_TEXT("%1: %2 is not later than %3; the times must be in ascending order"),
-                {pathTo(pathTo(path, i), "at_s"), formatForError(scenes[i].atS), formatForError(scenes[i - 1].atS)});
-        }
-    }
-    return {};
-}
-
 Result<void> requireEpochsInOrder(const std::vector<double>& epochs, const std::string& path)
 {
     for (std::size_t i = 1; i < epochs.size(); ++i) {
@@ -223,13 +188,6 @@ ValueFormat<std::vector<double>> speedFormat(int workers, std::uint64_t seed)
 {
     return {[=](const Json& json, const std::string& path) { return readSpeed(json, path, workers, seed); },
             [](const std::vector<double>& speed) { return speed.empty() ? Json(1.0) : Json(speed); }};
-}
-
-ValueFormat<std::vector<Scene>> scenesFormat()
-{
-    constexpr std::size_t kMaxScenes = 200;
-    const auto write = [](const Scene& scene) { return writeFields(sceneFields(), scene); };
-    return listOf<Scene>({readScene, write}, kMaxScenes).checkedBy(requireScenesInOrder).omittedIfEmpty();
 }
 
 Result<double> readParameter(const Json& value, const std::string& path, const ParameterInfo& info)

@@ -85,9 +85,6 @@ ValueFormat<std::vector<TopologyChange>> topologyChangesFormat();
 /// the result.
 ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers);
 
-/// Scenes are captions at strictly increasing times.
-ValueFormat<std::vector<Scene>> scenesFormat();
-
 /// Reads a bandwidth in Mbit/s: either 0 (unlimited) or a value large enough for every transfer to finish in finite
 /// time.
 Result<double> readBandwidth(const Json& json, const std::string& path);

@@ -15,8 +15,7 @@ namespace {
 using scenario::Json;
 
 /// Keys that do not affect a single run: descriptive texts and settings that only comparisons use.
-constexpr auto kIgnoredKeys =
-    std::to_array<std::string_view>({"name", "title", "description", "scenes", "protocol_overrides"});
+constexpr auto kIgnoredKeys = std::to_array<std::string_view>({"name", "title", "description", "protocol_overrides"});
 
 /// Appends the path of every leaf value. An object that the key table defines as a single key counts as a leaf, except
 /// for "protocol" and "topology".

@@ -225,8 +225,6 @@ void addTimeKeys(Keys& keys)
     keys.push_back(dependentKey(
         "faults", [](const Scenario& s) { return faultsFormat(s.workers); },
         [](auto& s) -> auto& { return s.faults; }));
-    keys.push_back(formatKey(
-        "scenes", scenesFormat(), [](auto& s) -> auto& { return s.scenes; }));
     keys.push_back(enumKey(
         "clock",
         {GOSSIP_TEXT("Clock"), GOSSIP_TEXT("live uses this PC's real time, and distributed that of several PCs. "

@@ -254,11 +254,6 @@ QStringList conditionsOf(const gossip::Scenario& scenario)
             choiceText("clock", gossip::clockName(scenario.clock)), FormatTr::tr("seed %1").arg(scenario.seed)};
 }
 
-QString sceneText(const gossip::Scene& scene)
-{
-    return textInCurrentLanguage(scene.sentence);
-}
-
 QString scenarioDescription(const gossip::Scenario& scenario)
 {
     return textInCurrentLanguage(scenario.description);

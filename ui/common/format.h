@@ -96,9 +96,6 @@ QString titleWithDataNote(const gossip::Scenario& scenario);
 /// Lists the conditions under which a run's metrics are measured: scenario, protocol, worker count, clock and seed.
 QStringList conditionsOf(const gossip::Scenario& scenario);
 
-/// Returns a scene's caption in the current language, falling back to English.
-QString sceneText(const gossip::Scene& scene);
-
 /// Abbreviates an island name from islandNames(): "A", "A-1+A-2" or "A-1 and 3 more".
 QString islandText(const std::string& name);
 

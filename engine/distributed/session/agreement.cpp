@@ -67,8 +67,7 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
     if (scenario.clock == Clock::simulated) {
         drop("workers.step_jitter", scenario.workers.stepJitter);
         // Steps go at full speed unless they were slowed down on purpose, or something is timed against them.
-        const bool hasTimeline =
-            !scenario.faults.empty() || !scenario.scenes.empty() || !scenario.topologyChanges.empty();
+        const bool hasTimeline = !scenario.faults.empty() || !scenario.topologyChanges.empty();
         if (std::exchange(scenario.workers.measureStep, false) ||
             (!hasTimeline && scenario.workers.stepMs == scenario::defaultStepMs(Clock::simulated))) {
             scenario.workers.stepMs = 0.0;

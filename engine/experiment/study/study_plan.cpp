@@ -112,7 +112,6 @@ Scenario studyScenario(Scenario scenario)
     scenario.clock = Clock::simulated;
     scenario.nodes = {};
     scenario.faults.clear();
-    scenario.scenes.clear();
     if (scenario.workers.stepMs <= 0.0 || scenario.workers.measureStep) {
         scenario.workers.stepMs = kStudyStepMs;
         scenario.workers.measureStep = false;

@@ -31,7 +31,7 @@ row("unknown key with a near one", R"({"workers": {"cuont": 3}})",
 row("unknown key", R"({"stop": {"whenever": 3}})",
     "stop.whenever: unknown key; valid keys are epochs, seconds, steps, target_accuracy");
 row("a path as a key", R"({"workload_options": {}, "stop.epochs": 1})",
-    "stop.epochs: unknown key; valid keys are schema_version, name, title, description, seed, workload, workload_options, dataset, model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, scenes, clock, stop, recording, evaluation, checkpoint, nodes");
+    "stop.epochs: unknown key; valid keys are schema_version, name, title, description, seed, workload, workload_options, dataset, model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, clock, stop, recording, evaluation, checkpoint, nodes");
 row("section is no object", R"({"training": 3})", "training: 3 is not an object; put keys and values in braces");
 row("version", R"({"schema_version": 2})", "schema_version: 2 is out of range; it must be between 1 and 1");
 row("below the range", R"({"training": {"batch": 0}})", "training.batch: 0 is out of range; it must be between 1 and 4096");
@@ -224,13 +224,6 @@ row("cut without groups", R"({"faults": [{"kind": "partition", "groups": ["B"]}]
     "faults[0].groups[0]: site \"B\" is unknown because workers.groups is empty; use lists of workers instead");
 row("both sides of a cut", R"({"faults": [{"kind": "partition", "groups": [[0, 1], [1]]}]})",
     "faults[0].groups[1]: worker 1 is in two groups; each worker can be in only one");
-row("scene without text", R"({"scenes": [{"at_s": 1, "sentence": {}}]})",
-    "scenes[0].sentence: the text is missing; specify one per language, such as {\"en\": …, \"ja\": …}");
-row("scene without time", R"({"scenes": [{"sentence": {"en": "a"}}]})", "scenes[0].at_s: this key is required for a scene");
-row("scenes in order", R"({"scenes": [{"at_s": 2, "sentence": {"en": "a"}}, {"at_s": 2, "sentence": {"en": "b"}}]})",
-    "scenes[1].at_s: 2 is not later than 2; the times must be in ascending order");
-row("scene's key", R"({"scenes": [{"at_s": 2, "text": 1, "sentence": {"en": "a"}}]})",
-    "scenes[0].text: unknown key; valid keys are at_s, for_s, sentence");
 row("pictures too small", R"({"dataset": {"import": {"size": [2, 64]}}})", "dataset.import.size[0]: 2 is out of range; it must be between 4 and 1024");
 row("size without width", R"({"dataset": {"import": {"size": 64}}})",
     "dataset.import.size: 64 is not valid; it must be \"auto\" or [height, width] in pixels");

@@ -39,13 +39,6 @@ struct WorkersSpec {
     Groups groups;                   ///< Maps a group name to worker indices. May be empty.
 };
 
-/// A caption that is displayed at a given time while a run is presented to an audience.
-struct Scene {
-    double atS = 0.0;
-    double forS = 6.0;                            ///< Display duration. The next scene ends it earlier.
-    std::map<std::string, std::string> sentence;  ///< The text, keyed by language ("en", "ja").
-};
-
 /// Stop conditions. The run ends when the first one is met; a value of 0 disables a condition.
 struct StopSpec {
     double epochs = 0.0;
@@ -100,7 +93,6 @@ struct Scenario {
     NetworkSpec network;
     TraceSpec traces;
     std::vector<Fault> faults;  ///< The fault schedule.
-    std::vector<Scene> scenes;  ///< Captions in chronological order. They do not affect the run.
     Clock clock = Clock::live;
     NodesSpec nodes;  ///< Used only with the distributed clock.
     StopSpec stop;
