@@ -61,7 +61,7 @@ std::shared_ptr<const Diagnostics> DiagnosticsSampler::sample(const ClusterSnaps
                                                               std::span<const float> mean,
                                                               std::optional<double> distance, bool evaluated)
 {
-    if (!m_scenario.recordInstruments && !(m_samplesEvaluations && evaluated)) {
+    if (!m_scenario.recordInstruments) {
         return nullptr;
     }
     auto result = std::make_shared<Diagnostics>();

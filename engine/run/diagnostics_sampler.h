@@ -22,12 +22,11 @@ public:
     /// \param net  Null for workloads without a neural network, in which case all values form one layer.
     DiagnosticsSampler(const Scenario& scenario, ClusterView& cluster, const nn::Net* net);
 
-    void setSamplesEvaluations(bool on) { m_samplesEvaluations = on; }
-    /// Returns null unless the scenario records diagnostics, or this is an evaluation and those are sampled.
+    /// Returns null unless the scenario records diagnostics.
     /// \param mean  The mean of the live workers' models.
     std::shared_ptr<const Diagnostics> sample(const ClusterSnapshot& snapshot, std::span<const float> mean,
                                               std::optional<double> distance, bool evaluated);
-    /// Saves and loads only if the scenario records diagnostics; otherwise they start afresh.
+    /// Saves and loads only if the scenario records diagnostics.
     void serialize(Archive& archive);
 
 private:
@@ -45,7 +44,6 @@ private:
     std::optional<Topology> m_topology;
     std::optional<SpectralGap> m_gap;                 ///< Computed on first use.
     std::optional<std::pair<double, double>> m_last;  ///< Round and consensus distance of the previous record.
-    bool m_samplesEvaluations = false;
 };
 
 }  // namespace gossip

@@ -59,9 +59,6 @@ public:
     /// Returns the first write error, or success if everything so far was written.
     [[nodiscard]] const Result<void>& writeStatus() const { return m_writeStatus; }
 
-    /// See RunOptions::samplesDiagnostics. Must be called before the first record.
-    void setSamplesDiagnostics(bool on) { m_diagnostics.setSamplesEvaluations(on); }
-
     [[nodiscard]] const metrics::TargetTracker& target() const { return m_target; }
     [[nodiscard]] const metrics::ConsensusRate& consensusRate() const { return m_consensusRate; }
     /// Returns true if evaluations include the validation set. May be called from any thread.

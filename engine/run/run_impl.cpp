@@ -31,7 +31,6 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const 
       m_horizonS(options.horizonS)
 {
     m_scheduler->setPace(options.pace);
-    m_recorder.setSamplesDiagnostics(options.samplesDiagnostics);
     if (checkpoint) {
         serialize(checkpoint->archive(), m_savedCommandIds);
     }

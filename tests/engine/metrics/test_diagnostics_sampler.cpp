@@ -409,13 +409,6 @@ void TestDiagnosticsSampler::withoutBeingAskedNothingIsComputed()
     }
     QVERIFY(!QFile::exists(QString::fromStdString(folder + "/layers.csv")));
     QVERIFY(!QFile::exists(QString::fromStdString(folder + "/pairs.csv")));
-    const auto watched = startRun(
-        scenarioFrom(kAveraging, {"recording.instruments=false", "clock=live", "workers.step_ms=1", "stop.seconds=1"}),
-        {.folder = {}, .samplesDiagnostics = true});
-    watched->wait();
-    watched->drain(update);
-    QVERIFY(std::any_of(update.delta.records.begin(), update.delta.records.end(),
-                        [](const Record& record) { return record.diagnostics != nullptr; }));
 }
 
 QTEST_GUILESS_MAIN(TestDiagnosticsSampler)

@@ -141,7 +141,7 @@ struct Record {
     std::vector<WorkerRow> workers;
     std::vector<GroupRow> groups;         ///< Empty while all workers can reach each other.
     bool averagedModelAttainable = true;  ///< False if no node could have computed the average over all workers.
-    /// Set if recording.instruments is on, and at evaluations with RunOptions::samplesDiagnostics.
+    /// Set if recording.instruments is on.
     std::shared_ptr<const Diagnostics> diagnostics = {};
     /// One row of ledger.csv. Set in distributed runs, at an observer's evaluations and at the end.
     std::optional<WeightAccount> weights = {};

@@ -36,9 +36,6 @@ struct RunOptions {
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
-    /// Adds diagnostics to the records of evaluations even if the scenario does not record them. They change no result
-    /// and no file, and cost little beside the evaluation itself.
-    bool samplesDiagnostics = false;
     LogLevel logLevel = LogLevel::info;
     /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
     std::shared_ptr<RunCoordinator> coordinator = {};
