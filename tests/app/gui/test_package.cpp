@@ -77,8 +77,8 @@ void TestPackage::programsFindTheirFilesWhereverTheyAreMoved()
     QVERIFY2(run.code == 0, qPrintable(run.err));
     QProcess window;
     window.start(installed("bin/gossiplab"), {installed("run")});
-    const QDir recovery(installed("home/gossiplab/recovery"));  // Shows that the window has started.
-    QTRY_VERIFY_WITH_TIMEOUT(!recovery.isEmpty() || window.state() == QProcess::NotRunning, kProgramTimeoutMs);
+    const QString settings = installed("home/gossiplab/gossiplab.conf");  // Written once the run has been opened.
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(settings) || window.state() == QProcess::NotRunning, kProgramTimeoutMs);
     QVERIFY2(window.state() == QProcess::Running, window.readAllStandardError().constData());
     window.kill();
     window.waitForFinished();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/programs.h"
 
-#include <QDir>
 #include <QFileInfo>
 #include <QTemporaryDir>
 #include <QtTest>
@@ -84,18 +83,17 @@ void TestProgram::helpAndVersionNeedNoDisplay()
 
 void TestProgram::sigtermShutsDownCleanly()
 {
-    QDir recovery(m_home.filePath(QStringLiteral("gossiplab/recovery")));
-    recovery.removeRecursively();  // Left by killed processes.
+    const QString settings = m_home.filePath(QStringLiteral("gossiplab/gossiplab.conf"));
+    QFile::remove(settings);
     QProcess process;
     process.start(m_window, {QStringLiteral("averaging")});
     QVERIFY(process.waitForStarted());
-    // The signal handlers are installed before the window locks its recovery file.
-    QTRY_VERIFY_WITH_TIMEOUT(!QDir(recovery.path()).entryList({QStringLiteral("*.lock")}).isEmpty(), kProgramTimeoutMs);
+    // The signal handlers are installed before the window stores the Lab's settings.
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(settings), kProgramTimeoutMs);
     process.terminate();
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
     QCOMPARE(process.exitCode(), 0);
-    QVERIFY(QDir(recovery.path()).entryList(QDir::Files).isEmpty());
 }
 
 QTEST_GUILESS_MAIN(TestProgram)

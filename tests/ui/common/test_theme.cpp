@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the colors of theme.json and the symbols of the map numerically: contrast (WCAG 2), color difference
-// (CIEDE2000) under protanopia, deuteranopia and tritanopia (Machado, Oliveira and Fernandes 2009, severity 1), and
-// grayscale renderings.
+// Tests the colors of theme.json numerically: contrast (WCAG 2), and color difference (CIEDE2000) under protanopia,
+// deuteranopia and tritanopia (Machado, Oliveira and Fernandes 2009, severity 1).
 #include "ui/common/theme/theme.h"
-#include "ui/run/map/map_legend.h"
-#include "ui/run/map/message_layer.h"
-#include "ui/run/map/worker_item.h"
 
 #include <gossip/protocols/catalog.h>
 
@@ -16,7 +12,6 @@
 #include <QJsonObject>
 #include <QPainter>
 #include <QSettings>
-#include <QStyleOptionGraphicsItem>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -160,12 +155,6 @@ private Q_SLOTS:
     void colorsDifferForEveryColorVisionType_data();
     void colorsDifferForEveryColorVisionType();
     void everyProtocolHasADistinctPen();
-    void workerStatesDifferInGrayscale_data() { themes(); }
-    void workerStatesDifferInGrayscale();
-    void messageStatesDifferInGrayscale_data() { themes(); }
-    void messageStatesDifferInGrayscale();
-    void allLegendSymbolsDiffer_data() { themes(); }
-    void allLegendSymbolsDiffer();
 
 private:
     static void themes();
@@ -282,149 +271,6 @@ void TestTheme::everyProtocolHasADistinctPen()
             const bool differ = theme().protocolColor(one.id) != theme().protocolColor(other.id) ||
                                 differentShare(sampleOf(one.id), sampleOf(other.id)) > 0.07;
             QVERIFY2(differ == (&one != &other), (one.id + ", " + other.id).c_str());
-        }
-    }
-}
-
-void TestTheme::workerStatesDifferInGrayscale()
-{
-    QFETCH(QString, theme);
-    m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
-    using gossip::WorkerState;
-    std::vector<std::pair<const char*, QImage>> images;
-    const auto draw = [&images](const char* name, const auto& change) {
-        WorkerAppearance look;
-        look.started = true;
-        look.showsName = false;
-        look.accuracy = 0.6;
-        look.radius = 24.0;
-        change(look);
-        WorkerItem item(0);
-        item.setAppearance(look);
-        QImage image = blankImage(84);
-        QPainter painter(&image);
-        painter.translate(42, 42);
-        item.paint(&painter, nullptr, nullptr);
-        images.emplace_back(name, image);
-    };
-    draw("not started", [](WorkerAppearance& look) { look.started = false; });
-    draw("cut", [](WorkerAppearance& look) { look.cutOff = true; });
-    draw("selected", [](WorkerAppearance& look) { look.current = true; });
-    for (const auto& [name, state] : {std::pair{"running", WorkerState::running},
-                                      {"slow", WorkerState::slow},
-                                      {"crashed", WorkerState::crashed},
-                                      {"rejoining", WorkerState::rejoining},
-                                      {"diverged", WorkerState::diverged},
-                                      {"waiting", WorkerState::waiting}}) {
-        draw(name, [state = state](WorkerAppearance& look) { look.state = state; });
-    }
-    draw("sends broken data", [](WorkerAppearance& look) { look.corrupt = true; });
-    draw("chosen", [](WorkerAppearance& look) { look.multiSelected = true; });
-    draw("server", [](WorkerAppearance& look) { look.server = true; });
-    draw("server that is asked", [](WorkerAppearance& look) {
-        look.server = true;
-        look.queueLength = 3;
-    });
-    for (std::size_t i = 0; i < images.size(); ++i) {
-        for (std::size_t j = 0; j < i; ++j) {
-            const double share = differentShare(images[i].second, images[j].second);
-            QVERIFY2(share > 0.007, qPrintable(QStringLiteral("%1, %2: %3")
-                                                   .arg(QLatin1String(images[i].first), QLatin1String(images[j].first))
-                                                   .arg(share)));
-        }
-    }
-}
-
-void TestTheme::messageStatesDifferInGrayscale()
-{
-    QFETCH(QString, theme);
-    m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
-    using gossip::MessageStatus;
-    std::vector<std::pair<const char*, QImage>> images;
-    const auto draw = [&images](const char* name, gossip::MessageTrace trace, AnimatedMessage::Phase phase,
-                                int server = -1) {
-        MapLayout layout;
-        layout.centers = {{-100, 0}, {100, 0}};
-        layout.radius = 25.0;
-        trace.id = 1;
-        trace.from = 0;
-        trace.to = 1;
-        MessageAnimator animator;
-        animator.setServer(server);
-        animator.add({trace}, 0.0);
-        double now = 0.0;
-        while (now < 10.0 && !animator.isEmpty() && (animator.messages().front().phase != phase || now < 0.15)) {
-            animator.advance(now += 0.01);
-        }
-        QVERIFY2(!animator.isEmpty(), name);
-        MessageLayer layer(animator, layout);
-        layer.setBounds(QRectF(-150, -50, 300, 100));
-        layer.setColor(gossip::ui::theme().gossip);
-        layer.setNow(now);
-        QImage image = blankImage(24);
-        QPainter painter(&image);
-        painter.translate(QPointF(12, 12) - layer.position(animator.messages().front()));
-        layer.paint(&painter, nullptr, nullptr);
-        images.emplace_back(name, image);
-    };
-    gossip::MessageTrace trace;
-    trace.arrivesS = 0.02;
-    draw("on its way", trace, AnimatedMessage::Phase::flying);
-    trace.resent = true;
-    draw("resent", trace, AnimatedMessage::Phase::flying);
-    trace.resent = false;
-    trace.request = true;
-    draw("request", trace, AnimatedMessage::Phase::flying);
-    trace.request = false;
-    draw("answer", trace, AnimatedMessage::Phase::flying, 0);
-    trace.status = MessageStatus::delivered;
-    draw("arrived", trace, AnimatedMessage::Phase::arrived);
-    trace.ageSteps = MessageAnimator::kStaleSteps;
-    draw("stale", trace, AnimatedMessage::Phase::flying);
-    trace.ageSteps = 0;
-    trace.status = MessageStatus::lost;
-    draw("lost", trace, AnimatedMessage::Phase::lost);
-    trace.status = MessageStatus::rejected;
-    draw("rejected", trace, AnimatedMessage::Phase::rejected);
-    for (std::size_t i = 0; i < images.size(); ++i) {
-        for (std::size_t j = 0; j < i; ++j) {
-            const double share = differentShare(images[i].second, images[j].second);
-            QVERIFY2(share > 0.02, qPrintable(QStringLiteral("%1, %2: %3")
-                                                  .arg(QLatin1String(images[i].first), QLatin1String(images[j].first))
-                                                  .arg(share)));
-        }
-    }
-}
-
-void TestTheme::allLegendSymbolsDiffer()
-{
-    QFETCH(QString, theme);
-    m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
-    const auto images = [](const std::vector<MapLegendEntry>& signs) {
-        std::vector<std::pair<QString, QImage>> drawn;
-        for (const MapLegendEntry& sign : signs) {
-            QImage image = blankImage(int(2 * kLegendSymbolRadius));
-            QPainter painter(&image);
-            painter.translate(kLegendSymbolRadius, kLegendSymbolRadius);
-            sign.paint(painter);
-            drawn.emplace_back(sign.text, image);
-        }
-        return drawn;
-    };
-    const auto nodeSymbols = images(workerLegendEntries());
-    const auto messages = images(messageLegendEntries(gossip::ui::theme().gossip));
-    // The nodes are six worker states plus: with a value, not started, disconnected, corrupt data, selected, and
-    // server. The messages are five kinds plus lost and rejected.
-    QVERIFY(nodeSymbols.size() == 12);
-    QVERIFY(messages.size() == 7);
-    for (const auto& drawn : {nodeSymbols, messages}) {
-        for (std::size_t i = 0; i < drawn.size(); ++i) {
-            for (std::size_t j = 0; j < i; ++j) {
-                const double share = differentShare(drawn[i].second, drawn[j].second);
-                QVERIFY2(share > 0.01,
-                         qPrintable(QStringLiteral("%1, %2: %3").arg(drawn[i].first, drawn[j].first).arg(share)));
-                QVERIFY(drawn[i].first != drawn[j].first);
-            }
         }
     }
 }

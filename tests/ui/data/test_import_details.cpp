@@ -133,8 +133,8 @@ void TestImportDetails::unreadableFilesAreLeftOutForGood()
     QCOMPARE(m_rig.import().exclude, (std::vector<std::string>{"good/3.png", "scratch/5.png"}));
     QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.session->isReady());
-    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
-    QCOMPARE(m_rig.workspace->document()->scenario().dataset.import.exclude, m_rig.import().exclude);
+    QVERIFY(m_rig.page->blockingReason().isEmpty());
+    QCOMPARE(m_rig.session->scenario().dataset.import.exclude, m_rig.import().exclude);
 }
 
 void TestImportDetails::splitAssignmentsCanBeSaved()
@@ -201,10 +201,9 @@ void TestImportDetails::aValidationShareIsProposedUntilTheUserSetsOne()
     m_rig.own.proposedShare = 0.2;
     QVERIFY(m_rig.waitForInspection());
     QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.2);
-    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
-    const DatasetSpec& taken = m_rig.workspace->document()->scenario().dataset;
+    QVERIFY(m_rig.page->blockingReason().isEmpty());
+    const DatasetSpec taken = m_rig.session->scenario().dataset;
     QCOMPARE(taken.split.validationShare, 0.2);
-    QCOMPARE(m_rig.workspace->datasetLoader().cached(taken), m_rig.session->found()->data);
 
     field(kValidationSharePath)->enterText(QStringLiteral("0"));
     QVERIFY(m_rig.waitForInspection());

@@ -40,13 +40,12 @@ private:
             user_files::write(QString::fromStdString(asked.dataset.path), user_files::images(folders[i], 12, i));
         }
         qputenv("XDG_CACHE_HOME", m_rig.folder.filePath(QStringLiteral("cache")).toUtf8());
-        m_rig.workspace = std::make_unique<Workspace>();
         m_rig.session = std::make_unique<ImportSession>(datasets::inspectDataset);
-        m_rig.page = std::make_unique<ImportPage>(m_rig.workspace.get(), m_rig.session.get());
+        m_rig.page = std::make_unique<ImportPage>(m_rig.session.get());
         m_rig.page->resize(1208, 704);
         m_rig.page->show();
         if (levels.empty()) {
-            m_rig.page->open(QString::fromStdString(asked.dataset.path));
+            m_rig.session->openPath(QString::fromStdString(asked.dataset.path));
         } else {
             m_rig.session->open(asked);
         }
@@ -66,10 +65,7 @@ private:
                    ? int(m_rig.session->found()->report.classNames.size())
                    : 0;
     }
-    [[nodiscard]] const ImportSpec& documentImport() const
-    {
-        return m_rig.workspace->document()->scenario().dataset.import;
-    }
+    [[nodiscard]] ImportSpec scenarioImport() const { return m_rig.session->scenario().dataset.import; }
 
     ImportRig m_rig;
 };
@@ -79,11 +75,11 @@ void TestImportLevels::theQuestionIsAnsweredWithOneClickAndCanBeUndone()
     open({"north/u", "north/v", "south/w", "south/x"});
     QCOMPARE(classCount(), 2);
     QVERIFY(shown<QLabel>("importLevelsQuestion"));
-    QVERIFY(documentImport().levels.empty());
+    QVERIFY(scenarioImport().levels.empty());
     shown("importLevel2_class")->click();
     QCOMPARE(classCount(), 4);
     QVERIFY(!shown<QLabel>("importLevelsQuestion"));
-    QVERIFY(documentImport().levels == std::vector({FolderRole::ignore, FolderRole::label}));
+    QVERIFY(scenarioImport().levels == std::vector({FolderRole::ignore, FolderRole::label}));
     m_rig.session->history()->undo();
     QCOMPARE(classCount(), 2);
     QVERIFY(shown("importLevel1_class")->isChecked());
@@ -104,7 +100,7 @@ void TestImportLevels::rolesThatFailCanBeChangedWithTheKeyboard()
     QTest::keyClick(shown("importLevel1_class"), Qt::Key_Space);
     QCOMPARE(classCount(), 0);
     QVERIFY(shown("importLevel1_class")->isChecked());
-    QVERIFY(!shown("importLevel1_class")->whatsThis().isEmpty());
+    QVERIFY(!shown("importLevel1_class")->toolTip().isEmpty());
     QTest::keyClick(shown("importLevel2_class"), Qt::Key_Space);
     QCOMPARE(classCount(), 2);
 }
@@ -128,7 +124,7 @@ void TestImportLevels::aPatternGivesTheClasses()
     QTest::keyClicks(shown<QLineEdit>("importClassPattern"), QStringLiteral("^([123])"));
     QTest::keyClick(shown<QLineEdit>("importClassPattern"), Qt::Key_Return);
     QCOMPARE(classCount(), 3);
-    QCOMPARE(documentImport().classPattern, std::string("^([123])"));
+    QCOMPARE(scenarioImport().classPattern, std::string("^([123])"));
 }
 
 void TestImportLevels::aWarningIsAnsweredWithItsButton_data()

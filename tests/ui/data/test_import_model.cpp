@@ -33,14 +33,13 @@ private Q_SLOTS:
         QVERIFY(m_rig.session->isComparing());
         QVERIFY(m_rig.find<QPushButton>("importSkipComparison")->isVisible());  // The report is already shown.
         QVERIFY(!m_rig.find<QPushButton>("importStudy")->isEnabled());
-        QVERIFY(!m_rig.workspace->checkCanStart());
+        QVERIFY(!m_rig.page->blockingReason().isEmpty());
         QVERIFY(waitUntilSettled());
-        QCOMPARE(document().model.backbone, m_backbone);
-        QVERIFY(!m_rig.workspace->document()->isModified());
-        QVERIFY(!document().training.augment.flip);
-        QCOMPARE(document().training.learningRate, m_rig.session->found()->report.proposal.training.learningRate);
+        QCOMPARE(proposed().model.backbone, m_backbone);
+        QVERIFY(!proposed().training.augment.flip);
+        QCOMPARE(proposed().training.learningRate, m_rig.session->found()->report.proposal.training.learningRate);
         QVERIFY(m_rig.find<QLabel>("importModelNote")->text().contains("on validation data is 100"));
-        QVERIFY(m_rig.workspace->checkCanStart());
+        QVERIFY(m_rig.page->blockingReason().isEmpty());
 
         const QSignalSpy comparisons(m_rig.session.get(), &ImportSession::comparisonProgressed);
         DatasetSpec dataset = m_rig.session->requested().dataset;
@@ -58,16 +57,15 @@ private Q_SLOTS:
     {
         test::writeRandomBackbone(m_backbone);
         open(10);
-        const Scenario fromScratch = *withField(document(), "network.latency_ms", "30");
+        const Scenario fromScratch = proposed();
         QVERIFY(waitUntilSettled());
-        QCOMPARE(document().model.backbone, m_backbone);
-        m_rig.workspace->document()->edit(*withField(document(), "network.latency_ms", "30"), {"Latency", {}});
+        QCOMPARE(proposed().model.backbone, m_backbone);
         Q_EMIT qobject_cast<QComboBox*>(m_rig.find<FieldEditor>(kBackbonePath)->editor())->activated(0);
         QVERIFY(waitUntilSettled());
-        QCOMPARE(toJson(document()), toJson(fromScratch));
+        QCOMPARE(toJson(proposed()), toJson(fromScratch));
         m_rig.session->history()->undo();
         QVERIFY(waitUntilSettled());
-        QCOMPARE(document().model.backbone, m_backbone);
+        QCOMPARE(proposed().model.backbone, m_backbone);
     }
 
     void skippingOrEditingKeepsTheModel()
@@ -77,15 +75,14 @@ private Q_SLOTS:
             [this] { m_rig.find<QPushButton>("importSkipComparison")->click(); },
             [this] {
                 m_rig.session->setOverrides({{"model.id", "\"mlp\""}}, "Model", {});
-            },
-            [this] { m_rig.workspace->document()->setScenario(*withField(document(), "training.batch", "8")); }};
+            }};
         for (const auto& interrupt : interruptions) {
             open(80);
             QVERIFY(m_rig.session->isComparing());
             interrupt();
             QVERIFY(m_rig.session->canTrain());
-            QVERIFY(m_rig.workspace->checkCanStart());
-            QVERIFY(document().model.backbone.empty());
+            QVERIFY(m_rig.page->blockingReason().isEmpty());
+            QVERIFY(proposed().model.backbone.empty());
             m_rig.close();
         }
     }
@@ -100,26 +97,13 @@ private Q_SLOTS:
         test::writeRandomBackbone(m_backbone);
         m_rig.page->findChild<BackboneDialog*>()->accept();
         QVERIFY(waitUntilSettled());
-        QCOMPARE(document().model.backbone, m_backbone);
+        QCOMPARE(proposed().model.backbone, m_backbone);
         QVERIFY(!offer->isVisible());
-    }
-
-    void aBackboneFromThePreparePageIsKept()
-    {
-        open(10);
-        m_rig.page->hide();
-        const Scenario edited = *withField(document(), kBackbonePath, "\"resnet18\"");
-        m_rig.workspace->document()->edit(edited, {"Backbone", {}});
-        m_rig.page->show();
-        QVERIFY(waitUntilSettled());
-        QCOMPARE(m_rig.session->found()->report.proposal.model.backbone, std::string("resnet18"));
-        QCOMPARE(toJson(document()), toJson(edited));
-        QVERIFY(!m_rig.find<QPushButton>("importGetBackbone")->isVisible());
     }
 
 private:
     [[nodiscard]] static QString testName() { return QLatin1String(QTest::currentTestFunction()); }
-    [[nodiscard]] const Scenario& document() const { return m_rig.workspace->document()->scenario(); }
+    [[nodiscard]] Scenario proposed() const { return m_rig.session->scenario(); }
     [[nodiscard]] bool waitUntilSettled() const
     {
         return QTest::qWaitFor([this] { return m_rig.session->canTrain(); }, 10 * ImportRig::kPatienceMs);
@@ -130,12 +114,11 @@ private:
         const QString data = m_rig.folder.filePath(testName());
         user_files::write(data, user_files::images("ok", count, 1) + user_files::images("ng", count, 2, 140));
         qputenv("XDG_CACHE_HOME", m_rig.folder.filePath("cache").toUtf8());
-        m_rig.workspace = std::make_unique<Workspace>();
         m_rig.session = std::make_unique<ImportSession>(datasets::inspectDataset, nullptr, m_backbone);
-        m_rig.page = std::make_unique<ImportPage>(m_rig.workspace.get(), m_rig.session.get());
+        m_rig.page = std::make_unique<ImportPage>(m_rig.session.get());
         m_rig.page->resize(1208, 704);
         m_rig.page->show();
-        m_rig.page->open(data);
+        m_rig.session->openPath(data);
         QVERIFY(QSignalSpy(m_rig.session.get(), &ImportSession::changed).wait(ImportRig::kPatienceMs));
     }
 

@@ -3,12 +3,12 @@
 // results.
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/import_rig.h"
+#include "tests/ui/support/user.h"
 #include "ui/common/language.h"
 #include "ui/data/import/class_merging.h"
 #include "ui/data/import/import_assignments.h"
 #include "ui/data/import/import_classes.h"
 #include "ui/data/import/import_images.h"
-#include "ui/data/import/import_proposal.h"
 #include "ui/data/import/import_warnings.h"
 
 #include <QLineEdit>
@@ -52,6 +52,8 @@ private Q_SLOTS:
     void cleanup() { m_rig.close(); }
 
     void classesAreMergedLeftOutAndTakenApart();
+    void mergedClassesAreCalledByAllTheirMembers();
+    void unmergingRestoresTheGoodClassName();
     void onlyTheNewestRequestIsInspected();
     void aCanceledInspectionKeepsThePreviousResult();
     void anUnusableSelectionIsExplainedAndCanBeUndone();
@@ -63,7 +65,6 @@ private Q_SLOTS:
     void whatIsLeftOutGoesIntoTheScenario();
     void startingTakesWhatThePageShows();
     void nothingStartsBeforeTheInspectionEnds();
-    void settingsMadeElsewhereStay();
     void everyFileIsListedWithItsSplit();
     void sixtyThousandImagesAreShownAsTheyAreSeen();
     void noTextIsCutOff_data();
@@ -97,6 +98,37 @@ void TestImportPage::classesAreMergedLeftOutAndTakenApart()
 
     import.classes = {{"a", { "gone" }}, { "b", { "dent", "gone" } }};  // The dataset has no class "gone".
     QCOMPARE(textOf(now()), QStringLiteral("b: dent"));
+}
+
+void TestImportPage::mergedClassesAreCalledByAllTheirMembers()
+{
+    const gossip::ui::ClassNameList found = {"Cracking", "Hot-Spot", "No-Anomaly", "Shadow", "Vegetation"};
+    gossip::ImportSpec import;
+    const auto now = [&] { return activeClasses(import, found); };
+    const auto first = [&] { return now().front().first; };
+    setClasses(import, mergeClasses(now(), {"Cracking", "Hot-Spot"}, "Cracking"), found);
+    QCOMPARE(first(), std::string("Cracking + Hot-Spot"));
+    setClasses(import, mergeClasses(now(), {"Vegetation"}, first()), found);
+    QCOMPARE(first(), std::string("Cracking + Hot-Spot + Vegetation"));
+    setClasses(import, mergeClasses(now(), {"Shadow"}, first()), found);
+    QCOMPARE(first(), std::string("Cracking + 3"));
+    setClasses(import, unmergeClasses(now(), {"Shadow", "Vegetation"}), found);
+    QCOMPARE(first(), std::string("Cracking + Hot-Spot"));
+    setClasses(import, moveToClass(now(), {"Cracking", "Hot-Spot"}, "hot"), found);  // The user names the class.
+    setClasses(import, mergeClasses(now(), {"Shadow"}, "hot"), found);
+    QCOMPARE(first(), std::string("hot"));
+}
+
+void TestImportPage::unmergingRestoresTheGoodClassName()
+{
+    const gossip::ui::ClassNameList found = {"Cracking", "Hot-Spot", "intakt"};
+    gossip::ImportSpec import;
+    import.goodClass = kOkClassName;
+    setClasses(import, binaryClasses(activeClasses(import, found), {"intakt"}), found);
+    QCOMPARE(import.goodClass, std::string(kOkClassName));
+    setClasses(import, unmergeClasses(activeClasses(import, found), {"Cracking", "Hot-Spot"}), found);
+    QVERIFY(import.classes.empty());  // No class is merged or excluded.
+    QCOMPARE(import.goodClass, std::string("intakt"));
 }
 
 void TestImportPage::onlyTheNewestRequestIsInspected()
@@ -141,7 +173,7 @@ void TestImportPage::aCanceledInspectionKeepsThePreviousResult()
     QVERIFY(m_rig.session->found() != before);
 
     m_rig.blocksInspection = true;  // The first inspection has no earlier result.
-    m_rig.page->open(m_rig.folder.path() + QStringLiteral("/other"));
+    m_rig.session->openPath(m_rig.folder.path() + QStringLiteral("/other"));
     m_rig.session->cancel();
     QVERIFY(m_rig.session->isEmpty());
     QVERIFY(m_rig.session->found() == nullptr);
@@ -174,11 +206,11 @@ void TestImportPage::aMissingFolderCanBeLocatedAgain()
     m_rig.open({});
     QVERIFY(m_rig.waitForInspection());
     m_rig.own.classes.resize(1);  // The inspection fails.
-    m_rig.page->open(m_rig.folder.path() + QStringLiteral("/unplugged"));
+    m_rig.session->openPath(m_rig.folder.path() + QStringLiteral("/unplugged"));
     QVERIFY(m_rig.waitForInspection());
     QVERIFY(m_rig.find<QPushButton>("importFindAgain")->isVisible());
     QVERIFY(!m_rig.find<QPushButton>("importFolder")->isVisible());
-    m_rig.page->open(m_rig.folder.path());  // This folder exists but is also unusable.
+    m_rig.session->openPath(m_rig.folder.path());  // This folder exists but is also unusable.
     QVERIFY(m_rig.waitForInspection());
     QVERIFY(!m_rig.find<QPushButton>("importFindAgain")->isVisible());
     QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible());
@@ -299,53 +331,22 @@ void TestImportPage::startingTakesWhatThePageShows()
 {
     m_rig.open({});
     QVERIFY(m_rig.waitForInspection());
-    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));  // Commits the input, as Start does.
-    const Scenario& scenario = m_rig.workspace->document()->scenario();
-    QCOMPARE(scenario.dataset.path, m_rig.folder.path().toStdString());
-    QCOMPARE(scenario.training.batch, 16);
-    QCOMPARE(m_rig.workspace->datasetLoader().cached(scenario.dataset),
-             m_rig.session->found()->data);  // The inspected data is reused.
-    m_rig.workspace->document()->history()->undo();
-    QVERIFY(m_rig.workspace->document()->scenario().dataset.path.empty());
-
-    m_rig.page->hide();  // A hidden import page no longer affects the scenario.
-    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
-    QVERIFY(m_rig.workspace->document()->scenario().dataset.path.empty());
+    const QSignalSpy requests(m_rig.page.get(), &ImportPage::trainingRequested);
+    user::click(*m_rig.page, QStringLiteral("Train once"));
+    QCOMPARE(requests.count(), 1);
+    QCOMPARE(m_rig.session->scenario().dataset.path, m_rig.folder.path().toStdString());
+    QCOMPARE(m_rig.session->scenario().training.batch, 16);
 }
 
 void TestImportPage::nothingStartsBeforeTheInspectionEnds()
 {
     m_rig.blocksInspection = true;
     m_rig.open({});
-    const QSignalSpy refused(m_rig.workspace.get(), &Workspace::refused);
-    m_rig.workspace->start();
-    QCOMPARE(refused.count(), 1);
     QVERIFY(!m_rig.page->blockingReason().isEmpty());
-    QVERIFY(!m_rig.workspace->run()->isActive());
-    const QSignalSpy cleared(m_rig.workspace.get(), &Workspace::blockerCleared);
+    QVERIFY(user::findIn<QPushButton>(*m_rig.page, QStringLiteral("Train once")) == nullptr);
     m_rig.blocksInspection = false;
     QVERIFY(m_rig.waitForInspection());
-    QCOMPARE(cleared.count(), 1);
-}
-
-void TestImportPage::settingsMadeElsewhereStay()
-{
-    m_rig.open({});
-    QVERIFY(m_rig.waitForInspection());
-    m_rig.find<QPushButton>("importSettings")->click();
-    m_rig.page->hide();
-    Scenario changed = m_rig.workspace->document()->scenario();
-    changed.training.batch = 64;
-    changed.network.latencyMs = 12.0;
-    m_rig.workspace->document()->edit(changed, {QStringLiteral("by the form"), {}});
-    m_rig.page->show();
-    QCOMPARE(m_rig.page->findChild<ImportProposal*>()->scenario().training.batch,
-             64);  // The import page shows the edit too.
-    m_rig.find<QPushButton>("importOkOrNot")->click();
-    QVERIFY(m_rig.waitForInspection());
-    QVERIFY(!m_rig.workspace->checkBlocked(Workspace::Blocker::data));
-    QCOMPARE(m_rig.workspace->document()->scenario().training.batch, 64);
-    QCOMPARE(m_rig.workspace->document()->scenario().network.latencyMs, 12.0);
+    QVERIFY(m_rig.page->blockingReason().isEmpty());
 }
 
 void TestImportPage::everyFileIsListedWithItsSplit()

@@ -3,16 +3,13 @@
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/message_bar.h"
 #include "ui/common/prices/price_store.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/report_dialog.h"
 #include "ui/data/import/import_session.h"
 #include "ui/data/study/study_details.h"
-#include "ui/data/study/study_presenter.h"
 #include "ui/data/study/study_screen.h"
 #include "ui/data/study/study_sheet.h"
-#include "ui/help/manual_window.h"
 
 #include <gossip/experiment/study_page.h>
 #include <gossip/model_io/model_file.h>
@@ -73,15 +70,10 @@ private Q_SLOTS:
     void theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight();
     void aCanceledStudyIsResumedAfterARestart();
     void aStudyReopensFromRecentWithoutItsData();
-    void theProgramStartsOnTheLastWork();
-    void theResultsPageShowsARunOfTheStudy();
-    void theResultsPageKeepsTheUsersRun();
-    void thePresenterShowsTheMainResultsLarger();
     void pricesGiveCostsAndAreAdoptedFromAStudy();
     void aStudyThatCannotBeWrittenStillOpens();
     void theExportedModelCarriesTheThreshold();
     void watchingTrainsTheGossipArm();
-    void aScenarioWithoutTrainingIsRefusedWithAReason();
 
 private:
     template <typename Widget = QPushButton>
@@ -90,7 +82,7 @@ private:
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
     [[nodiscard]] StudyScreen* screen() { return m_rig.window->findChild<StudyScreen*>(); }
-    [[nodiscard]] StudySession& session() { return screen()->session(); }
+    [[nodiscard]] StudySession& session() { return m_rig.window->sessions().yourData.study(); }
     [[nodiscard]] bool isAtRest() { return !session().isActive() && !session().isOutdated() && session().study(); }
     [[nodiscard]] QString images() const { return m_folder.filePath(QStringLiteral("parts")); }
     void click(QPushButton* button);
@@ -141,7 +133,7 @@ void TestStudyScreen::click(QPushButton* button)
 void TestStudyScreen::dropImages()
 {
     dropFiles(*m_rig.window, {images()});
-    auto* import = m_rig.window->findChild<ImportSession*>();
+    auto* import = &m_rig.window->sessions().yourData.importSession();
     QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
     import->setOverrides({{"model.id", "\"softmax\""},
                           {"stop.steps", "3000"},
@@ -150,13 +142,13 @@ void TestStudyScreen::dropImages()
                           { "training.augment.shift",
                             "0" }},
                          QStringLiteral("Shorter"), {});
-    QCOMPARE(m_rig.workspace().document()->scenario().stop.steps, std::uint64_t(3000));
+    QCOMPARE(import->scenario().stop.steps, std::uint64_t(3000));
 }
 
 void TestStudyScreen::openStudy(const QString& folder)
 {
     dropFiles(*m_rig.window, {folder});
-    QCOMPARE(m_rig.window->page(), Page::study);
+    QCOMPARE(m_rig.window->page(), MainWindow::Page::data);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     processPendingEvents();
 }
@@ -181,7 +173,7 @@ void TestStudyScreen::aDroppedFolderBecomesAReportInFourClicks()
         }
     });
     click(find("importStudy"));
-    QCOMPARE(m_rig.window->page(), Page::study);
+    QCOMPARE(m_rig.window->page(), MainWindow::Page::data);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     m_study = session().folder();
     processPendingEvents();
@@ -256,8 +248,6 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     };
     const QMetaObject::Connection canceling = whenRunning([this] { find("studyCancel")->click(); });
     click(find("importStudy"));
-    m_rig.window->actions().start->trigger();
-    QVERIFY(!m_rig.workspace().run()->isActive());  // The study needs the cores.
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     disconnect(canceling);
     QVERIFY(!session().study()->isComplete);
@@ -284,9 +274,7 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     QVERIFY2(question.contains(QStringLiteral("is running. Stop it?")), qPrintable(question));
 
     m_rig.restart();
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    QCOMPARE(session().folder(), folder);
-    click(find("startRecent"));
+    chooseMenuItem(*m_rig.window, {"File", "Recent", QFileInfo(folder).fileName()});
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     click(find("studyResume"));
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->isComplete, kPatienceMs);
@@ -300,14 +288,8 @@ void TestStudyScreen::aStudyReopensFromRecentWithoutItsData()
     QVERIFY(QDir().rename(images(), hidden));
     const auto restore = qScopeGuard([&] { QDir().rename(hidden, images()); });
     addRecentFile(RecentKind::experiments, m_study);
-    QMenu* recent = m_rig.window->actions().recent;
-    Q_EMIT recent->aboutToShow();
-    QCOMPARE(recent->actions().last()->toolTip(), m_study);
-    QVERIFY2(recent->actions().last()->text().contains(QStringLiteral("\tStudy")) &&
-                 !recent->actions().last()->text().contains(u'/'),
-             qPrintable(recent->actions().last()->text()));
-    recent->actions().last()->trigger();
-    QCOMPARE(m_rig.window->page(), Page::study);
+    chooseMenuItem(*m_rig.window, {"File", "Recent", QFileInfo(m_study).fileName()});
+    QCOMPARE(m_rig.window->page(), MainWindow::Page::data);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     processPendingEvents();
     QCOMPARE(sheetTexts(screen()), m_texts);
@@ -319,85 +301,6 @@ void TestStudyScreen::aStudyReopensFromRecentWithoutItsData()
     QVERIFY(text.contains(engineText(gossip::studyLimitations(*session().study()).front())));
     QVERIFY(text.contains(QStringLiteral("scratch")) && text.contains(QStringLiteral("Learning rate")));
     details->close();
-
-    m_rig.window->actions().manual->trigger();
-    QCOMPARE(m_rig.window->findChild<ManualWindow*>()->page()->source().toString(), QStringLiteral("study.html"));
-}
-
-void TestStudyScreen::theProgramStartsOnTheLastWork()
-{
-    const auto dataPath = [this] { return m_rig.workspace().document()->scenario().dataset.path; };
-    const QString copy = copyOfStudy(QStringLiteral("last"));
-    m_rig.window->openAtStart(copy + QStringLiteral("/experiment.json"));
-    m_rig.restart();
-    QCOMPARE(m_rig.window->page(), Page::start);
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    QCOMPARE(session().folder(), copy);
-    QCOMPARE(dataPath(), session().study()->scenario.dataset.path);
-
-    QVERIFY(QFile::remove(copy + QStringLiteral("/experiment.json")));
-    m_rig.restart();
-    QVERIFY(session().folder().isEmpty() && dataPath().empty());
-    QVERIFY(!m_rig.window->messageBar().isVisible());
-
-    dropImages();
-    m_rig.restart();
-    QTRY_COMPARE_WITH_TIMEOUT(dataPath(), images().toStdString(), kPatienceMs);
-    m_rig.window->setPage(Page::prepare);
-    QVERIFY(find("importStudy")->isVisible());
-}
-
-void TestStudyScreen::theResultsPageShowsARunOfTheStudy()
-{
-    openStudy(m_study);
-    m_rig.window->setPage(Page::results);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(m_rig.window->page(), Page::results);
-    QCOMPARE(m_rig.workspace().run()->folder().toStdString(),
-             session().study()->arm(gossip::StudyArm::gossip).runFolder);
-    QVERIFY(find<QLabel>("studyRunNote")->isVisible());
-    find("resultsStudy")->click();
-    QCOMPARE(m_rig.window->page(), Page::study);
-    QVERIFY(!session().isActive());
-}
-
-void TestStudyScreen::theResultsPageKeepsTheUsersRun()
-{
-    const auto scenario = gossip::parseScenario(
-        R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 4}, "stop": {"steps": 200}})");
-    QVERIFY(bool(scenario));
-    m_rig.workspace().document()->replaceWith(*scenario, {});
-    m_rig.workspace().start();
-    const RunSession& run = *m_rig.workspace().run();
-    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
-    const QString folder = run.folder();
-    openStudy(m_study);
-    m_rig.window->setPage(Page::results);
-    QCOMPARE(run.phase(), RunSession::Phase::ended);
-    QCOMPARE(run.folder(), folder);
-    QVERIFY(!find<QLabel>("studyRunNote")->isVisible());
-}
-
-void TestStudyScreen::thePresenterShowsTheMainResultsLarger()
-{
-    openStudy(m_study);
-    m_rig.window->actions().presenter->trigger();
-    const auto* presenter = m_rig.window->findChild<StudyPresenter*>();
-    QVERIFY(presenter->isVisible() && m_rig.window->isFullScreen());
-    m_rig.window->setWindowState(Qt::WindowNoState);
-    m_rig.window->resize(1920, 1080);
-    processPendingEvents();
-    const QStringList slide = sheetTexts(presenter);
-    QCOMPARE(slide.front(), m_texts.front());
-    const QString misses = QStringLiteral("Missed defects");
-    QVERIFY(slide.contains(misses));
-    QCOMPARE(slide.mid(slide.indexOf(misses), 4), m_texts.mid(m_texts.indexOf(misses), 4));
-    QVERIFY(slide.filter(QStringLiteral("Model of")).isEmpty() && !slide.contains(QStringLiteral("Data sent")));
-    QVERIFY(presenter->rect().contains(presenter->findChild<StudySheet*>()->geometry()));
-    QCOMPARE(clippedTexts(m_rig.window.get()), QStringList());
-    QVERIFY(presenter->findChild<QLabel*>(QStringLiteral("studyCell"))->font().pixelSize() >= 24);
-    m_rig.window->actions().presenter->trigger();
-    QVERIFY(screen()->isVisible());
 }
 
 void TestStudyScreen::pricesGiveCostsAndAreAdoptedFromAStudy()
@@ -440,7 +343,7 @@ void TestStudyScreen::theExportedModelCarriesTheThreshold()
 {
     openStudy(m_study);
     QVERIFY(session().study()->recommendation != gossip::StudyRecommendation::centralized);
-    QVERIFY(find("studyExport")->isEnabled());
+    QVERIFY(findMenuItem(*m_rig.window, {"File", "Export", "Export the model"})->isEnabled());
     const QString path = m_folder.filePath(QStringLiteral("model.onnx"));
     screen()->exportModel(path);
     QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("studyMessage")->isVisible(), kPatienceMs);
@@ -454,24 +357,14 @@ void TestStudyScreen::theExportedModelCarriesTheThreshold()
 void TestStudyScreen::watchingTrainsTheGossipArm()
 {
     openStudy(m_study);
+    QVERIFY(m_rig.lab().runs().empty());
     click(find("studyWatch"));
-    QCOMPARE(m_rig.window->page(), Page::run);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QCOMPARE(m_rig.window->page(), MainWindow::Page::lab);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().control().phase(), RunSession::Phase::ended, kPatienceMs);
     const gossip::Scenario& arm = session().study()->arm(gossip::StudyArm::gossip).scenario;
-    QCOMPARE(m_rig.workspace().run()->scenario().protocol.id, arm.protocol.id);
-    QCOMPARE(m_rig.workspace().run()->scenario().training.learningRate, arm.training.learningRate);
-    QCOMPARE(m_rig.workspace().run()->summary()->outcome, gossip::RunState::finished);
-}
-
-void TestStudyScreen::aScenarioWithoutTrainingIsRefusedWithAReason()
-{
-    m_rig.window->openAtStart(QStringLiteral("averaging"));
-    m_rig.window->setPage(Page::study);
-    click(find("studyStart"));
-    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("studyMessage")->isVisible(), kPatienceMs);
-    QVERIFY(find<QLabel>("studyMessage")->text().contains(QStringLiteral("trained models")));
-    QVERIFY(find("studyStart")->isVisible());
-    QVERIFY(!m_rig.workspace().hasBlocker(Workspace::Blocker::experiment));
+    QCOMPARE(m_rig.lab().control().scenario().protocol.id, arm.protocol.id);
+    QCOMPARE(m_rig.lab().control().scenario().training.learningRate, arm.training.learningRate);
+    QCOMPARE(m_rig.lab().control().summary()->outcome, gossip::RunState::finished);
 }
 
 QTEST_MAIN(TestStudyScreen)

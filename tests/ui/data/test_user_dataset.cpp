@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests a new user's path: drop a folder of images on the window, review the import page, and press F5.
+// Tests a new user's path: drop a folder of images on the window, review the import page, and train.
 #include "tests/datasets/support/user_files.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
@@ -10,7 +10,6 @@
 #include <QDir>
 #include <QImage>
 #include <QPushButton>
-#include <QTableView>
 #include <QTest>
 
 #include <algorithm>
@@ -34,12 +33,11 @@ private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanupTestCase() { m_rig.close(); }
 
-    void aDroppedFolderIsLearntWithF5();
-    void aFolderGivenAtStartIsShown();
+    void aDroppedFolderIsTrainedInTheLab();
+    void theDataStayWhenTheLanguageChanges();
     void foldersSideBySideAreTheClasses();
     void anEmptyFolderIsReportedOnThePage();
-    void theFormLeadsToTheDataAndBack();
-    void undoAppliesToTheVisiblePage();
+    void theLabGetsTheDataOnlyOnRequest();
     void shrunkImagesAreShownAndALargerSizeIsOffered();
 
 private:
@@ -50,7 +48,8 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
-    [[nodiscard]] const gossip::Scenario& document() { return m_rig.workspace().document()->scenario(); }
+    [[nodiscard]] ImportSession& session() const { return m_rig.window->sessions().yourData.importSession(); }
+    void undo();
 
     WindowRig m_rig;
     QTemporaryDir m_folder;
@@ -78,94 +77,67 @@ void TestUserDataset::initTestCase()
 bool TestUserDataset::isShown() const
 {
     const auto* page = m_rig.window->findChild<ImportPage*>();
-    const auto* session = m_rig.window->findChild<ImportSession*>();
-    return page->isVisible() && QTest::qWaitFor([session] { return !session->isInspecting(); }, kWaitTimeoutMs) &&
-           session->isReady();
+    return page->isVisible() && QTest::qWaitFor([this] { return !session().isInspecting(); }, kWaitTimeoutMs) &&
+           session().isReady();
 }
 
-void TestUserDataset::aDroppedFolderIsLearntWithF5()
+void TestUserDataset::undo()
+{
+    m_rig.window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_rig.window.get()));
+    QTest::keySequence(m_rig.window.get(), QKeySequence::Undo);
+}
+
+void TestUserDataset::aDroppedFolderIsTrainedInTheLab()
 {
     drop({m_folder.path()});
     QVERIFY(isShown());
-    m_rig.window->actions().start->trigger();  // F5
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::running, kWaitTimeoutMs);
-    QCOMPARE(m_rig.window->page(), Page::run);
-    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
-    const gossip::DatasetPtr dataset = m_rig.workspace().run()->dataset();
+    user::click(*m_rig.window, QStringLiteral("Train once"));
+    QCOMPARE(m_rig.window->page(), MainWindow::Page::lab);
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().selected() != nullptr, kWaitTimeoutMs);
+    QCOMPARE(m_rig.lab().settings().dataset.path, m_folder.path().toStdString());
+    const gossip::DatasetPtr dataset = m_rig.lab().selected()->dataset;
     QCOMPARE(dataset->classNames.size(), std::size_t(3));
     QCOMPARE(dataset->train.count() + dataset->test.count(), std::size_t(3 * kImages));
-    m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.workspace().run()->phase(), RunSession::Phase::ended, kWaitTimeoutMs);
-    m_rig.window->setPage(Page::results);
-    const auto* scores = find<QTableView>("scoreTable");
-    QStringList named;
-    for (int row = 0; row < scores->model()->rowCount(); ++row) {
-        named << scores->model()->index(row, 0).data().toString();
-    }
-    for (const QString& name : m_classes) {
-        QVERIFY2(named.contains(name), qPrintable(named.join(QLatin1Char('\n'))));
-    }
-    m_rig.window->setPage(Page::prepare);
-    QVERIFY(isShown());  // The import page is still open.
+    user::click(*m_rig.window, QStringLiteral("Your data"));
+    QVERIFY(isShown());
 }
 
-void TestUserDataset::aFolderGivenAtStartIsShown()
+void TestUserDataset::theDataStayWhenTheLanguageChanges()
 {
-    m_rig.window->openAtStart(m_folder.path());
+    m_rig.window->open(m_folder.path());
     QVERIFY(isShown());
-    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
+    chooseMenuItem(*m_rig.window, {"View", "Language", "日本語"});
+    processPendingEvents();
+    QVERIFY(isShown());
+    QVERIFY(user::visibleText(*m_rig.window).contains(m_folder.path()));
 }
 
 void TestUserDataset::foldersSideBySideAreTheClasses()
 {
     drop({m_folder.filePath(m_classes[0]), m_folder.filePath(m_classes[2])});
     QVERIFY(isShown());
-    QCOMPARE(find<ImportSession>("importSession")->found()->report.classNames.size(), std::size_t(2));
+    QCOMPARE(session().found()->report.classNames.size(), std::size_t(2));
 }
 
 void TestUserDataset::anEmptyFolderIsReportedOnThePage()
 {
     const QTemporaryDir empty;
     drop({empty.path()});
-    const auto* session = find<ImportSession>("importSession");
-    QTRY_VERIFY_WITH_TIMEOUT(!session->failure().isEmpty(), kWaitTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!session().failure().isEmpty(), kWaitTimeoutMs);
     QVERIFY(find<QPushButton>("importFolder")->isVisible());
-    QVERIFY(!m_rig.window->messageBar().isVisible());
-    m_rig.window->actions().start->trigger();  // Unusable data gives a message.
-    QVERIFY(!m_rig.workspace().run()->isActive());
-    QCOMPARE(m_rig.window->messageBar().message(), session->failure());
+    QVERIFY(!m_rig.window->findChild<MessageBar*>()->isVisible());
 }
 
-void TestUserDataset::theFormLeadsToTheDataAndBack()
-{
-    m_rig.window->setPage(Page::prepare);
-    find<QPushButton>("ownData")->click();
-    const auto* page = m_rig.window->findChild<ImportPage*>();
-    QVERIFY(page->isVisible());
-    QVERIFY(find<QPushButton>("importFolder")->isVisible());
-    find<QPushButton>("importToForm")->click();
-    QVERIFY(!page->isVisible());
-    drop({m_folder.path()});
-    QVERIFY(isShown());
-    find<QPushButton>("importSettings")->click();
-    QVERIFY(!page->isVisible());
-    QVERIFY(m_rig.window->page() == Page::prepare);
-    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
-    find<QPushButton>("ownData")->click();
-    QVERIFY(isShown());
-}
-
-void TestUserDataset::undoAppliesToTheVisiblePage()
+void TestUserDataset::theLabGetsTheDataOnlyOnRequest()
 {
     drop({m_folder.path()});
     QVERIFY(isShown());
-    const auto* session = find<ImportSession>("importSession");
-    find<QPushButton>("importOkOrNot")->click();
-    QVERIFY(!session->requested().dataset.import.classes.empty());
-    m_rig.window->actions().undo->trigger();
-    QVERIFY(session->requested().dataset.import.classes.empty());
-    QVERIFY(m_rig.window->actions().redo->isEnabled());
-    QVERIFY(!m_rig.workspace().document()->history()->canRedo());
+    QVERIFY(m_rig.lab().settings().dataset.path.empty());
+    user::click(*m_rig.window, QStringLiteral("Open in the Lab"));
+    QCOMPARE(m_rig.window->page(), MainWindow::Page::lab);
+    QCOMPARE(m_rig.lab().settings().dataset.path, m_folder.path().toStdString());
+    QVERIFY(!m_rig.lab().control().isActive());
 }
 
 void TestUserDataset::shrunkImagesAreShownAndALargerSizeIsOffered()
@@ -175,8 +147,7 @@ void TestUserDataset::shrunkImagesAreShownAndALargerSizeIsOffered()
                       user_files::wideImages("good", 10, false) + user_files::wideImages("pit", 5, true));
     drop({folder.path()});
     QVERIFY(isShown());
-    const auto* session = find<ImportSession>("importSession");
-    const gossip::ImageShape proposed = session->found()->data->shape;
+    const gossip::ImageShape proposed = session().found()->data->shape;
     const auto previews = [this] {
         QList<ShrinkPreview*> all = m_rig.window->findChildren<ShrinkPreview*>();
         all.removeIf([](const ShrinkPreview* each) { return !each->isVisible(); });
@@ -201,11 +172,12 @@ void TestUserDataset::shrunkImagesAreShownAndALargerSizeIsOffered()
 
     find<QPushButton>("importLargerSize")->click();
     QVERIFY(isShown());
-    QCOMPARE(QSize(document().dataset.import.width, document().dataset.import.height), QSize(288, 120));
+    QCOMPARE(QSize(session().scenario().dataset.import.width, session().scenario().dataset.import.height),
+             QSize(288, 120));
     QVERIFY(previews().isEmpty());
-    m_rig.window->actions().undo->trigger();
+    undo();
     QVERIFY(isShown());
-    QVERIFY(session->found()->data->shape == proposed);
+    QVERIFY(session().found()->data->shape == proposed);
     QTRY_COMPARE(previews().size(), 2);
 }
 

@@ -5,8 +5,7 @@
 #include "ui/lab/cluster/cluster_dialog.h"
 #include "ui/lab/cluster/fetch_result_dialog.h"
 #include "ui/lab/cluster/listed_values_dialog.h"
-#include "ui/plot/accuracy_chart.h"
-#include "ui/run/run_page.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QApplication>
 #include <QMessageBox>
@@ -36,16 +35,13 @@ private Q_SLOTS:
         const auto textOfLabel = [&](const char* name) {
             return dialog->findChild<QLabel*>(QLatin1String(name))->text();
         };
-        const auto openDialog = [&] {
-            rig.window->actions().cluster->trigger();
-            dialog = rig.window->findChild<ClusterDialog*>();
-        };
+        const auto openDialog = [&] { dialog = ClusterDialog::showFor(rig.lab(), rig.window.get()); };
         const auto stateOf = [&](std::size_t worker) {
-            const auto& workers = rig.workspace().run()->latest().status.workers;
+            const auto& workers = rig.lab().control().latest().status.workers;
             return workers.empty() ? std::nullopt : std::optional(workers[worker].state);
         };
         rig.open();
-        rig.workspace().document()->setScenario(endlessScenario());
+        rig.lab().load(endlessScenario());
         openDialog();
         QVERIFY(!button("invitePc")->isEnabled());
         QVERIFY(!button("startOnPcs")->isEnabled());
@@ -68,11 +64,11 @@ private Q_SLOTS:
         QVERIFY(rolesOfB.worker && !rolesOfB.observer && !rolesOfB.controller);
         button("startOnPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running, kWaitMs);
-        rig.window->actions().cut->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(rig.workspace().run()->latest().status.islands.size(), 2U, kWaitMs);
+        user::click(*rig.window, QStringLiteral("Disconnect"));
+        QTRY_COMPARE_WITH_TIMEOUT(rig.lab().control().latest().status.islands.size(), 2U, kWaitMs);
         openDialog();
         button("leavePcs")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive(), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().control().isActive(), kWaitMs);
 
         rig.open(QStringLiteral("ja"));
         openDialog();
@@ -83,17 +79,16 @@ private Q_SLOTS:
         QVERIFY(!button("invitePc")->isEnabled());
         button("watchPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running &&
-                                     rig.workspace().run()->latest().status.faults->isPartitioned(),
+                                     rig.lab().control().latest().status.faults->isPartitioned(),
                                  kWaitMs);
         b.reset();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::crashed, kWaitMs);
-        const auto* chart = rig.window->findChild<RunPage*>()->findChild<AccuracyChart*>();
-        QTRY_COMPARE(std::ranges::count(chart->bands(), 3, &FaultBand::worker), 1);
-        rig.window->actions().stop->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive() && a.pcMetrics().state == gossip::PcState::ended,
+        QTRY_VERIFY(RunTexts::marks(*rig.lab().selected()).size() >= 2);  // The partition and the crash are marked.
+        rig.lab().control().stop();
+        QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().control().isActive() && a.pcMetrics().state == gossip::PcState::ended,
                                  kWaitMs);
-        QVERIFY(QFile::exists(rig.workspace().run()->folder() + QStringLiteral("/model.onnx")));
-        QVERIFY(gossip::readRunFolder(rig.workspace().run()->folder().toStdString())->readWarnings.empty());
+        QVERIFY(QFile::exists(rig.lab().control().folder() + QStringLiteral("/model.onnx")));
+        QVERIFY(gossip::readRunFolder(rig.lab().control().folder().toStdString())->readWarnings.empty());
     }
 
     void theResultIsSavedWithoutDataAfterARestart()
@@ -102,7 +97,7 @@ private Q_SLOTS:
         const auto path = [&folder](const char* name) { return folder.filePath(QLatin1String(name)); };
         WindowRig rig;
         rig.open();
-        ClusterDialog* dialog = ClusterDialog::showFor(&rig.workspace(), rig.window.get());
+        ClusterDialog* dialog = ClusterDialog::showFor(rig.lab(), rig.window.get());
         const auto* save = dialog->findChild<QPushButton*>(QStringLiteral("saveClusterResult"));
         QVERIFY(!save->isEnabled());
         dialog->createCluster(path("plant.net"));
@@ -172,8 +167,8 @@ private Q_SLOTS:
         scenario.dataset.path = table.fileName().toStdString();
         WindowRig rig;
         rig.open();
-        rig.workspace().document()->setScenario(scenario);
-        rig.window->actions().cluster->trigger();
+        rig.lab().load(scenario);
+        chooseMenuItem(*rig.window, {"File", "Several PCs…"});
         auto* dialog = rig.window->findChild<ClusterDialog*>();
         dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));
         for (const char* file : {"A.member", "B.member"}) {
@@ -185,7 +180,7 @@ private Q_SLOTS:
         dialog->join(QString::fromStdString(
             gossip::ownerMemberFile(folder.filePath(QStringLiteral("plant.net")).toStdString())));
         auto* start = dialog->findChild<QPushButton*>(QStringLiteral("startOnPcs"));
-        QTRY_VERIFY_WITH_TIMEOUT(start->isEnabled() && !rig.workspace().hasBlocker(Workspace::Blocker::data), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(start->isEnabled(), kWaitMs);
 
         QString question;
         QTimer user;
@@ -200,13 +195,13 @@ private Q_SLOTS:
         });
         user.start(20);
         start->click();
-        QTRY_VERIFY_WITH_TIMEOUT(rig.workspace().run()->latest().status.steps > 0, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.lab().control().latest().status.steps > 0, kWaitMs);
         QVERIFY(question.startsWith(QStringLiteral("Invited, but not connected: B.")));
-        QCOMPARE(rig.workspace().run()->scenario().dataset.import.categories.at(0).second,
+        QCOMPARE(rig.lab().control().scenario().dataset.import.categories.at(0).second,
                  (std::vector<std::string>{"m2", "m1", "m3"}));
-        QCOMPARE(rig.workspace().run()->scenario().dataset.classes, (std::vector<std::string>{"NG", "OK"}));
-        rig.window->actions().stop->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(!rig.workspace().run()->isActive(), kWaitMs);
+        QCOMPARE(rig.lab().control().scenario().dataset.classes, (std::vector<std::string>{"NG", "OK"}));
+        rig.lab().control().stop();
+        QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().control().isActive(), kWaitMs);
     }
 };
 

@@ -5,7 +5,6 @@
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_page.h"
 #include "ui/data/import/import_session.h"
-#include "ui/session/workspace.h"
 
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -33,7 +32,6 @@ struct ImportRig {
     {
         own = data;
         inspectionCount = 0;
-        workspace = std::make_unique<Workspace>();
         session = std::make_unique<ImportSession>(
             [this](const Scenario& asked, const datasets::LoadProgress& progress,
                    datasets::ValidationPolicy validationPolicy) -> Result<datasets::ImportResult> {
@@ -47,17 +45,16 @@ struct ImportRig {
                 }
                 return fake::inspectFakeDataset(own, asked, validationPolicy);
             });
-        page = std::make_unique<ImportPage>(workspace.get(), session.get());
+        page = std::make_unique<ImportPage>(session.get());
         page->resize(1208, 704);
         page->show();
-        page->open(folder.path());
+        session->openPath(folder.path());
     }
     void close()
     {
         blocksInspection = false;
         page.reset();
         session.reset();
-        workspace.reset();
     }
 
     template <typename Widget>
@@ -76,7 +73,6 @@ struct ImportRig {
     fake::UserDatasetSpec own;
     std::atomic<int> inspectionCount = 0;
     std::atomic<bool> blocksInspection = false;  ///< While true, an inspection blocks until it is canceled.
-    std::unique_ptr<Workspace> workspace;
     std::unique_ptr<ImportSession> session;
     std::unique_ptr<ImportPage> page;
 };
