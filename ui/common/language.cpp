@@ -2,38 +2,15 @@
 #include "ui/common/language.h"
 
 #include <QCoreApplication>
-#include <QEvent>
 #include <QLibraryInfo>
 #include <QLocale>
 #include <QSettings>
-#include <QWidget>
-
-#include <utility>
 
 namespace gossip::ui {
 
 namespace {
 
 constexpr auto kLanguageSettingsKey = "look/language";
-
-class LanguageChangeFilter : public QObject {
-public:
-    LanguageChangeFilter(QObject* parent, std::function<void()> callback)
-        : QObject(parent),
-          m_callback(std::move(callback))
-    {}
-
-    bool eventFilter(QObject*, QEvent* event) override
-    {
-        if (event->type() == QEvent::LanguageChange) {
-            m_callback();
-        }
-        return false;
-    }
-
-private:
-    std::function<void()> m_callback;
-};
 
 }  // namespace
 
@@ -62,7 +39,6 @@ void Language::apply()
 {
     const bool japanese = m_choice == QLatin1String("ja") ||
                           (m_choice != QLatin1String("en") && QLocale::system().language() == QLocale::Japanese);
-    // Set the locale first, because widgets reformat their numbers when they receive the language change.
     QLocale::setDefault(japanese ? QLocale(QLocale::Japanese, QLocale::Japan)
                                  : QLocale(QLocale::English, QLocale::UnitedStates));
     QCoreApplication::removeTranslator(&m_appTranslator);
@@ -75,11 +51,6 @@ void Language::apply()
         m_qtTranslator.load(QStringLiteral("qtbase_ja"), QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
         QCoreApplication::installTranslator(&m_qtTranslator);
     }
-}
-
-void onLanguageChange(QWidget* widget, std::function<void()> retranslate)
-{
-    widget->installEventFilter(new LanguageChangeFilter(widget, std::move(retranslate)));
 }
 
 }  // namespace gossip::ui

@@ -119,7 +119,7 @@ private Q_SLOTS:
     {
         startRun();
         const QTemporaryDir folder;
-        dropFiles(window(), {QString::fromStdString(test::protocolsComparedIn(folder, {"gosgd", "isolated"}))});
+        dropFiles(window(), {QString::fromStdString(test::protocolsComparedIn(folder, {"gosgd", "isolated"}, {1}))});
         QCOMPARE(window().page(), Page::compare);
         QTRY_VERIFY_WITH_TIMEOUT(window().sessions().compare.result() != nullptr, kPatienceMs);
         const QTemporaryDir images;

@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/language.h"
 #include "ui/common/theme/role.h"
 
 #include <gossip/run_store/cluster_result_text.h>
@@ -52,7 +51,6 @@ ClusterResultView::ClusterResultView(QWidget* parent)
     column->addWidget(m_title);
     column->addLayout(row);
     column->addWidget(m_notes);
-    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 

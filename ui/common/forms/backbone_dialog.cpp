@@ -2,7 +2,6 @@
 #include "ui/common/forms/backbone_dialog.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/explain_control.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/button.h"
@@ -50,17 +49,16 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
     m_progress->setAccessibleName(tr("Download progress"));
     m_progress->hide();
     m_useFile->setText(tr("Use a file…"));
-    explainControl(m_useFile, m_useFile->text(),
-                   tr("Installs the model from a file that you downloaded on another PC. This needs no internet "
-                      "access."));
+    m_useFile->setToolTip(tr("Installs the model from a file that you downloaded on another PC. This needs no internet "
+                             "access."));
     m_download->setText(tr("Download"));
-    explainControl(m_download, m_download->text(),
-                   tr("Downloads the model, verifies its checksum and installs it. None of your data is sent."));
+    m_download->setToolTip(
+        tr("Downloads the model, verifies its checksum and installs it. None of your data is sent."));
     m_download->setDefault(true);
     setRole(m_download, "primary");
     QPushButton* cancel = namedButton("backboneCancel", this);
     cancel->setText(tr("Cancel"));
-    explainControl(cancel, cancel->text(), tr("Stops the download and closes this dialog."));
+    cancel->setToolTip(tr("Stops the download and closes this dialog."));
     connect(m_useFile, &QPushButton::clicked, this, &BackboneDialog::chooseFile);
     connect(m_download, &QPushButton::clicked, this, &BackboneDialog::download);
     connect(cancel, &QPushButton::clicked, this, &BackboneDialog::reject);
