@@ -23,7 +23,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     m_screens->addWidget(m_study);
     m_steps->addTab(tr("Check the data"));
     m_steps->addTab(tr("The result"));
-    m_steps->setAccessibleName(tr("Step"));
+    m_steps->setAccessibleName(tr("Step of the study"));
     m_steps->setDrawBase(false);
     m_steps->setUsesScrollButtons(false);
     auto* column = new QVBoxLayout(this);

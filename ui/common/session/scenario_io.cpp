@@ -2,10 +2,11 @@
 #include "ui/common/session/scenario_io.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/session/scenario_document.h"
 
 #include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -17,6 +18,10 @@ namespace {
 
 constexpr qint64 kMaxScenarioFileBytes = 1 << 20;  // The limit of parseScenario().
 
+struct ScenarioIoTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ScenarioIoTr)
+};
+
 }  // namespace
 
 std::optional<gossip::Scenario> readScenario(const QString& path, QString* error)
@@ -25,18 +30,18 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
     QFile file(info.isDir() ? path + QLatin1String("/scenario.json") : path);
     const QString shown = QDir::toNativeSeparators(path);
     if (info.isDir() && !file.exists()) {
-        *error = ScenarioDocument::tr("%1 is not a run folder: it has no scenario.json. Choose the output folder of a "
-                                      "run, or a scenario file.")
+        *error = ScenarioIoTr::tr("%1 is not a run folder: it has no scenario.json. Choose the output folder of a "
+                                  "run, or a scenario file.")
                      .arg(shown);
         return std::nullopt;
     }
     if (file.exists() && !QFileInfo(file).isFile()) {  // Reading a pipe could block the GUI forever.
-        *error = ScenarioDocument::tr("%1 is not a regular file. Choose a scenario file (JSON) or a run folder.")
+        *error = ScenarioIoTr::tr("%1 is not a regular file. Choose a scenario file (JSON) or a run folder.")
                      .arg(QDir::toNativeSeparators(file.fileName()));
         return std::nullopt;
     }
     if (!file.open(QIODevice::ReadOnly)) {
-        *error = ScenarioDocument::tr("%1 cannot be read: %2.")
+        *error = ScenarioIoTr::tr("%1 cannot be read: %2.")
                      .arg(QDir::toNativeSeparators(file.fileName()), file.errorString());
         return std::nullopt;
     }
@@ -44,7 +49,7 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
     auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())}, {}, folder);
     if (!parsed) {
-        *error = ScenarioDocument::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
+        *error = ScenarioIoTr::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;
     }
     gossip::makePathsAbsolute(*parsed, folder);
@@ -59,7 +64,7 @@ bool writeScenario(const gossip::Scenario& scenario, const QString& path, QStrin
     if (file.open(QIODevice::WriteOnly) && file.write(json.data(), size) == size && file.commit()) {
         return true;
     }
-    *error = ScenarioDocument::tr("%1 cannot be written: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
+    *error = ScenarioIoTr::tr("%1 cannot be written: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
     return false;
 }
 

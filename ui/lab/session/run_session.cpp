@@ -288,12 +288,6 @@ void RunSession::setFailure(std::optional<RunFailure> failure)
     }
 }
 
-bool RunSession::canResumeFromCheckpoint() const
-{
-    return m_phase == Phase::ended && m_summary->outcome == gossip::RunState::stopped &&
-           QFileInfo::exists(m_folder + QLatin1String("/checkpoint/state"));
-}
-
 void RunSession::setPace(double timesRealTime)
 {
     m_pace = timesRealTime;

@@ -77,9 +77,6 @@ public:
     /// replaces it.
     [[nodiscard]] const std::shared_ptr<gossip::Run>& engineRun() const { return m_run; }
 
-    /// Returns true if the user stopped the run and its folder has a checkpoint to resume from.
-    [[nodiscard]] bool canResumeFromCheckpoint() const;
-
     /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
     /// setting carries over to later runs.
     void setPace(double timesRealTime);
