@@ -180,28 +180,22 @@ set(command_tests
 set_property(TEST ${command_tests} test_many_comparison_kills test_node_agent test_site_policy test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.
-set_property(TEST test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
+set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
     PROPERTY COST 100)
 
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
 set(threaded_tests ${command_tests}
-    test_allreduce_pooled test_classroom test_diagnostics_sampler test_failure test_image_store test_live_schedule
+    test_allreduce_pooled test_diagnostics_sampler test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
     test_simulated_clock test_experiment_runs test_failed_training test_relay test_transport_limits test_site_policy
     test_industrial_images test_model_decision)
 
 if(GOSSIP_GUI)
-    list(APPEND threaded_tests test_background_job test_workspace test_recorder test_import_page test_study_screen
+    list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen
         test_backbone_dialog test_import_model)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
-    set_property(TEST test_lessons test_every_page test_window_lifecycle PROPERTY COST 90)
-
-    gossip_add_test(test_many_window_actions stress tests_ui_shell test_window_lifecycle
-        randomActionsNeitherCrashNorHang)
-    set_property(TEST test_many_window_actions APPEND PROPERTY ENVIRONMENT GOSSIP_ACTIONS=1000)
-    set_tests_properties(test_many_window_actions PROPERTIES RUN_SERIAL ON TIMEOUT 3600)
 endif()
 
 set_property(TEST ${threaded_tests} APPEND PROPERTY LABELS threads)
