@@ -2,25 +2,204 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ja_JP">
 <context>
-    <name>CsvChoice</name>
+    <name>ChartContents</name>
     <message>
-        <source>Write CSV files for Excel</source>
-        <translation>CSVをExcel向けの形式で保存</translation>
+        <source>#%1 %2</source>
+        <translation>#%1 %2</translation>
+    </message>
+    <message>
+        <source>Press Start to train.</source>
+        <translation>「開始」を押すと学習します。</translation>
+    </message>
+    <message>
+        <source>server’s model</source>
+        <translation>サーバー</translation>
+    </message>
+    <message>
+        <source>averaged model</source>
+        <translation>共同モデル</translation>
+    </message>
+    <message>
+        <source>#%1</source>
+        <translation>#%1</translation>
+    </message>
+    <message>
+        <source>Press Start to run.</source>
+        <translation>「開始」を押すと実行します。</translation>
+    </message>
+    <message>
+        <source>true mean</source>
+        <translation>真の平均</translation>
+    </message>
+    <message>
+        <source>All workers hold the same model.</source>
+        <translation>すべてのPCが同じモデルを持っています。</translation>
     </message>
 </context>
 <context>
-    <name>StudySlide</name>
+    <name>Examples</name>
     <message>
-        <source>The ranges in parentheses are confidence intervals.</source>
-        <translation>かっこ内は信頼区間です。</translation>
+        <source>Watch each factory learn the defects that only the others have seen.</source>
+        <translation>ほかの工場にしかない不良を、各工場が覚えていく様子をご覧ください。</translation>
     </message>
     <message>
-        <source>The Study page has more warnings.</source>
-        <translation>そのほかの注意点は「導入評価」ページにあります。</translation>
+        <source>Disconnect the sites, and each forgets the other’s classes.</source>
+        <translation>拠点間を切断すると、互いのクラスを忘れていきます。</translation>
     </message>
     <message>
-        <source>Press Esc to return.</source>
-        <translation>Escキーで戻ります。</translation>
+        <source>With evenly mixed data, even rare gossip is enough.</source>
+        <translation>データに偏りがなければ、たまのゴシップで十分です。</translation>
+    </message>
+    <message>
+        <source>Each worker has only a few classes, so the protocol matters.</source>
+        <translation>各PCのクラスが少ないため、方式によって差が出ます。</translation>
+    </message>
+    <message>
+        <source>Run gossip and then All-reduce SGD, which mostly waits.</source>
+        <translation>ゴシップの後にAll-reduce SGDを実行すると、待ち時間の差が分かります。</translation>
+    </message>
+    <message>
+        <source>One slow worker holds back All-reduce SGD, but not gossip.</source>
+        <translation>遅いPCが1台あるとAll-reduce SGDは遅れますが、ゴシップは遅れません。</translation>
+    </message>
+    <message>
+        <source>Each worker sends to one peer at a time, however many there are.</source>
+        <translation>台数が多くても、各PCが一度に送る相手は1台だけです。</translation>
+    </message>
+    <message>
+        <source>There is no model here: watch plain numbers find their mean.</source>
+        <translation>モデルは使いません。数値が平均に集まる様子をご覧ください。</translation>
+    </message>
+</context>
+<context>
+    <name>MistakesView</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>NodePainter</name>
+    <message>
+        <source>Has all classes</source>
+        <translation>全クラスを保有</translation>
+    </message>
+    <message>
+        <source>Has %1</source>
+        <translation>保有：%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between the names of classes</comment>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>切断中</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>Training loss: %1</source>
+        <translation>学習時の損失：%1</translation>
+    </message>
+    <message>
+        <source>Steps: %1</source>
+        <translation>ステップ数：%1</translation>
+    </message>
+    <message>
+        <source>Distance from the mean: %1</source>
+        <translation>平均からの距離：%1</translation>
+    </message>
+</context>
+<context>
+    <name>RunTexts</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 Mbit/s</source>
+        <translation>%1 Mbit/s</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>無制限</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>サーバー</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>PC %1</translation>
+    </message>
+    <message>
+        <source>Factory %1</source>
+        <translation>%1工場</translation>
+    </message>
+    <message>
+        <source>%1 workers</source>
+        <translation>%1台</translation>
+    </message>
+    <message>
+        <source>p = %1</source>
+        <translation>p = %1</translation>
+    </message>
+    <message>
+        <source>loss %1</source>
+        <translation>欠落%1</translation>
+    </message>
+    <message>
+        <source>%1 disconnected</source>
+        <translation>%1を切断</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 for %2 s</source>
+        <translation>%1（%2秒間）</translation>
+    </message>
+    <message>
+        <source>%1 from %2 s</source>
+        <translation>%2秒から%1</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>変更なし</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between the differences of a run</comment>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Nothing moves: every worker is waiting or down.</source>
+        <translation>すべてのPCが待機中か停止中のため、学習が進みません。</translation>
+    </message>
+    <message>
+        <source>Down: %1. The others go on.</source>
+        <translation>%1が停止しました。ほかは学習を続けます。</translation>
+    </message>
+    <message>
+        <source>Disconnected: %1. No models cross the gap.</source>
+        <translation>%1を切断しました。モデルは行き来できません。</translation>
+    </message>
+    <message>
+        <source>Slowed down: %1.</source>
+        <translation>%1が低速になっています。</translation>
+    </message>
+    <message>
+        <source>All workers are running and connected again.</source>
+        <translation>すべてのPCが復旧し、再びつながりました。</translation>
     </message>
 </context>
 <context>
@@ -207,7 +386,7 @@
     </message>
     <message>
         <source>Protocol</source>
-        <translation>方式</translation>
+        <translation>プロトコル</translation>
     </message>
     <message>
         <source>Topology</source>
@@ -239,7 +418,7 @@
     </message>
     <message>
         <source>Workers</source>
-        <translation>PC台数</translation>
+        <translation>ワーカー</translation>
     </message>
     <message>
         <source>Learning rate</source>
@@ -1410,10 +1589,6 @@
         <translation>%1到達までの時間［秒］</translation>
     </message>
     <message>
-        <source>nothing</source>
-        <translation>なし</translation>
-    </message>
-    <message>
         <source>Consensus distance</source>
         <translation>コンセンサス距離</translation>
     </message>
@@ -1491,11 +1666,7 @@
     </message>
     <message>
         <source>Crash</source>
-        <translation>PCの停止</translation>
-    </message>
-    <message>
-        <source>Crash %1</source>
-        <translation>%1を停止</translation>
+        <translation>停止させる</translation>
     </message>
     <message>
         <source>%1 down</source>
@@ -1700,10 +1871,6 @@
     <message>
         <source>balanced accuracy</source>
         <translation>クラス平均正解率</translation>
-    </message>
-    <message>
-        <source>It is a copy of %1.</source>
-        <translation>%1のコピーです。</translation>
     </message>
     <message>
         <source>Question %1</source>
@@ -2250,22 +2417,6 @@
         <translation>%1行目で、データ行に見える複数の行が引用符によって1つのセルにまとめられています。別々の行であれば、引用符を削除してください</translation>
     </message>
     <message>
-        <source>Sites</source>
-        <translation>拠点数</translation>
-    </message>
-    <message>
-        <source>Divides the workers evenly among this many sites and names them A-1, A-2, … 0: no sites.</source>
-        <translation>PCをこの数の拠点に均等に分け、A-1、A-2…と名前を付けます。0：拠点なし。</translation>
-    </message>
-    <message>
-        <source>Custom initial values</source>
-        <translation>初期値の個別指定</translation>
-    </message>
-    <message>
-        <source>One value per worker, separated by commas. Empty: use the pattern above.</source>
-        <translation>PCごとの値をカンマ区切りで入力します。空欄：上で選んだパターンを使います。</translation>
-    </message>
-    <message>
         <source>The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7.</source>
         <translation>各拠点に属するPCを、0から始まる番号で指定します。例：A: 0-3; B: 4-7</translation>
     </message>
@@ -2286,24 +2437,8 @@
         <translation>送信元と送信先のPCを、0から始まる番号で指定します。例：[0, 1], [1, 0]で2台を双方向に接続します。</translation>
     </message>
     <message>
-        <source>The folder, archive or table that holds your data.</source>
-        <translation>データが入っているフォルダー、圧縮ファイル、または表です。</translation>
-    </message>
-    <message>
         <source>Duration</source>
         <translation>学習時間</translation>
-    </message>
-    <message>
-        <source>How long the workers train.</source>
-        <translation>学習を続ける長さです。</translation>
-    </message>
-    <message>
-        <source>Enter a duration greater than 0.</source>
-        <translation>学習時間には0より大きい値を入力してください。</translation>
-    </message>
-    <message>
-        <source>Only %1 holds class %2. Assign it to another worker first, so that its images are still used.</source>
-        <translation>クラス%2を持っているのは%1だけです。画像が使われなくなるため、先にほかのPCに割り当ててください。</translation>
     </message>
     <message>
         <source>Cannot write %1. Check that its folder exists and is writable.</source>
@@ -3302,22 +3437,6 @@
         <translation>%1はExcelの行数の上限を超えるため、先頭の%2行のみ出力しました。</translation>
     </message>
     <message>
-        <source>The file cannot be read or was changed after it was submitted.</source>
-        <translation>ファイルを読み込めないか、提出後に変更されています。</translation>
-    </message>
-    <message>
-        <source>Its result for step &quot;%1&quot; does not match what seed %2 gives on this PC.</source>
-        <translation>ステップ「%1」の結果が、このPCでシード%2を使った結果と一致しません。</translation>
-    </message>
-    <message>
-        <source>It belongs to another lesson, %1.</source>
-        <translation>別の教材「%1」のファイルです。</translation>
-    </message>
-    <message>
-        <source>It comes from another version of the lesson or the program.</source>
-        <translation>教材またはプログラムのバージョンが異なります。</translation>
-    </message>
-    <message>
         <source>%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md.</source>
         <translation>%1を読み込めません。教材のフォルダーにはlesson.json、scenario.jsonと、en.mdまたはja.mdが必要です。</translation>
     </message>
@@ -3332,10 +3451,6 @@
     <message>
         <source>%1: the scenario must be reproducible and end by itself; set &quot;clock&quot;: &quot;simulated&quot; and stop.seconds</source>
         <translation>%1：再現可能で自動的に終了するシナリオが必要です。&quot;clock&quot;: &quot;simulated&quot;とstop.secondsを指定してください</translation>
-    </message>
-    <message>
-        <source>%1: only accuracies can be predicted on the chart; add limits between the answers, such as [0.1, 0.5]</source>
-        <translation>%1：グラフ上で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
     <message>
         <source>%1: a lesson needs at least one step</source>
@@ -3400,14 +3515,6 @@
     <message>
         <source>target measured on the test set</source>
         <translation>目標はテストデータで判定</translation>
-    </message>
-    <message>
-        <source>The difference is not statistically significant: only %1 is correct on %2 samples, and only %3 on %4.</source>
-        <translation>統計的に有意な差はありません。%1のみ正解したデータは%2件、%3のみ正解したデータは%4件です。</translation>
-    </message>
-    <message>
-        <source>%1 is significantly better than %3: only %1 is correct on %2 samples, and only %3 on %4.</source>
-        <translation>%1は%3より有意に優れています。%1のみ正解したデータは%2件、%3のみ正解したデータは%4件です。</translation>
     </message>
     <message>
         <source>None of %1 defects was missed, so the miss rate in production is below %2 (95 % confidence).</source>
@@ -4042,18 +4149,6 @@
         <translation>モデルの合計を全域木に沿って中継し、各PCが数ステップ遅れで正確な平均を得る方式です。非IIDに強い一方、隣接PCとの待ち合わせがあり、PCの停止や回線の切断が1か所でもあると木が分断されます。</translation>
     </message>
     <message>
-        <source>These times do not compare speed: they are real time on one PC, whose cores all workers shared.</source>
-        <translation>1台のPCのコアを共有して測定した実時間のため、速度の比較には使用できません。</translation>
-    </message>
-    <message>
-        <source>Times cannot be compared: some runs used simulated time and others real time.</source>
-        <translation>シミュレーション時間の実行と実時間の実行が混在しているため、時間は比較できません。</translation>
-    </message>
-    <message>
-        <source>Total data sent [%1]</source>
-        <translation>総通信量［%1］</translation>
-    </message>
-    <message>
         <source>Simulated time [s]</source>
         <translation>シミュレーション時間［秒］</translation>
     </message>
@@ -4292,14 +4387,6 @@
     <message>
         <source>Error analysis</source>
         <translation>誤判定の分析</translation>
-    </message>
-    <message>
-        <source>Traffic to target [%1]</source>
-        <translation>目標到達までの通信量［%1］</translation>
-    </message>
-    <message>
-        <source>%1 (final) [%]</source>
-        <translation>最終%1［%］</translation>
     </message>
     <message>
         <source>Time, traffic and accuracy</source>
@@ -4770,18 +4857,6 @@
         <translation>%1：%2はクラス番号ではありません。0から始まる番号を指定してください</translation>
     </message>
     <message>
-        <source>%1: this key is required for a scene</source>
-        <translation>%1：シーンにはこのキーが必要です</translation>
-    </message>
-    <message>
-        <source>%1: the text is missing; specify one per language, such as {&quot;en&quot;: …, &quot;ja&quot;: …}</source>
-        <translation>%1：テキストがありません。{&quot;en&quot;: …, &quot;ja&quot;: …}のように言語ごとに指定してください</translation>
-    </message>
-    <message>
-        <source>%1: %2 is not later than %3; the times must be in ascending order</source>
-        <translation>%1：%2が%3以前になっています。時刻は昇順で指定してください</translation>
-    </message>
-    <message>
         <source>%1: %2 is not a link; use [from, to] with two worker indices starting from 0</source>
         <translation>%1：%2は回線の形式ではありません。0から始まるPC番号で[送信元,送信先]と指定してください</translation>
     </message>
@@ -5107,7 +5182,7 @@
     </message>
     <message>
         <source>Scheduled faults</source>
-        <translation>障害の予約</translation>
+        <translation>予定された障害</translation>
     </message>
     <message>
         <source>name: %1 cannot be used as a folder name; it must not contain / or \ or begin with a dot</source>
@@ -5119,7 +5194,7 @@
     </message>
     <message>
         <source>Data distribution</source>
-        <translation>データの配分</translation>
+        <translation>データの分布</translation>
     </message>
     <message>
         <source>How the training data is distributed across workers. IID gives every worker the same mix of classes; non-IID gives each worker mostly or only some classes. With sites, each site keeps its own data.</source>
@@ -5866,10 +5941,6 @@
         <translation>PCの再起動</translation>
     </message>
     <message>
-        <source>Restart %1</source>
-        <translation>%1を再起動</translation>
-    </message>
-    <message>
         <source>%1 restarted</source>
         <translation>%1を再起動</translation>
     </message>
@@ -5880,10 +5951,6 @@
     <message>
         <source>Straggler</source>
         <translation>低速PC（ストラグラー）</translation>
-    </message>
-    <message>
-        <source>Slow down %1</source>
-        <translation>%1を低速化</translation>
     </message>
     <message>
         <source>Straggler: %1</source>
@@ -5900,10 +5967,6 @@
     <message>
         <source>Network partition</source>
         <translation>ネットワーク分断</translation>
-    </message>
-    <message>
-        <source>Disconnect the sites</source>
-        <translation>拠点間の回線を切断</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -5932,10 +5995,6 @@
     <message>
         <source>Link fault</source>
         <translation>回線の障害</translation>
-    </message>
-    <message>
-        <source>Disconnect %1</source>
-        <translation>%1の回線を切断</translation>
     </message>
     <message>
         <source>%1 link changed</source>
@@ -6842,10 +6901,6 @@
         <translation>通信量をそろえるには、モデルがデータに合い、ステップ数が決まっている必要があります。stop.stepsまたはstop.epochsを設定してください</translation>
     </message>
     <message>
-        <source>Averaged model [%]</source>
-        <translation>共同モデル [%]</translation>
-    </message>
-    <message>
         <source>not matched</source>
         <translation>調整なし</translation>
     </message>
@@ -6917,806 +6972,52 @@
         <source>%1 belongs to the results that are being exported. Choose another name or folder.</source>
         <translation>%1は、出力元の結果ファイルです。別の名前かフォルダーを指定してください。</translation>
     </message>
-</context>
-<context>
-    <name>explain</name>
     <message>
-        <source>Closes this message. Nothing else changes.</source>
-        <translation>このメッセージを閉じます。設定や実行には影響しません。</translation>
+        <source>%1: enter numbers from %2 to %3, separated by commas.</source>
+        <translation>%1：%2から%3までの数値を、カンマで区切って入力してください。</translation>
     </message>
     <message>
-        <source>Starts a new study of the open scenario or data. Earlier studies stay in their folders.</source>
-        <translation>開いているシナリオまたはデータで、新しい導入評価を開始します。過去の導入評価はフォルダーに残ります。</translation>
+        <source>Select the protocols to compare.</source>
+        <translation>比較する方式を選んでください。</translation>
     </message>
     <message>
-        <source>Starts the run or resumes it after a pause. All workers start from the same model.</source>
-        <translation>実行を開始、または再開します。すべてのPCが同じ初期モデルから学習します。</translation>
+        <source>Equal traffic</source>
+        <translation>通信量をそろえる</translation>
     </message>
     <message>
-        <source>Pauses or resumes all workers and messages. Pauses do not count toward the run&apos;s time.</source>
-        <translation>すべてのPCと通信を一時停止、または再開します。一時停止中は学習時間に含まれません。</translation>
+        <source>Choose two different settings.</source>
+        <translation>異なる2つの設定を選んでください。</translation>
     </message>
     <message>
-        <source>Advances every worker by one step and pauses. If no run is active, it starts one.</source>
-        <translation>すべてのPCを1ステップ進めて一時停止します。開始前の場合は、実行を開始します。</translation>
+        <source>The number of workers cannot be varied, because they have names or belong to sites. Choose another example in the Lab.</source>
+        <translation>PCに名前や拠点が設定されているため、台数は変えられません。ラボで別の例を選んでください。</translation>
     </message>
     <message>
-        <source>Stops the run after a final evaluation. The results are saved and can be exported.</source>
-        <translation>最終評価を行って実行を終了します。結果は保存され、エクスポートできます。</translation>
-    </message>
-    <message>
-        <source>Runs the scenario on a cluster of real PCs, which exchange encrypted models but never images. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>複数台のPCでシナリオを実行します。モデルは暗号化して交換し、画像は送信しません。ただし、モデルからデータを推測される可能性はあります（差分プライバシーは非対応）。</translation>
-    </message>
-    <message>
-        <source>Cancels loading the data. No run starts and nothing is saved.</source>
-        <translation>データの読み込みを中止します。実行は開始されず、何も保存されません。</translation>
-    </message>
-    <message>
-        <source>Continues a run that was stopped early. It keeps its models and its folder.</source>
-        <translation>途中で終了した実行を続けます。モデルと結果フォルダーは引き継がれます。</translation>
-    </message>
-    <message>
-        <source>Opens the results of this run. There you can see per-class metrics and export the model.</source>
-        <translation>この実行の結果を表示します。クラス別の指標の確認や、モデルのエクスポートができます。</translation>
-    </message>
-    <message>
-        <source>The maximum speed of simulated time relative to real time. It does not affect the results.</source>
-        <translation>実時間に対するシミュレーションの最大速度です。結果には影響しません。</translation>
-    </message>
-    <message>
-        <source>Crashes or restarts the selected worker. The others continue, and a restarted worker gets its model from a peer.</source>
-        <translation>選択したPCを停止、または再起動します。ほかのPCは学習を続け、再起動したPCはほかのPCからモデルを受け取ります。</translation>
-    </message>
-    <message>
-        <source>Makes the selected worker four times slower or restores its speed. Gossip does not wait for it, but other protocols may.</source>
-        <translation>選択したPCの速度を1/4にするか、元に戻します。ゴシップ方式は低速PCを待ちませんが、待つ方式もあります。</translation>
-    </message>
-    <message>
-        <source>Disconnects or reconnects the sites. During the partition, each side trains only on its own data.</source>
-        <translation>拠点間の回線を切断、または再接続します。分断中は、それぞれが自分のデータのみで学習します。</translation>
-    </message>
-    <message>
-        <source>Ends all active faults and resets the sliders to the scenario&apos;s values. The recorded metrics are kept.</source>
-        <translation>発生中の障害をすべて解除し、スライダーをシナリオの値に戻します。記録済みの指標は残ります。</translation>
-    </message>
-    <message>
-        <source>Crashes or restarts the selected worker. Use the arrow keys on the map to select another one.</source>
-        <translation>選択したPCを停止、または再起動します。PCはネットワーク図で矢印キーを押して選択できます。</translation>
-    </message>
-    <message>
-        <source>The probability that a worker sends its model after a step. Higher values keep the models closer but cost more traffic.</source>
-        <translation>各ステップの後にモデルを送信する確率です。高くするとモデルのばらつきが減り、通信量が増えます。</translation>
-    </message>
-    <message>
-        <source>The time that each message takes to arrive. Gossip keeps training meanwhile, while synchronous protocols slow down.</source>
-        <translation>メッセージが届くまでの時間です。ゴシップ方式はその間も学習を続けますが、同期型の方式は遅くなります。</translation>
-    </message>
-    <message>
-        <source>Your prediction of where the curve will end. Drag it up or down, or use the arrow keys.</source>
-        <translation>曲線の最終値の予想です。上下にドラッグするか、矢印キーで動かします。</translation>
-    </message>
-    <message>
-        <source>A possible answer to the lesson&apos;s question. Choose what you expect, then run the experiment.</source>
-        <translation>問題の選択肢です。予想を選んでから実行してください。</translation>
-    </message>
-    <message>
-        <source>Starts the lesson&apos;s experiment. Your prediction is locked while it runs.</source>
-        <translation>教材の実験を開始します。実行中は予想を変更できません。</translation>
-    </message>
-    <message>
-        <source>Continues to the next step or lesson. After the last one, the list of lessons appears.</source>
-        <translation>次のステップ、または次の教材に進みます。最後まで進むと教材の一覧に戻ります。</translation>
-    </message>
-    <message>
-        <source>Resets this step and asks for a new prediction. An active run is stopped first.</source>
-        <translation>このステップを予想からやり直します。実行中の場合は、先に実行を終了します。</translation>
-    </message>
-    <message>
-        <source>Leaves the lesson. Its scenario stays open.</source>
-        <translation>教材を終了します。シナリオは開いたままになります。</translation>
-    </message>
-    <message>
-        <source>Applies this fix and restarts the run. Ctrl+Z reverts any setting that it changes.</source>
-        <translation>この対処を適用して再実行します。変更された設定はCtrl+Zで元に戻せます。</translation>
-    </message>
-    <message>
-        <source>Copies the version, hardware details, settings and latest messages. Images and folder names are not included.</source>
-        <translation>バージョン、PCの仕様、設定、最近のメッセージをコピーします。画像とフォルダー名は含まれません。</translation>
-    </message>
-    <message>
-        <source>The fraction of messages that never arrive. Gossip continues with the rest.</source>
-        <translation>届かないメッセージの割合です。ゴシップ方式は、届いたメッセージだけで学習を続けます。</translation>
-    </message>
-    <message>
-        <source>Opens the Start page. It offers the demo, your own data, the lessons and your recent work.</source>
-        <translation>「スタート」ページを開きます。デモ、お手持ちのデータ、教材、最近の作業を選べます。</translation>
-    </message>
-    <message>
-        <source>Trains an inspection model at three factories on built-in images. A study of the same data follows.</source>
-        <translation>内蔵の画像を使い、3つの工場で検査モデルを学習します。続いて、同じデータで導入評価を行います。</translation>
-    </message>
-    <message>
-        <source>Opens your own images or table. You can also drop them on the window.</source>
-        <translation>お手持ちの画像や表を開きます。ウィンドウにドロップしても開けます。</translation>
-    </message>
-    <message>
-        <source>Opens the list of lessons. Each one asks for a prediction and then runs the experiment.</source>
-        <translation>教材の一覧を開きます。各教材では、結果を予想してから実験を行います。</translation>
-    </message>
-    <message>
-        <source>Reopens this work. File ▸ Recent lists more.</source>
-        <translation>この作業を開きます。ほかの作業は「ファイル」▸「最近の作業」から開けます。</translation>
-    </message>
-    <message>
-        <source>Shows all settings and diagnostics on every page. Hidden settings still apply in Simple mode.</source>
-        <translation>各ページのすべての設定と診断を表示します。シンプルモードで非表示の設定も有効です。</translation>
-    </message>
-    <message>
-        <source>Opens the scenario: data, model, workers, protocol and network. Changes apply to the next run.</source>
-        <translation>データ、モデル、PC、方式、ネットワークを設定します。変更は次回の実行から反映されます。</translation>
-    </message>
-    <message>
-        <source>Opens the study. It shows whether gossip training is worth it on your data.</source>
-        <translation>導入評価を表示します。お手持ちのデータでゴシップ方式が有効かどうかを確認できます。</translation>
-    </message>
-    <message>
-        <source>Opens the run: cluster map, charts and faults. It also replays an opened run folder.</source>
-        <translation>ネットワーク図、グラフ、障害の操作を表示します。開いた結果フォルダーの再生もできます。</translation>
-    </message>
-    <message>
-        <source>Opens the comparison of protocols. They run under the same conditions and are compared by time, traffic and accuracy.</source>
-        <translation>方式の比較を表示します。同じ条件で実行し、時間、通信量、正解率を比較します。</translation>
-    </message>
-    <message>
-        <source>Opens the results of the last run. They include per-class metrics, errors, costs and the model export.</source>
-        <translation>直近の実行の結果を表示します。クラス別の指標、誤判定、費用の確認と、モデルのエクスポートができます。</translation>
-    </message>
-    <message>
-        <source>Opens the lessons. Each asks for a prediction, runs an experiment and explains the result.</source>
-        <translation>教材を表示します。結果を予想し、実験で確かめ、解説を読む流れで学べます。</translation>
-    </message>
-    <message>
-        <source>Shows each worker as a gauge of its accuracy, and the messages in transit. Select workers by clicking or dragging, and inject faults with the context menu or the keys K, L, X and R.</source>
-        <translation>各PCの正解率と、送信中のメッセージを表示します。クリックやドラッグでPCを選択し、右クリックまたはK、L、X、Rキーで障害を操作できます。</translation>
-    </message>
-    <message>
-        <source>Explains the symbols for workers and messages. Click anywhere to close it.</source>
-        <translation>PCとメッセージの記号の意味を表示します。クリックすると閉じます。</translation>
-    </message>
-    <message>
-        <source>Shows past faults as filled markers and scheduled faults as hollow ones. Click to schedule a fault, drag to move it, and double-click to edit it.</source>
-        <translation>発生済みの障害を塗りつぶし、予約中の障害を白抜きで表示します。クリックで予約、ドラッグで移動、ダブルクリックで編集できます。</translation>
-    </message>
-    <message>
-        <source>Shows the accuracy or balanced accuracy on test images over time. Scroll to zoom, drag to pan, and double-click to follow the latest values.</source>
-        <translation>テスト画像での正解率、またはクラス平均正解率の推移です。ホイールで拡大、ドラッグで移動、ダブルクリックで最新の表示に戻ります。</translation>
-    </message>
-    <message>
-        <source>Shows each worker&apos;s value and their mean. The values converge, and the mean stays constant unless the protocol or message loss shifts it.</source>
-        <translation>各PCの値とその平均です。交換のたびに値は近づき、方式やメッセージの欠落による偏りがなければ平均は変わりません。</translation>
-    </message>
-    <message>
-        <source>Shows each worker&apos;s initial value. To change one, drag its bar, scroll over it, or use the arrow keys.</source>
-        <translation>各PCの初期値です。棒のドラッグ、ホイール、または矢印キーで変更できます。</translation>
-    </message>
-    <message>
-        <source>Shows the initial values for the next run instead of this run. You can edit them there.</source>
-        <translation>次回の実行の初期値に表示を切り替えます。そこで値を変更できます。</translation>
-    </message>
-    <message>
-        <source>Shows the consensus distance, which measures how far the local models are apart. The scale is logarithmic.</source>
-        <translation>各PCのモデルのばらつきを、コンセンサス距離で表示します。縦軸は対数目盛です。</translation>
-    </message>
-    <message>
-        <source>Shows the total data sent so far. The reference line is what All-reduce SGD would send for the same steps.</source>
-        <translation>これまでの通信量です。参照線は、同じステップ数でのAll-reduce SGDの通信量の計算値です。</translation>
-    </message>
-    <message>
-        <source>Follows the latest values again. This resets zooming and panning.</source>
-        <translation>最新の値を追う表示に戻します。拡大と移動は解除されます。</translation>
-    </message>
-    <message>
-        <source>Shows or hides the details on the right. They cover the workers, traffic, diagnostics and the log.</source>
-        <translation>右側の詳細の表示・非表示を切り替えます。各PCの状態、通信量、診断、ログを確認できます。</translation>
-    </message>
-    <message>
-        <source>Chooses what the details show. The tabs cover the selected worker, all workers, traffic, diagnostics and the log.</source>
-        <translation>詳細に表示する内容を切り替えます。選択中のPC、全PCの一覧、通信量、診断、ログがあります。</translation>
-    </message>
-    <message>
-        <source>Lists all workers with their latest metrics. Selecting a row also selects the worker on the map.</source>
-        <translation>各PCの最新の指標の一覧です。行を選択すると、ネットワーク図でもそのPCが選択されます。</translation>
-    </message>
-    <message>
-        <source>Lists all events, oldest first. They are also saved in events.csv in the run folder.</source>
-        <translation>イベントを発生順に表示します。同じ内容が結果フォルダーのevents.csvに保存されます。</translation>
-    </message>
-    <message>
-        <source>Describes the measured impact of each fault. Click a sentence to mark that moment in the log.</source>
-        <translation>障害ごとの影響を測定値に基づいて説明します。文をクリックすると、ログの該当箇所を示します。</translation>
-    </message>
-    <message>
-        <source>Crashes or restarts this worker. The others continue without it.</source>
-        <translation>このPCを停止、または再起動します。ほかのPCは動作を続けます。</translation>
-    </message>
-    <message>
-        <source>Makes this worker four times slower or restores its speed. Only protocols that wait for it slow down as well.</source>
-        <translation>このPCの速度を1/4にするか、元に戻します。全体が遅くなるのは、このPCを待つ方式だけです。</translation>
-    </message>
-    <message>
-        <source>Lists the metrics of each class. Each is computed for that class versus all others.</source>
-        <translation>クラス別の指標の一覧です。各クラスとそれ以外の2つに分けて計算します。</translation>
-    </message>
-    <message>
-        <source>Shows how each true class was predicted. The diagonal is correct, and all other cells are errors.</source>
-        <translation>正解クラスごとの判定結果の内訳です。対角線上が正解、それ以外が誤判定です。</translation>
-    </message>
-    <message>
-        <source>Filters the scenarios by title and description. Clear it to show all of them.</source>
-        <translation>タイトルと説明でシナリオを絞り込みます。空欄にするとすべて表示します。</translation>
-    </message>
-    <message>
-        <source>Lists the bundled and recent scenarios. Select one to open it.</source>
-        <translation>サンプルシナリオと最近使ったシナリオの一覧です。選択すると開きます。</translation>
-    </message>
-    <message>
-        <source>Scrolls to this section of the form. No setting changes.</source>
-        <translation>設定画面のこの項目に移動します。設定は変わりません。</translation>
-    </message>
-    <message>
-        <source>Restores the unsaved changes from before you opened another scenario. You can then save them.</source>
-        <translation>別のシナリオを開く前の未保存の変更を復元します。復元後に保存できます。</translation>
-    </message>
-    <message>
-        <source>Shows how many samples of each class every worker gets. Drag a class to a worker (with Shift, to its site), or use the arrow keys, Enter and Space.</source>
-        <translation>各PCに配分されるクラス別のデータ数です。クラスをPCにドラッグするか、矢印、Enter、Spaceキーで割り当てます。Shiftを押しながらドラッグすると拠点に割り当てます。</translation>
-    </message>
-    <message>
-        <source>Distributes all classes by the data distribution above. Undo restores the manual assignment.</source>
-        <translation>すべてのクラスを、上の「データの配分」に従って配分します。「元に戻す」で手動の割り当てに戻せます。</translation>
-    </message>
-    <message>
-        <source>How unevenly the classes are distributed over the workers. At the far right the data is IID; at the far left workers share hardly any class.</source>
-        <translation>PC間のクラスの偏りです。右端ではほぼ均等になり、左端では共通のクラスがほとんどなくなります。</translation>
-    </message>
-    <message>
-        <source>Saves the scenario to a file. The command line can run the same file.</source>
-        <translation>シナリオをファイルに保存します。同じファイルをコマンドラインでも実行できます。</translation>
-    </message>
-    <message>
-        <source>Selects the model to evaluate or export. The averaged model is the usual result of gossip training.</source>
-        <translation>評価またはエクスポートするモデルを選択します。ゴシップ方式では通常、共同モデルを使用します。</translation>
-    </message>
-    <message>
-        <source>Compares local-only, gossip and centralized training on this run&apos;s scenario. The Study page then shows whether gossip is worth it.</source>
-        <translation>このシナリオで、各拠点のみ、ゴシップ方式、1か所に集約の3通りの学習を比較します。結果は「導入評価」ページに表示されます。</translation>
-    </message>
-    <message>
-        <source>Evaluates the selected model on the full test set. The tables above then show its metrics.</source>
-        <translation>選択したモデルをすべてのテストデータで評価します。結果は上の表に表示されます。</translation>
-    </message>
-    <message>
-        <source>Saves the selected model as ONNX. A JSON file describes its input, and a Python script runs it without Gossip Lab.</source>
-        <translation>選択したモデルをONNX形式で保存します。入力仕様のJSONファイルと、Gossip Labなしで判定できるPythonスクリプトも保存されます。</translation>
-    </message>
-    <message>
-        <source>Exports the recorded metrics for other programs. The Excel workbook contains all of them, with charts.</source>
-        <translation>記録した指標を、ほかのソフトで使える形式で保存します。Excelブックには、すべての指標とグラフが含まれます。</translation>
-    </message>
-    <message>
-        <source>Saves all charts as images (PNG) or vector graphics (SVG, PDF). Each is captioned with the scenario, clock and seed.</source>
-        <translation>すべてのグラフを画像（PNG）またはベクター形式（SVG、PDF）で保存します。シナリオ、時間の基準、シードも記載されます。</translation>
-    </message>
-    <message>
-        <source>Opens a run folder. The window and the command line write the same files.</source>
-        <translation>結果フォルダーを開きます。ファイルの形式は、コマンドラインで実行した場合と共通です。</translation>
-    </message>
-    <message>
-        <source>Resets this setting to its default. Other settings do not change.</source>
-        <translation>この設定を既定値に戻します。ほかの設定は変わりません。</translation>
-    </message>
-    <message>
-        <source>Selects the folder or archive with your data, which is only read and never leaves this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>お手持ちのデータのフォルダーまたは圧縮ファイルを選択します。データは読み取るだけで、このPCの外に出ません。ただし、共有したモデルからデータを推測される可能性はあります（差分プライバシーは非対応）。</translation>
-    </message>
-    <message>
-        <source>Imports your images or tables and shows how they will be used. You can also drop a folder on the window.</source>
-        <translation>お手持ちの画像や表を読み込み、内容と学習方法を表示します。フォルダーをウィンドウにドロップすることもできます。</translation>
-    </message>
-    <message>
-        <source>Opens all settings for the same data. Your choices on this page are kept.</source>
-        <translation>同じデータのまま、すべての設定を表示します。この画面での選択は保持されます。</translation>
-    </message>
-    <message>
-        <source>Selects a folder with your images, which are only read and never leave this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>お手持ちの画像のフォルダーを選択します。画像は読み取るだけで、このPCの外に出ません。ただし、共有したモデルからデータを推測される可能性はあります（差分プライバシーは非対応）。</translation>
-    </message>
-    <message>
-        <source>Selects an archive, an image list or a table, which is only read and never leaves this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>圧縮ファイル、画像リスト、または表を選択します。ファイルは読み取るだけで、このPCの外に出ません。ただし、共有したモデルからデータを推測される可能性はあります（差分プライバシーは非対応）。</translation>
-    </message>
-    <message>
-        <source>Selects the new location of the data. Classes, exclusions and the split are kept.</source>
-        <translation>データの移動先を指定します。クラス、除外、分割の設定は保持されます。</translation>
-    </message>
-    <message>
-        <source>Scans the data again. Use it after adding or fixing files.</source>
-        <translation>データを再読み込みします。ファイルを追加、修正した後に使用します。</translation>
-    </message>
-    <message>
-        <source>Cancels the scan and returns to the previous data. No file is changed.</source>
-        <translation>読み込みを中止して、前の状態に戻ります。ファイルは変更されません。</translation>
-    </message>
-    <message>
-        <source>Opens another folder, archive or table, or scans this one again. Earlier results are kept.</source>
-        <translation>別のフォルダー、圧縮ファイル、表を開くか、このデータを再読み込みします。これまでの結果は残ります。</translation>
-    </message>
-    <message>
-        <source>Shows pairs of near-duplicate images, the most similar first. A slider sets the tolerance.</source>
-        <translation>類似画像のペアを、似ている順に表示します。許容範囲はスライダーで調整できます。</translation>
-    </message>
-    <message>
-        <source>Shows how the data is split into training, validation and test sets. Images of one part or lot can be kept in the same set.</source>
-        <translation>学習、検証、テストデータへの分割方法を表示します。同じ部品やロットの画像をまとめて扱うこともできます。</translation>
-    </message>
-    <message>
-        <source>Previews the settings on another image. No setting changes.</source>
-        <translation>別の画像でプレビューします。設定は変わりません。</translation>
-    </message>
-    <message>
-        <source>Lists every file with its class and its split, or the reason why it is excluded. You can search and save the list.</source>
-        <translation>すべてのファイルのクラス、振り分け先、除外の理由を一覧表示します。一覧は検索、保存できます。</translation>
-    </message>
-    <message>
-        <source>Lists the classes with example images. Uncheck a class to exclude it, drop it on another to merge them, or press F2 to rename it.</source>
-        <translation>クラスと画像の例の一覧です。チェックを外すと除外、別のクラスにドロップすると統合、F2キーで名前を変更できます。</translation>
-    </message>
-    <message>
-        <source>Shows all images of the selected class. You can also double-click the class.</source>
-        <translation>選択したクラスの画像をすべて表示します。クラスのダブルクリックでも表示できます。</translation>
-    </message>
-    <message>
-        <source>Merges the selected classes under the name of the first. Ctrl+Z undoes it.</source>
-        <translation>選択したクラスを、最初のクラスの名前で統合します。Ctrl+Zで元に戻せます。</translation>
-    </message>
-    <message>
-        <source>Splits a merged class into its original classes. Ctrl+Z undoes it.</source>
-        <translation>統合したクラスを元のクラスに分けます。Ctrl+Zで元に戻せます。</translation>
-    </message>
-    <message>
-        <source>Reduces the classes to two: the selected ones are good, and all others are defective. Use it for pass/fail inspection.</source>
-        <translation>選択したクラスをOK、それ以外をNGとして2クラスにまとめます。良否判定の検査に使用します。</translation>
-    </message>
-    <message>
-        <source>Returns to the data overview. You can also press Esc.</source>
-        <translation>データの概要に戻ります。Escキーでも戻れます。</translation>
-    </message>
-    <message>
-        <source>How much two images may differ to be listed as a pair. The far left shows only identical images; the far right includes loosely similar ones.</source>
-        <translation>ペアとして表示する違いの許容範囲です。左端では同一の画像のみ、右端では多少似ている画像も表示します。</translation>
-    </message>
-    <message>
-        <source>Shows the images as the model receives them. Select with a click, Ctrl+click, Shift+click or the arrow keys.</source>
-        <translation>モデルに入力される状態の画像です。クリック、Ctrl+クリック、Shift+クリック、矢印キーで選択できます。</translation>
-    </message>
-    <message>
-        <source>Excludes the selection from all future training on this data. The files are not changed.</source>
-        <translation>選択した項目を、今後の学習から除外します。ファイルは変更されません。</translation>
-    </message>
-    <message>
-        <source>Includes the items that you excluded. Unreadable files stay excluded.</source>
-        <translation>手動で除外した項目を元に戻します。読み込めないファイルは除外されたままです。</translation>
-    </message>
-    <message>
-        <source>Shows only the rows that contain all of these words. It searches names, classes, sites and reasons.</source>
-        <translation>入力した語をすべて含む行に絞り込みます。名前、クラス、拠点、理由が検索対象です。</translation>
-    </message>
-    <message>
-        <source>Lists how each file is used. Selected rows can be excluded or included again.</source>
-        <translation>各ファイルの振り分け先の一覧です。選択した行の除外や、除外の解除ができます。</translation>
-    </message>
-    <message>
-        <source>Saves the whole list as a CSV file. It contains file names but no images.</source>
-        <translation>一覧全体をCSVファイルに保存します。ファイル名は含まれますが、画像は含まれません。</translation>
-    </message>
-    <message>
-        <source>Shows the first rows and the role of each column. The buttons below change the role of the selected columns.</source>
-        <translation>先頭の行と各列の役割を表示します。選択した列の役割は、下のボタンで変更できます。</translation>
-    </message>
-    <message>
-        <source>Shows how the file is parsed: encoding, separators and header row. Change these if the rows look wrong.</source>
-        <translation>文字コード、区切り文字、見出し行の設定を表示します。正しく読み込めていない場合に変更してください。</translation>
-    </message>
-    <message>
-        <source>Makes the selected column the class to predict. The other columns are the features.</source>
-        <translation>選択した列を、判定するクラスにします。ほかの列は特徴量として使用します。</translation>
-    </message>
-    <message>
-        <source>Marks the selected column as the site or lot. It can then be used to distribute the data to workers.</source>
-        <translation>選択した列を、拠点またはロットの列にします。この列に従ってデータを各PCに配分できます。</translation>
-    </message>
-    <message>
-        <source>Excludes the selected columns from training. The file is not changed.</source>
-        <translation>選択した列を学習から除外します。ファイルは変更されません。</translation>
-    </message>
-    <message>
-        <source>Uses the selected columns as features. This reverts their exclusion.</source>
-        <translation>選択した列を特徴量として使用します。除外は解除されます。</translation>
-    </message>
-    <message>
-        <source>The size in pixels to which every image is resized. Small images train faster; large ones preserve fine defects.</source>
-        <translation>リサイズ後の画像の画素数です。小さいほど学習が速く、大きいほど微細な欠陥が残ります。</translation>
-    </message>
-    <message>
-        <source>Runs local-only, gossip and centralized training on this data. The study compares the three and recommends one.</source>
-        <translation>このデータで、各拠点のみ、ゴシップ方式、1か所に集約の3通りの学習を行います。結果を比較して、推奨する方式を示します。</translation>
-    </message>
-    <message>
-        <source>Starts a single run with the settings on this page. You can also press F5.</source>
-        <translation>この画面の設定で1回だけ学習します。F5キーでも開始できます。</translation>
-    </message>
-    <message>
-        <source>Applies this data to the scenario and shows its settings. No run is started.</source>
-        <translation>このデータをシナリオに適用し、設定を表示します。実行は開始しません。</translation>
-    </message>
-    <message>
-        <source>Creates a scenario with default values. You are asked about unsaved changes first.</source>
-        <translation>既定値で新しいシナリオを作成します。未保存の変更がある場合は確認します。</translation>
-    </message>
-    <message>
-        <source>Opens a scenario file. You can also drop the file on the window.</source>
-        <translation>シナリオファイルを開きます。ファイルをウィンドウにドロップすることもできます。</translation>
-    </message>
-    <message>
-        <source>Saves the scenario to its file. An asterisk in the title bar marks unsaved changes.</source>
-        <translation>シナリオを上書き保存します。未保存の変更がある間は、タイトルバーに「*」が表示されます。</translation>
-    </message>
-    <message>
-        <source>Saves the scenario under a new name. You then continue with the new file.</source>
-        <translation>シナリオを別の名前で保存します。以後は新しいファイルを編集します。</translation>
-    </message>
-    <message>
-        <source>Saves the run&apos;s scenario with the faults that you injected. Running that file reproduces them.</source>
-        <translation>手動で発生させた障害を含めてシナリオを保存します。このファイルを実行すると、同じ障害を再現できます。</translation>
-    </message>
-    <message>
-        <source>Opens the export of the model and metrics. It is available once a run has started.</source>
-        <translation>モデルと指標のエクスポート画面を表示します。実行の開始後に使用できます。</translation>
-    </message>
-    <message>
-        <source>Copies a shell command that reproduces this run. It includes the faults that you injected.</source>
-        <translation>この実行を再現するコマンドをコピーします。手動で発生させた障害も含まれます。</translation>
-    </message>
-    <message>
-        <source>Closes the program. It asks before stopping a run or comparison.</source>
-        <translation>プログラムを終了します。実行中や比較中の場合は確認します。</translation>
-    </message>
-    <message>
-        <source>Undoes the last scenario edit or, during a run, the last fault. The log records both the fault and its reversal.</source>
-        <translation>直前のシナリオの編集、実行中は直前の障害を取り消します。障害と取り消しは、どちらもログに残ります。</translation>
-    </message>
-    <message>
-        <source>Repeats the action that was undone. During a run it takes effect now, not at its original time.</source>
-        <translation>取り消した操作をやり直します。実行中は、元の時刻ではなく現在の時点で適用されます。</translation>
-    </message>
-    <message>
-        <source>Shows only the main settings and results. Hidden settings still apply.</source>
-        <translation>主な設定と結果だけを表示します。非表示の設定も有効です。</translation>
-    </message>
-    <message>
-        <source>Shows the current page in full screen, with runs and studies in large type. Press Esc to leave.</source>
-        <translation>現在のページを全画面で表示し、実行と導入評価は大きな文字で表示します。Escキーで戻ります。</translation>
-    </message>
-    <message>
-        <source>Opens this page. Ctrl+1 to Ctrl+7 do the same.</source>
-        <translation>このページを開きます。Ctrl+1～Ctrl+7でも切り替えられます。</translation>
-    </message>
-    <message>
-        <source>Selects the light or dark theme. The system default follows the desktop.</source>
-        <translation>ライトまたはダークのテーマを選択します。システムの設定に合わせることもできます。</translation>
-    </message>
-    <message>
-        <source>Selects the display language. An active run is not interrupted.</source>
-        <translation>表示言語を選択します。実行は中断されません。</translation>
-    </message>
-    <message>
-        <source>Moves the playback back by one second. The run itself continues.</source>
-        <translation>表示を1秒前に戻します。実行はそのまま続きます。</translation>
-    </message>
-    <message>
-        <source>Moves the playback forward by one second. At the end it returns to the live view.</source>
-        <translation>表示を1秒先に進めます。最後まで進むと最新の表示に戻ります。</translation>
-    </message>
-    <message>
-        <source>Returns to the live view. The map, metrics and details follow the run again.</source>
-        <translation>最新の表示に戻ります。ネットワーク図、指標、詳細が再び実行に合わせて更新されます。</translation>
-    </message>
-    <message>
-        <source>Shows the program&apos;s version and components. Their licenses are listed there.</source>
-        <translation>バージョンと使用しているソフトウェアを表示します。ライセンスも確認できます。</translation>
-    </message>
-    <message>
-        <source>Opens the manual at the section about the focused control. The manual is searchable and works offline.</source>
-        <translation>選択中の項目に関するマニュアルを開きます。マニュアルはオフラインで閲覧、検索できます。</translation>
-    </message>
-    <message>
-        <source>Shows only the sections that contain all of these words. Enter opens the first one.</source>
-        <translation>入力した語をすべて含む節に絞り込みます。Enterキーで最初の節を開きます。</translation>
-    </message>
-    <message>
-        <source>Lists the chapters and their sections. Select one to open it.</source>
-        <translation>章と節の一覧です。選択すると開きます。</translation>
-    </message>
-    <message>
-        <source>Goes back or forward in your reading history. You can also press Alt+Left or Alt+Right.</source>
-        <translation>閲覧履歴を前後に移動します。Alt+←、Alt+→でも移動できます。</translation>
-    </message>
-    <message>
-        <source>Makes the manual&apos;s text smaller or larger. You can also hold Ctrl and scroll.</source>
-        <translation>マニュアルの文字サイズを変更します。Ctrl+ホイールでも変更できます。</translation>
-    </message>
-    <message>
-        <source>Lists the keyboard shortcuts. Everything can be done without a mouse.</source>
-        <translation>ショートカットキーの一覧を表示します。すべての操作をキーボードで行えます。</translation>
-    </message>
-    <message>
-        <source>Explains the next control that you click. Shift+F1 explains the focused control.</source>
-        <translation>次にクリックした項目の説明を表示します。Shift+F1では、選択中の項目の説明を表示します。</translation>
-    </message>
-    <message>
-        <source>Shows the setup of the experiment and the symbols of the formula. After you have tried an open question, it also shows a model answer.</source>
-        <translation>実験の条件と、数式の記号の意味を表示します。自由課題を実行した後は、解答例も表示します。</translation>
-    </message>
-    <message>
-        <source>Shows the size, source and license of the pretrained model before you download it. Your images stay on this PC.</source>
-        <translation>事前学習済みモデルのサイズ、入手元、ライセンスを確認してからダウンロードできます。画像がこのPCの外に出ることはありません。</translation>
-    </message>
-    <message>
-        <source>Selects the run folder or model file whose weights the workers start with. It is only read.</source>
-        <translation>学習の開始時に使う重みを、結果フォルダーかモデルファイルから選びます。選んだファイルは変更されません。</translation>
-    </message>
-    <message>
-        <source>Stops comparing the models and keeps the one that is shown. You can still change it afterwards.</source>
-        <translation>モデルの比較を中止し、表示中のモデルを使います。モデルは後から変更できます。</translation>
-    </message>
-    <message>
-        <source>Shows the training loss, averaged over the workers, and the test loss of the local models. Thin lines are single workers.</source>
-        <translation>全PCの学習損失の平均と、各PCのモデルのテスト損失の平均を表示します。細線は各PCの値です。</translation>
+        <source>%1: only accuracies can be predicted as a number; add limits between the answers, such as [0.1, 0.5]</source>
+        <translation>%1：数値で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::AccuracyChart</name>
+    <name>gossip::ui::AboutDialog</name>
     <message>
-        <source>%1 only</source>
-        <translation>%1のみ</translation>
+        <source>About Gossip Lab</source>
+        <translation>Gossip Labについて</translation>
     </message>
     <message>
-        <source>%1 [%]</source>
-        <translation>%1［%］</translation>
+        <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server.
+
+No images, models or usage data leave this PC. Models are sent only between the PCs of a cluster that you set up. Model parameters can reveal information about the data; there is no differential privacy.</source>
+        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
+
+画像、モデル、利用状況をこのPCの外に送信することはありません。モデルを送信するのは、お客様が構成したPCグループ内のPC間だけです。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
+        <source>Free software, GNU General Public License 3 or later.</source>
+        <translation>フリーソフトウェア（GNU General Public License 3以降）。</translation>
     </message>
     <message>
-        <source>Averaged model</source>
-        <translation>共同モデル</translation>
-    </message>
-    <message>
-        <source>Local models</source>
-        <translation>各PCのモデル</translation>
-    </message>
-    <message>
-        <source>Validation</source>
-        <translation>検証データ</translation>
-    </message>
-    <message>
-        <source>Target %1</source>
-        <translation>目標%1</translation>
-    </message>
-    <message>
-        <source>Single-site limit</source>
-        <translation>1拠点の上限</translation>
-    </message>
-    <message>
-        <source>Start a run to see the accuracy.</source>
-        <translation>実行を開始すると、正解率を表示します。</translation>
-    </message>
-    <message>
-        <source>This workload trains no model, so there is no accuracy.</source>
-        <translation>このシナリオでは学習を行わないため、正解率はありません。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::Actions</name>
-    <message>
-        <source>&amp;File</source>
-        <translation>ファイル(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation>編集(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>表示(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>実行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>ヘルプ(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;New scenario</source>
-        <translation>新しいシナリオ(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Open scenario…</source>
-        <translation>シナリオを開く(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Run the stu&amp;dy</source>
-        <translation>導入評価を開始(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Examples</source>
-        <translation>サンプルシナリオ(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Re&amp;cent</source>
-        <translation>最近の作業(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Save scenario</source>
-        <translation>シナリオを保存(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Save scenario &amp;as…</source>
-        <translation>名前を付けて保存(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>終了(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>&amp;Restore all</source>
-        <translation>すべて復旧(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;About Gossip Lab</source>
-        <translation>Gossip Labについて(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>ライト(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Dark</source>
-        <translation>ダーク(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>言語(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Presenter mode</source>
-        <translation>発表モード(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;What&apos;s this?</source>
-        <translation>ポップヒント(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Back to l&amp;ive</source>
-        <translation>最新に戻る(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo</source>
-        <translation>元に戻す(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo: %1</source>
-        <translation>元に戻す：%1(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>やり直す(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo: %1</source>
-        <translation>やり直す：%1(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;diagnostics</source>
-        <translation>診断情報をコピー(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Manual</source>
-        <translation>マニュアル(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Se&amp;veral PCs…</source>
-        <translation>複数台のPCで実行(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>Open &amp;data…</source>
-        <translation>データを開く(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>Open &amp;results folder…</source>
-        <translation>結果フォルダーを開く(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Save with injected &amp;faults…</source>
-        <translation>発生させた障害を含めて保存(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>E&amp;xport model…</source>
-        <translation>モデルをエクスポート(&amp;X)…</translation>
-    </message>
-    <message>
-        <source>Copy as co&amp;mmand</source>
-        <translation>コマンドとしてコピー(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Start or resume</source>
-        <translation>開始／再開(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause or resume</source>
-        <translation>一時停止／再開(&amp;P)</translation>
-    </message>
-    <message>
-        <source>S&amp;tep</source>
-        <translation>1ステップ実行(&amp;T)</translation>
-    </message>
-    <message>
-        <source>St&amp;op</source>
-        <translation>実行を終了(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Crash or restart the selected worker</source>
-        <translation>選択したPCを停止／再起動(&amp;C)</translation>
-    </message>
-    <message>
-        <source>S&amp;low down or restore the selected worker</source>
-        <translation>選択したPCを低速化／解除(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Disconnect or reco&amp;nnect</source>
-        <translation>切断／再接続(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Back one second</source>
-        <translation>1秒戻る(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Forward one second</source>
-        <translation>1秒進む(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Keyboard shortcuts</source>
-        <translation>ショートカットキー(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;Simple mode</source>
-        <translation>シンプルモード(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Advanced mode</source>
-        <translation>詳細モード(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Theme</source>
-        <translation>テーマ(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;System default</source>
-        <translation>システムの設定に従う(&amp;S)</translation>
+        <source>Close</source>
+        <translation>閉じる</translation>
     </message>
 </context>
 <context>
@@ -7758,7 +7059,7 @@
     </message>
     <message>
         <source>Cancel</source>
-        <translation>キャンセル</translation>
+        <translation>中断</translation>
     </message>
     <message>
         <source>Stops the download and closes this dialog.</source>
@@ -7810,198 +7111,18 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::ChartDecor</name>
-    <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>between names</comment>
-        <translation>、</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ClassBars</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more classes</source>
-        <translation>
-            <numerusform>ほか%nクラス</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ClassScoreModel</name>
-    <message>
-        <source>Class</source>
-        <translation>クラス</translation>
-    </message>
-    <message>
-        <source>Precision</source>
-        <translation>適合率</translation>
-    </message>
+    <name>gossip::ui::ClassResults</name>
     <message>
         <source>Recall</source>
         <translation>再現率</translation>
     </message>
     <message>
-        <source>Samples</source>
-        <translation>件数</translation>
+        <source>%1 predicted as %2: %3 (%4 of the class)</source>
+        <translation>%1を%2と判定：%3件（クラス内の%4）</translation>
     </message>
     <message>
-        <source>True class</source>
-        <translation>正解クラス</translation>
-    </message>
-    <message>
-        <source>Number of test samples in this class</source>
-        <translation>このクラスのテストデータの件数</translation>
-    </message>
-    <message>
-        <source>Fraction of the predictions of this class that are correct</source>
-        <translation>このクラスと判定したうち、正しかった割合（適合率）</translation>
-    </message>
-    <message>
-        <source>Fraction of this class that was detected</source>
-        <translation>このクラスのうち、正しく判定できた割合（再現率）</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ClassroomPanel</name>
-    <message>
-        <source>Lesson</source>
-        <translation>教材</translation>
-    </message>
-    <message>
-        <source>Locked window</source>
-        <translation>学生用の画面</translation>
-    </message>
-    <message>
-        <source>Worksheet…</source>
-        <translation>ワークシート…</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>Copied. Run it on each student&apos;s PC from a terminal or a launcher.</source>
-        <translation>コピーしました。学生の各PCで、端末またはランチャーから実行してください。</translation>
-    </message>
-    <message>
-        <source>A second window could not be opened. Copy the command and run it in a terminal.</source>
-        <translation>別のウィンドウを開けませんでした。コマンドをコピーして、端末で実行してください。</translation>
-    </message>
-    <message>
-        <source>Running the lesson&apos;s experiments…</source>
-        <translation>教材の実験を実行しています…</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>%1に保存しました</translation>
-    </message>
-    <message>
-        <source>This folder has no predictions yet. A locked window saves them when the student runs the first step.</source>
-        <translation>このフォルダーにはまだ予想がありません。学生用の画面で最初のステップを実行すると保存されます。</translation>
-    </message>
-    <message>
-        <source>Your students&apos; predictions will appear here, with one chart per question.
-
-1. Choose a folder that all PCs can write to, and run the command above on each PC.
-2. Each student&apos;s first prediction for each question is saved there anonymously.
-3. Click [Tally predictions]. Without a shared folder, collect the files and drop them on this window.</source>
-        <translation>学生の予想が、設問ごとのグラフでここに表示されます。
-
-1.すべてのPCから書き込めるフォルダーを選び、上のコマンドを各PCで実行します。
-2.設問ごとの最初の予想が、そのフォルダーに匿名で保存されます。
-3.「予想を集計」をクリックします。共有フォルダーがない場合は、ファイルを集めてこの画面にドロップしてください。</translation>
-    </message>
-    <message>
-        <source>Students: %1. Completed and verified: %2. Files skipped: %3.</source>
-        <translation>学生：%1人、完了を確認：%2人、除外したファイル：%3件</translation>
-    </message>
-    <message>
-        <source>Skipped %1. %2</source>
-        <translation>%1を除外しました。%2</translation>
-    </message>
-    <message>
-        <source>The lesson for the class. All settings below apply to it.</source>
-        <translation>授業で使う教材です。以下の設定はこの教材に適用されます。</translation>
-    </message>
-    <message>
-        <source>This command opens a window that shows only the lesson. Students cannot reach files, other scenarios or the answers.</source>
-        <translation>教材だけを表示する画面を開くコマンドです。ファイル、ほかのシナリオ、解答にはアクセスできません。</translation>
-    </message>
-    <message>
-        <source>Handouts</source>
-        <translation>配布資料</translation>
-    </message>
-    <message>
-        <source>The language of the worksheet and the answer key. It can differ from the language of the window.</source>
-        <translation>ワークシートと解答の言語です。画面とは別の言語も選べます。</translation>
-    </message>
-    <message>
-        <source>Predictions folder</source>
-        <translation>予想の保存先</translation>
-    </message>
-    <message>
-        <source>The folder in which locked windows save the predictions. Use a shared drive to avoid collecting files by hand.</source>
-        <translation>学生用の画面が予想を保存するフォルダーです。共有ドライブにすると、ファイルを回収する手間が省けます。</translation>
-    </message>
-    <message>
-        <source>Copy command</source>
-        <translation>コマンドをコピー</translation>
-    </message>
-    <message>
-        <source>Copies the command that opens the locked window. Run it on each student&apos;s PC.</source>
-        <translation>学生用の画面を開くコマンドをコピーします。学生の各PCで実行してください。</translation>
-    </message>
-    <message>
-        <source>Try on this PC</source>
-        <translation>このPCで試す</translation>
-    </message>
-    <message>
-        <source>Opens the locked window on this PC. Predictions made there are saved like a student&apos;s.</source>
-        <translation>このPCで学生用の画面を開きます。入力した予想は、学生のものと同様に保存されます。</translation>
-    </message>
-    <message>
-        <source>Answer key…</source>
-        <translation>解答と解説…</translation>
-    </message>
-    <message>
-        <source>Runs every step with three seeds and saves the results and model answers as a PDF. This can take a minute.</source>
-        <translation>各ステップを3つのシードで実行し、結果と解答例をPDFで保存します。1分ほどかかることがあります。</translation>
-    </message>
-    <message>
-        <source>Choose folder…</source>
-        <translation>フォルダーを選択…</translation>
-    </message>
-    <message>
-        <source>Tally predictions</source>
-        <translation>予想を集計</translation>
-    </message>
-    <message>
-        <source>Shows what the class predicted for each question. The experiments are rerun on this PC, and files with different results are skipped.</source>
-        <translation>設問ごとに学生の予想を表示します。このPCで実験を再実行し、結果が一致しないファイルは除外します。</translation>
-    </message>
-    <message>
-        <source>Saves the setup, formula and questions as a PDF. It has space for predictions, results and explanations.</source>
-        <translation>実験条件、数式、設問をPDFで保存します。予想、結果、考察の記入欄が付きます。</translation>
-    </message>
-    <message>
-        <source>Chooses the folder for the predictions. The command above is updated to match.</source>
-        <translation>予想の保存先を選びます。上のコマンドにも反映されます。</translation>
-    </message>
-    <message>
-        <source>Stops the running experiments. Nothing is saved.</source>
-        <translation>実行中の実験を中止します。何も保存しません。</translation>
+        <source>Confusion matrix</source>
+        <translation>判定の内訳（混同行列）</translation>
     </message>
 </context>
 <context>
@@ -8175,616 +7296,331 @@
         <translation>モデルの保存先の選択</translation>
     </message>
     <message>
-        <source>In this run, each PC uses its own data. First drop the images for testing the model on this window.</source>
-        <translation>この実行では、各PCがそれぞれのデータで学習しています。先に、モデルの評価に使うテスト画像をこのウィンドウにドロップしてください。</translation>
-    </message>
-    <message>
         <source>Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add --data FOLDER):
 gossiplab-cli cluster node --join %1.member</source>
         <translation>%1.memberをそのPCにコピーし、次のコマンドを実行してください。ポート%2の開放が必要です。お手持ちの画像を使う場合は「--data フォルダー」を追加します。
 gossiplab-cli cluster node --join %1.member</translation>
     </message>
+    <message>
+        <source>In this run, each PC uses its own data. First drop the images for testing the model on this window, and click “Open in the Lab”.</source>
+        <translation>この実行では、各PCがそれぞれのデータを使います。先にモデルのテスト用の画像をこのウィンドウにドロップし、「ラボで開く」をクリックしてください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ClusterMap</name>
     <message>
-        <source>Crash	K</source>
-        <translation>停止させる	K</translation>
-    </message>
-    <message>
-        <source>%1: not started</source>
-        <translation>%1：未開始</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 steps</source>
-        <translation>%1ステップ</translation>
-    </message>
-    <message numerus="yes">
-        <source>1 of %n shown</source>
-        <translation>
-            <numerusform>%n件に1件を表示</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>サーバー</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s) waiting</source>
-        <translation>
-            <numerusform>受信待ち%n件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Send noise instead of the model</source>
-        <translation>モデルの代わりにノイズを送信</translation>
-    </message>
-    <message>
-        <source>Ring</source>
-        <translation>リング</translation>
-    </message>
-    <message>
-        <source>Circles</source>
-        <translation>同心円</translation>
-    </message>
-    <message>
-        <source>Grid</source>
-        <translation>格子</translation>
-    </message>
-    <message>
-        <source>?</source>
-        <translation>？</translation>
-    </message>
-    <message>
-        <source>Cluster map</source>
+        <source>Map of the workers</source>
         <translation>ネットワーク図</translation>
     </message>
+</context>
+<context>
+    <name>gossip::ui::CompareControls</name>
     <message>
-        <source>Legend</source>
-        <translation>凡例</translation>
-    </message>
-    <message>
-        <source>Legend (?)</source>
-        <translation>凡例（?）</translation>
-    </message>
-    <message numerus="yes">
-        <source>disconnects %n link(s)</source>
-        <translation>
-            <numerusform>回線%n本を切断</numerusform>
-        </translation>
+        <source>Protocol</source>
+        <translation>プロトコル</translation>
     </message>
     <message>
-        <source>drag between workers to add or remove a link</source>
-        <translation>PC間をドラッグして回線を追加・削除</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n workers selected</source>
-        <translation>
-            <numerusform>%n台を選択中</numerusform>
-        </translation>
+        <source>One setting</source>
+        <translation>1つの設定</translation>
     </message>
     <message>
-        <source>numbers: messages delivered</source>
-        <translation>数字：受信済みの件数</translation>
+        <source>Two settings</source>
+        <translation>2つの設定</translation>
     </message>
     <message>
-        <source>scroll to change a value</source>
-        <translation>ホイールで値を変更</translation>
+        <source>What to vary</source>
+        <translation>変える項目</translation>
     </message>
     <message>
-        <source>messages in slow motion</source>
-        <translation>通信はスロー表示</translation>
+        <source>Setting</source>
+        <translation>設定</translation>
     </message>
     <message>
-        <source>value: %1</source>
-        <translation>値：%1</translation>
+        <source>Values</source>
+        <translation>値</translation>
     </message>
     <message>
-        <source>sending corrupt data</source>
-        <translation>異常データを送信中</translation>
+        <source>Second setting</source>
+        <translation>2つ目の設定</translation>
     </message>
     <message>
-        <source>local model: %1</source>
-        <translation>このPCのモデル：%1</translation>
+        <source>Values of the second setting</source>
+        <translation>2つ目の設定の値</translation>
     </message>
     <message>
-        <source>Disconnected at %1</source>
-        <translation>%1に切断</translation>
+        <source>Each variant runs once per seed. A winner needs at least three seeds.</source>
+        <translation>各条件を、シードを変えてこの回数だけ実行します。優劣の判定には3回以上必要です。</translation>
     </message>
     <message>
-        <source>No link was crossed.
-Hold Shift and drag across the links to disconnect.</source>
-        <translation>回線と交差していません。
-Shiftキーを押しながら回線を横切ってください。</translation>
+        <source>Number of seeds</source>
+        <translation>試行回数</translation>
     </message>
     <message>
-        <source>These links are already disconnected.
-Press H to reconnect them.</source>
-        <translation>これらの回線は切断済みです。
-Hキーで再接続します。</translation>
+        <source>Equal traffic</source>
+        <translation>通信量をそろえる</translation>
     </message>
     <message>
-        <source>Too many links to disconnect one by one.
-Drag across the whole map to partition the network.</source>
-        <translation>個別に切断するには回線が多すぎます。
-図の端から端までドラッグして分断してください。</translation>
+        <source>Traffic per run</source>
+        <translation>1回の実行の通信量</translation>
     </message>
     <message>
-        <source>This protocol has no topology to edit.
-Choose a peer-to-peer protocol.</source>
-        <translation>この方式ではトポロジーを編集できません。
-PCどうしが直接通信する方式を選んでください。</translation>
+        <source>Sets how often each protocol exchanges models, so that a run sends these amounts.</source>
+        <translation>1回の実行の通信量がこの値になるように、各方式のモデル交換の頻度を調整します。</translation>
     </message>
     <message>
-        <source>The topology cannot be edited during a run.
-Stop the run first, or disconnect links instead.</source>
-        <translation>実行中はトポロジーを編集できません。
-実行を終了するか、回線の切断をお使いください。</translation>
+        <source>The values to try, separated by commas.</source>
+        <translation>試す値を、カンマで区切って入力します。</translation>
     </message>
     <message>
-        <source>Select at least two workers first.
-Use Ctrl+click or Shift+arrow, or drag a box.</source>
-        <translation>先に2台以上を選択してください。
-Ctrl+クリックや範囲のドラッグで選択できます。</translation>
+        <source>More (%1 selected)</source>
+        <translation>その他（%1件選択中）</translation>
     </message>
     <message>
-        <source>Restart	R</source>
-        <translation>再起動	R</translation>
-    </message>
-    <message>
-        <source>Slow down 4×	L</source>
-        <translation>速度を1/4にする	L</translation>
-    </message>
-    <message>
-        <source>Restore speed</source>
-        <translation>速度を戻す</translation>
-    </message>
-    <message>
-        <source>Send corrupt data	D</source>
-        <translation>異常データを送信	D</translation>
-    </message>
-    <message>
-        <source>Isolate	I</source>
-        <translation>切り離す	I</translation>
-    </message>
-    <message>
-        <source>Isolate each	I</source>
-        <translation>1台ずつ切り離す	I</translation>
-    </message>
-    <message>
-        <source>Isolate as a group	X</source>
-        <translation>まとめて切り離す	X</translation>
-    </message>
-    <message>
-        <source>Disconnect</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>Disconnect	X</source>
-        <translation>切断	X</translation>
-    </message>
-    <message>
-        <source>Reconnect	H</source>
-        <translation>再接続	H</translation>
-    </message>
-    <message>
-        <source>Edit links by dragging	E</source>
-        <translation>ドラッグで回線を編集	E</translation>
-    </message>
-    <message>
-        <source>Link or unlink selection	N</source>
-        <translation>選択したPC間の回線を追加・削除	N</translation>
-    </message>
-    <message>
-        <source>Legend	?</source>
-        <translation>凡例	?</translation>
-    </message>
-    <message>
-        <source>Layout</source>
-        <translation>配置</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>自動</translation>
-    </message>
-    <message>
-        <source>By site</source>
-        <translation>拠点別</translation>
-    </message>
-    <message>
-        <source>Reset positions</source>
-        <translation>位置をリセット</translation>
+        <source>More</source>
+        <translation>その他</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ConfusionModel</name>
+    <name>gossip::ui::ComparePage</name>
     <message>
-        <source>%1 predicted as %2: %3 (%4 of the class)</source>
-        <translation>%1を%2と判定：%3件（クラス内の%4）</translation>
+        <source>Start</source>
+        <translation>開始</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>終了</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>エクスポート…</translation>
+    </message>
+    <message>
+        <source>Choose on the left what to vary, and press Start to see which variant does best.</source>
+        <translation>左側で変える項目を選んで「開始」を押すと、どの条件が最もよいかを確認できます。</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>%1を保存しました</translation>
+    </message>
+    <message>
+        <source>Progress of the comparison</source>
+        <translation>比較の進行状況</translation>
+    </message>
+    <message>
+        <source>There is nothing to export yet. Start a comparison, and wait until it has ended.</source>
+        <translation>保存できる結果がまだありません。比較を開始し、終了するまでお待ちください。</translation>
+    </message>
+    <message>
+        <source>Report (*.pdf)</source>
+        <translation>レポート (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Table (*.csv)</source>
+        <translation>表 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Excel workbook (*.xlsx)</source>
+        <translation>Excelブック (*.xlsx)</translation>
+    </message>
+    <message>
+        <source>Chart (*.png)</source>
+        <translation>グラフ (*.png)</translation>
+    </message>
+    <message>
+        <source>Chart (*.svg)</source>
+        <translation>グラフ (*.svg)</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>エクスポート</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>保存しています…</translation>
+    </message>
+    <message>
+        <source>Reading the data…</source>
+        <translation>データを読み込んでいます…</translation>
+    </message>
+    <message>
+        <source>Saving what has been trained so far…</source>
+        <translation>ここまでの学習を保存しています…</translation>
+    </message>
+    <message>
+        <source>Less than a minute left</source>
+        <translation>残り1分未満</translation>
+    </message>
+    <message>
+        <source>About %1 min left</source>
+        <translation>残り約%1分</translation>
+    </message>
+    <message>
+        <source>From the Lab: %1, %2</source>
+        <translation>ラボの設定：%1、%2</translation>
+    </message>
+    <message>
+        <source>Comparisons use the Lab&apos;s settings and scheduled faults, and run in simulated time.</source>
+        <translation>比較はラボの設定と予定された障害を使い、シミュレーション時間で実行します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::CostPanel</name>
+    <name>gossip::ui::CompareSession</name>
     <message>
-        <source>Data sent: %1</source>
-        <translation>通信量：%1</translation>
+        <source>A comparison is running. Stop it before you open another.</source>
+        <translation>比較を実行中です。停止してから別の比較を開いてください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ComparisonView</name>
+    <message>
+        <source>Chart of the comparison</source>
+        <translation>比較のグラフ</translation>
     </message>
     <message>
-        <source>Outages: none</source>
-        <translation>障害：なし</translation>
+        <source>Table of the comparison</source>
+        <translation>比較の表</translation>
     </message>
     <message>
-        <source>So far: %1 (%2)</source>
-        <translation>現時点：%1（%2）</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1分</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1時間</translation>
-    </message>
-    <message>
-        <source> (%1)</source>
-        <comment>money</comment>
-        <translation>（%1）</translation>
-    </message>
-    <message>
-        <source>Compute time: %1 in total. Enter your prices above to see the cost.</source>
-        <translation>PCの延べ稼働時間は%1です。上の欄に単価を入力すると、費用を表示します。</translation>
-    </message>
-    <message>
-        <source>Cost: %1 (%2 of compute time: %3; traffic: %4)</source>
-        <translation>費用：%1（PCの延べ稼働時間%2：%3、通信：%4）</translation>
-    </message>
-    <message>
-        <source>; %1 to reach the target</source>
-        <translation>、目標到達まで%1</translation>
-    </message>
-    <message>
-        <source>Choose the good class under “Good or defective” to see the cost of errors.</source>
-        <translation>「良否判定」で良品クラスを選択すると、誤判定の費用を表示します。</translation>
-    </message>
-    <message>
-        <source>Enter the cost of errors under “Good or defective” to compare this model with no inspection.</source>
-        <translation>「良否判定」で誤判定の単価を入力すると、このモデルで検査する場合と検査しない場合の費用を比較できます。</translation>
-    </message>
-    <message>
-        <source>Cost of errors per 1,000 parts: %1. Without inspection: %2.</source>
-        <translation>1,000個あたりの誤判定の費用：%1。検査しない場合：%2。</translation>
-    </message>
-    <message>
-        <source>At this threshold, inspection does not pay off.</source>
-        <translation>この判定しきい値では、検査しないほうが安くなります。</translation>
-    </message>
-    <message>
-        <source>simulated time</source>
+        <source>Simulated time</source>
         <translation>シミュレーション時間</translation>
     </message>
     <message>
-        <source>Target reached after %1 (%2)</source>
-        <translation>目標到達：%1（%2）</translation>
+        <source>Real time</source>
+        <translation>実時間</translation>
     </message>
     <message>
-        <source>Target not reached in %1 (%2)</source>
-        <translation>目標未達：%1（%2）</translation>
+        <source>Seeds: %1</source>
+        <translation>試行%1回</translation>
     </message>
     <message>
-        <source>Duration: %1 (%2)</source>
-        <translation>学習時間：%1（%2）</translation>
-    </message>
-    <message>
-        <source>Data sent: %1 (%2 to reach the target)</source>
-        <translation>通信量：%1（目標到達まで%2）</translation>
-    </message>
-    <message>
-        <source>Outages: %1 with workers or links down; total worker downtime %2</source>
-        <translation>障害：PCまたは回線の停止%1、PCの延べ停止時間%2</translation>
-    </message>
-    <message>
-        <source>Estimated cost</source>
-        <translation>費用の試算</translation>
+        <source>%1 Point here to see all %2 warnings.</source>
+        <translation>%1 ここにポインターを合わせると、%2件の警告をすべて表示します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::CurvesPanel</name>
+    <name>gossip::ui::DataPage</name>
     <message>
-        <source>Training loss</source>
-        <translation>学習損失</translation>
+        <source>Check the data</source>
+        <translation>データの確認</translation>
     </message>
     <message>
-        <source>Parameter divergence</source>
-        <translation>パラメータのばらつき</translation>
+        <source>The result</source>
+        <translation>結果</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>時間</translation>
+        <source>Step of the study</source>
+        <translation>導入評価の段階</translation>
     </message>
     <message>
-        <source>Data sent</source>
-        <translation>通信量</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>ステップ数</translation>
-    </message>
-    <message>
-        <source>Epochs</source>
-        <translation>エポック</translation>
-    </message>
-    <message>
-        <source>X axis</source>
-        <translation>横軸</translation>
-    </message>
-    <message>
-        <source>Learning curves</source>
-        <translation>学習曲線</translation>
-    </message>
-    <message>
-        <source>Metric</source>
-        <translation>指標</translation>
-    </message>
-    <message>
-        <source>Selects what the curves show. Each is the mean over seeds, with a band for its 95 % confidence interval if there are three or more.</source>
-        <translation>グラフに表示する指標を選びます。線はシード間の平均で、試行回数が3回以上のときは95%信頼区間を帯で示します。</translation>
-    </message>
-    <message>
-        <source>Selects the horizontal axis. Time compares speed, data sent compares network cost, and steps or epochs compare progress per update.</source>
-        <translation>横軸を選びます。時間では速さを、通信量では回線の負荷を、ステップ数やエポックでは学習の効率を比較できます。</translation>
-    </message>
-    <message>
-        <source>Makes the horizontal axis logarithmic. Short runs then stay readable next to long ones.</source>
-        <translation>横軸を対数目盛にします。長さが大きく異なる実行も見やすくなります。</translation>
-    </message>
-    <message>
-        <source>Log x axis</source>
-        <translation>横軸を対数にする</translation>
+        <source>A study is running. Wait for it to finish, or cancel it.</source>
+        <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::DataDistributionView</name>
+    <name>gossip::ui::DemoPage</name>
     <message>
-        <source>Distribution of the classes over the workers</source>
-        <translation>PCごとのクラス分布</translation>
+        <source>Test images classified correctly [%]</source>
+        <translation>テスト画像の正解率［%］</translation>
     </message>
     <message>
-        <source>%1 images</source>
-        <translation>%1枚</translation>
+        <source>Synthetic images</source>
+        <translation>合成画像</translation>
     </message>
     <message>
-        <source>%1: %2 images of %3 (class %4)</source>
-        <translation>%1：%3（クラス%4）の画像%2枚</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::DetailDrawer</name>
-    <message>
-        <source>Details</source>
-        <translation>詳細</translation>
+        <source>Leave</source>
+        <translation>閉じる</translation>
     </message>
     <message>
-        <source>Selected</source>
-        <translation>選択中</translation>
+        <source>Reconnect %1</source>
+        <translation>%1を再接続</translation>
     </message>
     <message>
-        <source>Workers</source>
-        <translation>一覧</translation>
+        <source>Cut the link to %1</source>
+        <translation>%1の回線を切断</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>ログ</translation>
+        <source>Restart the PC of %1</source>
+        <translation>%1のPCを再起動</translation>
     </message>
     <message>
-        <source>All workers</source>
-        <translation>すべてのPC</translation>
+        <source>Stop the PC of %1</source>
+        <translation>%1のPCを停止</translation>
     </message>
     <message>
-        <source>Worker and event details</source>
-        <translation>PCとイベントの詳細</translation>
+        <source>The problem</source>
+        <translation>課題</translation>
     </message>
     <message>
-        <source>Shows or hides the details</source>
-        <translation>詳細の表示・非表示を切り替えます</translation>
+        <source>Each factory has seen only its own kinds of defect.</source>
+        <translation>各工場には、そこで起きた種類の不良画像しかありません。</translation>
     </message>
     <message>
-        <source>Traffic</source>
-        <translation>通信量</translation>
+        <source>Next month, any kind may turn up anywhere. The images may not leave their factory.</source>
+        <translation>来月は、どの工場でどの不良が出るか分かりません。画像は工場の外に持ち出せません。</translation>
     </message>
     <message>
-        <source>Diagnostics</source>
-        <translation>診断</translation>
+        <source>Alone</source>
+        <translation>単独</translation>
     </message>
     <message>
-        <source>Event log</source>
-        <translation>イベントログ</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::DiagnosticsPanel</name>
-    <message>
-        <source>× %1</source>
-        <translation>× %1</translation>
+        <source>Alone, each factory misses the defects that it has never seen.</source>
+        <translation>単独では、見たことのない不良を見分けられません。</translation>
     </message>
     <message>
-        <source>At %1%2</source>
-        <translation>%1時点%2</translation>
+        <source>Three models are training on this PC right now. A red cross is a wrong answer.</source>
+        <translation>いま、このPC上で3つのモデルが学習しています。赤い×は誤判定です。</translation>
     </message>
     <message>
-        <source>%1 and %2: %3</source>
-        <translation>%1と%2：%3</translation>
+        <source>Together</source>
+        <translation>共同</translation>
     </message>
     <message>
-        <source>Divergence by layer</source>
-        <translation>層ごとのばらつき</translation>
+        <source>Together, each factory recognizes defects that it has never seen.</source>
+        <translation>共同で学習すると、見たことのない不良も見分けられます。</translation>
     </message>
     <message>
-        <source>Expected</source>
-        <translation>理論値</translation>
+        <source>Only models travel between the factories. There is no server.</source>
+        <translation>工場間を行き来するのはモデルだけです。サーバーは要りません。</translation>
     </message>
     <message>
-        <source>Diagnostics appear after the first evaluation.</source>
-        <translation>診断は、最初の評価の後に表示されます。</translation>
+        <source>Break it</source>
+        <translation>障害</translation>
     </message>
     <message>
-        <source>, sample of %1 of %2 workers</source>
-        <translation>、%2台から抽出した%1台</translation>
+        <source>If a link or a PC fails, the others go on.</source>
+        <translation>回線やPCが止まっても、ほかの工場は学習を続けます。</translation>
     </message>
     <message>
-        <source>%1 to %2: %3 per step</source>
-        <translation>%1から%2：1ステップあたり%3</translation>
+        <source>While a factory is away, its kinds of defect fade. When it returns, all catch up.</source>
+        <translation>離れた工場の不良は徐々に忘れますが、復旧すればすぐに追いつきます。</translation>
     </message>
     <message>
-        <source>No expected value: this protocol has no gossip probability.</source>
-        <translation>この方式にはゴシップ確率がないため、理論値はありません。</translation>
+        <source>Finishing training alone…</source>
+        <translation>単独での学習を待っています…</translation>
     </message>
     <message>
-        <source>not available for this protocol, topology or network</source>
-        <translation>この方式、トポロジー、回線では計算できません</translation>
+        <source>Finish (Space)</source>
+        <translation>終了（Space）</translation>
     </message>
     <message>
-        <source>Measured: %1
-Predicted for communication alone: %2</source>
-        <translation>実測値：%1
-通信のみの場合の理論値：%2</translation>
+        <source>Next (Space)</source>
+        <translation>次へ（Space）</translation>
     </message>
     <message>
-        <source>The two differ because local steps move the models apart.</source>
-        <translation>各PCの学習でモデルが離れるため、両者には差が出ます。</translation>
+        <source>Gossip starts</source>
+        <translation>ゴシップ開始</translation>
     </message>
     <message>
-        <source>Pairwise model distances</source>
-        <translation>モデル間の距離</translation>
+        <source>Alone %1</source>
+        <translation>単独 %1</translation>
     </message>
     <message>
-        <source>Messages per step (row to column)</source>
-        <translation>1ステップあたりの送信数（行から列へ）</translation>
-    </message>
-    <message>
-        <source>Model trajectories (PCA)</source>
-        <translation>モデルの軌跡（主成分分析）</translation>
-    </message>
-    <message>
-        <source>Observed</source>
-        <translation>実測値</translation>
-    </message>
-    <message>
-        <source>The Euclidean distance between the models of each pair of workers. Blocks along the diagonal are clusters of similar models.</source>
-        <translation>PC 2台ごとのモデル間のユークリッド距離です。対角線上のブロックは、モデルが互いに近いPCの集まりを示します。</translation>
-    </message>
-    <message>
-        <source>Observed messages</source>
-        <translation>送信数（実測値）</translation>
-    </message>
-    <message>
-        <source>Messages per step that the row&apos;s worker has sent to the column&apos;s worker. The matrix beside it shows what the gossip probability and topology predict.</source>
-        <translation>行のPCが列のPCへ送信した、1ステップあたりのメッセージ数です。隣の図は、ゴシップ確率とトポロジーから求めた理論値です。</translation>
-    </message>
-    <message>
-        <source>Expected messages</source>
-        <translation>送信数（理論値）</translation>
-    </message>
-    <message>
-        <source>The current gossip probability, divided evenly among each worker&apos;s neighbors. Both matrices use the same color scale.</source>
-        <translation>現在のゴシップ確率を、送信先の台数で等分した値です。2つの図の色の尺度は共通です。</translation>
-    </message>
-    <message>
-        <source>The consensus distance within each layer of the model. The squares of the bars sum to the square of the total.</source>
-        <translation>モデルの層ごとのコンセンサス距離です。各層の2乗の合計が、全体の2乗になります。</translation>
-    </message>
-    <message>
-        <source>Each worker&apos;s model, projected onto the first two principal components. The projection is refitted to the whole run at every evaluation.</source>
-        <translation>各PCのモデルを第1・第2主成分の平面に投影した図です。平面は、評価のたびに実行全体から求め直します。</translation>
-    </message>
-    <message>
-        <source>Enlarge</source>
-        <translation>拡大</translation>
-    </message>
-    <message>
-        <source>Opens the diagnostics in a separate, larger window. Both views show the same data.</source>
-        <translation>診断を別の大きなウィンドウで開きます。表示内容は同じです。</translation>
-    </message>
-    <message>
-        <source>Diagnostics</source>
-        <translation>診断</translation>
-    </message>
-    <message>
-        <source>Run folders do not store diagnostics. Run the scenario again to see them.</source>
-        <translation>結果フォルダーには診断情報が保存されません。シナリオを再実行すると表示されます。</translation>
-    </message>
-    <message>
-        <source>There are no diagnostics for this time. Go to a later time to see them.</source>
-        <translation>この時点の診断情報はありません。これより後の時点に移動すると表示されます。</translation>
-    </message>
-    <message>
-        <source>This run has no diagnostics.</source>
-        <translation>この実行には診断情報がありません。</translation>
-    </message>
-    <message>
-        <source>× %1, halves in %2 steps</source>
-        <translation>× %1（%2ステップで半減）</translation>
-    </message>
-    <message>
-        <source>Contraction per step</source>
-        <translation>1ステップあたりの収縮率</translation>
-    </message>
-    <message>
-        <source>The factor by which the consensus distance changes while every worker takes one step. The prediction is an approximation that ignores training.</source>
-        <translation>全台が1ステップ進む間に、コンセンサス距離が何倍になるかを示します。理論値は、学習の影響を含まない近似です。</translation>
+        <source>Together %1</source>
+        <translation>共同 %1</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::DivergenceChart</name>
-    <message>
-        <source>All workers</source>
-        <translation>すべてのPC</translation>
-    </message>
-    <message>
-        <source>Parameter divergence</source>
-        <translation>パラメータのばらつき</translation>
-    </message>
-    <message>
-        <source>Slowest mode</source>
-        <translation>最も遅いモード</translation>
-    </message>
-    <message>
-        <source>Consensus distance</source>
-        <translation>コンセンサス距離</translation>
-    </message>
-    <message>
-        <source>log scale</source>
-        <translation>対数目盛</translation>
-    </message>
-    <message>
-        <source>Start a run to see how far the workers are from consensus.</source>
-        <translation>実行すると、各PCが合意からどれだけ離れているかを表示します。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::EventLogModel</name>
-    <message>
-        <source>Time</source>
-        <translation>時間</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>イベント</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>対象</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::EventLogTr</name>
+    <name>gossip::ui::EventLog</name>
     <message>
         <source>latency %1 ms</source>
         <translation>遅延%1 ms</translation>
@@ -8808,18 +7644,6 @@ Predicted for communication alone: %2</source>
     <message>
         <source>, </source>
         <translation>、</translation>
-    </message>
-    <message>
-        <source>Paused</source>
-        <translation>一時停止しました</translation>
-    </message>
-    <message>
-        <source>network</source>
-        <translation>ネットワーク</translation>
-    </message>
-    <message>
-        <source>run</source>
-        <translation>実行</translation>
     </message>
     <message>
         <source>Run started</source>
@@ -8858,6 +7682,10 @@ Predicted for communication alone: %2</source>
         <translation>応答中のPCはすべて相互に通信できます</translation>
     </message>
     <message>
+        <source>Paused</source>
+        <translation>一時停止しました</translation>
+    </message>
+    <message>
         <source>Resumed</source>
         <translation>再開しました</translation>
     </message>
@@ -8889,486 +7717,91 @@ Predicted for communication alone: %2</source>
         <source>Workers now included in its average: %1</source>
         <translation>平均に含まれる台数：%1</translation>
     </message>
-</context>
-<context>
-    <name>gossip::ui::ExportButton</name>
     <message>
-        <source>Cannot write %1.</source>
-        <translation>%1に書き込めません。</translation>
+        <source>network</source>
+        <translation>ネットワーク</translation>
     </message>
     <message>
-        <source>Export</source>
-        <translation>エクスポート</translation>
+        <source>run</source>
+        <translation>実行</translation>
     </message>
     <message>
-        <source>Chart as PNG…</source>
-        <translation>グラフをPNGで保存…</translation>
+        <source>Event log</source>
+        <translation>イベントログ</translation>
     </message>
     <message>
-        <source>Chart as SVG…</source>
-        <translation>グラフをSVGで保存…</translation>
+        <source>Time</source>
+        <translation>時間</translation>
     </message>
     <message>
-        <source>Chart as PDF…</source>
-        <translation>グラフをPDFで保存…</translation>
+        <source>Source</source>
+        <translation>対象</translation>
     </message>
     <message>
-        <source>Metrics as CSV…</source>
-        <translation>指標をCSVで保存…</translation>
-    </message>
-    <message>
-        <source>Copy chart</source>
-        <translation>グラフをコピー</translation>
-    </message>
-    <message>
-        <source>Saves or copies the results that are shown. Nothing is sent from this PC.</source>
-        <translation>表示中の結果を保存またはコピーします。このPCの外部には送信しません。</translation>
+        <source>Event</source>
+        <translation>イベント</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ExportPanel</name>
+    <name>gossip::ui::ExchangeMatrix</name>
     <message>
-        <source>First worker&apos;s model</source>
-        <translation>1台目のPCのモデル</translation>
+        <source>Server</source>
+        <translation>サーバー</translation>
     </message>
     <message>
-        <source>Export the model</source>
-        <translation>モデルをエクスポート</translation>
+        <source>all receivers</source>
+        <translation>すべての受信側</translation>
     </message>
     <message>
-        <source>ONNX model (*.onnx)</source>
-        <translation>ONNXモデル (*.onnx)</translation>
+        <source>Exchange matrix</source>
+        <translation>交換行列</translation>
     </message>
     <message>
-        <source>Model:</source>
-        <translation>モデル：</translation>
-    </message>
-    <message>
-        <source>Evaluate now</source>
-        <translation>再評価</translation>
-    </message>
-    <message>
-        <source>Open run folder</source>
-        <translation>結果フォルダーを開く</translation>
-    </message>
-    <message>
-        <source>Model to evaluate or export</source>
-        <translation>評価・エクスポートするモデル</translation>
-    </message>
-    <message>
-        <source>Work in progress</source>
-        <translation>処理中</translation>
-    </message>
-    <message>
-        <source>%1: %2 on all %3 test samples.</source>
-        <translation>%1：%2（テストデータ全%3件）</translation>
-    </message>
-    <message>
-        <source>Best on validation data</source>
-        <translation>検証データで最良のモデル</translation>
-    </message>
-    <message>
-        <source>Excel workbook…</source>
-        <translation>Excelブック…</translation>
-    </message>
-    <message>
-        <source>TensorBoard…</source>
-        <translation>TensorBoard…</translation>
-    </message>
-    <message>
-        <source>CSV files…</source>
-        <translation>CSVファイル…</translation>
-    </message>
-    <message>
-        <source>All as %1…</source>
-        <translation>すべて%1で保存…</translation>
-    </message>
-    <message>
-        <source>Export model…</source>
-        <translation>モデルをエクスポート…</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>グラフ</translation>
-    </message>
-    <message>
-        <source>%1 is not empty. Choose another folder.</source>
-        <translation>%1にはすでにファイルがあります。別のフォルダーを選択してください。</translation>
-    </message>
-    <message>
-        <source>Cannot create the folder %1. Choose a writable location.</source>
-        <translation>フォルダー%1を作成できません。書き込み可能な場所を選択してください。</translation>
-    </message>
-    <message>
-        <source>The run folder %1 no longer contains any CSV files.</source>
-        <translation>結果フォルダー%1にCSVファイルがありません。</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2.</source>
-        <translation>%1に書き込めません：%2。</translation>
-    </message>
-    <message>
-        <source>Averaged model</source>
-        <translation>共同モデル</translation>
-    </message>
-    <message>
-        <source>Another export is in progress. Try again in a moment.</source>
-        <translation>別のエクスポートを実行中です。完了してからやり直してください。</translation>
-    </message>
-    <message>
-        <source>%1: evaluating on the full test set…</source>
-        <translation>%1をすべてのテストデータで評価しています…</translation>
-    </message>
-    <message>
-        <source>Exporting the model…</source>
-        <translation>モデルをエクスポートしています…</translation>
-    </message>
-    <message>
-        <source>Saved the model to %1. In the same folder, %2.json describes its input and the Python script %2.py runs it.</source>
-        <translation>モデルを%1に保存しました。同じフォルダーに、入力仕様の%2.jsonと判定用のPythonスクリプト%2.pyがあります。</translation>
-    </message>
-    <message>
-        <source>Saved the model to %1.</source>
-        <translation>モデルを%1に保存しました。</translation>
-    </message>
-    <message>
-        <source>Exporting the metrics…</source>
-        <translation>指標をエクスポートしています…</translation>
-    </message>
-    <message>
-        <source>Saved the metrics to %1.</source>
-        <translation>指標を%1に保存しました。</translation>
-    </message>
-    <message>
-        <source>Writing the file…</source>
-        <translation>ファイルを保存しています…</translation>
-    </message>
-    <message>
-        <source>Saved to %1.</source>
-        <translation>%1に保存しました。</translation>
-    </message>
-    <message>
-        <source>Cannot write %1. Choose a writable folder.</source>
-        <translation>%1に書き込めません。書き込み可能なフォルダーを選択してください。</translation>
-    </message>
-    <message>
-        <source>Saved the charts to %1.</source>
-        <translation>グラフを%1に保存しました。</translation>
-    </message>
-    <message>
-        <source>Export the metrics</source>
-        <translation>指標をエクスポート</translation>
-    </message>
-    <message>
-        <source>Choose a folder for the metrics</source>
-        <translation>指標の保存先を選択</translation>
-    </message>
-    <message>
-        <source>Choose a folder for the charts</source>
-        <translation>グラフの保存先を選択</translation>
-    </message>
-    <message>
-        <source>Evaluates the model on the full test set, even during a run</source>
-        <translation>すべてのテストデータでモデルを評価します。実行中でも使用できます</translation>
-    </message>
-    <message>
-        <source>Metrics</source>
-        <translation>指標</translation>
+        <source>Messages from %1 to %2: %3</source>
+        <translation>%1から%2へのメッセージ：%3件</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::FailurePanel</name>
+    <name>gossip::ui::FaultTable</name>
     <message>
-        <source>Do not use this model</source>
-        <translation>このモデルは使用しないでください</translation>
+        <source>Remove fault</source>
+        <translation>障害を削除</translation>
     </message>
     <message>
-        <source>Try again</source>
-        <translation>再試行</translation>
+        <source>Scheduled faults</source>
+        <translation>予定された障害</translation>
     </message>
     <message>
-        <source>The run could not start</source>
-        <translation>実行を開始できませんでした</translation>
+        <source>Time (s)</source>
+        <translation>時刻（秒）</translation>
     </message>
     <message>
-        <source>The run failed</source>
-        <translation>実行が異常終了しました</translation>
-    </message>
-    <message>
-        <source>Run folder: %1</source>
-        <translation>結果フォルダー：%1</translation>
-    </message>
-    <message>
-        <source>Check this before you use the model</source>
-        <translation>モデルを使う前に確認してください</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FaultControls</name>
-    <message>
-        <source>Restore all</source>
-        <translation>すべて復旧</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>遅延</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>Showing %1 s of %2 s</source>
-        <translation>%2秒のうち%1秒の時点を表示中</translation>
-    </message>
-    <message>
-        <source>Back to live (End)</source>
-        <translation>最新に戻る（End）</translation>
-    </message>
-    <message>
-        <source>The run has finished.</source>
-        <translation>実行が終了しました。</translation>
-    </message>
-    <message>
-        <source>The run is paused.</source>
-        <translation>実行は一時停止中です。</translation>
-    </message>
-    <message>
-        <source>The run continues in the background.</source>
-        <translation>実行はバックグラウンドで続いています。</translation>
-    </message>
-    <message>
-        <source>Go to end (End)</source>
-        <translation>最後へ移動（End）</translation>
-    </message>
-    <message>
-        <source>%1 is down.
-Restart it first, or select another worker.</source>
-        <translation>%1は停止中です。
-再起動するか、ほかのPCを選択してください。</translation>
-    </message>
-    <message>
-        <source>Crash a worker</source>
-        <translation>1台を停止</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>%1を再起動</translation>
-    </message>
-    <message>
-        <source>%1 copies a peer&apos;s model and resumes training.</source>
-        <translation>%1がほかのPCからモデルを受け取り、学習を再開します。</translation>
-    </message>
-    <message>
-        <source>Crashes %1. Click a worker on the map to choose another.</source>
-        <translation>%1を停止させます。対象はネットワーク図でPCをクリックして変更できます。</translation>
-    </message>
-    <message>
-        <source>Slow a worker</source>
-        <translation>1台を低速化</translation>
-    </message>
-    <message>
-        <source>Speed up %1</source>
-        <translation>%1の速度を戻す</translation>
-    </message>
-    <message>
-        <source>Makes %1 a straggler, four times slower. Click a worker on the map to choose another.</source>
-        <translation>%1の速度を1/4にします（ストラグラー）。対象はネットワーク図でPCをクリックして変更できます。</translation>
-    </message>
-    <message>
-        <source>Disconnect</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>Reconnect</source>
-        <translation>再接続</translation>
-    </message>
-    <message>
-        <source>Partitions the network between the sites, or into two halves if there are no sites.</source>
-        <translation>拠点間でネットワークを分断します。拠点がない場合は、全体を半分に分けます。</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>障害を試す</translation>
-    </message>
-    <message>
-        <source>Clears all faults and resets the network settings (Ctrl+R).</source>
-        <translation>すべての障害を解除し、ネットワークの設定を元に戻します（Ctrl+R）。</translation>
-    </message>
-    <message>
-        <source>Gossip probability</source>
-        <translation>ゴシップ確率</translation>
-    </message>
-    <message>
-        <source>Probability p that a worker sends its model after a step.</source>
-        <translation>各PCが1ステップごとにモデルを送信する確率pです。</translation>
-    </message>
-    <message>
-        <source>One-way delay of each message.</source>
-        <translation>メッセージが届くまでの片道の時間です。</translation>
-    </message>
-    <message>
-        <source>Message loss</source>
-        <translation>メッセージ欠落率</translation>
-    </message>
-    <message>
-        <source>Fraction of messages that never arrive.</source>
-        <translation>届かないメッセージの割合です。</translation>
-    </message>
-    <message>
-        <source>Returns to the latest state of the run. The End key does the same.</source>
-        <translation>最新の状態の表示に戻ります。Endキーでも操作できます。</translation>
-    </message>
-    <message>
-        <source>Rewind</source>
-        <translation>巻き戻し</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FaultEditor</name>
-    <message>
-        <source>Apply</source>
-        <translation>適用</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation>秒</translation>
-    </message>
-    <message>
-        <source> times</source>
-        <translation>倍</translation>
-    </message>
-    <message>
-        <source>Data sent</source>
-        <translation>送信内容</translation>
-    </message>
-    <message>
-        <source> %</source>
-        <translation>%</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>遅延</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
-        <source>Jitter</source>
-        <translation>ジッター</translation>
-    </message>
-    <message>
-        <source>Bandwidth</source>
-        <translation>帯域幅</translation>
-    </message>
-    <message>
-        <source> Mbit/s</source>
-        <translation> Mbit/s</translation>
-    </message>
-    <message>
-        <source>Scheduled fault</source>
-        <translation>障害の予約</translation>
-    </message>
-    <message>
-        <source>Fault type</source>
-        <translation>障害の種類</translation>
-    </message>
-    <message>
-        <source>The type of fault to inject. The fields below depend on it.</source>
-        <translation>発生させる障害の種類です。種類に応じて下の項目が変わります。</translation>
-    </message>
-    <message>
-        <source>Start time</source>
-        <translation>開始時刻</translation>
-    </message>
-    <message>
-        <source>When the fault starts, in seconds of run time. Pauses are not counted.</source>
-        <translation>障害が発生する時刻（実行開始からの秒数）です。一時停止中の時間は含みません。</translation>
-    </message>
-    <message>
-        <source>Ends after</source>
-        <translation>継続時間</translation>
-    </message>
-    <message>
-        <source>How long the fault lasts. If unchecked, it lasts until another entry ends it.</source>
-        <translation>障害が続く時間です。オフの場合は、別の予約で解除されるまで続きます。</translation>
-    </message>
-    <message>
-        <source>Slowdown</source>
-        <translation>低速化の倍率</translation>
-    </message>
-    <message>
-        <source>How many times longer each step takes. 1 is normal speed.</source>
-        <translation>1ステップの所要時間の倍率です。1が通常の速度です。</translation>
-    </message>
-    <message>
-        <source>Invalid data (receivers reject it)</source>
-        <translation>破損データ（受信側が拒否）</translation>
-    </message>
-    <message>
-        <source>Noise (not detected)</source>
-        <translation>ノイズ（検出されません）</translation>
-    </message>
-    <message>
-        <source>Sign-flipped model</source>
-        <translation>符号を反転したモデル</translation>
-    </message>
-    <message>
-        <source>Model scaled by 10</source>
-        <translation>10倍にしたモデル</translation>
-    </message>
-    <message>
-        <source>Model trained on flipped labels</source>
-        <translation>誤ったラベルで学習したモデル</translation>
-    </message>
-    <message>
-        <source>What the Byzantine workers send instead of their models. Noise spreads, whereas invalid data is rejected.</source>
-        <translation>異常PCがモデルの代わりに送信する内容です。ノイズはほかのPCに広がりますが、破損データは拒否されます。</translation>
-    </message>
-    <message>
-        <source>Gossip probability</source>
-        <translation>ゴシップ確率</translation>
-    </message>
-    <message>
-        <source>Probability that a worker sends its model after a step. 0 % stops all gossip.</source>
-        <translation>各PCが1ステップごとにモデルを送信する確率です。0%では通信しません。</translation>
-    </message>
-    <message>
-        <source>One-way delay of each message. Leave it unchecked to keep the current value.</source>
-        <translation>メッセージが届くまでの片道の時間です。オフの場合は変更しません。</translation>
-    </message>
-    <message>
-        <source>Random variation of the latency. Leave it unchecked to keep the current value.</source>
-        <translation>遅延のゆらぎです。オフの場合は変更しません。</translation>
-    </message>
-    <message>
-        <source>Capacity of a link; 0 is unlimited. Leave it unchecked to keep the current value.</source>
-        <translation>回線の通信速度です（0は無制限）。オフの場合は変更しません。</translation>
-    </message>
-    <message>
-        <source>Message loss</source>
-        <translation>メッセージ欠落率</translation>
-    </message>
-    <message>
-        <source>Fraction of messages that never arrive. Leave it unchecked to keep the current value.</source>
-        <translation>届かないメッセージの割合です。オフの場合は変更しません。</translation>
+        <source>Kind</source>
+        <translation>種類</translation>
     </message>
     <message>
         <source>Workers</source>
-        <translation>PC</translation>
+        <translation>ワーカー</translation>
     </message>
     <message>
-        <source>The workers that the fault affects. In a partition, they are separated from all others.</source>
-        <translation>障害の対象となるPCです。ネットワーク分断では、選択したPCがほかのPCから切り離されます。</translation>
+        <source>Duration (s)</source>
+        <translation>継続時間（秒）</translation>
     </message>
     <message>
-        <source>%1 must be in the range %2–%3%4 (entered: %5).</source>
-        <translation>%1は%2～%3%4の範囲で入力してください（入力値：%5）。</translation>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>Add fault</source>
+        <translation>障害を追加</translation>
+    </message>
+    <message>
+        <source>Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault without a duration does not end. Network values are latency_ms, jitter_ms, bandwidth_mbps and loss (0 to 1).</source>
+        <translation>ワーカーは0から始まる番号で「0-3, 5」のように指定します。ネットワーク分断ではグループをセミコロンで区切ります。継続時間のない障害は終了しません。ネットワークの値はlatency_ms、jitter_ms、bandwidth_mbps、loss（0～1）です。</translation>
+    </message>
+    <message>
+        <source>Kind of fault %1</source>
+        <translation>障害%1の種類</translation>
     </message>
 </context>
 <context>
@@ -9379,7 +7812,7 @@ Restart it first, or select another worker.</source>
     </message>
     <message>
         <source>Cancel</source>
-        <translation>キャンセル</translation>
+        <translation>中断</translation>
     </message>
     <message>
         <source>Close</source>
@@ -9413,16 +7846,8 @@ Restart it first, or select another worker.</source>
         <translation>%1～%2</translation>
     </message>
     <message>
-        <source>Archives (*.tar.gz *.tgz *.tar);;All files (*)</source>
-        <translation>圧縮ファイル (*.tar.gz *.tgz *.tar);;すべてのファイル (*)</translation>
-    </message>
-    <message>
         <source>Choose a folder…</source>
         <translation>フォルダーを選択…</translation>
-    </message>
-    <message>
-        <source>Choose an archive…</source>
-        <translation>圧縮ファイルを選択…</translation>
     </message>
     <message>
         <source>%1 is empty. Enter %2.</source>
@@ -9441,14 +7866,6 @@ Restart it first, or select another worker.</source>
         <translation>%1：既定値に戻す</translation>
     </message>
     <message>
-        <source>%1 Its key in scenario files is %2.</source>
-        <translation>%1シナリオファイルでのキーは%2です。</translation>
-    </message>
-    <message>
-        <source>Browse for data</source>
-        <translation>データの場所を選択</translation>
-    </message>
-    <message>
         <source>Choose the weights of a ResNet-18</source>
         <translation>ResNet-18の重みファイルを選択</translation>
     </message>
@@ -9457,151 +7874,75 @@ Restart it first, or select another worker.</source>
         <translation>重み (*.safetensors);;すべてのファイル (*)</translation>
     </message>
     <message>
-        <source>Models (*.onnx *.safetensors);;All files (*)</source>
-        <translation>モデル (*.onnx *.safetensors);;すべてのファイル (*)</translation>
-    </message>
-    <message>
-        <source>Choose a run folder…</source>
-        <translation>結果フォルダーを選択…</translation>
-    </message>
-    <message>
-        <source>Choose a model file…</source>
-        <translation>モデルファイルを選択…</translation>
-    </message>
-    <message>
-        <source>Browse for a model</source>
-        <translation>モデルを参照</translation>
-    </message>
-    <message>
         <source>Other file…</source>
         <translation>その他のファイル…</translation>
     </message>
-</context>
-<context>
-    <name>gossip::ui::FinishedRunsPage</name>
     <message>
-        <source>%1: %2</source>
-        <extracomment>%1 is a folder, %2 a sentence on what is wrong in it</extracomment>
-        <translation>%1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 (And %n more.)</source>
-        <comment>a complaint, and how many others there are</comment>
-        <translation>
-            <numerusform>%1（ほか%n件）</numerusform>
-        </translation>
+        <source>%1: browse</source>
+        <translation>%1：参照</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>実行</translation>
-    </message>
-    <message>
-        <source>All settings are the same.</source>
-        <translation>設定はすべて同じです。</translation>
-    </message>
-    <message>
-        <source>The settings are the same; only the seed differs.</source>
-        <translation>設定は同じで、シードのみ異なります。</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>設定</translation>
-    </message>
-    <message>
-        <source>Folders of finished runs</source>
-        <translation>比較する結果フォルダー</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>between scenarios</comment>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>.</source>
-        <comment>after scenarios</comment>
-        <translation>。</translation>
-    </message>
-    <message>
-        <source>Add runs…</source>
-        <translation>実行を追加…</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>フォルダー</translation>
-    </message>
-    <message>
-        <source>At most %1 runs can be compared. Remove some before adding others.</source>
-        <translation>比較できる実行は%1件までです。追加するには、いずれかを一覧から外してください。</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>終了状態</translation>
-    </message>
-    <message>
-        <source>Add another run to see which settings differ.</source>
-        <translation>実行をもう1件追加すると、設定の違いを表示します。</translation>
-    </message>
-    <message>
-        <source>Settings that differ</source>
-        <translation>設定の違い</translation>
-    </message>
-    <message>
-        <source>Times are simulated.</source>
-        <translation>時間はシミュレーション時間です。</translation>
-    </message>
-    <message>
-        <source>Compare the results and settings of finished runs from any scenario. Drop their folders on the window or click “Add runs…”.</source>
-        <translation>終了した実行の結果と設定を、シナリオを問わず比較できます。結果フォルダーをウィンドウにドロップするか、「実行を追加…」をクリックしてください。</translation>
-    </message>
-    <message>
-        <source>Results</source>
-        <translation>結果</translation>
-    </message>
-    <message>
-        <source>Remove from list</source>
-        <translation>一覧から外す</translation>
-    </message>
-    <message>
-        <source>Removes the selected run from the comparison (Delete key). Its folder is not changed.</source>
-        <translation>選択した実行を比較から外します（Deleteキー）。フォルダーは削除されません。</translation>
-    </message>
-    <message>
-        <source>Lists the metrics of each run. Double-click a run to open it on the Results page.</source>
-        <translation>実行ごとの指標の一覧です。ダブルクリックすると「結果」ページで開きます。</translation>
-    </message>
-    <message>
-        <source>Lists the settings that differ between the runs. A dash means that a setting does not apply to that run.</source>
-        <translation>実行によって異なる設定の一覧です。「–」は、その実行では使用しない設定です。</translation>
-    </message>
-    <message>
-        <source>Adds runs from one or more folders. The folder of a comparison adds all of its runs.</source>
-        <translation>フォルダーから実行を追加します。比較のフォルダーを選ぶと、そのすべての実行を追加します。</translation>
+        <source>Choose a file…</source>
+        <translation>ファイルを選択…</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::FinishedRunsTr</name>
+    <name>gossip::ui::FileMenu</name>
     <message>
-        <source>all</source>
-        <translation>すべて</translation>
+        <source>&amp;File</source>
+        <translation>ファイル(&amp;F)</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <comment>a setting</comment>
-        <translation>%1 %2</translation>
+        <source>&amp;Open file…</source>
+        <translation>ファイルを開く(&amp;O)…</translation>
     </message>
     <message>
-        <source>, </source>
-        <comment>between settings</comment>
-        <translation>、</translation>
+        <source>Open a scenario or data</source>
+        <translation>シナリオまたはデータを開く</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <extracomment>how a run ended, and how long it was</extracomment>
-        <translation>%1、%2</translation>
+        <source>Open &amp;folder…</source>
+        <translation>フォルダーを開く(&amp;F)…</translation>
     </message>
     <message>
-        <source>unlimited</source>
-        <translation>無制限</translation>
+        <source>Open results or data</source>
+        <translation>結果またはデータを開く</translation>
+    </message>
+    <message>
+        <source>Re&amp;cent</source>
+        <translation>最近の作業(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Save the Lab’s settings…</source>
+        <translation>ラボの設定を保存(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Export</source>
+        <translation>エクスポート(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Nothing to export on this page</source>
+        <translation>このページにはエクスポートできるものがありません</translation>
+    </message>
+    <message>
+        <source>Se&amp;veral PCs…</source>
+        <translation>複数台のPCで実行(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>終了(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>No recent work</source>
+        <translation>最近の作業はありません</translation>
+    </message>
+    <message>
+        <source>Save scenario</source>
+        <translation>シナリオを保存</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.json)</source>
+        <translation>シナリオ (*.json)</translation>
     </message>
 </context>
 <context>
@@ -9627,27 +7968,12 @@ Restart it first, or select another worker.</source>
         <translation>待機中</translation>
     </message>
     <message>
-        <source>paused</source>
-        <translation>一時停止</translation>
-    </message>
-    <message>
-        <source>finished</source>
-        <translation>完了</translation>
-    </message>
-    <message>
         <source>the server</source>
         <translation>サーバー</translation>
     </message>
     <message>
         <source>, </source>
         <translation>、</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <extracomment>%1 is a worker&apos;s name, %n how many others are with it</extracomment>
-        <translation>
-            <numerusform>%1ほか%n台</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -9674,199 +8000,16 @@ Restart it first, or select another worker.</source>
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>This PC&apos;s data, %1</source>
-        <translation>このPCのデータでの%1</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>a target and its metric</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>%1 (synthetic data)</source>
         <translation>%1（合成データ）</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %Ln samples</source>
-        <extracomment>%1 is an accuracy&apos;s name, %n on how many images, or rows of a table, it was measured</extracomment>
-        <translation>
-            <numerusform>%1（%Ln件）</numerusform>
-        </translation>
     </message>
     <message>
         <source>restarting</source>
         <translation>再起動中</translation>
     </message>
     <message>
-        <source>stopping</source>
-        <translation>終了処理中</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>手動で終了</translation>
-    </message>
-    <message>
-        <source>stalled</source>
-        <translation>続行不可</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>異常終了</translation>
-    </message>
-    <message>
         <source>Site %1</source>
         <translation>拠点%1</translation>
-    </message>
-    <message>
-        <source>Local models, %1</source>
-        <translation>各PCのモデルの%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::GroupsTextTr</name>
-    <message>
-        <source>“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.</source>
-        <translation>「%1」を読み取れません。「A: 0-3; B: 4-7」のように、名前、コロン、番号の順に入力してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::GuessHistogram</name>
-    <message>
-        <source>Measured: %1</source>
-        <translation>結果：%1</translation>
-    </message>
-    <message>
-        <source>Students by prediction [%]</source>
-        <translation>予想値［%］ごとの人数</translation>
-    </message>
-    <message>
-        <source>Students by answer</source>
-        <translation>選択肢ごとの人数</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::GuessMark</name>
-    <message>
-        <source>Measured: %1</source>
-        <translation>結果：%1</translation>
-    </message>
-    <message>
-        <source>Your prediction</source>
-        <translation>あなたの予想</translation>
-    </message>
-    <message>
-        <source>Your prediction: %1</source>
-        <translation>あなたの予想：%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::HelpDialogsTr</name>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>About Gossip Lab</source>
-        <translation>Gossip Labについて</translation>
-    </message>
-    <message>
-        <source>Free software, GNU General Public License 3 or later.</source>
-        <translation>フリーソフトウェア（GNU General Public License 3以降）。</translation>
-    </message>
-    <message>
-        <source>Select a worker</source>
-        <translation>PCを選択</translation>
-    </message>
-    <message>
-        <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server.
-
-No images, models or usage data leave this PC. Models are sent only between the PCs of a cluster that you set up. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
-
-画像、モデル、利用状況をこのPCの外に送信することはありません。モデルを送信するのは、お客様が構成したPCグループ内のPC間だけです。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>ショートカットキー</translation>
-    </message>
-    <message>
-        <source>Switch between Simple and Advanced</source>
-        <translation>シンプル／詳細の切り替え</translation>
-    </message>
-    <message>
-        <source>Go to a page</source>
-        <translation>ページの切り替え</translation>
-    </message>
-    <message>
-        <source>Map: arrow keys</source>
-        <translation>ネットワーク図：矢印キー</translation>
-    </message>
-    <message>
-        <source>Map: Shift or Ctrl + arrow keys</source>
-        <translation>ネットワーク図：Shift／Ctrl+矢印キー</translation>
-    </message>
-    <message>
-        <source>Select several workers, move them</source>
-        <translation>複数選択／移動</translation>
-    </message>
-    <message>
-        <source>Map: K, L, X, R</source>
-        <translation>ネットワーク図：K、L、X、R</translation>
-    </message>
-    <message>
-        <source>Crash, slow down, disconnect, restart</source>
-        <translation>停止、低速化、切断、再起動</translation>
-    </message>
-    <message>
-        <source>Map: I, D, H</source>
-        <translation>ネットワーク図：I、D、H</translation>
-    </message>
-    <message>
-        <source>Isolate, make Byzantine, reconnect</source>
-        <translation>切り離す、異常PCにする、再接続</translation>
-    </message>
-    <message>
-        <source>Map: Shift+drag</source>
-        <translation>ネットワーク図：Shift+ドラッグ</translation>
-    </message>
-    <message>
-        <source>Disconnect the links that you cross</source>
-        <translation>横切った回線を切断</translation>
-    </message>
-    <message>
-        <source>Map: Alt+drag, E, N</source>
-        <translation>ネットワーク図：Alt+ドラッグ、E、N</translation>
-    </message>
-    <message>
-        <source>Edit links before a run</source>
-        <translation>実行前に回線を編集</translation>
-    </message>
-    <message>
-        <source>Timeline: arrow keys, with Ctrl</source>
-        <translation>タイムライン：矢印キー／Ctrl+矢印キー</translation>
-    </message>
-    <message>
-        <source>Select a fault, move it</source>
-        <translation>障害を選択／移動</translation>
-    </message>
-    <message>
-        <source>Timeline: Enter, Delete, Insert</source>
-        <translation>タイムライン：Enter、Delete、Insert</translation>
-    </message>
-    <message>
-        <source>Edit, delete, add a fault</source>
-        <translation>障害を編集、削除、追加</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::HistoryStrip</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Time [s]</source>
-        <translation>時間［秒］</translation>
     </message>
 </context>
 <context>
@@ -9896,7 +8039,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <name>gossip::ui::ImportAssignments</name>
     <message>
         <source>%1 of %2</source>
-        <translation>%2件中%1件</translation>
+        <translation>%1 / %2</translation>
     </message>
     <message>
         <source>Tables (*.csv)</source>
@@ -10124,7 +8267,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source> · </source>
-        <translation> · </translation>
+        <translation>・</translation>
     </message>
     <message>
         <source>Use as class</source>
@@ -10151,7 +8294,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <name>gossip::ui::ImportImages</name>
     <message>
         <source> · </source>
-        <translation> · </translation>
+        <translation>・</translation>
     </message>
     <message>
         <source>Back</source>
@@ -10330,7 +8473,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Cancel</source>
-        <translation>キャンセル</translation>
+        <translation>中断</translation>
     </message>
     <message>
         <source>Almost done. Everything stays on this PC.</source>
@@ -10405,7 +8548,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source> · </source>
-        <translation> · </translation>
+        <translation>・</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -10417,15 +8560,11 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Cancel</source>
-        <translation>キャンセル</translation>
+        <translation>中断</translation>
     </message>
     <message>
         <source>Undo</source>
         <translation>元に戻す</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>戻る</translation>
     </message>
     <message>
         <source>Other data</source>
@@ -10442,10 +8581,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Your data is still being scanned. Training can start when the scan is complete.</source>
         <translation>データを読み込んでいます。完了すると学習を開始できます。</translation>
-    </message>
-    <message>
-        <source>Your data</source>
-        <translation>お手持ちのデータ</translation>
     </message>
     <message>
         <source>Exclude</source>
@@ -10488,10 +8623,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>新しい設定を適用しています</translation>
     </message>
     <message>
-        <source>Returns to the scenario settings without changing them</source>
-        <translation>シナリオを変更せずに設定画面に戻ります</translation>
-    </message>
-    <message>
         <source>Scan progress</source>
         <translation>読み込みの進捗</translation>
     </message>
@@ -10519,10 +8650,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>導入評価を開始</translation>
     </message>
     <message>
-        <source>All settings…</source>
-        <translation>すべての設定…</translation>
-    </message>
-    <message>
         <source>Training setup</source>
         <translation>学習の設定</translation>
     </message>
@@ -10537,10 +8664,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Image size</source>
         <translation>画像サイズ</translation>
-    </message>
-    <message>
-        <source>Train once  F5</source>
-        <translation>1回だけ学習  F5</translation>
     </message>
     <message>
         <source>Each site has one worker, which trains only on that site&apos;s data.</source>
@@ -10561,6 +8684,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>automatic</source>
         <translation>自動</translation>
+    </message>
+    <message>
+        <source>Train once</source>
+        <translation>1回だけ学習</translation>
+    </message>
+    <message>
+        <source>Open in the Lab</source>
+        <translation>ラボで開く</translation>
     </message>
 </context>
 <context>
@@ -10722,220 +8853,306 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
-    <name>gossip::ui::InitialValueBars</name>
+    <name>gossip::ui::InspectDialog</name>
     <message>
-        <source>Mean %1</source>
-        <translation>平均%1</translation>
+        <source>Inspect run #%1</source>
+        <translation>実行#%1の詳細</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>Progress</source>
+        <translation>進捗</translation>
     </message>
     <message>
-        <source>Initial values</source>
-        <translation>初期値</translation>
+        <source>Close</source>
+        <translation>閉じる</translation>
     </message>
     <message>
-        <source>Initial values (drag a bar to change it)</source>
-        <translation>初期値（棒をドラッグして変更）</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::InsightPanel</name>
-    <message>
-        <source>Insights</source>
-        <translation>分析</translation>
+        <source> · </source>
+        <translation>・</translation>
     </message>
     <message>
-        <source>Insights from the metrics</source>
-        <translation>指標の分析</translation>
+        <source>The run is in progress. These are its results so far.</source>
+        <translation>実行中です。ここまでの結果を表示しています。</translation>
     </message>
     <message>
-        <source>No insights. The effect of a fault appears here five seconds after it begins.</source>
-        <translation>表示する内容はありません。障害が発生すると、5秒後にその影響がここに表示されます。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::InspectionPanel</name>
-    <message>
-        <source>%1 of %2</source>
-        <comment>a count and of how many</comment>
-        <translation>%1 / %2</translation>
+        <source>This run ended before its final evaluation.</source>
+        <translation>この実行は、最終評価の前に中断されました。</translation>
     </message>
     <message>
-        <source>Good class</source>
-        <translation>良品クラス</translation>
+        <source>Try the model on new data</source>
+        <translation>新しいデータでモデルを試す</translation>
     </message>
     <message>
-        <source>Threshold: %1</source>
-        <translation>判定しきい値：%1</translation>
+        <source>Exchange matrix</source>
+        <translation>交換行列</translation>
     </message>
     <message>
-        <source>Missed defects</source>
-        <translation>見逃し</translation>
+        <source>No messages have been recorded.</source>
+        <translation>記録されたメッセージはありません。</translation>
     </message>
     <message>
-        <source>False alarms</source>
-        <translation>過検出</translation>
+        <source>Messages sent. Rows: sender. Columns: receiver.</source>
+        <translation>送信したメッセージ数です。行は送信側、列は受信側です。</translation>
     </message>
     <message>
-        <source>Good class:</source>
-        <translation>良品クラス：</translation>
+        <source>Event log</source>
+        <translation>イベントログ</translation>
     </message>
     <message>
-        <source>fewer misses</source>
-        <translation>見逃しを減らす</translation>
+        <source>The model that is exported (%1): %2.</source>
+        <translation>保存されるモデル（%1）の結果は%2です。</translation>
     </message>
     <message>
-        <source>fewer false alarms</source>
-        <translation>過検出を減らす</translation>
+        <source>Rows: true class. Columns: predicted (most probable) class.</source>
+        <translation>行：正解クラス。列：確率が最も高いと判定したクラス。</translation>
     </message>
     <message>
-        <source>No missed defects</source>
-        <translation>見逃しゼロ</translation>
+        <source>Results per class</source>
+        <translation>クラス別の結果</translation>
     </message>
     <message>
-        <source>No missed defects (not attainable)</source>
-        <translation>見逃しゼロ（達成できません）</translation>
+        <source>A run folder stores metrics, not individual predictions. Run the scenario again to see the errors.</source>
+        <translation>結果フォルダーには画像ごとの判定結果が保存されていません。誤判定を確認するには、再実行してください。</translation>
     </message>
     <message>
-        <source>Cost per 1,000 parts: %1</source>
-        <translation>1,000個あたりの費用：%1</translation>
+        <source>Confident mistakes</source>
+        <translation>要確認の誤判定</translation>
     </message>
     <message>
-        <source>Cost per 1,000 parts, at the test set&apos;s defect rate: %1</source>
-        <translation>1,000個あたりの費用：%1（テストデータの不良率で計算）</translation>
+        <source>First worker&apos;s model</source>
+        <translation>1台目のPCのモデル</translation>
     </message>
     <message>
-        <source>Balanced</source>
-        <translation>バランス重視</translation>
+        <source>Averaged model</source>
+        <translation>共同モデル</translation>
     </message>
     <message>
-        <source>Threshold</source>
-        <translation>判定しきい値</translation>
+        <source>Model of worker %1</source>
+        <translation>ワーカー%1のモデル</translation>
     </message>
     <message>
-        <source>A part is rejected if its defect probability reaches the threshold. A lower threshold misses fewer defects and rejects more good parts.</source>
-        <translation>不良の確率が判定しきい値以上のものをNGと判定します。値を下げると、見逃しが減り、過検出が増えます。</translation>
-    </message>
-    <message>
-        <source>Chooses the highest threshold that misses no defect of the validation set, or of the test set if there is no validation set. It is not attainable if that threshold rejects more than half of the good parts or still misses test defects.</source>
-        <translation>検証データで見逃しが出ない、最も高い判定しきい値を選びます。検証データがなければテストデータを使います。その値で良品の半数超がNGになる場合や、テストデータで見逃しが残る場合は、達成できないと表示します。</translation>
-    </message>
-    <message>
-        <source>Chooses the threshold at which mistakes cost least at your prices, or without prices the one with the lowest sum of both rates. It uses the validation set if there is one, and needs at least %1 defects and %1 good parts.</source>
-        <translation>入力した単価で誤判定の費用が最小になる判定しきい値を選びます。単価がなければ、見逃し率と過検出率の和が最小になる値です。検証データがあればそれを使います。不良品と良品が%1個以上ずつ必要です。</translation>
-    </message>
-    <message>
-        <source>%1
-in production %2 to %3</source>
-        <extracomment>%1 is a rate that was measured, %2 and %3 the limits between which the true one lies</extracomment>
-        <translation>%1
-運用時%2～%3</translation>
-    </message>
-    <message>
-        <source>Lowest cost</source>
-        <translation>費用が最小</translation>
-    </message>
-    <message>
-        <source>Missed defects and false alarms appear here once the model has been evaluated.</source>
-        <translation>モデルを評価すると、見逃しと過検出を表示します。</translation>
-    </message>
-    <message>
-        <source>The test set needs both good and defective parts for this analysis.</source>
-        <translation>この分析には、テストデータに良品と不良品の両方が必要です。</translation>
-    </message>
-    <message>
-        <source>Choose the good class to see missed defects and false alarms.</source>
-        <translation>良品クラスを選択すると、見逃しと過検出を表示します。</translation>
-    </message>
-    <message>
-        <source>Enter your prices to see the cost.</source>
-        <translation>単価を入力すると、費用を表示します。</translation>
-    </message>
-    <message>
-        <source>Missed defects versus false alarms</source>
-        <translation>見逃しと過検出の関係</translation>
-    </message>
-    <message>
-        <source>The class of good parts; all other classes count as defects. The choice is saved in the scenario and can be undone.</source>
-        <translation>良品として扱うクラスです。ほかのクラスはすべて不良として数えます。選択はシナリオに保存され、元に戻すこともできます。</translation>
-    </message>
-    <message>
-        <source>Shows the trade-off at each threshold: lower means fewer missed defects, further left means fewer false alarms. Click to select the nearest threshold.</source>
-        <translation>判定しきい値ごとの結果です。下ほど見逃しが少なく、左ほど過検出が少なくなります。クリックすると、最も近いしきい値を選択します。</translation>
-    </message>
-    <message>
-        <source>Rejected per 1,000 parts</source>
-        <translation>NG判定の個数（1,000個中）</translation>
-    </message>
-    <message>
-        <source>%1 of them defective</source>
-        <translation>うち不良品%1</translation>
-    </message>
-    <message>
-        <source>%1 (in production %2 to %3)</source>
-        <extracomment>%1 is an estimated cost, %2 and %3 the limits between which the true one lies</extracomment>
-        <translation>%1（運用時%2～%3）</translation>
-    </message>
-    <message>
-        <source>Cost of errors per year: %1</source>
-        <translation>誤判定による年間費用：%1</translation>
-    </message>
-    <message>
-        <source>Today, including the cost of inspection: %1</source>
-        <translation>現状（検査費を含む）：%1</translation>
+        <source>Partial average</source>
+        <translation>一部のPCの平均</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::LayerBars</name>
+    <name>gossip::ui::LabCharts</name>
     <message>
-        <source>All values</source>
-        <translation>すべての値</translation>
+        <source>How well the models that the workers hold do on the test samples. The shaded band reaches from the worst worker to the best.</source>
+        <translation>各PCのモデルをテストデータで評価した結果です。帯は最も低いPCから最も高いPCまでの範囲です。</translation>
     </message>
     <message>
-        <source>Layer %1</source>
-        <translation>第%1層</translation>
+        <source>The mean cross-entropy of the workers’ models. Lower is better.</source>
+        <translation>各PCのモデルの交差エントロピーの平均です。小さいほど良い値です。</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>Accuracy</source>
+        <translation>正解率</translation>
     </message>
     <message>
-        <source>, </source>
-        <translation>、</translation>
+        <source>Loss</source>
+        <translation>損失</translation>
+    </message>
+    <message>
+        <source>Parameter divergence</source>
+        <translation>パラメータのばらつき</translation>
+    </message>
+    <message>
+        <source>How far the workers’ parameters are from their mean. Gossip pulls them together.</source>
+        <translation>各PCのパラメータが平均からどれだけ離れているかを示します。ゴシップによって近づきます。</translation>
+    </message>
+    <message>
+        <source>— training&amp;nbsp; - - test</source>
+        <translation>— 学習&amp;nbsp; - - テスト</translation>
+    </message>
+    <message>
+        <source>The workers’ values</source>
+        <translation>各PCの値</translation>
+    </message>
+    <message>
+        <source>mean of the workers · lowest %1</source>
+        <translation>全PCの平均・最低%1</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::LearnPage</name>
+    <name>gossip::ui::LabControls</name>
     <message>
-        <source>Lessons</source>
-        <translation>教材</translation>
+        <source>All settings…</source>
+        <translation>すべての設定…</translation>
     </message>
     <message>
-        <source>About %1 min</source>
-        <translation>約%1分</translation>
+        <source>Example</source>
+        <translation>例</translation>
     </message>
     <message>
-        <source>Further reading (opens in your web browser)</source>
-        <translation>参考文献をブラウザーで開きます</translation>
+        <source>Protocol</source>
+        <translation>プロトコル</translation>
     </message>
     <message>
-        <source>Start lesson</source>
-        <translation>教材を開始</translation>
+        <source>Workers</source>
+        <translation>ワーカー</translation>
     </message>
     <message>
-        <source>Start lesson: %1</source>
-        <translation>教材を開始：%1</translation>
+        <source>Real time</source>
+        <translation>実時間</translation>
     </message>
     <message>
-        <source>Opens the first experiment of this lesson on the Run page. Undo restores the previous scenario.</source>
-        <translation>この教材の最初の実験を「実行」ページで開きます。「元に戻す」で直前のシナリオに戻れます。</translation>
+        <source>Simulated</source>
+        <translation>シミュレーション</translation>
     </message>
     <message>
-        <source>Key concepts: %1</source>
-        <translation>キーワード：%1</translation>
+        <source>Several PCs</source>
+        <translation>複数台のPC</translation>
     </message>
+    <message>
+        <source>In real time, the workers run side by side on this PC. Simulated time runs as fast as possible, and gives the same result every time.</source>
+        <translation>実時間では、すべてのPCの処理をこのPC上で並行して実行します。シミュレーションは最速で進み、毎回同じ結果になります。</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>時間の基準</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>その他</translation>
+    </message>
+    <message>
+        <source>Change while it runs</source>
+        <translation>実行中に変更できる設定</translation>
+    </message>
+    <message>
+        <source>Gossip probability</source>
+        <translation>ゴシップ確率</translation>
+    </message>
+    <message>
+        <source>Steps between rounds</source>
+        <translation>交換間隔（ステップ）</translation>
+    </message>
+    <message>
+        <source>Message loss</source>
+        <translation>メッセージ欠落率</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>遅延</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>帯域幅</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>障害を試す</translation>
+    </message>
+    <message>
+        <source>These buttons act on a run in progress. To choose the worker, click it on the map.</source>
+        <translation>実行中に使えます。対象を選ぶには、ネットワーク図でPCをクリックしてください。</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>停止させる</translation>
+    </message>
+    <message>
+        <source>Slow down</source>
+        <translation>低速化</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>Restore all</source>
+        <translation>すべて復旧</translation>
+    </message>
+    <message>
+        <source>Stop the run to change this.</source>
+        <translation>変更するには、実行を停止してください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::LabPage</name>
+    <message>
+        <source>Inspect model</source>
+        <translation>モデルを確認</translation>
+    </message>
+    <message>
+        <source>Export model</source>
+        <translation>モデルをエクスポート</translation>
+    </message>
+    <message>
+        <source>Export CSV</source>
+        <translation>CSVをエクスポート</translation>
+    </message>
+    <message>
+        <source>There is nothing to export yet. Start a run, or select one in the list.</source>
+        <translation>エクスポートできる結果がありません。実行を開始するか、一覧から選んでください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::LessonStrip</name>
+    <message>
+        <source>Setup and symbols</source>
+        <translation>条件と記号</translation>
+    </message>
+    <message>
+        <source>Model answer</source>
+        <translation>解答例</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>戻る</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>次へ</translation>
+    </message>
+    <message>
+        <source>Leave lesson</source>
+        <translation>教材を終了</translation>
+    </message>
+    <message>
+        <source>Your prediction</source>
+        <translation>あなたの予想</translation>
+    </message>
+    <message>
+        <source>%1 · Step %2 of %3</source>
+        <translation>%1 · ステップ%2/%3</translation>
+    </message>
+    <message>
+        <source>Your prediction: %1</source>
+        <translation>あなたの予想：%1</translation>
+    </message>
+    <message>
+        <source>Make your prediction below, then start the run.</source>
+        <translation>下の欄で予想してから実行してください。</translation>
+    </message>
+    <message>
+        <source>The run ended early, so it gives no answer. Start it again.</source>
+        <translation>途中で終了したため、結果はありません。もう一度実行してください。</translation>
+    </message>
+    <message>
+        <source>No result: the run ended before this could be measured.</source>
+        <translation>測定できる前に実行が終了したため、結果はありません。</translation>
+    </message>
+    <message>
+        <source>You added faults, so the explanation may not apply. Start the run again.</source>
+        <translation>障害を追加したため、解説と合わない場合があります。もう一度実行してください。</translation>
+    </message>
+    <message>
+        <source>Measured: %1</source>
+        <translation>結果：%1</translation>
+    </message>
+    <message>
+        <source>Measured: %1. Your prediction was correct.</source>
+        <translation>結果は%1で、予想どおりでした。</translation>
+    </message>
+    <message>
+        <source>Measured: %1. The correct answer is &quot;%2&quot;.</source>
+        <translation>結果は%1で、正解は「%2」でした。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::LessonsPage</name>
     <message>
         <source>Learn by experiment</source>
         <translation>実験で学ぶ分散学習</translation>
@@ -10945,130 +9162,44 @@ in production %2 to %3</source>
         <translation>各ステップで結果を予想し、実験を実行して解説を読みます。どの教材も最後は自由課題です。</translation>
     </message>
     <message>
-        <source>To try your own lessons, drop their folders on this window. To keep them, put them in %1.</source>
-        <translation>自作の教材は、フォルダーをこの画面にドロップすると試せます。常に表示するには%1に置いてください。</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Classroom</source>
-        <translation>授業</translation>
+        <source>Worksheet</source>
+        <translation>ワークシート</translation>
     </message>
     <message>
-        <source>Self-study or classroom</source>
-        <translation>自習と授業の切り替え</translation>
+        <source>Answer key</source>
+        <translation>解答と解説</translation>
     </message>
     <message>
-        <source>Lessons is for self-study. Classroom offers a locked window for students, worksheets and a chart of their predictions.</source>
-        <translation>「教材」は自習用です。「授業」では、学生用の画面、ワークシート、予想の集計を利用できます。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::LessonBar</name>
-    <message>
-        <source>Run</source>
-        <translation>実行</translation>
+        <source>Start lesson</source>
+        <translation>教材を開始</translation>
     </message>
     <message>
-        <source>Next lesson</source>
-        <translation>次の教材へ</translation>
+        <source>Open a lesson folder…</source>
+        <translation>教材のフォルダーを開く…</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
+        <source>To keep your own lessons in this list, put their folders in %1.</source>
+        <translation>自作の教材をこの一覧に表示するには、そのフォルダーを%1に置いてください。</translation>
     </message>
     <message>
-        <source>Answer</source>
-        <translation>選択肢</translation>
+        <source>Cancel</source>
+        <translation>中断</translation>
     </message>
     <message>
-        <source>Measured: &quot;%1&quot;.</source>
-        <translation>結果は「%1」でした。</translation>
+        <source>Open a lesson folder</source>
+        <translation>教材のフォルダーを開く</translation>
     </message>
     <message>
-        <source>Next</source>
-        <translation>次へ</translation>
+        <source>Preparing the PDF… %1</source>
+        <translation>PDFを作成しています… %1</translation>
     </message>
     <message>
-        <source>Measured: %1, &quot;%2&quot;.</source>
-        <translation>結果：%1（%2）</translation>
-    </message>
-    <message>
-        <source>%1 Draw your predicted curve on the chart, then click [Run].</source>
-        <translation>%1予想する曲線をグラフに描き、「実行」をクリックしてください。</translation>
-    </message>
-    <message>
-        <source>%1 Drag the marker to your prediction, then click [Run].</source>
-        <translation>%1マーカーを予想値までドラッグし、「実行」をクリックしてください。</translation>
-    </message>
-    <message>
-        <source>True mean: %1   Mean of x: %2</source>
-        <translation>真の平均：%1&#x3000;xの平均：%2</translation>
-    </message>
-    <message>
-        <source>%1   Weights w: %2 (sum %3)</source>
-        <translation>%1&#x3000;重みw：%2（合計%3）</translation>
-    </message>
-    <message>
-        <source>No result: the run ended before this could be measured.</source>
-        <translation>測定できる前に実行が終了したため、結果はありません。</translation>
-    </message>
-    <message>
-        <source>Correct: &quot;%1&quot;.</source>
-        <translation>正解です。結果は「%1」でした。</translation>
-    </message>
-    <message>
-        <source>Measured: &quot;%1&quot;. You predicted: &quot;%2&quot;.</source>
-        <translation>結果は「%1」、予想は「%2」でした。</translation>
-    </message>
-    <message>
-        <source>Exactly as you predicted: %1.</source>
-        <translation>予想どおり%1でした。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n point(s) lower than you predicted: %1, not %2.</source>
-        <translation>
-            <numerusform>結果は%1で、予想の%2を%nポイント下回りました。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n point(s) higher than you predicted: %1, not %2.</source>
-        <translation>
-            <numerusform>結果は%1で、予想の%2を%nポイント上回りました。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>You changed this run, so the explanation may not apply. To see it, click [Reset step] and let the run finish unchanged.</source>
-        <translation>実行中に操作や変更があったため、解説が当てはまらない場合があります。解説を見るには「やり直す」をクリックし、そのまま最後まで実行してください。</translation>
-    </message>
-    <message>
-        <source>Reset step</source>
-        <translation>やり直す</translation>
-    </message>
-    <message>
-        <source>Next student</source>
-        <translation>次の学生へ</translation>
-    </message>
-    <message>
-        <source>All lessons</source>
-        <translation>教材の一覧へ</translation>
-    </message>
-    <message>
-        <source>Show explanation</source>
-        <translation>解説を表示</translation>
-    </message>
-    <message>
-        <source>Setup and symbols</source>
-        <translation>条件と記号</translation>
-    </message>
-    <message>
-        <source>Distance remaining: %1</source>
-        <translation>残りの距離：%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::LessonLock</name>
-    <message>
-        <source>Your predictions could not be submitted. Tell your instructor; every run tries again. %1</source>
-        <translation>予想を提出できませんでした。担当の先生に連絡してください。実行のたびに再提出を試みます。%1</translation>
+        <source>Saved to %1</source>
+        <translation>%1に保存しました</translation>
     </message>
 </context>
 <context>
@@ -11091,150 +9222,18 @@ in production %2 to %3</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::LossChart</name>
-    <message>
-        <source>Test</source>
-        <comment>loss</comment>
-        <translation>テスト</translation>
-    </message>
-    <message>
-        <source>Training</source>
-        <comment>loss</comment>
-        <translation>学習</translation>
-    </message>
-    <message>
-        <source>Loss</source>
-        <translation>損失</translation>
-    </message>
-    <message>
-        <source>Start a run to see the training and test loss.</source>
-        <translation>実行を開始すると、学習損失とテスト損失を表示します。</translation>
-    </message>
-    <message>
-        <source>This workload trains no model, so there is no loss.</source>
-        <translation>このシナリオでは学習を行わないため、損失はありません。</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::MainWindow</name>
-    <message>
-        <source>Copied: %1</source>
-        <translation>コピーしました：%1</translation>
-    </message>
-    <message>
-        <source>Show the PCs</source>
-        <translation>PCの一覧を表示</translation>
-    </message>
-    <message>
-        <source>Start again</source>
-        <translation>最初から実行</translation>
-    </message>
-    <message>
-        <source>Scenario of the study</source>
-        <translation>導入評価のシナリオ</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; had unsaved changes when the window closed. You can restore them.</source>
-        <translation>前回の終了時に「%1」の変更が保存されていませんでした。変更を復元できます。</translation>
-    </message>
-    <message>
-        <source>Restore changes</source>
-        <translation>変更を復元</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>変更を破棄</translation>
-    </message>
-    <message>
-        <source>View the run</source>
-        <translation>記録を表示</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>The recording in %1 was interrupted. The other PCs may still be running.</source>
-        <translation>%1の記録は中断されています。ほかのPCでは実行が続いている可能性があります。</translation>
-    </message>
-    <message>
-        <source>The run in %1 was interrupted. It can resume from its last checkpoint.</source>
-        <translation>%1の実行は中断されています。最後のチェックポイントから再開できます。</translation>
-    </message>
-    <message>
-        <source>Resume the run</source>
-        <translation>実行を再開</translation>
-    </message>
-    <message>
-        <source>The run in %1 was interrupted before its first checkpoint, so it cannot be resumed.</source>
-        <translation>%1の実行は最初のチェックポイントより前に中断されたため、再開できません。</translation>
-    </message>
-    <message>
-        <source>Copied a command of %1 characters. Paste it into a terminal to reproduce this run.</source>
-        <translation>コマンド（%1文字）をコピーしました。端末に貼り付けると、この実行を再現できます。</translation>
-    </message>
-    <message>
-        <source>A study or comparison is running. Stop it first; you can resume it later.</source>
-        <translation>導入評価または比較を実行中です。先に中断してください。あとで再開できます。</translation>
-    </message>
-    <message>
-        <source>Make your prediction first.</source>
-        <translation>先に結果を予想してください。</translation>
-    </message>
-    <message>
-        <source>%1 Correct this before you start or save.</source>
-        <translation>%1修正してから、開始または保存してください。</translation>
-    </message>
     <message>
         <source>Stop and quit</source>
         <translation>中断して終了</translation>
     </message>
     <message>
-        <source>Show suggestions</source>
-        <translation>対処方法を表示</translation>
+        <source>A study or comparison is running. Stop it? You can resume it later.</source>
+        <translation>導入評価または比較を実行中です。中断しますか？あとで再開できます。</translation>
     </message>
     <message>
-        <source>Choose a folder for results</source>
-        <translation>結果の保存先を選択</translation>
-    </message>
-    <message>
-        <source>Copied the versions, system details, settings and latest messages, without images or paths. Paste them into your support request.</source>
-        <translation>バージョン、システム情報、設定、最新のメッセージをコピーしました。画像とパスは含まれません。お問い合わせの際に貼り付けてください。</translation>
-    </message>
-    <message>
-        <source>Stop and train</source>
-        <translation>中断して学習を開始</translation>
-    </message>
-    <message>
-        <source>Demo: three factories train by exchanging models, never images. When the run ends, a study compares this with training alone and with centralized training.</source>
-        <translation>デモ：3つの工場が、画像は送らずにモデルだけを交換して学習しています。終了後、各工場のみで学習した場合、1か所に集約した場合と比較します。</translation>
-    </message>
-    <message>
-        <source>Stop and run the study</source>
-        <translation>中断して導入評価を開始</translation>
-    </message>
-    <message>
-        <source>A study is running. Wait for it to finish, or cancel it.</source>
-        <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ManualControlsTr</name>
-    <message>
-        <source>On every page</source>
-        <translation>全ページ共通</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>データ</translation>
-    </message>
-    <message>
-        <source>Menus and shortcuts</source>
-        <translation>メニューとショートカットキー</translation>
-    </message>
-    <message>
-        <source>Answer options</source>
-        <translation>回答の選択肢</translation>
+        <source>Keep running</source>
+        <translation>実行を続ける</translation>
     </message>
 </context>
 <context>
@@ -11249,116 +9248,46 @@ in production %2 to %3</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ManualWindow</name>
+    <name>gossip::ui::MapPanel</name>
     <message>
-        <source>Manual</source>
-        <translation>マニュアル</translation>
+        <source>The workers at %1.</source>
+        <translation>%1の時点の状態です。</translation>
     </message>
     <message>
-        <source>Find</source>
-        <translation>検索</translation>
+        <source>Click two workers to add or remove their link.</source>
+        <translation>PCを2台クリックすると、回線を追加または削除できます。</translation>
     </message>
     <message>
-        <source>Contents</source>
-        <translation>目次</translation>
+        <source>Each worker’s own model, on the same test images.</source>
+        <translation>同じテスト画像を、各PCのモデルで判定した結果です。</translation>
     </message>
     <message>
-        <source>Back</source>
-        <translation>戻る</translation>
+        <source>Dots are messages. Click a worker for its numbers.</source>
+        <translation>点はメッセージです。PCをクリックすると詳細が出ます。</translation>
     </message>
     <message>
-        <source>Forward</source>
-        <translation>進む</translation>
+        <source>Crash</source>
+        <translation>停止させる</translation>
     </message>
     <message>
-        <source>Smaller</source>
-        <translation>縮小</translation>
+        <source>Restart</source>
+        <translation>再起動</translation>
     </message>
     <message>
-        <source>Larger</source>
-        <translation>拡大</translation>
+        <source>Slow down</source>
+        <translation>低速化</translation>
     </message>
     <message>
-        <source>Search the manual</source>
-        <translation>マニュアルを検索</translation>
+        <source>Restore the speed</source>
+        <translation>速度を戻す</translation>
     </message>
     <message>
-        <source>No results. Try fewer or different words.</source>
-        <translation>該当する項目がありません。語句を減らすか、別の語句で検索してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MapLegend</name>
-    <message>
-        <source>Messages</source>
-        <translation>メッセージ</translation>
+        <source>Disconnect</source>
+        <translation>切断</translation>
     </message>
     <message>
-        <source>Workers</source>
-        <translation>PC</translation>
-    </message>
-    <message>
-        <source>Legend</source>
-        <translation>凡例</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MapLegendTr</name>
-    <message>
-        <source>not started</source>
-        <translation>未開始</translation>
-    </message>
-    <message>
-        <source>selected</source>
-        <translation>選択中</translation>
-    </message>
-    <message>
-        <source>request</source>
-        <translation>要求</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>欠落</translation>
-    </message>
-    <message>
-        <source>rejected by the receiver</source>
-        <translation>受信側が拒否</translation>
-    </message>
-    <message>
-        <source>running; the fill shows its accuracy</source>
-        <translation>稼働中（塗りの高さは正解率）</translation>
-    </message>
-    <message>
-        <source>averaging: its value; stronger color means larger</source>
-        <translation>平均化：PCの値（大きいほど濃い色）</translation>
-    </message>
-    <message>
-        <source>disconnected</source>
-        <translation>切断中</translation>
-    </message>
-    <message>
-        <source>sending corrupt data</source>
-        <translation>異常データを送信中</translation>
-    </message>
-    <message>
-        <source>server and its message queue</source>
-        <translation>サーバーと受信待ちの件数</translation>
-    </message>
-    <message>
-        <source>model in transit</source>
-        <translation>送信中のモデル</translation>
-    </message>
-    <message>
-        <source>delayed or retransmitted</source>
-        <translation>遅延・再送</translation>
-    </message>
-    <message>
-        <source>stale model</source>
-        <translation>古くなったモデル</translation>
-    </message>
-    <message>
-        <source>reply</source>
-        <translation>応答</translation>
+        <source>Reconnect</source>
+        <translation>再接続</translation>
     </message>
 </context>
 <context>
@@ -11369,434 +9298,18 @@ in production %2 to %3</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::MetricCards</name>
+    <name>gossip::ui::MistakesView</name>
     <message>
-        <source>%1 alone %2</source>
-        <translation>%1のみ%2</translation>
+        <source>Confident mistakes</source>
+        <translation>要確認の誤判定</translation>
     </message>
     <message>
-        <source>reached at %1</source>
-        <translation>%1で到達</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <comment>running of all workers</comment>
-        <translation>%1 / %2台</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>未開始</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n slow</source>
-        <translation>
-            <numerusform>低速%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>%1が欠落</translation>
-    </message>
-    <message>
-        <source>%1 messages</source>
-        <translation>送信%1回</translation>
-    </message>
-    <message>
-        <source>Data sent</source>
-        <translation>通信量</translation>
-    </message>
-    <message>
-        <source>%1 of all-reduce</source>
-        <translation>All-reduceの%1</translation>
-    </message>
-    <message>
-        <source>%1 × all-reduce</source>
-        <translation>All-reduceの%1倍</translation>
-    </message>
-    <message>
-        <source>Highest %1
-Lowest %2</source>
-        <translation>最高%1
-最低%2</translation>
-    </message>
-    <message>
-        <source>Target %1</source>
-        <translation>目標%1</translation>
-    </message>
-    <message>
-        <source>Single-site limit %1</source>
-        <translation>1拠点の上限%1</translation>
-    </message>
-    <message>
-        <source>Mean value</source>
-        <translation>値の平均</translation>
-    </message>
-    <message>
-        <source>Partitioned at %1</source>
-        <translation>%1から切断中</translation>
-    </message>
-    <message>
-        <source>No communication</source>
-        <translation>通信なし</translation>
-    </message>
-    <message>
-        <source>Some links degraded</source>
-        <translation>一部の回線に障害</translation>
-    </message>
-    <message>
-        <source>Network OK</source>
-        <translation>回線は正常</translation>
-    </message>
-    <message>
-        <source>Workers</source>
-        <translation>PC</translation>
-    </message>
-    <message>
-        <source>%1, estimated</source>
-        <translation>同期なら約%1</translation>
-    </message>
-    <message>
-        <source>Consensus distance</source>
-        <translation>コンセンサス距離</translation>
-    </message>
-    <message>
-        <source>Weighted mean</source>
-        <translation>重み付き平均</translation>
-    </message>
-    <message>
-        <source>reached at %1 s</source>
-        <translation>%1秒で到達</translation>
-    </message>
-    <message>
-        <source>Averaged model %1</source>
-        <translation>共同モデル %1</translation>
-    </message>
-    <message>
-        <source>Lowest local model</source>
-        <translation>最も低いPCのモデル</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MistakeGallery</name>
-    <message>
-        <source>%1, predicted as %2</source>
-        <extracomment>%1 is what an image shows, %2 what the model says that it is</extracomment>
-        <translation>%1を%2と判定</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::MistakesPanel</name>
-    <message>
-        <source>%1
-→ %2
-%3</source>
-        <extracomment>an image&apos;s label, what the model takes it for, and how sure it is</extracomment>
-        <translation>%1
-→ %2
-%3</translation>
-    </message>
-    <message>
-        <source>%1 to %2 of %3</source>
-        <translation>%3枚中%1～%2</translation>
-    </message>
-    <message>
-        <source>Show why</source>
-        <translation>判定の根拠を表示</translation>
-    </message>
-    <message>
-        <source>%1: %2 → %3, confidence %4
-%5</source>
-        <extracomment>a row of a table, its label, what the model takes it for, how sure it is, and what stands in the row</extracomment>
-        <translation>%1：%2 → %3（確信度%4）
-%5</translation>
-    </message>
-    <message>
-        <source>Include images</source>
-        <translation>画像の除外を解除</translation>
-    </message>
-    <message>
-        <source>Exclude images</source>
-        <translation>画像の除外</translation>
+        <source>The model makes no confident mistake on the test data.</source>
+        <translation>テストデータに要確認の誤判定はありません。</translation>
     </message>
     <message>
         <source>The model&apos;s most confident errors, each with its label, the prediction and the confidence.</source>
         <translation>確信度の高い誤判定です。上から順に、ラベル、判定結果、確信度を示します。</translation>
-    </message>
-    <message>
-        <source>The model&apos;s most confident errors. Check their labels; images that you exclude are not used from the next run on.</source>
-        <translation>確信度の高い誤判定です。ラベルが正しいか確認してください。除外した画像は、次回の実行から使用されません。</translation>
-    </message>
-    <message>
-        <source>The model classifies every test sample correctly.</source>
-        <translation>テストデータはすべて正しく判定されました。</translation>
-    </message>
-    <message>
-        <source>A run folder stores metrics, not individual predictions. Run the scenario again to see the errors.</source>
-        <translation>結果フォルダーには画像ごとの判定結果が保存されていません。誤判定を確認するには、再実行してください。</translation>
-    </message>
-    <message>
-        <source>The most confident errors appear here once the model has been evaluated.</source>
-        <translation>モデルを評価すると、確信度の高い誤判定を表示します。</translation>
-    </message>
-    <message>
-        <source>Include again</source>
-        <translation>除外を解除</translation>
-    </message>
-    <message>
-        <source>Exclude as mislabeled</source>
-        <translation>ラベルの誤りとして除外</translation>
-    </message>
-    <message>
-        <source>Previous</source>
-        <translation>前へ</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>次へ</translation>
-    </message>
-    <message>
-        <source>Images misclassified with high confidence</source>
-        <translation>確信度の高い誤判定の画像</translation>
-    </message>
-    <message>
-        <source>Shows misclassified test images with their label, prediction and confidence, the most confident first. Ctrl+click selects several.</source>
-        <translation>誤判定したテスト画像を、確信度の高い順にラベル、判定結果とともに表示します。Ctrl+クリックで複数選択できます。</translation>
-    </message>
-    <message>
-        <source>Shows the previous page. Its errors have higher confidence.</source>
-        <translation>前のページを表示します。確信度がより高い誤判定です。</translation>
-    </message>
-    <message>
-        <source>Shows the next page. Its errors have lower confidence.</source>
-        <translation>次のページを表示します。確信度がより低い誤判定です。</translation>
-    </message>
-    <message>
-        <source>Highlights the regions of the selected image that support the prediction or any other class. You can also double-click the image.</source>
-        <translation>選択した画像のどこが判定の根拠になったかを、クラスごとに表示します。画像のダブルクリックでも表示できます。</translation>
-    </message>
-    <message>
-        <source>Excludes the selected images because their labels are wrong. The scenario records their names and the files are not changed; Edit ▸ Undo reverts it.</source>
-        <translation>ラベルが誤っている画像を除外します。ファイル名がシナリオに記録されるだけで、ファイルは変更されません。「編集」▸「元に戻す」で取り消せます。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::Narrator</name>
-    <message numerus="yes">
-        <source>%n workers</source>
-        <translation>
-            <numerusform>%n台</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source> and </source>
-        <comment>between names of workers</comment>
-        <translation>と</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n workers are ready.</source>
-        <translation>
-            <numerusform>%n台のPCの準備ができました。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>and send their model to their peers in turn.</source>
-        <translation>ほかのPCへ順番にモデルを送信しています。</translation>
-    </message>
-    <message>
-        <source>Down: %1.</source>
-        <translation>%1が停止中です。</translation>
-    </message>
-    <message>
-        <source>Slow: %1.</source>
-        <translation>%1が低速です。</translation>
-    </message>
-    <message>
-        <source>Down: %1. The other %2 wait for it.</source>
-        <translation>%1が停止中です。残り%2台は待機しています。</translation>
-    </message>
-    <message>
-        <source>Slow: %1. All others wait for it.</source>
-        <translation>%1が低速のため、全台が待たされています。</translation>
-    </message>
-    <message>
-        <source>Loading the data…
-Training starts automatically.</source>
-        <translation>データを読み込んでいます。
-完了すると、自動で学習を開始します。</translation>
-    </message>
-    <message>
-        <source>They will compute the average of their values.</source>
-        <translation>開始すると、全台の値の平均を求めます。</translation>
-    </message>
-    <message>
-        <source>They will train locally and share their models.</source>
-        <translation>各PCが学習しながら、モデルを共有します。</translation>
-    </message>
-    <message>
-        <source>Each will train on its own data only.</source>
-        <translation>各PCが自分のデータのみで学習します。</translation>
-    </message>
-    <message>
-        <source>Paused.
-Press Space to resume.</source>
-        <translation>一時停止中です。
-スペースキーで再開します。</translation>
-    </message>
-    <message>
-        <source>%1 diverged; the other %2 continue.
-Try a lower learning rate.</source>
-        <translation>%1が発散しました。残り%2台は学習中です。
-学習率を下げてお試しください。</translation>
-    </message>
-    <message>
-        <source>Finishing: final evaluation and saving…</source>
-        <translation>最終評価と保存を行っています。</translation>
-    </message>
-    <message>
-        <source>Stalled: every worker is waiting or down.
-Clear the faults or stop the run.</source>
-        <translation>全台が待機中または停止中です。
-障害を解除するか、実行を終了してください。</translation>
-    </message>
-    <message>
-        <source>The run failed at %1.
-The data recorded so far has been kept.</source>
-        <translation>実行は%1で異常終了しました。
-それまでの記録は保存されています。</translation>
-    </message>
-    <message>
-        <source>The run has finished, but the model has not learned.</source>
-        <translation>終了しましたが、モデルは学習できていません。</translation>
-    </message>
-    <message>
-        <source>The run has finished.</source>
-        <translation>実行が終了しました。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>This protocol waits until the network is restored.</source>
-        <translation>この方式は、再接続されるまで待機します。</translation>
-    </message>
-    <message>
-        <source>No worker has to wait.</source>
-        <translation>どのPCも止まらずに動作を続けます。</translation>
-    </message>
-    <message>
-        <source>Local models: %1 at reconnection, now %2.</source>
-        <translation>各PCのモデル：再接続時%1、現在%2</translation>
-    </message>
-    <message>
-        <source>Each side averages on its own.</source>
-        <translation>別々の平均に収束します。</translation>
-    </message>
-    <message>
-        <source>Each site trains on its own.</source>
-        <translation>各拠点が個別に学習中です。</translation>
-    </message>
-    <message>
-        <source>Each worker trains alone.</source>
-        <translation>全台が単独で学習中です。</translation>
-    </message>
-    <message>
-        <source>%1 trains alone.</source>
-        <translation>%1は単独で学習中です。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Training continues in %n parts.</source>
-        <translation>
-            <numerusform>%n組に分かれて学習中です。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Centralized: one worker trains on all the data.</source>
-        <translation>全データを1か所に集約して学習しています。</translation>
-    </message>
-    <message>
-        <source>No communication: each worker trains on its own data.</source>
-        <translation>通信なし：各PCが自分のデータのみで学習中です。</translation>
-    </message>
-    <message>
-        <source>No communication: each worker keeps its own value.</source>
-        <translation>通信なし：各PCの値は変わりません。</translation>
-    </message>
-    <message>
-        <source>This is the baseline for decentralized training.</source>
-        <translation>分散学習と比較するときの基準になります。</translation>
-    </message>
-    <message>
-        <source>There is no shared model.</source>
-        <translation>共同モデルは作られません。</translation>
-    </message>
-    <message>
-        <source>All workers are down.</source>
-        <translation>すべてのPCが停止しています。</translation>
-    </message>
-    <message>
-        <source>Down: %1. The other %2 continue without waiting.</source>
-        <translation>%1が停止中です。残り%2台は動作を続けます。</translation>
-    </message>
-    <message>
-        <source>Slow: %1. The others do not wait for it.</source>
-        <translation>%1が低速ですが、ほかのPCは待ちません。</translation>
-    </message>
-    <message>
-        <source>What it learned remains in the other models.</source>
-        <translation>学習した内容は、ほかのPCのモデルに残ります。</translation>
-    </message>
-    <message>
-        <source>%1 of the messages are being lost.
-The run continues with those that arrive.</source>
-        <translation>メッセージの%1が欠落しています。
-届いたメッセージだけで動作を続けます。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n workers are averaging their values.</source>
-        <translation>
-            <numerusform>%n台が値を交換し、平均を求めています。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n workers train on their own data</source>
-        <translation>
-            <numerusform>%n台のPCがそれぞれのデータで学習し、</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>and exchange models with the server.</source>
-        <translation>サーバーとモデルを交換しています。</translation>
-    </message>
-    <message>
-        <source>and average their models synchronously.</source>
-        <translation>全台で同期してモデルを平均しています。</translation>
-    </message>
-    <message>
-        <source>and occasionally send their model to a random peer.</source>
-        <translation>ランダムに選んだ相手にモデルを送信しています。</translation>
-    </message>
-    <message>
-        <source>Disconnected at %1. %2</source>
-        <translation>%1に切断。%2</translation>
-    </message>
-    <message>
-        <source>Reconnected at %1; all exchange models again.</source>
-        <translation>%1に再接続。全台が通信を再開しました。</translation>
-    </message>
-    <message>
-        <source>Reconnected at %1.</source>
-        <translation>%1に再接続。</translation>
-    </message>
-    <message>
-        <source>The local models have reached %1 at %2.</source>
-        <translation>各PCのモデルが%2に%1に達しました。</translation>
-    </message>
-    <message>
-        <source>The local models beat the single-site limit (%1).
-Only models were sent, though they can reveal some data.</source>
-        <translation>各PCのモデルが1拠点での上限（%1）を超えました。
-送信はモデルのみ。データ推測の恐れは残ります。</translation>
     </message>
 </context>
 <context>
@@ -11815,7 +9328,7 @@ Only models were sent, though they can reveal some data.</source>
     </message>
     <message>
         <source>Workers</source>
-        <translation>PC</translation>
+        <translation>ワーカー</translation>
     </message>
     <message>
         <source>Memory</source>
@@ -11857,63 +9370,18 @@ messages</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::OngoingWork</name>
+    <name>gossip::ui::PathOpener</name>
     <message>
-        <source>Keep running</source>
-        <translation>実行を続ける</translation>
+        <source>%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.</source>
+        <translation>%1は開けません。シナリオファイル、結果フォルダー、またはお手持ちのデータ（フォルダー、圧縮ファイル、表）をドロップしてください。</translation>
     </message>
     <message>
-        <source>Gossip Lab</source>
-        <translation>Gossip Lab</translation>
+        <source>To drop several items at once, use image folders that lie side by side, one per class.</source>
+        <translation>複数の項目を同時にドロップする場合は、同じ場所にあるクラスごとの画像フォルダーを選んでください。</translation>
     </message>
     <message>
-        <source>Stop recording on this PC? The other PCs will keep running.</source>
-        <translation>このPCでの記録を終了しますか？ほかのPCは実行を続けます。</translation>
-    </message>
-    <message>
-        <source>A run is in progress. Stop it?</source>
-        <translation>実行中です。中断しますか？</translation>
-    </message>
-    <message>
-        <source>A study or comparison is running. Stop it? You can resume it later.</source>
-        <translation>導入評価または比較を実行中です。中断しますか？あとで再開できます。</translation>
-    </message>
-    <message>
-        <source>The results so far are kept in:
-%1</source>
-        <translation>ここまでの結果は次のフォルダーに残ります。
-%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PageRail</name>
-    <message>
-        <source>Prepare</source>
-        <translation>準備</translation>
-    </message>
-    <message>
-        <source>Study</source>
-        <translation>導入評価</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>実行</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比較</translation>
-    </message>
-    <message>
-        <source>Results</source>
-        <translation>結果</translation>
-    </message>
-    <message>
-        <source>Learn</source>
-        <translation>教材</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>スタート</translation>
+        <source>A study is running. Wait for it to finish, or cancel it.</source>
+        <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
     </message>
 </context>
 <context>
@@ -11930,38 +9398,6 @@ messages</source>
 <context>
     <name>gossip::ui::PredictionPanel</name>
     <message>
-        <source>CSV table (*.csv)</source>
-        <translation>CSVファイル (*.csv)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 files</source>
-        <translation>%2件中%1件</translation>
-    </message>
-    <message>
-        <source>%1; %2 could not be read</source>
-        <translation>%1（読み込み不可%2件）</translation>
-    </message>
-    <message>
-        <source>%1; files with a note in their first row: %2</source>
-        <translation>%1、先頭の行に注記のあるファイル%2件</translation>
-    </message>
-    <message>
-        <source>%1; %2 with a warning</source>
-        <translation>%1、警告あり%2件</translation>
-    </message>
-    <message>
-        <source>Files…</source>
-        <translation>ファイル…</translation>
-    </message>
-    <message>
-        <source>Folder…</source>
-        <translation>フォルダー…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>終了</translation>
-    </message>
-    <message>
         <source>Progress</source>
         <translation>進捗</translation>
     </message>
@@ -11970,45 +9406,8 @@ messages</source>
         <translation>判定するデータを選択</translation>
     </message>
     <message>
-        <source>Save the predictions</source>
-        <translation>判定結果を保存</translation>
-    </message>
-    <message>
-        <source>test image %1</source>
-        <translation>テスト画像%1</translation>
-    </message>
-    <message>
-        <source>Loading the current model…</source>
-        <translation>現在のモデルを読み込んでいます…</translation>
-    </message>
-    <message>
         <source>No files were found that this model can classify.</source>
         <translation>このモデルで判定できるファイルがありません。</translation>
-    </message>
-    <message>
-        <source>%1, confidence %2.</source>
-        <translation>%1（確信度%2）</translation>
-    </message>
-    <message>
-        <source>%1: defect probability %2, threshold %3.</source>
-        <extracomment>%1 is OK or NG; %2 how sure the model is that the piece is defective</extracomment>
-        <translation>%1：不良の確率%2、判定しきい値%3</translation>
-    </message>
-    <message>
-        <source>Saved the predictions to %1.</source>
-        <translation>判定結果を%1に保存しました。</translation>
-    </message>
-    <message>
-        <source>Cannot write %1. Choose a writable folder.</source>
-        <translation>%1に書き込めません。書き込み可能なフォルダーを選択してください。</translation>
-    </message>
-    <message>
-        <source>predicted class</source>
-        <translation>判定したクラス</translation>
-    </message>
-    <message>
-        <source>none (image only)</source>
-        <translation>なし（画像のみ）</translation>
     </message>
     <message>
         <source>Drop images, a folder or a table here to classify them.
@@ -12017,265 +9416,40 @@ They are preprocessed like the training data and stay on this PC.</source>
 前処理は学習時と同じです。データはこのPCの外に出ません。</translation>
     </message>
     <message>
-        <source>Save as CSV…</source>
-        <translation>CSVで保存…</translation>
-    </message>
-    <message>
-        <source>Show evidence for</source>
-        <translation>根拠を表示するクラス</translation>
-    </message>
-    <message>
         <source>Predictions</source>
         <translation>判定結果</translation>
     </message>
-    <message>
-        <source>Model input</source>
-        <translation>モデルへの入力画像</translation>
-    </message>
-    <message>
-        <source>Classifies images, an archive of images or a table with the current model. You can also drop them here.</source>
-        <translation>画像、画像の圧縮ファイル、または表を、現在のモデルで判定します。ここにドロップすることもできます。</translation>
-    </message>
-    <message>
-        <source>Classifies every image in a folder and its subfolders. System files are skipped.</source>
-        <translation>フォルダー内の画像を、サブフォルダーも含めてすべて判定します。システムファイルは対象外です。</translation>
-    </message>
-    <message>
-        <source>Saves all predictions as a CSV file. It includes the probability of each class.</source>
-        <translation>すべての判定結果をCSVファイルに保存します。クラスごとの確率も含まれます。</translation>
-    </message>
-    <message>
-        <source>Stops classifying. The predictions so far are kept.</source>
-        <translation>判定を中止します。それまでの判定結果は残ります。</translation>
-    </message>
-    <message>
-        <source>Lists the prediction for each file. The selected image is shown beside the list.</source>
-        <translation>ファイルごとの判定結果です。選択した画像が横に表示されます。</translation>
-    </message>
-    <message>
-        <source>Shows the image as the model receives it. Highlighted regions support the class below: covering them with the mean training color lowers its probability. A highlighted background means that the model relies on the wrong features.</source>
-        <translation>モデルに入力される画像です。強調された部分は、隠すと確率が下がる領域で、下で選択したクラスの根拠を表します。背景が強調される場合は、対象物以外を手がかりに判定しています。</translation>
-    </message>
-    <message>
-        <source>Selects the class whose evidence is highlighted. The default is the predicted class.</source>
-        <translation>根拠を表示するクラスを選択します。最初は、判定したクラスを表示します。</translation>
-    </message>
-    <message>
-        <source>Orange marks what influenced the model, which is not always the defect. Even an unrelated image gets one of the classes, often with high confidence.</source>
-        <translation>オレンジは判定に影響した部分で、不良の位置とは限りません。無関係な画像も、いずれかのクラスに高い確信度で判定されることがあります。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PredictionTableModel</name>
     <message>
         <source>%1, row %2</source>
         <translation>%1、%2行目</translation>
     </message>
     <message>
-        <source>Verdict</source>
-        <translation>良否</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>ファイル</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>備考</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
     <message>
         <source>unreadable</source>
         <translation>読み込み不可</translation>
     </message>
     <message>
-        <source>Confidence</source>
-        <translation>確信度</translation>
+        <source>with a warning</source>
+        <translation>警告あり</translation>
     </message>
     <message>
-        <source>Predicted class</source>
-        <translation>判定したクラス</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PreparePage</name>
-    <message>
-        <source>Data</source>
-        <translation>データ</translation>
+        <source> · </source>
+        <translation>・</translation>
     </message>
     <message>
-        <source>Model and training</source>
-        <translation>モデルと学習</translation>
+        <source>Cancel</source>
+        <translation>中断</translation>
     </message>
     <message>
-        <source>Workers</source>
-        <translation>PC</translation>
+        <source>Choose files…</source>
+        <translation>ファイルを選択…</translation>
     </message>
     <message>
-        <source>Protocol</source>
-        <translation>方式</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>ネットワーク</translation>
-    </message>
-    <message>
-        <source>Evaluation</source>
-        <translation>評価</translation>
-    </message>
-    <message>
-        <source>Scenario</source>
-        <translation>シナリオ</translation>
-    </message>
-    <message>
-        <source>Go to: %1</source>
-        <translation>%1へ移動</translation>
-    </message>
-    <message>
-        <source>Save scenario…</source>
-        <translation>シナリオを保存…</translation>
-    </message>
-    <message>
-        <source>%1 (modified)</source>
-        <translation>%1（変更あり）</translation>
-    </message>
-    <message>
-        <source>Try your data…</source>
-        <translation>お手持ちのデータで試す…</translation>
-    </message>
-    <message>
-        <source>Back to your data</source>
-        <translation>お手持ちのデータに戻る</translation>
-    </message>
-    <message>
-        <source>Stopping</source>
-        <translation>終了条件</translation>
-    </message>
-    <message>
-        <source>Scenarios</source>
-        <translation>シナリオ</translation>
-    </message>
-    <message>
-        <source>Search</source>
-        <translation>検索</translation>
-    </message>
-    <message>
-        <source>Search scenarios</source>
-        <translation>シナリオを検索</translation>
-    </message>
-    <message>
-        <source>Restore my changes</source>
-        <translation>変更を復元</translation>
-    </message>
-    <message>
-        <source>A run is in progress. Changes apply to the next run.</source>
-        <translation>実行中です。変更は次回の実行から反映されます。</translation>
-    </message>
-    <message>
-        <source>Advanced mode</source>
-        <translation>詳細モード</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PreviewPanel</name>
-    <message>
-        <source>Classes: %1.</source>
-        <translation>クラス：%1。</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>The model has %1 parameters.</source>
-        <translation>パラメータ数：%1</translation>
-    </message>
-    <message>
-        <source>One message carries %1.</source>
-        <translation>1メッセージの大きさ：%1</translation>
-    </message>
-    <message>
-        <source>Skew</source>
-        <translation>偏り</translation>
-    </message>
-    <message>
-        <source>Reset manual assignments</source>
-        <translation>手動の割り当てを解除</translation>
-    </message>
-    <message>
-        <source>Data distribution</source>
-        <translation>データの配分</translation>
-    </message>
-    <message>
-        <source>Dirichlet α: %1 (smaller is more non-IID)</source>
-        <translation>ディリクレ分布のα：%1（小さいほど偏りが大きい）</translation>
-    </message>
-    <message>
-        <source>Click a cell to add or remove a class. Drag a class to give it to one worker only.</source>
-        <translation>セルをクリックすると、クラスを追加・削除できます。クラスをドラッグすると、そのPCだけに割り当てます。</translation>
-    </message>
-    <message>
-        <source>Click a cell to add or remove a class. Drag a class to give it to one worker only, or with Shift to one site.</source>
-        <translation>セルをクリックすると、クラスを追加・削除できます。クラスをドラッグするとそのPCだけに、Shift+ドラッグではその拠点だけに割り当てます。</translation>
-    </message>
-    <message>
-        <source>Manually assigned images leave their original site.</source>
-        <translation>手動で割り当てた画像は、元の拠点の外に出ます。</translation>
-    </message>
-    <message>
-        <source>Model size and traffic</source>
-        <translation>モデルの規模と通信量</translation>
-    </message>
-    <message>
-        <source>This scenario uses no dataset: each worker holds a vector of numbers.</source>
-        <translation>このシナリオはデータセットを使いません。各PCは数値のベクトルを持ちます。</translation>
-    </message>
-    <message>
-        <source>This dataset is not installed. %1</source>
-        <translation>このデータセットはインストールされていません。%1</translation>
-    </message>
-    <message>
-        <source>Shown after a run has loaded the data.</source>
-        <translation>実行してデータを読み込むと表示されます。</translation>
-    </message>
-    <message>
-        <source>One worker holds all the data.</source>
-        <translation>1台のPCがすべてのデータを持ちます。</translation>
-    </message>
-    <message>
-        <source>%1 Assumes classes of equal size.</source>
-        <translation>%1各クラスを同数と仮定しています。</translation>
-    </message>
-    <message>
-        <source>Shown after the data has been loaded.</source>
-        <translation>データを読み込むと表示されます。</translation>
-    </message>
-    <message>
-        <source>No messages are sent.</source>
-        <translation>通信は行いません。</translation>
-    </message>
-    <message>
-        <source>Expected messages per step: %1 from all %2 workers, %3 from each.</source>
-        <translation>1ステップあたりのメッセージ数：%2台で平均%1件、1台あたり%3件</translation>
-    </message>
-    <message>
-        <source>Spectral gap: %1</source>
-        <translation>スペクトルギャップ：%1</translation>
-    </message>
-    <message>
-        <source>With this protocol and topology, one round at least halves the consensus distance.</source>
-        <translation>この方式とトポロジーでは、1ラウンドでコンセンサス距離が半分以下になります。</translation>
-    </message>
-    <message>
-        <source>With this protocol and topology, the consensus distance halves in about %1 rounds. In one round, every worker communicates once on average.</source>
-        <translation>この方式とトポロジーでは、約%1ラウンドでコンセンサス距離が半分になります。1ラウンドは、各PCが平均1回通信する期間です。</translation>
-    </message>
-    <message>
-        <source>Total traffic when every worker takes 1,000 steps: about %1.</source>
-        <translation>全台が1,000ステップ進む間の総通信量：約%1</translation>
-    </message>
-    <message>
-        <source>The head has %1 parameters. The backbone is neither trained nor sent.</source>
-        <translation>ヘッドのパラメータ数は%1です。バックボーンは学習も送信もしません。</translation>
+        <source>Only the first %1 are shown.</source>
+        <translation>最初の%1件のみ表示しています。</translation>
     </message>
 </context>
 <context>
@@ -12329,10 +9503,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>不良品のうち、現在の検査で見逃している割合です。現在の年間費用の計算に必要です。</translation>
     </message>
     <message>
-        <source>What it costs to send a gigabyte. Leave it empty if you pay a flat rate.</source>
-        <translation>1 GBを送信する費用です。定額の回線では空欄のままにします。</translation>
-    </message>
-    <message>
         <source>Currency</source>
         <translation>通貨</translation>
     </message>
@@ -12343,18 +9513,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
         <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
-    </message>
-    <message>
-        <source>Cost per PC-hour</source>
-        <translation>PC 1台1時間の費用</translation>
-    </message>
-    <message>
-        <source>The cost of one PC for one hour, including power and space. It is used to estimate the cost of the run.</source>
-        <translation>PC 1台を1時間使う費用です。電気代や設置場所の費用も含めます。</translation>
-    </message>
-    <message>
-        <source>Cost per GB sent</source>
-        <translation>通信1 GBの費用</translation>
     </message>
 </context>
 <context>
@@ -12370,30 +9528,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::RecentWorkTr</name>
+    <name>gossip::ui::ProblemView</name>
     <message>
-        <source>Data</source>
-        <translation>データ</translation>
+        <source>The defects that each factory has seen</source>
+        <translation>各工場にある不良画像</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>実行</translation>
-    </message>
-    <message>
-        <source>Scenario</source>
-        <translation>シナリオ</translation>
-    </message>
-    <message>
-        <source>Study</source>
-        <translation>導入評価</translation>
-    </message>
-    <message>
-        <source>Comparison</source>
-        <translation>比較</translation>
-    </message>
-    <message>
-        <source>Moved or deleted</source>
-        <translation>移動または削除済み</translation>
+        <source>Never seen</source>
+        <translation>画像なし</translation>
     </message>
 </context>
 <context>
@@ -12488,104 +9630,159 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ResultsPage</name>
+    <name>gossip::ui::RunBar</name>
     <message>
-        <source>First worker&apos;s model</source>
-        <translation>1台目のPCのモデル</translation>
+        <source>Pause</source>
+        <translation>一時停止</translation>
     </message>
     <message>
-        <source> · </source>
-        <translation>・</translation>
+        <source>Stop</source>
+        <translation>終了</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <comment>a model and its score</comment>
-        <translation>%1、%2</translation>
+        <source>Synthetic images</source>
+        <translation>合成画像</translation>
     </message>
     <message>
-        <source>Confusion matrix</source>
-        <translation>判定の内訳（混同行列）</translation>
+        <source>Start, pause or resume (F5)</source>
+        <translation>開始、一時停止、再開（F5）</translation>
     </message>
     <message>
-        <source>Good or defective</source>
-        <translation>良否判定</translation>
+        <source>Stop the run and keep its results (Shift+F5)</source>
+        <translation>実行を止めて結果を保存します（Shift+F5）</translation>
     </message>
     <message>
-        <source>Make a report…</source>
-        <translation>報告書を作成…</translation>
+        <source>Resume</source>
+        <translation>再開</translation>
     </message>
     <message>
-        <source>Compare with…</source>
-        <translation>ほかの実行と比較…</translation>
+        <source>Start</source>
+        <translation>開始</translation>
     </message>
     <message>
-        <source>Averaged model</source>
-        <translation>共同モデル</translation>
+        <source>Loading the data… %1</source>
+        <translation>データを読み込んでいます… %1</translation>
     </message>
     <message>
-        <source>Per-class metrics (%1)</source>
-        <translation>クラス別の指標（%1）</translation>
+        <source>Starting…</source>
+        <translation>開始しています…</translation>
     </message>
     <message>
-        <source>Per-class metrics</source>
-        <translation>クラス別の指標</translation>
+        <source>Training has stopped. Testing and saving the models…</source>
+        <translation>学習を止めました。モデルを評価して保存しています…</translation>
     </message>
     <message>
-        <source>This run ended before its final evaluation.</source>
-        <translation>この実行は、最終評価の前に中断されました。</translation>
+        <source>Paused.</source>
+        <translation>一時停止中です。</translation>
     </message>
     <message>
-        <source>Appears when the run ends or when you click “Evaluate now”.</source>
-        <translation>実行が終了するか、「再評価」をクリックすると表示されます。</translation>
+        <source>of %1</source>
+        <translation>/ %1</translation>
     </message>
     <message>
-        <source>Per-class metrics appear when the run ends or when you click “Evaluate now”.</source>
-        <translation>実行が終了するか、「再評価」をクリックすると、クラス別の指標を表示します。</translation>
+        <source>%1 done</source>
+        <translation>%1完了</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RunExporter</name>
+    <message>
+        <source>Another export is in progress. Try again in a moment.</source>
+        <translation>別のエクスポートを実行中です。完了してからやり直してください。</translation>
     </message>
     <message>
-        <source>Rows: true class. Columns: predicted (most probable) class.</source>
-        <translation>行：正解クラス。列：確率が最も高いと判定したクラス。</translation>
+        <source>This run has no trained model. Start a run that trains one.</source>
+        <translation>この実行には学習済みモデルがありません。モデルを学習する実行を開始してください。</translation>
     </message>
     <message>
-        <source>“Good or defective” uses the threshold %1.</source>
-        <translation>「良否判定」は判定しきい値%1で集計しています。</translation>
+        <source>Saved to %1.</source>
+        <translation>%1に保存しました。</translation>
     </message>
     <message>
-        <source>Start a run to see the model&apos;s accuracy and errors here, and to export it.</source>
-        <translation>実行を開始すると、モデルの正解率や誤判定の確認、エクスポートができます。</translation>
+        <source>Export the model</source>
+        <translation>モデルをエクスポート</translation>
     </message>
     <message>
-        <source>This is one gossip run of the study. The Study page has the overall result.</source>
-        <translation>導入評価で行ったゴシップ学習のうち、1回分の結果です。全体の結果は「導入評価」ページで確認できます。</translation>
+        <source>ONNX model (*.onnx)</source>
+        <translation>ONNXモデル (*.onnx)</translation>
     </message>
     <message>
-        <source>Creates a report of a finished run with a summary, charts and tables. Choose PDF or web page, in Japanese or English.</source>
-        <translation>終了した実行の結果を、要約、グラフ、表からなる報告書にまとめます。形式はPDFかWebページ、言語は日本語か英語を選択できます。</translation>
+        <source>Export the metrics</source>
+        <translation>指標をエクスポート</translation>
     </message>
     <message>
-        <source>Compares this run with finished runs whose folders you choose. A chart and a table show their results and the settings that differ.</source>
-        <translation>結果フォルダーを選択して、この実行をほかの実行と比較します。結果と設定の違いをグラフと表で表示します。</translation>
+        <source>CSV table (*.csv)</source>
+        <translation>CSVファイル (*.csv)</translation>
     </message>
     <message>
-        <source>Confident errors</source>
-        <translation>要確認の誤判定</translation>
+        <source>Excel workbook (*.xlsx)</source>
+        <translation>Excelブック (*.xlsx)</translation>
     </message>
     <message>
-        <source>Try it on images</source>
-        <translation>画像で試す</translation>
+        <source>Export the report</source>
+        <translation>レポートの保存</translation>
     </message>
     <message>
-        <source>Model analysis</source>
-        <translation>モデルの分析</translation>
+        <source>PDF report (*.pdf)</source>
+        <translation>PDFレポート (*.pdf)</translation>
     </message>
     <message>
-        <source>Switches between per-class metrics, inspection results and the most confident errors. The metrics above and below stay the same.</source>
-        <translation>クラス別の指標、良否判定、要確認の誤判定などの表示を切り替えます。上下に表示されている指標は変わりません。</translation>
+        <source>Charts as PNG (*.png)</source>
+        <translation>グラフのPNG画像 (*.png)</translation>
     </message>
     <message>
-        <source>Metrics of each class</source>
-        <translation>各クラスの指標</translation>
+        <source>Charts as SVG (*.svg)</source>
+        <translation>グラフのSVG画像 (*.svg)</translation>
     </message>
+</context>
+<context>
+    <name>gossip::ui::RunList</name>
+    <message>
+        <source>Runs</source>
+        <translation>実行の一覧</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>実行</translation>
+    </message>
+    <message>
+        <source>What differs</source>
+        <translation>変更点</translation>
+    </message>
+    <message>
+        <source>Divergence</source>
+        <translation>ばらつき</translation>
+    </message>
+    <message>
+        <source>Data sent</source>
+        <translation>通信量</translation>
+    </message>
+    <message>
+        <source>Messages delivered</source>
+        <translation>届いたメッセージ</translation>
+    </message>
+    <message>
+        <source>#%1</source>
+        <translation>#%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RunMessages</name>
+    <message>
+        <source>The run in %1 was interrupted. It can resume from its last checkpoint.</source>
+        <translation>%1の実行は中断されています。最後のチェックポイントから再開できます。</translation>
+    </message>
+    <message>
+        <source>Resume the run</source>
+        <translation>実行を再開</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RunPageView</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -12595,285 +9792,19 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>Partial average</source>
-        <translation>一部のPCの平均</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::RunBar</name>
-    <message>
-        <source>Running</source>
-        <translation>実行中</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>一時停止</translation>
-    </message>
-    <message>
-        <source>Space</source>
-        <translation>スペースキー</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>%1 × real time</source>
-        <translation>実時間の%1倍</translation>
-    </message>
-    <message>
-        <source>Start on this PC  F5</source>
-        <translation>このPCで開始  F5</translation>
-    </message>
-    <message>
-        <source>Comparison running</source>
-        <translation>比較を実行中</translation>
-    </message>
-    <message>
-        <source>Resume  F5</source>
-        <translation>再開  F5</translation>
-    </message>
-    <message>
-        <source>Run again  F5</source>
-        <translation>再実行  F5</translation>
-    </message>
-    <message>
-        <source>Start  F5</source>
-        <translation>開始  F5</translation>
-    </message>
-    <message>
-        <source>Stopping…</source>
-        <translation>終了処理中…</translation>
-    </message>
-    <message>
-        <source>Loading data…</source>
-        <translation>データを読み込み中…</translation>
-    </message>
-    <message>
-        <source>Stop the comparison first, so that the run can use all cores.</source>
-        <translation>すべてのコアを使えるよう、先に比較を終了してください。</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>1ステップ</translation>
-    </message>
-    <message>
-        <source>Advances every worker by one step (F10)</source>
-        <translation>全台を1ステップ進めます（F10）</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>終了</translation>
-    </message>
-    <message>
-        <source>Stops the run, evaluates the model and saves the results (Shift+F5)</source>
-        <translation>実行を終了し、モデルを評価して結果を保存します（Shift+F5）</translation>
-    </message>
-    <message>
-        <source>Continue training</source>
-        <translation>続きから再開</translation>
-    </message>
-    <message>
-        <source>Resumes the stopped run from its last checkpoint.</source>
-        <translation>途中で終了した実行を、最後のチェックポイントから再開します。</translation>
-    </message>
-    <message>
-        <source>View results</source>
-        <translation>結果を表示</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
-        <source>Maximum speed of the simulation relative to real time.</source>
-        <translation>実時間に対するシミュレーション速度の上限です。</translation>
-    </message>
-    <message>
-        <source>maximum</source>
-        <translation>最速</translation>
-    </message>
-    <message>
-        <source>Simulated time  %1</source>
-        <translation>シミュレーション時間  %1</translation>
-    </message>
-    <message>
-        <source>Elapsed time (cluster)  %1</source>
-        <translation>経過時間（複数台のPC）  %1</translation>
-    </message>
-    <message>
-        <source>Elapsed time  %1</source>
-        <translation>経過時間  %1</translation>
-    </message>
-    <message>
-        <source>%1 ms per step, regardless of this PC&apos;s speed</source>
-        <translation>1ステップ%1 ms（このPCの性能によりません）</translation>
-    </message>
-    <message>
-        <source>Running on real PCs over a real network</source>
-        <translation>実際のPCと回線で実行しています</translation>
-    </message>
-    <message>
-        <source>%1 workers share %2 cores; use Compare for timings</source>
-        <translation>%1台で%2コアを共有。速度は「比較」で測定します</translation>
-    </message>
-    <message>
-        <source>Use Compare for timings</source>
-        <translation>速度は「比較」で測定します</translation>
-    </message>
-    <message>
-        <source> · done in about %1 min</source>
-        <translation>／完了まで約%1分</translation>
-    </message>
-    <message>
-        <source> · done in about %1 s</source>
-        <translation>／完了まで約%1秒</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::RunEditor</name>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1ほか%n件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restore all</source>
-        <translation>すべて復旧</translation>
-    </message>
-    <message>
-        <source>No run is in progress.
-Start a run to inject faults.</source>
-        <translation>実行中ではありません。
-障害は実行中に発生させることができます。</translation>
-    </message>
-    <message>
-        <source>Reconnect</source>
-        <translation>再接続</translation>
-    </message>
-    <message>
-        <source>This fault has already started.
-Past faults cannot be edited.</source>
-        <translation>この障害はすでに発生しています。
-過去の障害は編集できません。</translation>
-    </message>
-    <message>
-        <source>Edit topology</source>
-        <translation>トポロジーの編集</translation>
-    </message>
-    <message>
-        <source>Set initial value of %1 to %2</source>
-        <translation>%1の初期値を%2に変更</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::RunInsightsTr</name>
-    <message>
-        <source>Since the partition at %1, the local models of %2 have fallen from %3 to %4: they no longer learn from the other side&apos;s data.</source>
-        <translation>%1の分断以降、%2のモデルは%3から%4に低下しました。相手側のデータの学習結果が届かないためです。</translation>
-    </message>
-    <message>
-        <source>Since the partition at %1, the local models of %2 have not improved: %3, then %4.</source>
-        <translation>%1の分断以降、%2のモデルは向上していません（%3 → %4）。</translation>
-    </message>
-    <message>
-        <source>The local models of %2 have kept improving since the partition at %1: from %3 to %4.</source>
-        <translation>%1の分断後も、%2のモデルは%3から%4に向上しました。</translation>
-    </message>
-    <message>
-        <source>Since the reconnection at %1, the local models have risen from %2 to %3.</source>
-        <translation>%1の再接続以降、各PCのモデルは%2から%3に向上しました。</translation>
-    </message>
-    <message>
-        <source>Since the partition at %1, the models have drifted apart: the divergence rose from %2 to %3.</source>
-        <translation>%1の分断以降、パラメータのばらつきが%2から%3に増加しました。</translation>
-    </message>
-    <message>
-        <source>The learning rate dropped at %1. Smaller updates keep the models closer: divergence %2, then %3.</source>
-        <translation>%1に学習率が下がりました。更新量が小さくなるため、モデルが離れにくくなります（ばらつき%2 → %3）。</translation>
-    </message>
-    <message>
-        <source>The gossip probability has been %2 since %1: the divergence rose from %3 to %4.</source>
-        <translation>%1にゴシップ確率が%2になり、ばらつきが%3から%4に増加しました。</translation>
-    </message>
-    <message>
-        <source>The gossip probability has been %2 since %1: the divergence fell from %3 to %4.</source>
-        <translation>%1にゴシップ確率が%2になり、ばらつきが%3から%4に減少しました。</translation>
-    </message>
-    <message>
-        <source>%2 became a straggler at %1, but the others did not wait: %3 steps per second before, %4 after.</source>
-        <translation>%1に%2が低速になりましたが、ほかのPCは待機していません（毎秒%3 → %4ステップ）。</translation>
-    </message>
-    <message>
-        <source>%2 became a straggler at %1 and slowed the others down: %3 steps per second before, %4 after.</source>
-        <translation>%1に%2が低速になり、ほかのPCも遅くなりました（毎秒%3 → %4ステップ）。</translation>
-    </message>
-    <message>
-        <source>%1 diverged at %2. It has stopped and is excluded from the average.</source>
-        <translation>%2に%1が発散しました。このPCは停止し、平均から除外されています。</translation>
-    </message>
-    <message>
-        <source>%1 rejected corrupt data from %3 at %2, so its model is unaffected.</source>
-        <translation>%2に%1が%3からの異常データを拒否しました。モデルへの影響はありません。</translation>
-    </message>
-    <message>
-        <source>%2 went down at %1. The local models kept their level: %3 before, %4 after.</source>
-        <translation>%1に%2が停止しました。各PCのモデルは水準を保っています（停止前%3、停止後%4）。</translation>
-    </message>
-    <message>
-        <source>%2 went down at %1. The local models have since fallen from %3 to %4.</source>
-        <translation>%1に%2が停止しました。その後、各PCのモデルは%3から%4に低下しました。</translation>
-    </message>
-    <message>
-        <source>Since the network changed at %1, %2 of the messages have been lost. Local models: %3 before, %4 after.</source>
-        <translation>%1に回線の状態が変わってから、メッセージの%2が欠落しました。各PCのモデルは変更前%3、変更後%4です。</translation>
-    </message>
-    <message>
-        <source>The local models reached the target of %1 at %2, after %3 of traffic.</source>
-        <translation>各PCのモデルが%2に目標の%1に達しました。それまでの通信量は%3です。</translation>
-    </message>
-    <message>
-        <source>At %2 the local models passed %1, the best possible with one site&apos;s classes: each has learned from the other sites.</source>
-        <translation>%2に各PCのモデルが、1拠点のクラスだけで到達できる上限の%1を超えました。ほかの拠点から学習できています。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::RunPage</name>
-    <message>
-        <source>Edit initial values</source>
-        <translation>初期値を編集</translation>
+        <source> · </source>
+        <translation>・</translation>
     </message>
 </context>
 <context>
     <name>gossip::ui::RunSession</name>
     <message>
-        <source>There is no run to save yet. Start a run first.</source>
-        <translation>保存できる実行がありません。先に実行を開始してください。</translation>
-    </message>
-    <message>
         <source>This member file only allows observing. The run was not changed.</source>
         <translation>この招待ファイルの権限は閲覧のみです。実行は変更されていません。</translation>
     </message>
-    <message>
-        <source>No run is in progress.</source>
-        <translation>実行中ではありません。</translation>
-    </message>
 </context>
 <context>
-    <name>gossip::ui::ScenarioDocument</name>
-    <message>
-        <source>%1 cannot be written: %2.</source>
-        <translation>%1に書き込めません：%2。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2.</source>
-        <translation>%1を読み込めません：%2。</translation>
-    </message>
-    <message>
-        <source>Change scenario</source>
-        <translation>シナリオの変更</translation>
-    </message>
+    <name>gossip::ui::ScenarioIoTr</name>
     <message>
         <source>%1 is not a run folder: it has no scenario.json. Choose the output folder of a run, or a scenario file.</source>
         <translation>%1にはscenario.jsonがありません。結果フォルダーか、シナリオファイルを選択してください。</translation>
@@ -12883,231 +9814,95 @@ Past faults cannot be edited.</source>
         <translation>%1は通常のファイルではありません。シナリオファイル（JSON）か、結果フォルダーを選択してください。</translation>
     </message>
     <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>%1を読み込めません：%2。</translation>
+    </message>
+    <message>
         <source>%1 is not a valid scenario. %2</source>
         <translation>%1はシナリオとして開けません。%2</translation>
     </message>
-</context>
-<context>
-    <name>gossip::ui::ScenarioFiles</name>
     <message>
-        <source>Open scenario</source>
-        <translation>シナリオを開く</translation>
-    </message>
-    <message>
-        <source>Scenarios (*.json)</source>
-        <translation>シナリオ (*.json)</translation>
-    </message>
-    <message>
-        <source>%1 has been moved or deleted.</source>
-        <translation>%1は移動または削除されています。</translation>
-    </message>
-    <message>
-        <source>Save scenario</source>
-        <translation>シナリオを保存</translation>
-    </message>
-    <message>
-        <source>Gossip Lab</source>
-        <translation>Gossip Lab</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>%1 The first example was opened instead.</source>
-        <translation>%1代わりに最初のサンプルシナリオを開きました。</translation>
-    </message>
-    <message>
-        <source>Stop and open</source>
-        <translation>中断して開く</translation>
-    </message>
-    <message>
-        <source>Scenario from %1</source>
-        <translation>%1のシナリオ</translation>
-    </message>
-    <message>
-        <source>To drop several items at once, use image folders that lie side by side, one per class.</source>
-        <translation>複数の項目を同時にドロップする場合は、同じ場所にあるクラスごとの画像フォルダーを選んでください。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.</source>
-        <translation>%1は開けません。シナリオファイル、結果フォルダー、またはお手持ちのデータ（フォルダー、圧縮ファイル、表）をドロップしてください。</translation>
-    </message>
-    <message>
-        <source>Exported files with a scenario (%1)</source>
-        <translation>シナリオを含むエクスポート済みファイル (%1)</translation>
-    </message>
-    <message>
-        <source>Open results folder</source>
-        <translation>結果フォルダーを開く</translation>
-    </message>
-    <message>
-        <source>Save with injected faults</source>
-        <translation>発生させた障害を含めて保存</translation>
-    </message>
-    <message>
-        <source>Save the changes to &quot;%1&quot;?</source>
-        <translation>「%1」への変更を保存しますか？</translation>
-    </message>
-    <message>
-        <source>Don&apos;t save</source>
-        <translation>保存しない</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
-    </message>
-    <message>
-        <source>No recent work</source>
-        <translation>最近の作業はありません</translation>
+        <source>%1 cannot be written: %2.</source>
+        <translation>%1に書き込めません：%2。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ScenarioList</name>
+    <name>gossip::ui::SettingsSheet</name>
     <message>
-        <source>Getting started</source>
-        <translation>入門</translation>
+        <source>No setting of this experiment matches the search.</source>
+        <translation>この実験には、検索に一致する設定がありません。</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>障害を試す</translation>
+        <source>All settings</source>
+        <translation>すべての設定</translation>
     </message>
     <message>
-        <source>Protocol comparisons</source>
-        <translation>方式の比較</translation>
+        <source>Search settings</source>
+        <translation>設定を検索</translation>
     </message>
     <message>
-        <source>Your scenarios</source>
-        <translation>保存したシナリオ</translation>
+        <source>Changes apply to the next run. Those that have a slider also act on this one.</source>
+        <translation>変更は次の実行に適用されます。スライダーのある設定は現在の実行にも反映されます。</translation>
     </message>
     <message>
-        <source>Scenarios</source>
-        <translation>シナリオ</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ScrubBar</name>
-    <message>
-        <source>live</source>
-        <translation>最新</translation>
+        <source>Reset</source>
+        <translation>リセット</translation>
     </message>
     <message>
-        <source>Playback position</source>
-        <translation>再生位置</translation>
+        <source>Restores the settings with which the experiment was opened.</source>
+        <translation>実験を開いたときの設定に戻します。</translation>
     </message>
     <message>
-        <source>Drag to rewind; press End to return to live</source>
-        <translation>ドラッグで過去の状態を表示します。Endキーで最新に戻ります</translation>
+        <source>Close</source>
+        <translation>閉じる</translation>
     </message>
     <message>
-        <source>Drag left to show the map, metrics and charts at an earlier time while the run continues. Drag to the right end or press End to return to live.</source>
-        <translation>左へドラッグすると、実行を続けたまま、過去の時点のネットワーク図、指標、グラフを表示します。右端まで動かすかEndキーを押すと、最新に戻ります。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::SiteScoresPanel</name>
-    <message>
-        <source>%1 %2 (of %3)</source>
-        <extracomment>a site&apos;s name, its score, the number of images</extracomment>
-        <translation>%1 %2（%3枚中）</translation>
+        <source>General</source>
+        <translation>全般</translation>
     </message>
     <message>
-        <source>%1, %2 on each site&apos;s own test images: %3</source>
-        <translation>%1の拠点別の%2（その拠点のテスト画像）：%3</translation>
+        <source>Workers</source>
+        <translation>ワーカー</translation>
     </message>
     <message>
-        <source>, </source>
-        <translation>、</translation>
+        <source>Protocol</source>
+        <translation>プロトコル</translation>
     </message>
     <message>
-        <source>Is gossip worth it? Run the study</source>
-        <translation>導入評価を開始</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::StartPage</name>
-    <message>
-        <source>Train one model across several sites, without a server and without moving the data.</source>
-        <translation>サーバーを使わず、データも移動せずに、複数の拠点で1つのモデルを学習します。</translation>
+        <source>Topology</source>
+        <translation>トポロジー</translation>
     </message>
     <message>
-        <source>Demo</source>
-        <translation>デモ</translation>
+        <source>Network</source>
+        <translation>ネットワーク</translation>
     </message>
     <message>
-        <source>Three factories train one surface inspection model together. A study then shows what they gain. Nothing needs to be downloaded.</source>
-        <translation>3つの工場が外観検査のモデルを共同で学習し、その効果を導入評価で確認します。ダウンロードは不要です。</translation>
+        <source>Scheduled faults</source>
+        <translation>予定された障害</translation>
     </message>
     <message>
-        <source>Watch the demo</source>
-        <translation>デモを見る</translation>
+        <source>Data distribution</source>
+        <translation>データの分布</translation>
     </message>
     <message>
-        <source>Your data</source>
-        <translation>お手持ちのデータ</translation>
+        <source>Data</source>
+        <translation>データ</translation>
     </message>
     <message>
-        <source>Open a folder of images or a table and find out whether training together pays off. The data stays on this PC.</source>
-        <translation>画像フォルダーや表を読み込み、共同で学習する効果を評価します。データはこのPCの外に出ません。</translation>
+        <source>Model</source>
+        <translation>モデル</translation>
     </message>
     <message>
-        <source>Try your data…</source>
-        <translation>お手持ちのデータで試す…</translation>
+        <source>Training</source>
+        <translation>学習</translation>
     </message>
     <message>
-        <source>Lessons</source>
-        <translation>教材</translation>
+        <source>Stop conditions</source>
+        <translation>終了条件</translation>
     </message>
     <message>
-        <source>Short experiments on consensus, push-sum, non-IID data and faults. Predict the result, then run it.</source>
-        <translation>合意、Push-sum、データの偏り、障害を短い実験で学びます。結果を予想してから実行します。</translation>
-    </message>
-    <message>
-        <source>Learn how it works</source>
-        <translation>仕組みを学ぶ</translation>
-    </message>
-    <message>
-        <source>Recent work</source>
-        <translation>最近の作業</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::StatusLine</name>
-    <message>
-        <source>Not recording</source>
-        <translation>記録していません</translation>
-    </message>
-    <message>
-        <source>Recording: %1</source>
-        <translation>記録中：%1</translation>
-    </message>
-    <message>
-        <source>A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
-        <source>Recorded in %1</source>
-        <translation>記録先：%1</translation>
-    </message>
-    <message>
-        <source>%1 samples/s</source>
-        <translation>%1サンプル/秒</translation>
-    </message>
-    <message>
-        <source>Previous run: %1</source>
-        <translation>前回の記録先：%1</translation>
-    </message>
-    <message>
-        <source>Your data never leaves this PC</source>
-        <translation>データはこのPCの外に出ません</translation>
-    </message>
-    <message>
-        <source>Running at %1 % of the configured speed</source>
-        <translation>設定した速度の%1%で実行しています</translation>
-    </message>
-    <message>
-        <source>%1 data points not drawn</source>
-        <translation>%1点の描画を省略しました</translation>
+        <source>Evaluation and recording</source>
+        <translation>評価と記録</translation>
     </message>
 </context>
 <context>
@@ -13154,7 +9949,7 @@ Past faults cannot be edited.</source>
     </message>
     <message>
         <source>Protocol</source>
-        <translation>方式</translation>
+        <translation>プロトコル</translation>
     </message>
     <message>
         <source>Study details</source>
@@ -13188,28 +9983,8 @@ Past faults cannot be edited.</source>
         <translation>すべてのデータを1台のPCに送り、1つのモデルを学習します。</translation>
     </message>
     <message>
-        <source>Run the study</source>
-        <translation>導入評価を開始</translation>
-    </message>
-    <message>
-        <source>Starts the study of the open scenario. Everything is computed on this PC.</source>
-        <translation>開いているシナリオで導入評価を開始します。計算はすべてこのPCで行います。</translation>
-    </message>
-    <message>
-        <source>Lets you choose your own images or table for the study. You can also drop them on the window.</source>
-        <translation>導入評価に使う画像や表を選択します。ウィンドウにドロップすることもできます。</translation>
-    </message>
-    <message>
-        <source>Scenario: %1</source>
-        <translation>評価するシナリオ：%1</translation>
-    </message>
-    <message>
         <source>A first result appears once each approach has been trained once. It is updated as more runs finish.</source>
         <translation>各方式を1回ずつ学習した時点で、速報を表示します。その後も学習が進むたびに更新します。</translation>
-    </message>
-    <message>
-        <source>Try your data…</source>
-        <translation>お手持ちのデータで試す…</translation>
     </message>
 </context>
 <context>
@@ -13334,10 +10109,6 @@ Past faults cannot be edited.</source>
         <translation>モデルをエクスポートしています…</translation>
     </message>
     <message>
-        <source>Repeats the gossip training on the Run page with the study&apos;s settings. The study&apos;s results do not change.</source>
-        <translation>導入評価と同じ設定で、ゴシップ方式の学習を「実行」ページで再現します。導入評価の結果は変わりません。</translation>
-    </message>
-    <message>
         <source>Shows the evidence, limitations, data and settings. You can also open the study&apos;s folder there.</source>
         <translation>根拠、留意事項、データ、設定を表示します。導入評価のフォルダーも開けます。</translation>
     </message>
@@ -13352,6 +10123,10 @@ Past faults cannot be edited.</source>
     <message>
         <source>Saved the &quot;%1&quot; model to %2. In the same folder, %3.json describes its input and the Python script %3.py runs it.</source>
         <translation>「%1」のモデルを%2に保存しました。同じフォルダーに、入力仕様の%3.jsonと判定用のPythonスクリプト%3.pyがあります。</translation>
+    </message>
+    <message>
+        <source>Repeats the gossip training in the Lab with the study&apos;s settings. The study&apos;s results do not change.</source>
+        <translation>導入評価と同じ設定で、ゴシップ方式の学習をラボで再現します。導入評価の結果は変わりません。</translation>
     </message>
 </context>
 <context>
@@ -13375,488 +10150,103 @@ Past faults cannot be edited.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ThresholdChart</name>
-    <message>
-        <source>False alarms [% of the good parts]</source>
-        <translation>過検出［良品に対する%］</translation>
-    </message>
-    <message>
-        <source>Missed defects [%]</source>
-        <translation>見逃し［%］</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::TimeChart</name>
-    <message>
-        <source>%1: %2</source>
-        <extracomment>%1 is a line&apos;s name, %2 its value at the pointer</extracomment>
-        <translation>%1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>ほか%n件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Save as PNG…</source>
-        <translation>PNGで保存…</translation>
-    </message>
-    <message>
-        <source>Save as SVG…</source>
-        <translation>SVGで保存…</translation>
-    </message>
-    <message>
-        <source>Save values as CSV…</source>
-        <translation>値をCSVで保存…</translation>
-    </message>
-    <message>
-        <source>Show as table</source>
-        <translation>表で表示</translation>
-    </message>
-    <message>
-        <source>Save as PDF…</source>
-        <translation>PDFで保存…</translation>
-    </message>
-    <message>
-        <source>Show latest</source>
-        <translation>最新を表示</translation>
-    </message>
-    <message>
-        <source>Waiting for the first measurement…</source>
-        <translation>最初の測定を待っています。</translation>
-    </message>
-    <message>
-        <source>0 so far, which a log scale cannot show.</source>
-        <translation>値が0のため、対数目盛では表示できません。</translation>
-    </message>
-    <message>
-        <source>simulated time [s]</source>
-        <translation>シミュレーション時間［秒］</translation>
-    </message>
-    <message>
-        <source>elapsed time [s]</source>
-        <translation>経過時間［秒］</translation>
-    </message>
-    <message>
-        <source>PNG image (*.png)</source>
-        <translation>PNG画像 (*.png)</translation>
-    </message>
-    <message>
-        <source>SVG image (*.svg)</source>
-        <translation>SVG画像 (*.svg)</translation>
-    </message>
-    <message>
-        <source>PDF document (*.pdf)</source>
-        <translation>PDF文書 (*.pdf)</translation>
-    </message>
-    <message>
-        <source>Copy as image</source>
-        <translation>画像としてコピー</translation>
-    </message>
-    <message>
-        <source>CSV file (*.csv)</source>
-        <translation>CSVファイル (*.csv)</translation>
-    </message>
-    <message>
-        <source>Save visible range as CSV…</source>
-        <translation>表示範囲をCSVで保存…</translation>
-    </message>
-    <message>
-        <source>%1 could not be written. Choose another folder or free up disk space.</source>
-        <translation>%1に書き込めませんでした。別のフォルダーを選択するか、ディスクの空き容量を増やしてください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::Timeline</name>
-    <message>
-        <source>%1  %2</source>
-        <translation>%1  %2</translation>
-    </message>
-    <message>
-        <source>for %1 s</source>
-        <translation>%1秒間</translation>
-    </message>
-    <message>
-        <source>Delete: %1</source>
-        <translation>削除：%1</translation>
-    </message>
-    <message>
-        <source>Edit: %1</source>
-        <translation>編集：%1</translation>
-    </message>
-    <message>
-        <source>Move: %1</source>
-        <translation>移動：%1</translation>
-    </message>
-    <message>
-        <source>Duration: %1</source>
-        <translation>継続時間：%1</translation>
-    </message>
-    <message>
-        <source>Edit…	Enter</source>
-        <translation>編集…	Enter</translation>
-    </message>
-    <message>
-        <source>Delete	Del</source>
-        <translation>削除	Del</translation>
-    </message>
     <message>
         <source>%1 s</source>
         <translation>%1秒</translation>
     </message>
+</context>
+<context>
+    <name>gossip::ui::TopRow</name>
     <message>
-        <source>Fault timeline</source>
-        <translation>障害のタイムライン</translation>
+        <source>Lab</source>
+        <translation>ラボ</translation>
     </message>
     <message>
-        <source>Click the timeline to schedule a fault</source>
-        <translation>タイムラインをクリックすると障害を予約できます</translation>
+        <source>Your data</source>
+        <translation>お手持ちのデータ</translation>
     </message>
     <message>
-        <source>%1  %2 (scheduled)</source>
-        <translation>%1  %2（予約）</translation>
+        <source>Compare</source>
+        <translation>比較</translation>
     </message>
     <message>
-        <source>Drag to move, double-click to edit.</source>
-        <translation>ドラッグで移動、ダブルクリックで編集できます。</translation>
+        <source>Lessons</source>
+        <translation>教材</translation>
     </message>
     <message>
-        <source>Past faults cannot be edited. Undo reverses their effect.</source>
-        <translation>過去の障害は編集できません。「元に戻す」で解除できます。</translation>
-    </message>
-    <message>
-        <source>The schedule cannot be edited right now.</source>
-        <translation>現在は予約を編集できません。</translation>
-    </message>
-    <message>
-        <source>Past faults cannot be edited.
-Undo reverses their effect.</source>
-        <translation>過去の障害は編集できません。
-「元に戻す」で解除できます。</translation>
-    </message>
-    <message>
-        <source>This time has already passed.
-Faults can only be scheduled in the future.</source>
-        <translation>この時刻はすでに過ぎています。
-障害は、現在より後の時刻に予約してください。</translation>
-    </message>
-    <message>
-        <source>Schedule: %1</source>
-        <translation>予約：%1</translation>
-    </message>
-    <message>
-        <source>This fault has already started.
-Past faults cannot be edited.</source>
-        <translation>この障害はすでに発生しています。
-過去の障害は編集できません。</translation>
-    </message>
-    <message>
-        <source>Schedule at %1</source>
-        <translation>%1に予約</translation>
+        <source>Guided demo</source>
+        <translation>ガイド付きデモ</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::TrafficChart</name>
+    <name>gossip::ui::ViewMenu</name>
     <message>
-        <source>Sent</source>
-        <translation>送信</translation>
+        <source>&amp;View</source>
+        <translation>表示(&amp;V)</translation>
     </message>
     <message>
-        <source>%1 MB</source>
-        <translation>%1 MB</translation>
+        <source>&amp;Theme</source>
+        <translation>テーマ(&amp;T)</translation>
     </message>
     <message>
-        <source>All-reduce (est.)</source>
-        <translation>All-reduce（試算）</translation>
+        <source>&amp;System default</source>
+        <translation>システムの設定に従う(&amp;S)</translation>
     </message>
     <message>
-        <source>Start a run to see the network traffic.</source>
-        <translation>実行を開始すると、通信量を表示します。</translation>
+        <source>&amp;Light</source>
+        <translation>ライト(&amp;L)</translation>
     </message>
     <message>
-        <source>Traffic [MB]</source>
-        <translation>通信量［MB］</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::TrajectoryView</name>
-    <message>
-        <source>Trajectories appear once the models have changed.</source>
-        <translation>モデルが変化すると、軌跡を表示します。</translation>
+        <source>&amp;Dark</source>
+        <translation>ダーク(&amp;D)</translation>
     </message>
     <message>
-        <source>Explained variance: %1</source>
-        <translation>累積寄与率：%1</translation>
+        <source>&amp;Language</source>
+        <translation>言語(&amp;L)</translation>
     </message>
     <message>
-        <source>Principal component %1</source>
-        <translation>第%1主成分</translation>
+        <source>&amp;Full screen</source>
+        <translation>全画面表示(&amp;F)</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ValueChart</name>
+    <name>gossip::ui::WindowContent</name>
     <message>
-        <source>Worker values</source>
-        <translation>各PCの値</translation>
+        <source>&amp;Help</source>
+        <translation>ヘルプ(&amp;H)</translation>
     </message>
     <message>
-        <source>Start a run to see the workers&apos; values.</source>
-        <translation>実行を開始すると、各PCの値を表示します。</translation>
+        <source>&amp;Manual</source>
+        <translation>マニュアル(&amp;M)</translation>
     </message>
     <message>
-        <source>Mean</source>
-        <translation>平均</translation>
+        <source>The manual could not be opened in a web browser. To save it as web pages, run: gossiplab --manual FOLDER</source>
+        <translation>マニュアルをWebブラウザーで開けませんでした。Webページとして保存するには、次のコマンドを実行してください：gossiplab --manual FOLDER</translation>
     </message>
     <message>
-        <source>True mean %1</source>
-        <translation>真の平均%1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::WorkerEvaluationView</name>
-    <message>
-        <source>Confusion matrix of this worker</source>
-        <translation>このPCの混同行列</translation>
+        <source>&amp;About Gossip Lab</source>
+        <translation>Gossip Labについて(&amp;A)</translation>
     </message>
     <message>
-        <source>At %1: %2 on %3 test samples.</source>
-        <translation>%1時点：%2（テストデータ%3件）</translation>
+        <source>&amp;Model…</source>
+        <translation>モデル(&amp;M)…</translation>
     </message>
     <message>
-        <source>Re-evaluate</source>
-        <translation>再評価</translation>
+        <source>&amp;CSV…</source>
+        <translation>CSV(&amp;C)…</translation>
     </message>
     <message>
-        <source>Evaluate</source>
-        <translation>評価</translation>
+        <source>&amp;Report…</source>
+        <translation>報告書(&amp;R)…</translation>
     </message>
     <message>
-        <source>This worker had not been evaluated by this time. Return to live to evaluate it.</source>
-        <translation>この時点では、このPCは評価されていません。最新に戻ると評価できます。</translation>
+        <source>&amp;Comparison…</source>
+        <translation>比較結果(&amp;C)…</translation>
     </message>
     <message>
-        <source>A saved run does not include the local models. Run it again to evaluate them.</source>
-        <translation>保存済みの実行には、各PCのモデルが含まれていません。評価するには再実行してください。</translation>
-    </message>
-    <message>
-        <source>Click Evaluate to test this worker&apos;s model and see its mistakes.</source>
-        <translation>「評価」をクリックすると、このPCのモデルをテストし、誤判定した画像を表示します。</translation>
-    </message>
-    <message>
-        <source>Start a run to see this worker&apos;s mistakes.</source>
-        <translation>実行を開始すると、このPCの誤判定を確認できます。</translation>
-    </message>
-    <message>
-        <source>Rows: true class. Columns: predicted class.</source>
-        <translation>行：正解クラス&#x3000;列：判定したクラス</translation>
-    </message>
-    <message>
-        <source>%1 %2 predicted as %3 %4: %5</source>
-        <translation>%1 %2を%3 %4と判定：%5件</translation>
-    </message>
-    <message>
-        <source>Misclassified images</source>
-        <translation>誤判定した画像</translation>
-    </message>
-    <message>
-        <source>Evaluates this worker&apos;s model on the test images in the background. If that is fast, it is repeated at every evaluation.</source>
-        <translation>このPCのモデルを、バックグラウンドでテスト画像により評価します。短時間で終わる場合は、評価のたびに自動で更新します。</translation>
-    </message>
-    <message>
-        <source>Evaluation progress</source>
-        <translation>評価の進捗</translation>
-    </message>
-    <message>
-        <source>Images that this worker misclassifies</source>
-        <translation>このPCが誤判定した画像</translation>
-    </message>
-    <message>
-        <source>The first test images that this worker&apos;s model misclassifies. The true class is above, and the prediction is below in red.</source>
-        <translation>このPCのモデルが誤判定したテスト画像を、先頭から順に表示します。上が正解、下の赤字が判定結果です。</translation>
-    </message>
-    <message>
-        <source>Confusion matrix</source>
-        <translation>判定の内訳（混同行列）</translation>
-    </message>
-    <message>
-        <source>Rows are true classes, columns are predictions, and color shows the share of the row. The column of a class that the worker has never seen stays empty.</source>
-        <translation>行が正解クラス、列が判定結果で、色は行内の割合です。学習したことのないクラスの列は空になります。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::WorkerItem</name>
-    <message numerus="yes">
-        <source>%1: %n waiting</source>
-        <translation>
-            <numerusform>%1：受信待ち%n件</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::WorkerPanel</name>
-    <message>
-        <source>No worker selected</source>
-        <translation>PCが選択されていません</translation>
-    </message>
-    <message>
-        <source>Slow down</source>
-        <translation>低速化</translation>
-    </message>
-    <message>
-        <source>%1 [%]</source>
-        <translation>%1［%］</translation>
-    </message>
-    <message>
-        <source>Start a run to see this worker&apos;s training data.</source>
-        <translation>実行を開始すると、このPCの学習データの内訳を表示します。</translation>
-    </message>
-    <message>
-        <source>%1 samples, %2 of %3 classes</source>
-        <translation>%1件、%3クラス中%2クラス</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>再起動</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>停止させる</translation>
-    </message>
-    <message>
-        <source>Restore speed</source>
-        <translation>速度を戻す</translation>
-    </message>
-    <message>
-        <source>Value: x = %1</source>
-        <translation>値：x = %1</translation>
-    </message>
-    <message>
-        <source>push-sum pair w·x = %1 and w = %2; x is their ratio</source>
-        <translation>Push-sumの組：w·x = %1、w = %2（xは両者の比）</translation>
-    </message>
-    <message>
-        <source>Crashes this worker, or restarts it. The others continue without it.</source>
-        <translation>このPCを停止、または再起動します。ほかのPCは動作を続けます。</translation>
-    </message>
-    <message>
-        <source>Makes this worker four times slower, or restores its speed. Only synchronous protocols wait for it.</source>
-        <translation>このPCの速度を1/4にするか、元に戻します。ほかのPCが待たされるのは、同期型の方式の場合のみです。</translation>
-    </message>
-    <message>
-        <source>The score of this worker&apos;s local model on test images at each evaluation. Mixing in other models can lift it above what its own data allows.</source>
-        <translation>このPCのモデルをテスト画像で評価した結果です。ほかのモデルを取り込むことで、自分のデータのみの場合を上回ることがあります。</translation>
-    </message>
-    <message>
-        <source>Training loss</source>
-        <translation>学習損失</translation>
-    </message>
-    <message>
-        <source>The mean cross-entropy of this worker&apos;s batches since the previous record. It falls as the model fits the worker&apos;s data.</source>
-        <translation>前回の記録以降にこのPCが学習したバッチの、交差エントロピーの平均です。モデルがデータに適合するほど下がります。</translation>
-    </message>
-    <message>
-        <source>Gossip probability [%]</source>
-        <translation>ゴシップ確率［%］</translation>
-    </message>
-    <message>
-        <source>The probability p that this worker sends its model after a step. The slider and the timeline can change it during a run.</source>
-        <translation>このPCが1ステップごとにモデルを送信する確率pです。スライダーやタイムラインで実行中に変更できます。</translation>
-    </message>
-    <message>
-        <source>Training data</source>
-        <translation>学習データ</translation>
-    </message>
-    <message>
-        <source>This worker&apos;s training samples by class</source>
-        <translation>このPCの学習データのクラス別内訳</translation>
-    </message>
-    <message>
-        <source>The number of training samples of each class on this worker. The scale is the same for all workers.</source>
-        <translation>このPCが持つ学習データのクラス別の件数です。目盛はすべてのPCで共通です。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::WorkerTableModel</name>
-    <message>
-        <source>Name</source>
-        <translation>名前</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状態</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>ステップ数</translation>
-    </message>
-    <message>
-        <source>Distance</source>
-        <translation>距離</translation>
-    </message>
-    <message>
-        <source>Weight w</source>
-        <translation>重みw</translation>
-    </message>
-    <message>
-        <source>Inbox</source>
-        <translation>受信待ち</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
-        <source>Relative speed: 1 is normal, 0.25 is four times slower</source>
-        <translation>相対速度：1が通常、0.25は1/4の速度</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>未開始</translation>
-    </message>
-    <message>
-        <source>Loss</source>
-        <translation>損失</translation>
-    </message>
-    <message>
-        <source>Staleness</source>
-        <translation>古さ</translation>
-    </message>
-    <message>
-        <source>Worker name</source>
-        <translation>PCの名前</translation>
-    </message>
-    <message>
-        <source>Current state</source>
-        <translation>現在の状態</translation>
-    </message>
-    <message>
-        <source>Completed training steps</source>
-        <translation>完了した学習ステップ数</translation>
-    </message>
-    <message>
-        <source>Training loss of the latest batch (cross-entropy)</source>
-        <translation>直近のバッチの学習損失（交差エントロピー）</translation>
-    </message>
-    <message>
-        <source>Distance from the averaged model</source>
-        <translation>共同モデルからの距離</translation>
-    </message>
-    <message>
-        <source>Push-sum weight w: how much this model counts when it is mixed into another</source>
-        <translation>重みw：ほかのモデルと混合するときの比重</translation>
-    </message>
-    <message>
-        <source>Received models waiting to be mixed in</source>
-        <translation>混合を待っている受信済みモデルの数</translation>
-    </message>
-    <message>
-        <source>Age of the models that it mixed in, in steps of their sender</source>
-        <translation>混合したモデルの古さ（送信元のステップ数）</translation>
-    </message>
-    <message>
-        <source>Score of the local model on test images</source>
-        <translation>このPCのモデルのテスト画像での結果</translation>
+        <source>Saved to %1.</source>
+        <translation>%1に保存しました。</translation>
     </message>
 </context>
 <context>
@@ -13870,20 +10260,12 @@ Past faults cannot be edited.</source>
         <translation>名前（例：06-gossip）またはフォルダーで指定した教材を開始します。</translation>
     </message>
     <message>
-        <source>With --lesson: show only that lesson and submit the predictions.</source>
-        <translation>--lessonと併用します。その教材だけを表示し、予想を提出します。</translation>
-    </message>
-    <message>
-        <source>With --locked: submit predictions to FOLDER.</source>
-        <translation>--lockedと併用します。予想をFOLDERに提出します。</translation>
-    </message>
-    <message>
         <source>The scenario file, results folder or data to open.</source>
         <translation>開くシナリオファイル、結果フォルダー、またはデータです。</translation>
     </message>
     <message>
-        <source>To start a lesson, use: gossiplab --lesson ID [--locked [--hand-in FOLDER]]</source>
-        <translation>教材は次の形式で指定してください：gossiplab --lesson ID [--locked [--hand-in FOLDER]]</translation>
+        <source>To start a lesson, use: gossiplab --lesson ID</source>
+        <translation>教材は次の形式で指定してください：gossiplab --lesson ID</translation>
     </message>
 </context>
 </TS>

@@ -83,11 +83,6 @@ QString estimateText(double value)
     return withLocale(formatEstimate(value));
 }
 
-QString thresholdPercentText(double threshold)
-{
-    return withLocale(formatThreshold(threshold));
-}
-
 QString compactPercentText(double fraction)
 {
     return withLocale(formatCompactPercent(fraction));
@@ -107,25 +102,6 @@ QString scoreText(std::optional<double> score, gossip::Metric metric)
 {
     //: %1 is the name of a metric, %2 its value
     return FormatTr::tr("%1 %2", "a score").arg(metricNameText(metric), percentText(score));
-}
-
-QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric)
-{
-    return (gossip::singlePcTestNote(scenario) ? FormatTr::tr("This PC's data, %1") : FormatTr::tr("Local models, %1"))
-        .arg(metricNameText(metric));
-}
-
-QString targetAccuracyText(double fraction, gossip::Metric metric)
-{
-    return metric == gossip::Metric::accuracy ? compactPercentText(fraction)
-                                              : FormatTr::tr("%1 (%2)", "a target and its metric")
-                                                    .arg(compactPercentText(fraction), metricNameText(metric));
-}
-
-QString withTestCount(const QString& what, int images)
-{
-    //: %1 is an accuracy's name, %n on how many images, or rows of a table, it was measured
-    return images > 0 ? FormatTr::tr("%1 · %Ln samples", nullptr, images).arg(what) : what;
 }
 
 QString byteCountText(std::uint64_t bytes)
@@ -153,23 +129,6 @@ QString clockText(double seconds)
     return QString::fromStdString(formatStopwatch(seconds));
 }
 
-QString weightText(double log2Weight)
-{
-    if (!std::isfinite(log2Weight)) {
-        return kDash;
-    }
-    const double fraction = std::exp2(log2Weight);
-    if (fraction >= kMinFractionShownAsPercent) {
-        return percentText(fraction, fraction >= 0.1 ? 1 : 2);
-    }
-    QString exponent = QString::fromStdString(formatFixed(log2Weight, 0));
-    for (QChar& character : exponent) {  // Convert to superscript characters.
-        character =
-            character == QLatin1Char('-') ? QChar(0x207B) : QStringLiteral("⁰¹²³⁴⁵⁶⁷⁸⁹").at(character.digitValue());
-    }
-    return QLatin1Char('2') + exponent;
-}
-
 QString workerStateText(gossip::WorkerState state)
 {
     switch (state) {
@@ -185,27 +144,6 @@ QString workerStateText(gossip::WorkerState state)
         return FormatTr::tr("diverged");
     case WorkerState::waiting:
         return FormatTr::tr("waiting");
-    }
-    return {};
-}
-
-QString runStateText(gossip::RunState state)
-{
-    switch (state) {
-    case RunState::running:
-        return FormatTr::tr("running");
-    case RunState::paused:
-        return FormatTr::tr("paused");
-    case RunState::stopping:
-        return FormatTr::tr("stopping");
-    case RunState::finished:
-        return FormatTr::tr("finished");
-    case RunState::stopped:
-        return FormatTr::tr("stopped");
-    case RunState::stalled:
-        return FormatTr::tr("stalled");
-    case RunState::failed:
-        return FormatTr::tr("failed");
     }
     return {};
 }
@@ -280,16 +218,6 @@ QString siteText(const std::string& group)
 {
     const QString name = QString::fromStdString(group);
     return name.size() == 1 ? FormatTr::tr("Site %1").arg(name) : name;
-}
-
-QString islandText(const std::string& name)
-{
-    const QStringList members = QString::fromStdString(name).split(u'+');
-    if (members.size() <= 2) {
-        return members.join(u'+');
-    }
-    //: %1 is a worker's name, %n how many others are with it
-    return FormatTr::tr("%1 and %n more", nullptr, int(members.size()) - 1).arg(members.front());
 }
 
 }  // namespace gossip::ui

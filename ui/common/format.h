@@ -23,22 +23,12 @@ QString percentText(std::optional<double> fraction, int decimals = 1);
 
 /// Formats a target or limit as a percentage without trailing zeros, such as "80 %" or "82.5 %".
 QString compactPercentText(double fraction);
-/// Formats a decision threshold in percent; see gossip::formatThreshold().
-QString thresholdPercentText(double threshold);
 
 /// These translate gossip::metricName() and gossip::metricTitle().
 QString metricNameText(gossip::Metric metric);
 QString metricTitleText(gossip::Metric metric);
 /// Formats a score after the name of its metric, such as "balanced accuracy 80.7 %".
 QString scoreText(std::optional<double> score, gossip::Metric metric);
-/// Returns the title of a card that shows a run's score; see gossip::RunScore. If each site has its own data, the
-/// title says that the score is this PC's.
-QString scoreCaption(const gossip::Scenario& scenario, gossip::Metric metric);
-/// Formats a target and names its metric unless that is plain accuracy, such as "80 % (balanced accuracy)".
-QString targetAccuracyText(double fraction, gossip::Metric metric);
-
-/// Appends the number of test images to the name of an accuracy. A count of 0 means unknown and is omitted.
-QString withTestCount(const QString& what, int images);
 
 /// Formats a number with \p digits significant digits and no trailing zeros. Returns a dash if the value is missing or
 /// not finite.
@@ -63,14 +53,7 @@ QString timeText(double seconds);
 /// Formats a duration like a stopwatch: "0:08", "0:31" or "1:02:03".
 QString clockText(double seconds);
 
-/// Formats a weight, given as its base-2 logarithm, as a percentage ("12.5 %") or, if it is tiny, as a power of two
-/// ("2⁻³⁷").
-QString weightText(double log2Weight);
-
 QString workerStateText(gossip::WorkerState state);
-
-/// Returns a short label for the state or outcome of a run.
-QString runStateText(gossip::RunState state);
 
 /// Returns the translated display name of a protocol, or \p id if the protocol is unknown.
 QString protocolText(const std::string& id);
@@ -95,9 +78,6 @@ QString titleWithDataNote(const gossip::Scenario& scenario);
 
 /// Lists the conditions under which a run's metrics are measured: scenario, protocol, worker count, clock and seed.
 QStringList conditionsOf(const gossip::Scenario& scenario);
-
-/// Abbreviates an island name from islandNames(): "A", "A-1+A-2" or "A-1 and 3 more".
-QString islandText(const std::string& name);
 
 /// Returns the display name of a site. A single-letter name gets a translated prefix; longer names are returned
 /// unchanged.
