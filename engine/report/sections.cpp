@@ -58,6 +58,9 @@ RunPage RunReportData::page() const
 
 RunPage runPageSoFar(RunFiles files)
 {
+    for (Record& record : files.records) {  // The model that is exported now is newer than any that was recorded.
+        record.metrics.averagedAccuracy = record.metrics.averagedBalancedAccuracy = std::nullopt;
+    }
     RunReportData run;
     run.files = std::move(files);
     return run.page();

@@ -57,7 +57,7 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
 {
     setRole(this, "sidebar");
     m_column->setContentsMargins(16, 12, 16, 8);
-    m_column->setSpacing(8);
+    m_column->setSpacing(10);
     addChoices();
     addSliders();
     addFaultButtons();
@@ -84,6 +84,7 @@ void LabControls::addRow(LabControl control, const QString& name, QWidget* edito
     box->setSpacing(2);
     box->addWidget(label, 2);
     box->addWidget(editor, 3);
+    row->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_column->addWidget(row);
     m_rows[control] = row;
 }
@@ -173,7 +174,7 @@ void LabControls::addSliders()
     m_sliderHeading = addHeading(tr("Change while it runs"));
     addSlider(tr("Gossip probability"), "protocol.probability",
               {0.0, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 1.0}, compactPercentText);
-    addSlider(tr("Steps between rounds"), "protocol.tau", {1, 2, 5, 10, 20, 50, 100, 200, 500},
+    addSlider(tr("Steps between rounds"), "protocol.tau", {1, 2, 3, 5, 10, 20, 50, 100, 200, 500},
               [](double steps) { return fixedText(steps, 0); });
     m_rows[LabControl::loss] =
         addSlider(tr("Message loss"), "network.loss",

@@ -83,9 +83,6 @@ void MainWindow::buildContent()
     m_content = new WindowContent(*this, *m_sessions, m_language);
     m_root->addWidget(m_content);
     setPage(shown);
-    if (m_demo == nullptr) {
-        m_content->setFocus();  // Otherwise the first tab would start with a focus mark.
-    }
 }
 
 LabSession& MainWindow::lab()
@@ -153,6 +150,7 @@ void MainWindow::leaveDemo()
     if (m_demo != nullptr) {
         m_root->setCurrentWidget(m_content);
         delete std::exchange(m_demo, nullptr);
+        m_content->setFocus();
         setWindowState(m_stateBeforeDemo);
         chooseTextSize();
     }

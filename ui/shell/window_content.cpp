@@ -98,6 +98,7 @@ MainWindow::Page WindowContent::page() const
 
 void WindowContent::setPage(MainWindow::Page shown)
 {
+    setFocus();  // Otherwise the focus would jump from the old page to the first tab, and mark it.
     m_pages->setCurrentIndex(int(shown));
     m_topRow->setCurrentTab(int(shown));
     for (QGraphicsView* chart : m_pages->currentWidget()->findChildren<QGraphicsView*>()) {

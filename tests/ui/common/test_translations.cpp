@@ -201,7 +201,7 @@ void TestTranslations::theCompiledFileIsInTheProgram()
 {
     QTranslator translator;
     QVERIFY(translator.load(QStringLiteral(":/i18n/gossiplab_ja.qm")));
-    QCOMPARE(translator.translate("gossip::ui::FaultControls", "Disconnect"), QStringLiteral("切断"));
+    QCOMPARE(translator.translate("gossip::ui::LabControls", "Disconnect"), QStringLiteral("切断"));
     QCOMPARE(translator.translate("engine", "Learning rate"), QStringLiteral("学習率"));
 }
 

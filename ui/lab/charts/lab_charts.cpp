@@ -40,11 +40,13 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
       m_headline(makeChartTitle({}, tr("How well the models that the workers hold do on the test samples. The shaded "
                                        "band reaches from the worst worker to the best."))),
       m_lossTitle(makeChartTitle({}, tr("The mean cross-entropy of the workers’ models. Lower is better."))),
+      m_lossPanel(new QWidget),
       m_main(new TimeChart(tr("Accuracy"), kCurveLabelWidth)),
       m_loss(new TimeChart(tr("Loss"), 0)),
       m_divergence(new TimeChart(tr("Parameter divergence"), 0))
 {
-    auto* lossColumn = new QVBoxLayout;
+    auto* lossColumn = new QVBoxLayout(m_lossPanel);
+    lossColumn->setContentsMargins({});
     lossColumn->addWidget(m_lossTitle);
     lossColumn->addWidget(m_loss, 1);
     auto* divergenceColumn = new QVBoxLayout;
@@ -54,7 +56,7 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
     divergenceColumn->addWidget(m_divergence, 1);
     auto* lowerRow = new QHBoxLayout;
     lowerRow->setSpacing(6);
-    lowerRow->addLayout(lossColumn, 1);
+    lowerRow->addWidget(m_lossPanel, 1);
     lowerRow->addLayout(divergenceColumn, 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
@@ -75,8 +77,7 @@ void LabCharts::refresh(std::optional<double> momentS)
     m_headline->setText(headline(momentS));
     m_lossTitle->setText(
         QStringLiteral("<b>%1</b>&nbsp; %2").arg(m_loss->accessibleName(), mutedHtml(tr("— training&nbsp; - - test"))));
-    m_lossTitle->setVisible(isTraining);
-    m_loss->setVisible(isTraining);
+    m_lossPanel->setVisible(isTraining);
     m_main->setContent(isTraining ? contents.scores() : contents.values());
     m_loss->setContent(contents.losses());
     m_divergence->setContent(contents.divergences());
@@ -100,7 +101,7 @@ QString LabCharts::headline(std::optional<double> momentS) const
                              : tr("mean of the workers · lowest %1").arg(percentText(lowestLocalScore(row, metric), 0));
     return QStringLiteral("<b>%1</b>&nbsp; <b style='font-size:%2px; color:%3'>%4</b>&nbsp; %5")
         .arg(metricTitleText(metric), QString::number(Px(26).rounded()), theme().primary.name(),
-             percentText(scoreOf(row, metric), 0), mutedHtml(note));
+             record != nullptr ? percentText(scoreOf(row, metric), 0) : QStringLiteral("&nbsp;"), mutedHtml(note));
 }
 
 }  // namespace gossip::ui

@@ -31,6 +31,7 @@ private:
     const LabSession& m_lab;
     QLabel* m_headline;
     QLabel* m_lossTitle;
+    QWidget* m_lossPanel;
     TimeChart* m_main;
     TimeChart* m_loss;
     TimeChart* m_divergence;

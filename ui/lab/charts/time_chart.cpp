@@ -165,7 +165,8 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
     painter->drawPolygon(band);
     if (m_content.lines.empty()) {
         painter->setPen(theme().muted);
-        painter->drawText(plotRect(), Qt::AlignCenter | Qt::TextWordWrap, m_content.emptyText);
+        const QRectF upperHalf = plotRect().adjusted(0.0, 0.0, 0.0, -plotRect().height() / 2.0);
+        painter->drawText(upperHalf, Qt::AlignCenter | Qt::TextWordWrap, m_content.emptyText);
     }
 }
 

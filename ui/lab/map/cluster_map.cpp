@@ -162,7 +162,7 @@ void ClusterMap::paintLinks(QPainter& painter) const
     if (probability && (shown != nullptr ? shown->status.probability : *probability) == 0.0) {
         return;  // The workers train alone.
     }
-    const double width = m_links.size() > 15 ? 1.0 : 2.0;
+    const double width = m_links.size() > 24 ? 1.0 : 2.0;
     for (const auto& [a, b] : m_links) {
         const bool isCut = shown != nullptr && !shown->status.faults->canDeliver(a, b);
         const bool isIdle = shown != nullptr && (shown->status.faults->isDown(a) || shown->status.faults->isDown(b));

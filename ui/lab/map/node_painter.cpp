@@ -8,6 +8,7 @@
 #include "ui/lab/session/run_texts.h"
 
 #include <gossip/data/partition.h>
+#include <gossip/metrics/inspection.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/protocols/catalog.h>
 
@@ -60,18 +61,20 @@ NodePainter::NodePainter(const Scenario& scenario, const DatasetPtr& dataset) : 
         m_tiles.push_back({sample, label, sampleImage(dataset->test, dataset->shape, sample),
                            classText(classes[std::size_t(label)], classes)});
     }
+    const std::optional<int> goodClass = findGoodClass(classes, scenario.dataset.import.goodClass);
     const Result<ClassMatrix> counts = classCounts(scenario, *dataset);
     for (const std::vector<std::uint32_t>& ofWorker :
          counts && !isPooled(scenario.protocol) ? *counts : ClassMatrix()) {
         QStringList held;
         for (std::size_t label = 0; label < classes.size(); ++label) {
-            if (ofWorker[label] > 0) {
+            if (ofWorker[label] > 0 && int(label) != goodClass) {
                 held << classText(classes[label], classes);
             }
         }
-        m_holdings << (std::size_t(held.size()) == classes.size()
-                           ? tr("Has all classes")
-                           : tr("Has %1").arg(held.join(tr(", ", "between the names of classes"))));
+        const bool hasAll = std::ranges::count(ofWorker, 0U) == 0;
+        m_holdings << (hasAll           ? tr("Has all classes")
+                       : held.isEmpty() ? tr("Has no defects")
+                                        : tr("Has seen: %1").arg(held.join(tr(", ", "between the names of classes"))));
     }
 }
 
@@ -184,7 +187,7 @@ void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nam
     QLinearGradient gauge(place.bottomLeft(), place.topLeft());
     const double level =
         look.scored != nullptr ? scoreOf(*look.scored, m_scenario.evaluation.metric).value_or(0.0) : 0.0;
-    const QColor empty = look.isDown ? theme().grid : theme().panel;
+    const QColor empty = look.isDown ? theme().grid : theme().background;
     gauge.setStops({{0.999 * level, level > 0.0 ? theme().gauge : empty}, {0.999 * level + 0.001, empty}});
     painter.setBrush(gauge);
     painter.setPen(QPen(isHealthy ? theme().border : look.color, isHealthy ? 1.0 : std::min(2.5, place.width() / 5.0)));

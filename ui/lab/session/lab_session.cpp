@@ -105,6 +105,10 @@ void LabSession::setSettings(const Scenario& scenario)
 QString LabSession::setField(const std::string& path, const std::string& json)
 {
     Scenario changed = m_settings;
+    // The user sees the value that is tuned for the chosen protocol, so the change starts from that value.
+    if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(changed, path)) {
+        static_cast<void>(setFieldValue(changed, path, shown));
+    }
     if (const Result<void> set = setFieldValue(changed, path, json); !set) {
         return engineText(set.error());
     }
