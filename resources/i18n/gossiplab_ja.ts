@@ -72,21 +72,10 @@
     </message>
 </context>
 <context>
-    <name>MistakesView</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-</context>
-<context>
     <name>NodePainter</name>
     <message>
         <source>Has all classes</source>
         <translation>全クラスを保有</translation>
-    </message>
-    <message>
-        <source>Has %1</source>
-        <translation>保有：%1</translation>
     </message>
     <message>
         <source>, </source>
@@ -116,6 +105,14 @@
     <message>
         <source>Distance from the mean: %1</source>
         <translation>平均からの距離：%1</translation>
+    </message>
+    <message>
+        <source>Has no defects</source>
+        <translation>不良画像なし</translation>
+    </message>
+    <message>
+        <source>Has seen: %1</source>
+        <translation>保有画像：%1</translation>
     </message>
 </context>
 <context>
@@ -9310,6 +9307,10 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>The model&apos;s most confident errors, each with its label, the prediction and the confidence.</source>
         <translation>確信度の高い誤判定です。上から順に、ラベル、判定結果、確信度を示します。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>

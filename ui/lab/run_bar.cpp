@@ -33,13 +33,12 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     setRole(m_synthetic, "badge");
     m_start->setToolTip(tr("Start, pause or resume (F5)"));
     m_stop->setToolTip(tr("Stop the run and keep its results (Shift+F5)"));
-    m_stop->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Minimum);
     m_sentence->setTextFormat(Qt::PlainText);
     m_sentence->setWordWrap(true);
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_time->setTextFormat(Qt::RichText);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 2, 0, 2);
+    row->setContentsMargins({});
     row->setSpacing(8);
     row->addWidget(m_start);
     row->addWidget(m_stop);
@@ -47,7 +46,6 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->addWidget(m_sentence, 1);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
     row->addWidget(m_time);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
     connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, m_start, &QPushButton::click);
@@ -77,7 +75,9 @@ void RunBar::refresh(const QString& advice)
         m_start->setText(action);
         m_start->setIcon(themedIcon(isRunning ? IconShape::pause : IconShape::play, true));
     }
+    setFixedHeight(Px(40).rounded());  // The sentence may take two lines.
     m_start->setMinimumWidth(Px(124).rounded());
+    m_stop->setFixedHeight(m_start->sizeHint().height());
     m_start->setEnabled(m_lab.control().isInProgress() || m_startBlocker.isEmpty());
     m_stop->setEnabled(m_lab.control().isInProgress() || phase == RunPhase::loading);
     m_sentence->setText(sentence(advice));

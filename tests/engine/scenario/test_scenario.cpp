@@ -269,7 +269,7 @@ void TestScenario::shippedScenariosReadBackAsTheyWereWritten()
         QVERIFY(!scenario->description.at(language).empty());
     }
     const StopSpec& stop = scenario->stop;
-    QVERIFY2(stop.epochs > 0 || stop.steps > 0, "a shipped scenario ends by itself");
+    QVERIFY2(stop.epochs > 0 || stop.steps > 0 || stop.seconds > 0, "a shipped scenario ends by itself");
     // Nothing that the file says may be lost or changed by reading it.
     const Json file = Json::parse(shipped(name));
     const Json resolved = Json::parse(written);

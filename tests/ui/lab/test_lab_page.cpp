@@ -19,6 +19,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <random>
+
 namespace test_lab_page {
 
 using namespace gossip;
@@ -204,6 +206,48 @@ private Q_SLOTS:
         QCOMPARE(runs().item(0, 2)->text(), score);
         QCOMPARE(chart("Accuracy").marks.size(), std::size_t{1});
         QCOMPARE(m_lab->settings().name, "small");
+    }
+
+    void aTunedSettingCanBeSetToAnyValue()
+    {
+        m_lab->restoreSettings();
+        user::choose(*m_page, "Protocol", "Local SGD");
+        const double untuned = m_lab->settings().protocol.parameters.at("tau");
+        QVERIFY(m_lab->nextScenario().protocol.parameters.at("tau") != untuned);
+        QCOMPARE(m_lab->setField("protocol.tau", std::to_string(int(untuned))), QString());
+        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("tau"), untuned);
+    }
+
+    void randomActionsNeitherCrashNorHang()
+    {
+        std::mt19937 random(1);
+        const auto pick = [&random](const auto& all) { return all[qsizetype(random() % all.size())]; };
+        const QStringList buttons = {"Start", "Start",     "Pause",      "Resume",     "Stop",
+                                     "Crash", "Slow down", "Disconnect", "Restore all"};
+        const QStringList protocols = {"GoSGD", "EASGD", "All-reduce SGD", "Local only", "Centralized"};
+        const std::vector<std::function<void()>> actions = {
+            [&] { m_lab->load(*parseScenario(kEndless)); },
+            [&] { user::choose(*m_page, "Protocol", pick(protocols)); },
+            [&] {
+                user::control<QSpinBox>(*m_page, "Workers").setValue(pick(std::vector{1, 2, 6, 30}));
+            },
+            [&] {
+                QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"),
+                                random() % 2 == 0 ? Qt::Key_End : Qt::Key_Home);
+            },
+            [&] { QTest::keyClick(&user::control<TimeChart>(*m_page, "Loss"), Qt::Key_Left); },
+            [&] { runs().selectRow(int(random() % 4)); }};
+        for (int i = 0; i < 400; ++i) {
+            if (i % 3 == 0) {
+                pick(actions)();
+            } else if (auto* button = user::findIn<QAbstractButton>(*m_page, pick(buttons))) {
+                button->click();
+            }
+            QSignalSpy(m_lab.get(), &LabSession::updated).wait(10);  // Sometimes an update comes between two actions.
+        }
+        m_lab->load(*parseScenario(kEndless));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_lab->control().isActive(), kPatienceMs);
+        startAndWaitForAScore();
     }
 
     void theSettingsAreRemembered()

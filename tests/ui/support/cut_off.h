@@ -38,8 +38,9 @@ inline QString clipped(const QLabel* label)
         return {};
     }
     const QRect room = label->contentsRect();
-    const QSize need = label->wordWrap() ? QSize(room.width(), label->heightForWidth(label->width()))
-                                         : QFontMetrics(label->font()).size(0, label->text());
+    const QSize line =
+        label->textFormat() == Qt::RichText ? label->sizeHint() : QFontMetrics(label->font()).size(0, label->text());
+    const QSize need = label->wordWrap() ? QSize(room.width(), label->heightForWidth(label->width())) : line;
     if (need.width() <= room.width() + 1 && (need.height() <= label->height() + 2 || !label->wordWrap())) {
         return {};
     }

@@ -10,6 +10,7 @@
 #include <gossip/metrics/inspection.h>
 
 #include <QBoxLayout>
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -31,7 +32,8 @@ SampleTile mistakeTile(const ConfidentMistake& entry, const Dataset& dataset)
     tile.caption = {className(entry.mistake.truth), QStringLiteral("→ ") + className(entry.mistake.predicted),
                     percentText(entry.probability, 0)};
     if (tile.image.isNull()) {
-        tile.details = MistakesView::tr("%1: %2").arg(rowText(test, sample), cellsText(dataset, test, sample));
+        tile.details = QCoreApplication::translate("gossip::ui::MistakesView", "%1: %2")
+                           .arg(rowText(test, sample), cellsText(dataset, test, sample));
     } else {
         tile.details = test.names.empty() ? tile.caption.join(u' ') : QString::fromStdString(test.names[sample]);
     }

@@ -87,7 +87,7 @@ NodePainter::Look NodePainter::lookOf(int node, const LabMoment* moment) const
     const RunStatus& status = moment->status;
     const auto index = std::size_t(node);
     const WorkerState state = index < status.workers.size() ? status.workers[index].state : WorkerState::running;
-    look.isDown = state == WorkerState::crashed || isAffected(status, LabFault::crash, node);
+    look.isDown = isAffected(status, LabFault::crash, node);
     if (look.isDown) {
         look.trouble = workerStateText(state == WorkerState::diverged ? state : WorkerState::crashed);
         look.color = theme().failedText;

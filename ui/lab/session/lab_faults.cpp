@@ -65,6 +65,14 @@ std::vector<int> divergedWorkers(const RunStatus& status)
     return diverged;
 }
 
+/// Returns true for a worker that has diverged, or whose PC does not answer.
+bool hasStopped(const RunStatus& status, int node)
+{
+    const auto index = std::size_t(node);
+    return index < status.workers.size() && (status.workers[index].state == WorkerState::diverged ||
+                                             status.workers[index].state == WorkerState::crashed);
+}
+
 /// A node counts as disconnected if it can reach fewer than half of the others, or half of them without node 0.
 bool isDisconnected(const RunStatus& status, int node)
 {
@@ -109,8 +117,7 @@ bool isAffected(const RunStatus& status, LabFault fault, int node)
 {
     switch (fault) {
     case LabFault::crash:
-        return status.faults->isDown(node) || (std::size_t(node) < status.workers.size() &&
-                                               status.workers[std::size_t(node)].state == WorkerState::diverged);
+        return status.faults->isDown(node) || hasStopped(status, node);
     case LabFault::slowDown:
         return status.faults->isSlowed(node);
     case LabFault::disconnect:

@@ -26,6 +26,12 @@ void appendPercent(SeriesBuffer& curve, double timeS, std::optional<double> frac
 
 void LabRun::add(const RunUpdate& update)
 {
+    if (!hasStarted()) {
+        m_outages = OutageTracker(scenario);
+    }
+    for (const Event& event : update.delta.events) {
+        m_outages.update(event);
+    }
     m_latest.status = update.status;
     for (const Record& record : update.delta.records) {
         addMeasurements(record);
@@ -105,6 +111,11 @@ void LabRun::rememberMoment()
         std::erase_if(m_moments, [&index](const LabMoment&) { return index++ % 2 == 1; });
         m_momentIntervalS = m_latest.status.timeS / double(m_moments.size());
     }
+}
+
+std::vector<FaultInstance> LabRun::faults() const
+{
+    return hasStarted() ? m_outages.combinedWith(*m_latest.status.faults) : std::vector<FaultInstance>();
 }
 
 const LabMoment& LabRun::momentAt(double timeS) const

@@ -3,6 +3,7 @@
 
 #include "ui/lab/session/series_buffer.h"
 
+#include <gossip/metrics/outage_tracker.h>
 #include <gossip/run/run.h>
 
 #include <QString>
@@ -55,6 +56,8 @@ public:
     [[nodiscard]] const LabMoment& momentAt(double timeS) const;
     [[nodiscard]] const LabCurves& curves() const { return m_curves; }
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
+    /// Returns the past and present faults: the injected ones, followed by the real outages of other PCs.
+    [[nodiscard]] std::vector<FaultInstance> faults() const;
     /// Returns the first row of the metrics, which lessons compare with the last.
     [[nodiscard]] const std::optional<MetricsRow>& firstMetrics() const { return m_firstMetrics; }
 
@@ -69,6 +72,7 @@ private:
     double m_measuredS = -1.0;
     LabCurves m_curves;
     std::vector<Event> m_events;
+    OutageTracker m_outages;
     std::optional<MetricsRow> m_firstMetrics;
 };
 

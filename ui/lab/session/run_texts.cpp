@@ -94,11 +94,8 @@ QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
 std::vector<RunMark> RunTexts::marks(const LabRun& run)
 {
     std::vector<RunMark> found;
-    if (!run.hasStarted()) {
-        return found;
-    }
     const RunStatus& status = run.latest().status;
-    const std::vector<FaultInstance>& all = status.faults->all();
+    const std::vector<FaultInstance> all = run.faults();
     for (auto each = all.begin(); each != all.end(); ++each) {
         const Fault& fault = each->fault;
         const auto continuesMovement = [&fault](const FaultInstance& later) {
@@ -185,8 +182,8 @@ QString RunTexts::state(const LabRun& run)
     const auto hasJustEnded = [&status](const FaultInstance& each) {
         return !isSetting(each.fault) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
     };
-    return std::ranges::any_of(status.faults->all(), hasJustEnded) ? tr("All workers are running and connected again.")
-                                                                   : QString();
+    return std::ranges::any_of(run.faults(), hasJustEnded) ? tr("All workers are running and connected again.")
+                                                           : QString();
 }
 
 }  // namespace gossip::ui
