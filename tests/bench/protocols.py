@@ -29,7 +29,7 @@ def cell(arm):
     if arm["score"] is None:
         return "no score"
     interval = f" ({100 * arm['score_low']:.1f}–{100 * arm['score_high']:.1f})" if arm["score_low"] is not None else ""
-    return f"{100 * arm['score']:.1f}{interval} at {arm['bytes_sent'] / 1e6:.0f} MB"
+    return f"{100 * arm['score']:.1f}{interval} at {arm['bytes_sent'] / 1e6:.0f} MB, {arm['time_s']:.1f} s"
 
 
 def print_table(scenario, result, budgets):
@@ -54,8 +54,9 @@ def main():
     arguments = parser.parse_args()
     print("# Accuracy against traffic\n")
     print(f"Made by `tests/bench/protocols.py` with the seeds {arguments.seeds}. Each cell has the accuracy of the\n"
-          "workers' own models in percent, its 95 % confidence interval, and the measured traffic of a run. Each\n"
-          "protocol's exchange rate was set for the budget of its column. Learning rates are those of the scenario.")
+          "workers' own models in percent, its 95 % confidence interval, and the traffic and simulated time of a\n"
+          "run. Each protocol's exchange rate was set for the budget of its column. Learning rates are those of the\n"
+          "scenario. A run ends after the scenario's epochs, or after 15 s, so protocols that wait pay mostly in time.")
     for scenario in arguments.scenarios.split(","):
         print_table(scenario, compare(arguments, scenario), arguments.budgets.split(","))
 
