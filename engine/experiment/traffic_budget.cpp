@@ -65,7 +65,8 @@ Result<double> experiment::rateForTraffic(Scenario scenario, const DatasetPtr& d
     // The traffic rises with a fraction and falls with a period. Every worker must get to exchange at least once.
     const bool isPeriod = rate.maximum > 1.0;
     const double stepsPerWorker = std::max(1.0, std::floor(steps / scenario.workers.count));
-    double rare = std::clamp(isPeriod ? stepsPerWorker : 1.0 / stepsPerWorker, rate.minimum, rate.maximum);
+    const double lowestFraction = rate.key == "probability" ? 1.0 / stepsPerWorker : 0.0;
+    double rare = std::clamp(isPeriod ? stepsPerWorker : lowestFraction, rate.minimum, rate.maximum);
     double frequent = isPeriod ? rate.minimum : rate.maximum;
     constexpr int kBisections = 30;
     for (int i = 0; i < kBisections; ++i) {
