@@ -169,17 +169,6 @@ std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const
     return islandNames(workers, scenario);
 }
 
-bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
-{
-    const std::vector<int> groups = groupsOfIslands(islands, scenario);
-    return std::none_of(groups.begin(), groups.end(), [](int group) { return group == kNoGroup; });
-}
-
-int evaluationSampleCount(const EvaluationSpec& evaluation, int testSamples)
-{
-    return evaluation.samples == 0 ? testSamples : std::min(evaluation.samples, testSamples);
-}
-
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
 {
     if (!summary.evaluatedWorker) {
@@ -201,13 +190,6 @@ std::optional<LocalizedText> mergeNote(const Summary& summary)
                                            "of the models by a distance of %2.")
                              : GOSSIP_TEXT("Messages modified by robust aggregation: %1."),
                          {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
-}
-
-LocalizedText targetSplitNote(bool usedValidation)
-{
-    return {usedValidation ? GOSSIP_TEXT("target measured on the validation set")
-                           : GOSSIP_TEXT("target measured on the test set"),
-            {}};
 }
 
 TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)

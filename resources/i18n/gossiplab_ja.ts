@@ -112,7 +112,7 @@
     </message>
     <message>
         <source>Has seen: %1</source>
-        <translation>保有画像：%1</translation>
+        <translation>自前の画像：%1</translation>
     </message>
 </context>
 <context>
@@ -895,7 +895,7 @@
     </message>
     <message>
         <source>pits</source>
-        <translation>小穴</translation>
+        <translation>ピンホール</translation>
     </message>
     <message>
         <source>Surface: camera noise</source>
@@ -1663,7 +1663,7 @@
     </message>
     <message>
         <source>Crash</source>
-        <translation>停止させる</translation>
+        <translation>PCを停止</translation>
     </message>
     <message>
         <source>%1 down</source>
@@ -3504,14 +3504,6 @@
     <message>
         <source>Messages modified by robust aggregation: %1.</source>
         <translation>ロバスト集約でメッセージ%1件を補正しました。</translation>
-    </message>
-    <message>
-        <source>target measured on the validation set</source>
-        <translation>目標は検証データで判定</translation>
-    </message>
-    <message>
-        <source>target measured on the test set</source>
-        <translation>目標はテストデータで判定</translation>
     </message>
     <message>
         <source>None of %1 defects was missed, so the miss rate in production is below %2 (95 % confidence).</source>
@@ -7549,7 +7541,7 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
     <message>
         <source>Each factory has seen only its own kinds of defect.</source>
-        <translation>各工場には、そこで起きた種類の不良画像しかありません。</translation>
+        <translation>各工場には、自工場で発生した不良の画像しかありません。</translation>
     </message>
     <message>
         <source>Next month, any kind may turn up anywhere. The images may not leave their factory.</source>
@@ -7561,7 +7553,7 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
     <message>
         <source>Alone, each factory misses the defects that it has never seen.</source>
-        <translation>単独では、見たことのない不良を見分けられません。</translation>
+        <translation>単独では、他工場でしか出ていない不良を見分けられません。</translation>
     </message>
     <message>
         <source>Three models are training on this PC right now. A red cross is a wrong answer.</source>
@@ -7573,7 +7565,7 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
     <message>
         <source>Together, each factory recognizes defects that it has never seen.</source>
-        <translation>共同で学習すると、見たことのない不良も見分けられます。</translation>
+        <translation>共同で学習すると、他工場でしか出ていない不良も見分けられます。</translation>
     </message>
     <message>
         <source>Only models travel between the factories. There is no server.</source>
@@ -7588,10 +7580,6 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>回線やPCが止まっても、ほかの工場は学習を続けます。</translation>
     </message>
     <message>
-        <source>While a factory is away, its kinds of defect fade. When it returns, all catch up.</source>
-        <translation>離れた工場の不良は徐々に忘れますが、復旧すればすぐに追いつきます。</translation>
-    </message>
-    <message>
         <source>Finishing training alone…</source>
         <translation>単独での学習を待っています…</translation>
     </message>
@@ -7604,16 +7592,24 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>次へ（Space）</translation>
     </message>
     <message>
-        <source>Gossip starts</source>
-        <translation>ゴシップ開始</translation>
-    </message>
-    <message>
         <source>Alone %1</source>
         <translation>単独 %1</translation>
     </message>
     <message>
         <source>Together %1</source>
         <translation>共同 %1</translation>
+    </message>
+    <message>
+        <source>More training would not help. A red cross is a wrong answer.</source>
+        <translation>これ以上学習しても正解率は上がりません。赤い×は誤判定です。</translation>
+    </message>
+    <message>
+        <source>Models in training forget an absent factory’s defects, and relearn them when it returns.</source>
+        <translation>学習中のモデルは、通信が途絶えた工場の不良を忘れますが、復旧すると覚え直します。</translation>
+    </message>
+    <message>
+        <source>Models start to travel</source>
+        <translation>モデル交換開始</translation>
     </message>
 </context>
 <context>
@@ -8955,10 +8951,6 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
-        <source>How far the workers’ parameters are from their mean. Gossip pulls them together.</source>
-        <translation>各PCのパラメータが平均からどれだけ離れているかを示します。ゴシップによって近づきます。</translation>
-    </message>
-    <message>
         <source>— training&amp;nbsp; - - test</source>
         <translation>— 学習&amp;nbsp; - - テスト</translation>
     </message>
@@ -8968,7 +8960,11 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
     <message>
         <source>mean of the workers · lowest %1</source>
-        <translation>全PCの平均・最低%1</translation>
+        <translation>全PCの平均（最低%1）</translation>
+    </message>
+    <message>
+        <source>The consensus distance: how far the workers’ parameters are from their mean. Gossip pulls them together.</source>
+        <translation>コンセンサス距離です。各PCのパラメータが平均からどれだけ離れているかを示し、ゴシップによって小さくなります。</translation>
     </message>
 </context>
 <context>
@@ -9047,7 +9043,7 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
     <message>
         <source>Crash</source>
-        <translation>停止させる</translation>
+        <translation>PCを停止</translation>
     </message>
     <message>
         <source>Slow down</source>
@@ -9264,7 +9260,7 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
     <message>
         <source>Crash</source>
-        <translation>停止させる</translation>
+        <translation>PCを停止</translation>
     </message>
     <message>
         <source>Restart</source>
@@ -9285,6 +9281,10 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>Reconnect</source>
         <translation>再接続</translation>
+    </message>
+    <message>
+        <source>To save time, only %1 of the workers are tested.</source>
+        <translation>時間を節約するため、%1台だけを評価しています。</translation>
     </message>
 </context>
 <context>

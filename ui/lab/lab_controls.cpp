@@ -263,10 +263,11 @@ void LabControls::refresh()
     // Workers that count rounds together cannot agree on another length of a round while they run.
     const bool isFixed = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
     for (QWidget* fixed :
-         std::initializer_list<QWidget*>{m_protocol, m_workers, m_clock, m_sliders.at("protocol.tau")}) {
+         std::initializer_list<QWidget*>{m_example, m_protocol, m_workers, m_clock, m_sliders.at("protocol.tau")}) {
         fixed->setEnabled(!isFixed);
     }
-    for (const LabControl control : {LabControl::protocol, LabControl::workers, LabControl::clock}) {
+    for (const LabControl control :
+         {LabControl::example, LabControl::protocol, LabControl::workers, LabControl::clock}) {
         m_rows.at(control)->setToolTip(isFixed ? tr("Stop the run to change this.") : QString());
     }
     refreshFaultButtons();

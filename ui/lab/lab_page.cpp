@@ -43,6 +43,7 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
       m_runs(new RunList(lab)),
       m_exporter(new RunExporter(this))
 {
+    m_sidebar->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* sheet = new QFrame;
     setRole(sheet, "sheet");
     auto* row = new QHBoxLayout(this);

@@ -11,6 +11,7 @@
 #include <set>
 
 class QPushButton;
+class QScrollArea;
 class QVBoxLayout;
 
 namespace gossip::ui {
@@ -56,7 +57,7 @@ private:
 
     LabSession& m_lab;
     LabControls* m_controls;
-    QWidget* m_sidebar;
+    QScrollArea* m_sidebar;
     RunBar* m_runBar;
     MapPanel* m_map;
     LabCharts* m_charts;

@@ -25,8 +25,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
 void LessonSession::begin(const Lesson& lesson)
 {
     if (!isActive()) {
-        m_experimentBefore = m_lab.experiment();
-        m_settingsBefore = m_lab.settings();
+        m_labBefore = m_lab.snapshot();
     }
     m_lesson = lesson;
     m_stepIndex = 0;
@@ -41,8 +40,7 @@ void LessonSession::end()
 {
     if (isActive()) {
         forgetLesson();
-        m_lab.load(m_experimentBefore);
-        m_lab.setSettings(m_settingsBefore);
+        m_lab.restore(m_labBefore);
     }
 }
 

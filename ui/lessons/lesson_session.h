@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/lab/session/lab_run.h"
+#include "ui/lab/session/lab_session.h"
 
 #include <gossip/lesson/lesson.h>
 
@@ -12,8 +12,6 @@
 #include <vector>
 
 namespace gossip::ui {
-
-class LabSession;
 
 /// What a student has done in one step of a lesson.
 struct StepProgress {
@@ -69,8 +67,7 @@ private:
     std::optional<Lesson> m_lesson;
     std::size_t m_stepIndex = 0;
     std::vector<StepProgress> m_progress;  ///< Has one element per step.
-    Scenario m_experimentBefore;
-    Scenario m_settingsBefore;
+    LabSession::Snapshot m_labBefore;      ///< What the Lab returns to when the lesson ends.
 };
 
 }  // namespace gossip::ui

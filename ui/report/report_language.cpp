@@ -6,15 +6,6 @@
 
 namespace gossip::ui {
 
-QString inlineLabel(const QString& name)
-{
-    QString text = name.section(QStringLiteral("（"), 0, 0);
-    if (text.size() > 1 && text.at(1).isLower()) {
-        text[0] = text.at(0).toLower();
-    }
-    return text;
-}
-
 QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate)
 {
     // Substitute with the engine's own function, which leaves a "%2" inside an argument untouched.

@@ -23,10 +23,6 @@ QString formatLocalizedText(const gossip::LocalizedText& message, const Translat
 /// Removes the space between a number and its percent sign, which Japanese does not write.
 QString withJapanesePercentSigns(QString text);
 
-/// Adapts a key's label for use inside a sentence: removes the part in full-width parentheses and lowercases the first
-/// letter of an ordinary word.
-QString inlineLabel(const QString& name);
-
 /// Translates the texts of one report, independently of the language of the window or the system.
 /// Threading: an instance must be used by one thread only.
 class ReportLanguage {

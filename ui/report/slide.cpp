@@ -152,27 +152,6 @@ bool Slide::saveSvg(const QString& path) const
     return saveFileAtomically(path, bytes);
 }
 
-bool Slide::savePdf(const QString& path) const
-{
-    constexpr double kPointsPerPixel = 0.75;
-    constexpr int kPixelsPerInch = 96;
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    {
-        QPdfWriter writer(&buffer);
-        writer.setTitle(conditions);
-        writer.setCreator(QStringLiteral("Gossip Lab"));
-        writer.setResolution(kPixelsPerInch);
-        writer.setPageSize(QPageSize(QSizeF(size) * kPointsPerPixel, QPageSize::Point));
-        writer.setPageMargins({});
-        writer.setDocumentXmpMetadata(QByteArray::fromStdString(gossip::provenanceXmp(provenanceFor(path))));
-        QPainter painter(&writer);
-        paint(painter);
-    }
-    return saveFileAtomically(path, makePdfSearchable(bytes));
-}
-
 bool saveFileAtomically(const QString& path, const QByteArray& content)
 {
     QSaveFile file(path);

@@ -31,7 +31,6 @@ struct Slide {
     /// These save the slide as a raster or vector file. On failure they return false and leave no partial file.
     [[nodiscard]] bool savePng(const QString& path) const;
     [[nodiscard]] bool saveSvg(const QString& path) const;
-    [[nodiscard]] bool savePdf(const QString& path) const;
 
 private:
     void paint(QPainter& painter) const;

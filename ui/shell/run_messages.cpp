@@ -2,11 +2,13 @@
 #include "ui/shell/run_messages.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/runs_folder.h"
 #include "ui/shell/window_sessions.h"
 
 #include <gossip/scenario/parser.h>
 
 #include <QDir>
+#include <QFileDialog>
 
 namespace gossip::ui {
 
@@ -52,7 +54,8 @@ void RunMessages::addRemedies()
     constexpr int kMaxButtons = 2;
     int count = 0;
     for (const Remedy& remedy : m_sessions.lab.control().failure()->remedies) {
-        if (remedy.action == Remedy::Action::change && count++ < kMaxButtons) {
+        const bool isOffered = remedy.action == Remedy::Action::change || remedy.action == Remedy::Action::chooseFolder;
+        if (isOffered && count++ < kMaxButtons) {
             QPushButton* button = m_bar.addButton(engineText(remedy.title), [this, remedy] { tryRemedy(remedy); });
             button->setToolTip(engineText(remedy.reason));
         }
@@ -62,6 +65,13 @@ void RunMessages::addRemedies()
 void RunMessages::tryRemedy(const Remedy& remedy)
 {
     LabSession& lab = m_sessions.lab;
+    if (remedy.action == Remedy::Action::chooseFolder) {
+        const QString folder = QFileDialog::getExistingDirectory(&m_bar, engineText(remedy.title), runsFolder());
+        if (folder.isEmpty()) {
+            return;
+        }
+        setRunsFolder(folder);
+    }
     const Result<Scenario> changed = parseScenario(toJson(lab.nextScenario()), remedy.settings);
     if (!changed) {  // The settings were edited after the failure.
         return m_bar.showError(engineText(changed.error()));

@@ -35,8 +35,8 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(m_topRow);
-    column->addWidget(m_messageBar);
     column->addWidget(m_pages, 1);
+    column->addWidget(m_messageBar);  // Down here it does not push the controls away from under the pointer.
     makePages();
     makeMenus(mainWindow, language);
     new RunMessages(sessions, *m_messageBar);

@@ -89,6 +89,13 @@ private Q_SLOTS:
         QVERIFY(accuracyBetween(76, 82).min > kGoal);
     }
 
+    /// Too much weight decay shrinks the weights until the training oscillates, which takes minutes to show.
+    void theyStayThereForFiveMinutes()
+    {
+        playDemo(2, {}, m_aloneS + 330);
+        QVERIFY(accuracyBetween(m_aloneS + 30, m_aloneS + 330).min > 0.97);
+    }
+
     void theyRecoverFromFaultsOfFiveMinutes()
     {
         playDemo(1, {during(disconnectB(), 40, 350), during(crashC(), 50, 350)}, 400);

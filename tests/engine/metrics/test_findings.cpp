@@ -52,7 +52,6 @@ private Q_SLOTS:
     void theTargetUsesTheChosenMetric();
     void aDisabledTargetIsNeverReached();
     void aFieldsRangeIsTheOneThatTheScenarioTakes();
-    void accuraciesAreMeasuredOnSoManyImages();
 };
 
 void TestFindings::protocolsBelongToTheFamilyOfWhatTheyDo()
@@ -112,13 +111,10 @@ void TestFindings::anIslandIsItsGroupEvenWhileSomeOfItAreDown()
     QCOMPARE(islandNames(Islands{{0, 1, 2, 3}, {4, 5, 6, 7}}, scenario), (Names{"A", "B"}));
     const Islands someDown{{0, 2}, {4, 5, 6, 7}};
     QCOMPARE(islandNames(someDown, scenario), (Names{"A", "B"}));
-    QVERIFY(islandsMatchGroups(someDown, scenario));
     // Islands that split a site or mix two sites are not named after a site.
     const Islands oneOut{{0}, {1, 2, 3}};
     QCOMPARE(islandNames(oneOut, scenario), (Names{"A-1", "A-2+A-3+A-4"}));
-    QVERIFY(!islandsMatchGroups(oneOut, scenario));
     QCOMPARE(islandNames(Islands{{3, 4}, {5}}, scenario), (Names{"A-4+B-1", "B-2"}));
-    QVERIFY(!islandsMatchGroups({{0, 4}, {1, 5}}, Scenario()));
 }
 
 void TestFindings::theTargetIsReachedWhenTheNextEvaluationConfirmsIt()
@@ -177,17 +173,6 @@ void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
     QVERIFY(effectiveFieldInfo(scenario, "workers.count")->maximum > most);
     QVERIFY(!effectiveFieldInfo(scenario, "workers.groups"));
     QVERIFY(!effectiveFieldInfo(scenario, "nothing"));
-}
-
-void TestFindings::accuraciesAreMeasuredOnSoManyImages()
-{
-    EvaluationSpec evaluation;
-    evaluation.samples = 0;
-    evaluation.samples = 0;
-    QCOMPARE(evaluationSampleCount(evaluation, 10000), 10000);
-    evaluation.samples = 1000;
-    QCOMPARE(evaluationSampleCount(evaluation, 10000), 1000);
-    QCOMPARE(evaluationSampleCount(evaluation, 600), 600);
 }
 
 QTEST_GUILESS_MAIN(TestFindings)

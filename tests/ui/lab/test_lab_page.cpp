@@ -9,6 +9,7 @@
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
 
+#include <gossip/data/partition.h>
 #include <gossip/scenario/parser.h>
 
 #include <QMenu>
@@ -154,9 +155,21 @@ private Q_SLOTS:
         QCOMPARE(chart("Accuracy").lines.front().label, "#2 Local only");
     }
 
+    void anExperimentThatWasSetAsideKeepsItsRuns()
+    {
+        startAndWaitForAScore();
+        stop();
+        const LabSession::Snapshot before = m_lab->snapshot();
+        m_lab->load(labExamples().back().scenario);
+        QCOMPARE(runs().rowCount(), 0);
+        m_lab->restore(before);
+        QCOMPARE(runs().rowCount(), 1);
+    }
+
     void anotherExampleForgetsTheRunsOfThisOne()
     {
         startAndWaitForAScore();
+        user::click(*m_page, "Stop");
         user::choose(*m_page, "Example", "Consensus averaging");
         user::click(*m_page, "Start");  // The earlier run may still be saving.
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->hasStarted(), kPatienceMs);
@@ -206,6 +219,25 @@ private Q_SLOTS:
         QCOMPARE(runs().item(0, 2)->text(), score);
         QCOMPARE(chart("Accuracy").marks.size(), std::size_t{1});
         QCOMPARE(m_lab->settings().name, "small");
+    }
+
+    void aThousandWorkersAllGetImagesOfTheFactories()
+    {
+        m_lab->restoreSettings();
+        user::control<QSpinBox>(*m_page, "Workers").setValue(1000);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->shownDataset(), kPatienceMs);
+        QVERIFY(classCounts(m_lab->settings(), *m_lab->shownDataset()));
+    }
+
+    void returningToANumberOfWorkersReturnsToItsExperiment()
+    {
+        for (const LabExample& example : labExamples()) {
+            m_lab->load(example.scenario);
+            for (const int count : {1, 100, example.scenario.workers.count}) {
+                user::control<QSpinBox>(*m_page, "Workers").setValue(count);
+            }
+            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario));
+        }
     }
 
     void aTunedSettingCanBeSetToAnyValue()

@@ -124,13 +124,6 @@ void TestReportFiles::theTextOfAPdfIsSearchable()
     const QString report = dir.filePath(QStringLiteral("report.pdf"));
     QVERIFY(writeReport(document, report.toStdString(), "ja"));
     QVERIFY2(textOf(report).contains(text), qPrintable(textOf(report)));
-
-    Slide slide;
-    slide.conditions = text;
-    slide.draw = [](QPainter&, const QSizeF&) {};
-    const QString chart = dir.filePath(QStringLiteral("chart.pdf"));
-    QVERIFY(slide.savePdf(chart));
-    QVERIFY2(textOf(chart).contains(text), qPrintable(textOf(chart)));
 }
 
 void TestReportFiles::theExportCommandWritesCharts()

@@ -84,12 +84,6 @@ void PlotView::setItemText(std::function<QString(int)> itemText)
     m_itemText = std::move(itemText);
 }
 
-void PlotView::setMagnification(double factor)
-{
-    m_magnification = factor;
-    update();
-}
-
 void PlotView::setCurrentItem(int item)
 {
     m_currentItem = item;
@@ -101,7 +95,7 @@ void PlotView::setCurrentItem(int item)
 
 double PlotView::pixelsPerPoint() const
 {
-    return kPlotPixelsPerPoint * textScale() * m_magnification;
+    return kPlotPixelsPerPoint * textScale();
 }
 
 void PlotView::draw(Canvas& canvas) const
@@ -127,21 +121,6 @@ void PlotView::paintEvent(QPaintEvent*)
     painter.scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
     PainterCanvas canvas(painter, theme().dark);
     draw(canvas);
-}
-
-QString captionPrefix(const Scenario& scenario)
-{
-    const std::string dataset = choiceText("dataset.id", scenario.dataset.id).toStdString();
-    QString prefix;
-    for (const LocalizedText& label : report::dataAndModelLabels(scenario, dataset)) {
-        prefix += figureText(label) + QStringLiteral(" · ");
-    }
-    return prefix;
-}
-
-Slide PlotView::slide(const QString& conditions, const Scenario& scenario) const
-{
-    return slideOf({m_figure}, figureText, conditions, scenario);
 }
 
 int PlotView::heightForWidth(int width) const

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/report/canvas.h"
 #include "ui/report/figures.h"
-#include "ui/report/slide.h"
 
 #include <gossip/report/figure.h>
 
@@ -31,7 +31,6 @@ public:
     [[nodiscard]] const report::Figure& figure() const { return m_figure; }
     /// Sets the function that describes an item in tooltips and for screen readers.
     void setItemText(std::function<QString(int item)> itemText);
-    void setMagnification(double factor);  ///< Applied on top of the window's text scale.
 
     [[nodiscard]] int currentItem() const { return m_currentItem; }  ///< The item that the keyboard is on, or -1.
     void setCurrentItem(int item);
@@ -43,8 +42,6 @@ public:
     [[nodiscard]] QRectF itemRect(int item) const;
     [[nodiscard]] QPointF positionOfValue(double x, double y) const;
     [[nodiscard]] QString toolTipAt(const QPointF& position) const;
-
-    [[nodiscard]] Slide slide(const QString& conditions, const Scenario& scenario) const;  ///< For exporting.
 
     [[nodiscard]] int heightForWidth(int width) const override;
     [[nodiscard]] QSize sizeHint() const override;
@@ -67,15 +64,11 @@ private:
     report::Figure m_figure;
     Height m_height;
     std::function<QString(int)> m_itemText;
-    double m_magnification = 1.0;
     int m_currentItem = -1;
     int m_hoveredItem = -1;
     int m_hoveredLine = -1;
     mutable FigureLayout m_layout;
     mutable std::optional<QSizeF> m_layoutSize;  ///< The size in points for which m_layout is valid.
 };
-
-/// Returns the dataset and the model as the start of an exported chart's caption; see report::dataAndModelLabels().
-QString captionPrefix(const Scenario& scenario);
 
 }  // namespace gossip::ui

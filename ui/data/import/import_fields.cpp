@@ -102,15 +102,6 @@ FieldEditor* ImportFields::editor(const std::string& path) const
     return found == m_editors.end() ? nullptr : *found;
 }
 
-std::vector<std::string> ImportFields::fieldPaths() const
-{
-    std::vector<std::string> paths;
-    for (const FieldEditor* editor : m_editors) {
-        paths.push_back(editor->field().path);
-    }
-    return paths;
-}
-
 void ImportFields::onFieldEdited(const std::string& path, const std::string& json)
 {
     if (const auto next = withImportField(m_scenario, path, json)) {

@@ -28,9 +28,8 @@ public:
     void insertBelow(const std::string& path, QWidget* widget) { m_below[path] = widget; }
     /// \param defaults  The values that the reset buttons restore.
     void setScenario(const gossip::Scenario& scenario, const gossip::Scenario& defaults);
-    [[nodiscard]] FieldEditor* editor(const std::string& path) const;  ///< Returns nullptr if the key has no editor.
-    [[nodiscard]] std::vector<std::string> fieldPaths() const;         ///< The keys that have an editor.
-    void commit();                                                     ///< Commits the text that is being typed.
+    [[nodiscard]] FieldEditor* editor(const std::string& path) const;
+    void commit();                                  ///< Commits the text that is being typed.
     [[nodiscard]] QString validationError() const;  ///< The message of the first invalid entry, or an empty string.
 
 Q_SIGNALS:

@@ -73,6 +73,9 @@ ChartContent ChartContents::withOtherRuns(ChartContent::Scale scale, SeriesBuffe
             addCurve(content, run->curves().*curve, curvePen(theme().resting, 1.2), label);
         }
     }
+    for (ChartContent::Line& line : content.lines) {
+        line.isBackground = true;
+    }
     return content;
 }
 

@@ -23,6 +23,12 @@ QString mutedHtml(const QString& text)
     return QStringLiteral("<span style='color:%1'>%2</span>").arg(theme().muted.name(), text);
 }
 
+QString titleHtml(const TimeChart& chart, std::optional<double> value)
+{
+    return QStringLiteral("<b>%1&nbsp; <span style='color:%2'>%3</span></b>&nbsp; ")
+        .arg(chart.accessibleName(), theme().primary.name(), value ? numberText(value, 2) : QString());
+}
+
 QLabel* makeChartTitle(const QString& text, const QString& help)
 {
     auto* title = new QLabel(text);
@@ -40,6 +46,8 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
       m_headline(makeChartTitle({}, tr("How well the models that the workers hold do on the test samples. The shaded "
                                        "band reaches from the worst worker to the best."))),
       m_lossTitle(makeChartTitle({}, tr("The mean cross-entropy of the workers’ models. Lower is better."))),
+      m_divergenceTitle(makeChartTitle({}, tr("The consensus distance: how far the workers’ parameters are from their "
+                                              "mean. Gossip pulls them together."))),
       m_lossPanel(new QWidget),
       m_main(new TimeChart(tr("Accuracy"), kCurveLabelWidth)),
       m_loss(new TimeChart(tr("Loss"), 0)),
@@ -50,9 +58,7 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
     lossColumn->addWidget(m_lossTitle);
     lossColumn->addWidget(m_loss, 1);
     auto* divergenceColumn = new QVBoxLayout;
-    divergenceColumn->addWidget(
-        makeChartTitle(QStringLiteral("<b>%1</b>").arg(m_divergence->accessibleName()),
-                       tr("How far the workers’ parameters are from their mean. Gossip pulls them together.")));
+    divergenceColumn->addWidget(m_divergenceTitle);
     divergenceColumn->addWidget(m_divergence, 1);
     auto* lowerRow = new QHBoxLayout;
     lowerRow->setSpacing(6);
@@ -74,9 +80,12 @@ void LabCharts::refresh(std::optional<double> momentS)
 {
     const ChartContents contents(m_lab);
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
-    m_headline->setText(headline(momentS));
-    m_lossTitle->setText(
-        QStringLiteral("<b>%1</b>&nbsp; %2").arg(m_loss->accessibleName(), mutedHtml(tr("— training&nbsp; - - test"))));
+    const LabRunPtr& run = m_lab.selected();
+    const LabMoment moment = !run ? LabMoment() : momentS ? run->momentAt(*momentS) : run->latest();
+    const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
+    m_headline->setText(headline(moment.scored.get()));
+    m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss) + mutedHtml(tr("— training&nbsp; - - test")));
+    m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance));
     m_lossPanel->setVisible(isTraining);
     m_main->setContent(isTraining ? contents.scores() : contents.values());
     m_loss->setContent(contents.losses());
@@ -86,14 +95,12 @@ void LabCharts::refresh(std::optional<double> momentS)
     }
 }
 
-QString LabCharts::headline(std::optional<double> momentS) const
+QString LabCharts::headline(const Record* record) const
 {
     const Scenario& scenario = m_lab.shownScenario();
     if (scenario.workload != Workload::training) {
         return QStringLiteral("<b>%1</b>").arg(tr("The workers’ values"));
     }
-    const LabRunPtr& run = m_lab.selected();
-    const Record* record = !run ? nullptr : (momentS ? run->momentAt(*momentS) : run->latest()).scored.get();
     const Metric metric = scenario.evaluation.metric;
     const MetricsRow row = record != nullptr ? record->metrics : MetricsRow();
     const QString note = record == nullptr || effectiveWorkerCount(scenario) == 1

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/metrics/records.h>
+
 #include <QWidget>
 
 #include <optional>
@@ -26,11 +28,12 @@ Q_SIGNALS:
     void timePicked(std::optional<double> timeS);  ///< See TimeChart::timePicked().
 
 private:
-    [[nodiscard]] QString headline(std::optional<double> momentS) const;
+    [[nodiscard]] QString headline(const Record* record) const;
 
     const LabSession& m_lab;
     QLabel* m_headline;
     QLabel* m_lossTitle;
+    QLabel* m_divergenceTitle;
     QWidget* m_lossPanel;
     TimeChart* m_main;
     TimeChart* m_loss;

@@ -75,11 +75,16 @@ void TimeChart::fitRange()
     const bool isLogarithmic = m_content.scale == ChartContent::Scale::logarithmic;
     double low = isLogarithmic ? INFINITY : 0.0;
     double high = 0.0;
+    double highInFront = 0.0;
     for (const ChartContent::Line& line : m_content.lines) {
         for (const QPointF& point : line.points) {
             low = std::min(low, point.y());
             high = std::max(high, point.y());
+            highInFront = line.isBackground ? highInFront : std::max(highInFront, point.y());
         }
+    }
+    if (highInFront > 0.0) {
+        high = std::min(high, highInFront * (isLogarithmic ? 100.0 : 3.0));
     }
     if (m_content.scale == ChartContent::Scale::percent) {
         m_low = 0.0;
@@ -134,7 +139,8 @@ QRectF TimeChart::plotRect() const
 
 double TimeChart::axisValue(double value) const
 {
-    return std::max(m_low, m_content.scale == ChartContent::Scale::logarithmic ? std::log10(value) : value);
+    const double farAbove = 2.0 * m_high - m_low;
+    return std::clamp(m_content.scale == ChartContent::Scale::logarithmic ? std::log10(value) : value, m_low, farAbove);
 }
 
 QPointF TimeChart::positionOf(const QPointF& point) const

@@ -20,6 +20,7 @@ struct ChartContent {
         QList<QPointF> points;
         QPen pen;
         QString label;  ///< Written at the end of the line. If labels collide, those of later lines have priority.
+        bool isBackground = false;  ///< If true, the line may leave the chart instead of flattening the others.
     };
     enum class Scale { percent, linear, logarithmic };
 

@@ -25,6 +25,7 @@ namespace {
 using DemoScene = DemoSession::Scene;
 
 constexpr int kDemoRefreshMs = 100;
+constexpr int kDoublePressMs = 600;
 constexpr int kDisconnectedFactory = 1;
 constexpr int kStoppedFactory = 2;
 constexpr double kDemoMagnification = 1.5;
@@ -67,11 +68,16 @@ DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* par
     column->addSpacing(14);
     column->addLayout(makeFooter());
 
+    m_sinceKey.start();
     // Presentation remotes send Page Down or the right arrow.
     for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Right}) {
         auto* shortcut = new QShortcut(key, this);
         shortcut->setAutoRepeat(false);
-        connect(shortcut, &QShortcut::activated, &m_demo, &DemoSession::advance);
+        connect(shortcut, &QShortcut::activated, this, [this] {
+            if (m_sinceKey.restart() > kDoublePressMs) {  // There is no way back, so a double press counts once.
+                m_demo.advance();
+            }
+        });
     }
     connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &DemoPage::left);
     connect(&m_demo, &DemoSession::finished, this, &DemoPage::left);
@@ -180,11 +186,12 @@ void DemoPage::refreshTexts()
         {tr("The problem"), tr("Each factory has seen only its own kinds of defect."),
          tr("Next month, any kind may turn up anywhere. The images may not leave their factory.")},
         {tr("Alone"), tr("Alone, each factory misses the defects that it has never seen."),
-         tr("Three models are training on this PC right now. A red cross is a wrong answer.")},
+         m_demo.levelAlone() ? tr("More training would not help. A red cross is a wrong answer.")
+                             : tr("Three models are training on this PC right now. A red cross is a wrong answer.")},
         {tr("Together"), tr("Together, each factory recognizes defects that it has never seen."),
          tr("Only models travel between the factories. There is no server.")},
         {tr("Break it"), tr("If a link or a PC fails, the others go on."),
-         tr("While a factory is away, its kinds of defect fade. When it returns, all catch up.")}};
+         tr("Models in training forget an absent factory’s defects, and relearn them when it returns.")}};
     const auto current = std::size_t(m_demo.scene());
     m_headline->setText(all[current].headline);
     m_explanation->setText(all[current].explanation);
@@ -213,7 +220,7 @@ void DemoPage::refreshChart()
         content.endS = std::max(kShortestAxisS, ChartContents::axisEndAfter(run->latest().status.timeS));
         content.marks = RunTexts::marks(*run);
         for (RunMark& mark : content.marks) {
-            mark.label = mark.untilS ? mark.label : tr("Gossip starts");
+            mark.label = mark.untilS ? mark.label : tr("Models start to travel");
         }
         const auto labeled = [](const QString& text, double score) { return text.arg(percentText(score / 100.0, 0)); };
         const bool isTogether = m_demo.scene() > DemoScene::alone;

@@ -3,6 +3,7 @@
 
 #include "ui/lab/demo/demo_session.h"
 
+#include <QElapsedTimer>
 #include <QFrame>
 #include <QTimer>
 
@@ -53,6 +54,7 @@ private:
     QPushButton* m_crash = nullptr;
     QPushButton* m_next = nullptr;
     QTimer m_refreshTimer;
+    QElapsedTimer m_sinceKey;
 };
 
 }  // namespace gossip::ui

@@ -60,6 +60,14 @@ QString MapPanel::caption(std::optional<double> momentS) const
     if (isEditingLinks()) {
         return tr("Click two workers to add or remove their link.");
     }
+    if (const LabRunPtr& run = m_lab.selected(); run && run->latest().scored) {
+        const Record& record = *run->latest().scored;
+        const auto tested =
+            std::ranges::count_if(record.workers, [](const WorkerRow& row) { return row.testAccuracy.has_value(); });
+        if (tested < record.metrics.workersAlive) {
+            return tr("To save time, only %1 of the workers are tested.").arg(tested);
+        }
+    }
     return m_map->hasCards() ? tr("Each worker’s own model, on the same test images.")
                              : tr("Dots are messages. Click a worker for its numbers.");
 }

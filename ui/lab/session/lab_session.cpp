@@ -18,11 +18,36 @@ namespace gossip::ui {
 namespace {
 
 constexpr auto kExperimentKey = "lab/experiment";
+constexpr auto kWorkerCountKey = "workers.count";
 constexpr auto kLabSettingsKey = "lab/settings";
 
 Result<Scenario> storedScenario(const char* key)
 {
     return parseScenario(QSettings().value(QLatin1String(key)).toString().toStdString());
+}
+
+/// Returns \p scenario with everything that depends on the number of workers taken from \p source.
+Scenario withWorkersOf(Scenario scenario, const Scenario& source)
+{
+    scenario.workers.count = source.workers.count;
+    scenario.workers.names = source.workers.names;
+    scenario.workers.groups = source.workers.groups;
+    scenario.workers.speed = source.workers.speed;
+    scenario.dataset.partition = source.dataset.partition;
+    scenario.startValues = source.startValues;
+    scenario.topology = source.topology;
+    scenario.faults = source.faults;
+    return scenario;
+}
+
+/// Fewer workers can lose a site or a fault for good. Unless the user has edited those, another number of workers
+/// therefore starts from the experiment's again.
+Scenario beforeResizing(const Scenario& settings, const Scenario& experiment)
+{
+    Scenario resized = experiment;
+    const bool isOnlyResized = setFieldValue(resized, kWorkerCountKey, std::to_string(settings.workers.count)) &&
+                               toJson(withWorkersOf(settings, resized)) == toJson(settings);
+    return isOnlyResized ? withWorkersOf(settings, experiment) : settings;
 }
 
 }  // namespace
@@ -63,13 +88,26 @@ void LabSession::openFolder(const QString& folder)
     whenIdle([this, folder] { m_control.open(folder); });
 }
 
+LabSession::Snapshot LabSession::snapshot() const
+{
+    Snapshot taken{m_experiment, m_settings, m_runs};
+    std::erase_if(taken.runs, [](const LabRunPtr& run) { return !run->summary; });
+    return taken;
+}
+
+void LabSession::restore(const Snapshot& snapshot)
+{
+    load(snapshot.experiment);
+    m_runs = snapshot.runs;
+    setSettings(snapshot.settings);
+}
+
 void LabSession::restoreSettings()
 {
     const Result<Scenario> experiment = storedScenario(kExperimentKey);
     const Result<Scenario> settings = storedScenario(kLabSettingsKey);
     if (experiment && settings) {
-        load(*experiment);
-        setSettings(*settings);
+        restore({*experiment, *settings, {}});
     } else {
         load(labExamples().front().scenario);
     }
@@ -104,9 +142,9 @@ void LabSession::setSettings(const Scenario& scenario)
 
 QString LabSession::setField(const std::string& path, const std::string& json)
 {
-    Scenario changed = m_settings;
+    Scenario changed = path == kWorkerCountKey ? beforeResizing(m_settings, m_experiment) : m_settings;
     // The user sees the value that is tuned for the chosen protocol, so the change starts from that value.
-    if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(changed, path)) {
+    if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(m_settings, path)) {
         static_cast<void>(setFieldValue(changed, path, shown));
     }
     if (const Result<void> set = setFieldValue(changed, path, json); !set) {

@@ -28,6 +28,14 @@ public:
     void load(const Scenario& scenario);
     /// Like load(), and then shows the run in \p folder. Errors are reported by RunSession::failed().
     void openFolder(const QString& folder);
+    /// An experiment that is set aside, for example during a lesson.
+    struct Snapshot {
+        Scenario experiment;
+        Scenario settings;
+        std::vector<LabRunPtr> runs;  ///< Only those that have ended.
+    };
+    [[nodiscard]] Snapshot snapshot() const;
+    void restore(const Snapshot& snapshot);  ///< Like load().
     /// Loads the experiment and settings that were last saved, or else the default example.
     void restoreSettings();
     void saveSettings() const;

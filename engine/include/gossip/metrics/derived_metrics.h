@@ -38,22 +38,11 @@ std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& 
 std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
 std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const Scenario& scenario);
 
-/// Returns true if every island consists of exactly the live workers of one group, so that the islands can be presented
-/// as groups.
-bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
-
-/// Returns the number of test samples on which the models are evaluated during a run.
-/// \param testSamples  The size of the test set, after applying test_limit.
-int evaluationSampleCount(const EvaluationSpec& evaluation, int testSamples);
-
 /// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
 
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
-
-/// Returns the phrase that says, beside a time to the target accuracy, on which samples the target was judged.
-LocalizedText targetSplitNote(bool usedValidation);
 
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
 /// does. It judges by the mean of the local models on the validation set or, if the records have none, on the test set.
