@@ -2539,7 +2539,7 @@
     </message>
     <message>
         <source>Synthetic images of brushed metal from the cameras of three factories, 64 × 64 pixels: good parts, scratches, dents, stains and pits. Needs no files.</source>
-        <translation>3つの工場で撮影したヘアライン加工の金属を模した合成画像です（64×64画素）。良品、傷、へこみ、汚れ、小穴があります。ファイルは不要です。</translation>
+        <translation>3つの工場で撮影したヘアライン加工の金属を模した合成画像です（64×64画素）。良品、傷、へこみ、汚れ、ピンホールがあります。ファイルは不要です。</translation>
     </message>
     <message>
         <source>The files of Fashion-MNIST were not found. Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the folder fashion-mnist under the path in the environment variable GOSSIPLAB_DATA.</source>
@@ -6287,7 +6287,7 @@
     </message>
     <message>
         <source>live uses this PC&apos;s real time, and distributed that of several PCs. simulated uses a computed time, which is exactly reproducible and can model more workers than this PC has cores.</source>
-        <translation>実行中の時間の測り方です。liveはこのPCの実時間、distributedは複数のPCの実時間です。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
+        <translation>実行中の時間の測り方です。実時間は、このPCまたは複数のPCの時計で測ります。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
     <message>
         <source>Pretrained %1 is proposed: its %2 on validation data is %3.</source>
@@ -6998,7 +6998,7 @@
 No images, models or usage data leave this PC. Models are sent only between the PCs of a cluster that you set up. Model parameters can reveal information about the data; there is no differential privacy.</source>
         <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
 
-画像、モデル、利用状況をこのPCの外に送信することはありません。モデルを送信するのは、お客様が構成したPCグループ内のPC間だけです。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+画像と利用状況をこのPCの外に送信することはありません。モデルは、お客様が構成したPCグループ内でのみ送受信します。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
     </message>
     <message>
         <source>Free software, GNU General Public License 3 or later.</source>

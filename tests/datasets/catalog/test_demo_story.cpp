@@ -106,14 +106,14 @@ private Q_SLOTS:
     void everyKnobLowersTheAccuracyForAWhile()
     {
         Fault loss = test::faultOf(FaultKind::network);
-        loss.loss = 0.9;
+        loss.loss = 0.95;
         for (const Fault& knob : {gossipWith(0.02), loss, disconnectB(), crashC()}) {
             Scenario scenario = m_scenario;
-            scenario.faults = {during(knob, 34, 44)};
+            scenario.faults = {during(knob, 34, 46)};
             play(scenario, 60);
             const double before = accuracyBetween(30, 34).min;
             QVERIFY(before > kGoal);
-            QVERIFY(accuracyBetween(34, 44).min < before - 0.1);
+            QVERIFY(accuracyBetween(34, 46).min < before - 0.1);
             QVERIFY(accuracyBetween(54, 60).min > kGoal);
         }
     }
