@@ -30,6 +30,8 @@ struct LabeledSamples {
     std::vector<std::uint16_t> groups = {};  ///< N indices into Dataset::groupNames, or empty if there are no groups.
     /// User datasets only: the file or row of each sample, relative to the source.
     std::vector<std::string> names = {};
+    /// N numbers that are equal for the samples of one part, or empty if every sample is a part of its own.
+    std::vector<std::uint32_t> parts = {};
 
     [[nodiscard]] std::size_t count() const { return labels.size(); }
 };

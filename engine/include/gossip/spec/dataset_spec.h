@@ -13,13 +13,12 @@
 namespace gossip {
 
 enum class PartitionKind { iid, dirichlet, shards, labels, quantity, groups, sites };
-enum class ImportKind { automatic, folders, list, table };
 enum class ImportColor { automatic, gray, rgb };
 enum class ImportFit { pad, stretch, cut };
 enum class ImportRange { automatic, full };
 enum class MissingValues { fill, drop };
-enum class SplitKind { given, random, group, time };
-enum class GroupSource { column, folder, pattern };
+/// The user's answer to a question of the import.
+enum class Answer { unanswered, yes, no };
 /// What the folders at one depth stand for. `label` is the class; the images of a `part` stay in one split.
 enum class FolderRole { site, split, label, part, ignore };
 
@@ -42,14 +41,19 @@ struct PartitionSpec {
 /// Class names, each with the names of the source classes that are merged into it.
 using MergedClasses = std::vector<std::pair<std::string, std::vector<std::string>>>;
 
-/// How to parse a CSV table or image list. The value "auto" means that the setting is detected.
+/// How to parse a table or an image list. With "auto", the setting is proposed from the file.
 struct TextFormat {
-    std::string encoding = "auto";   ///< An encoding name known to iconv, such as UTF-8 or CP932.
-    std::string separator = "auto";  ///< The cell separator: ",", ";", "|", "tab" or "space".
-    std::string decimal = "auto";    ///< The decimal separator: "." or ",".
-    std::string header = "auto";     ///< Whether the first row holds the column names: "yes" or "no".
-    std::string sheet = {};          ///< The sheet of a workbook; if empty, it is detected.
+    std::string encoding = "auto";   ///< "UTF-8" or "CP932".
+    std::string separator = "auto";  ///< The cell separator: ",", ";" or "tab".
+    std::string decimal = "auto";    ///< The decimal sign: "." or ",".
+    int headerRow = 1;               ///< The row that names the columns, counted from 1. Rows above it are skipped.
+    std::string sheet = {};          ///< The sheet of a workbook; if empty, it is the first one.
+
+    bool operator==(const TextFormat&) const = default;
 };
+
+/// As the name of a column or of the good class, this says that there is none, while an empty name leaves it open.
+inline constexpr const char* kNone = "(none)";
 
 inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
 /// In a list of ImportSpec::categories, this stands for all values that are not listed.
@@ -57,7 +61,6 @@ inline constexpr const char* kOtherCategories = "*";
 
 /// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
 struct ImportSpec {
-    ImportKind kind = ImportKind::automatic;
     int height = 0;  ///< Sample height in pixels. If height and width are 0, the size is derived from the data.
     int width = 0;
     ImportColor color = ImportColor::automatic;
@@ -69,15 +72,21 @@ struct ImportSpec {
     std::vector<double> pixelRange;
     /// The role of each folder level, from the outermost. If empty, the roles are proposed from the names.
     std::vector<FolderRole> levels;
-    /// A regular expression for file names whose single capture group yields the class. If empty, classes are taken
-    /// from file names only if the folders give none.
+    /// Regular expressions for file names, whose single capture group yields the class or the part. They may be empty.
     std::string classPattern;
-    std::string list;        ///< The label list, relative to the source. If empty, it is searched for.
-    std::string fileColumn;  ///< For lists and tables. An empty column name is detected automatically.
+    std::string partPattern;
+    Answer skipMasks = Answer::unanswered;      ///< Whether the files that are named like masks are left out.
+    Answer filesAreSites = Answer::unanswered;  ///< For several tables: whether each file is one site.
+    std::string list;  ///< The CSV list of the images, relative to the source. It may be empty or kNone.
+    /// The columns of a list or table that have a role. An empty name is proposed, and kNone means that there is none.
+    std::string fileColumn;
     std::string labelColumn;
-    std::string groupColumn;
+    std::string siteColumn;
+    std::string partColumn;
     std::string splitColumn;
     std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
+    /// Table columns that the user has confirmed as legitimate features, although they look like a leak or an ID.
+    std::vector<std::string> confirmed;
     /// The table columns that are used as features, in this order. If empty, they are detected. With them, the encoding
     /// of a table does not depend on the layout and the text format of its file.
     std::vector<std::string> columns;
@@ -91,24 +100,20 @@ struct ImportSpec {
     /// Merges source classes and drops those not listed. If empty, all classes are kept unchanged.
     MergedClasses classes;
     std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
-    std::string goodClass;  ///< The defect-free class. If empty, it is detected by its name, and there may be none.
+    std::string goodClass;  ///< The defect-free class or kNone. If empty, it is proposed from the names.
 };
 
-/// How a user dataset is split into training, validation and test samples. The split depends only on the sample names
-/// and on `seed`, never on the run's seed. A standard dataset uses only `validationShare` and `seed`.
+/// How a user dataset is split into training, validation and test samples. A split that the source gives is kept. The
+/// split depends only on the data and these settings, never on the run's seed. A standard dataset uses only
+/// `validationShare` and `seed`.
 struct SplitSpec {
-    /// `given` follows the source's folders or split column, and is random where they specify nothing, except that a
-    /// time series is then split by time.
-    SplitKind kind = SplitKind::given;
     double testShare = 0.2;
-    double validationShare = 0.0;
+    double validationShare = 0.0;  ///< A share of the training data.
     std::uint64_t seed = 1;
-    /// For `group`: identifies the samples that must stay in the same split.
-    GroupSource groupFrom = GroupSource::folder;
-    std::string pattern;  ///< A regular expression for file names whose single capture group yields the group name.
-    /// Keeps near duplicates, including flipped and rotated copies, and known parts or lots in one split.
-    bool keepSimilarTogether = true;
-    std::string timeColumn;  ///< For `time`: the column that orders the rows. If empty, it is detected.
+    /// Whether near duplicates count as one part. They do unless the answer is no.
+    Answer keepSimilarTogether = Answer::unanswered;
+    /// For tables: whether the rows are in time order. If so, the last rows of each site are tested.
+    Answer isInTimeOrder = Answer::unanswered;
 };
 
 /// Parameters of the synthetic dataset "surface".

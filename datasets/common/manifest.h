@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/spec/dataset_spec.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The values that the steps of an import pass on: scan, manifest, decode, and split and check.
+namespace gossip::datasets {
+
+enum class SourceKind { folders, list, table, known };  ///< `known` is a standard format: IDX files or CIFAR-10.
+
+/// The subset of a dataset that a sample is assigned to.
+enum class Split { training, validation, test, excluded };
+
+/// One image or table row.
+struct Sample {
+    /// The path relative to the source (UTF-8, NFC, with forward slashes), or the name of the row. It is unique.
+    std::string name;
+    std::string foundClass = {};  ///< The cleaned class name, before classes are merged.
+    std::string site = {};        ///< The cleaned site name. Either all usable samples have one, or none has.
+    std::string part = {};        ///< The samples of one part stay in one split. Empty if it stands alone.
+    std::optional<Split> givenSplit = {};
+    LocalizedText reason = {};      ///< Why the sample is not used; empty if it is.
+    std::uint64_t contentHash = 0;  ///< Equal for duplicates. Images get it when they are decoded.
+    std::uint64_t bytes = 0;        ///< The size of the file, or a row's share of its table.
+
+    // The last step sets the rest.
+    int label = -1;  ///< Index into ImportReport::classes, or -1 if the sample is not used.
+    Split split = Split::excluded;
+    std::size_t indexInSplit = 0;  ///< Index within its split of the dataset.
+
+    [[nodiscard]] bool isUsable() const { return reason.text.empty(); }
+};
+
+/// One level of the folder hierarchy, and its role.
+struct FolderLevel {
+    FolderRole role = FolderRole::ignore;
+    std::size_t distinct = 0;           ///< Number of distinct folder names.
+    std::vector<std::string> examples;  ///< The first few names.
+};
+
+/// One column of a table or list, and its role.
+struct Column {
+    enum class Role { number, category, label, file, site, part, split, unused };
+    std::string name;
+    Role role = Role::number;
+    LocalizedText reason = {};  ///< Why the column is unused, unless the user has said so.
+};
+
+/// How a source is read. It is known even if no dataset can be made with these roles, so that they can be changed.
+struct Layout {
+    SourceKind kind = SourceKind::folders;
+    std::vector<FolderLevel> levels = {};  ///< For images in folders, from the outermost level.
+    std::string classPattern = {};         ///< The pattern in use, if file names give the classes.
+    // The rest is for lists and tables.
+    std::vector<Column> columns = {};
+    TextFormat text = {};                  ///< With every "auto" resolved.
+    std::vector<std::string> sheets = {};  ///< Empty unless the file is a workbook.
+    /// The first rows of the (first) file as cells, from row 1, so including the header and what is above it.
+    std::vector<std::vector<std::string>> preview = {};
+};
+
+/// Something that only the user can know. A question is asked until the settings answer it.
+struct Question {
+    enum class Kind { classes, sites, goodClass, timeOrder, part, masks, similarImages, leak, format };
+    struct Choice {
+        LocalizedText label;                ///< The text of the button.
+        std::vector<std::string> settings;  ///< As for `--set`: each has the form KEY=VALUE.
+    };
+    Kind kind = Kind::sites;
+    LocalizedText text;           ///< Such as "Are these folders sites?"
+    LocalizedText detail;         ///< What was found, and why the answer matters.
+    std::vector<Choice> choices;  ///< The first is in use until the question is answered.
+    bool isSafe = false;          ///< True if the first choice cannot mislead, so the question does not block.
+    std::vector<std::size_t> samples = {};  ///< Indices of samples that illustrate the question.
+};
+
+/// A problem with the data that the user should know about before training.
+struct DataWarning {
+    /// From the most harmful to the least.
+    enum class Kind {
+        leak,           ///< Identical content, or one part, in both training and test data.
+        conflict,       ///< Identical content in two classes.
+        shortcut,       ///< Brightness, size or date alone predicts the class.
+        unusedSamples,  ///< Files or rows that cannot be used.
+        tooFewSamples,  ///< Too few samples of a class to learn from or to test with.
+        shrunkImages,   ///< Small defects may vanish in scaling.
+        changedData,    ///< Cells were filled in, spellings were merged or pixel values were clipped.
+        unusedData      ///< Columns, files or pages that are not used.
+    };
+    Kind kind = Kind::unusedData;
+    bool serious = false;  ///< True if the results would be misleading.
+    LocalizedText text;
+    std::vector<std::size_t> samples = {};  ///< Indices of the samples concerned.
+};
+
+/// What the roles make of a source: one entry per image or row, in the order of the source.
+struct Manifest {
+    std::vector<Sample> samples;
+    std::vector<Question> questions = {};
+    std::vector<DataWarning> warnings = {};
+};
+
+}  // namespace gossip::datasets
