@@ -7,25 +7,45 @@
 #include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
+#include <memory>
 #include <vector>
 
 namespace gossip::datasets {
 
-/// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
-/// `dataset` gives the same data.
-/// Threading: blocks, so do not call it on the GUI thread.
-/// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal. With
-///                  `model.backbone`, the recipe for a backbone is proposed; see requestModel().
+class UserSource;
+
+/// Imports a dataset again and again while the user changes its settings. It keeps the scan, the decoded images and the
+/// similar pairs while their settings are unchanged, so a changed role repeats only the manifest and the split. Use a
+/// new Importer to see files that have changed.
+/// Threading: use each object on one thread at a time.
+class Importer {
+public:
+    /// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
+    /// `dataset` gives the same data. It blocks, so do not call it on the GUI thread.
+    /// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal. With
+    ///                  `model.backbone`, the recipe for a backbone is proposed; see requestModel().
+    Result<ImportResult> inspect(const Scenario& scenario, const LoadProgress& progress = {},
+                                 ValidationPolicy policy = ValidationPolicy::fromScenario);
+
+    /// Returns the layout that the last inspect() found, even if it failed. It is empty if the source was unreadable.
+    [[nodiscard]] const Layout& layout() const { return m_layout; }
+
+private:
+    std::shared_ptr<UserSource> m_source;
+    Layout m_layout;
+};
+
+/// Calls Importer::inspect() on a new Importer.
 Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
                                     ValidationPolicy policy = ValidationPolicy::fromScenario);
 
-/// Loads the same data as load(), with the warnings that inspectDataset() would give. The result has no proposal and no
-/// example image, and its report is empty unless the data is a user dataset.
+/// Loads the same data as load(), with the warnings that inspectDataset() would give. The result has no proposal,
+/// and its report is empty unless the data is a user dataset.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
 
-/// Returns the texts of the warnings in \p report that cast doubt on results: the serious ones, and any sign that a
-/// model could score well without looking at the defects.
+/// Returns the texts of the warnings in \p report that cast doubt on results: the open questions that are not safe,
+/// the serious warnings, and any sign that a model could score well without looking at the defects.
 std::vector<LocalizedText> warningsAboutResults(const ImportReport& report);
 
 }  // namespace gossip::datasets

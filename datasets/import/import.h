@@ -3,6 +3,7 @@
 
 #include "datasets/common/import_report.h"
 #include "datasets/common/load_progress.h"
+#include "datasets/io/image_files.h"
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
@@ -10,7 +11,8 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
+#include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,21 +20,18 @@
 /// import page and `gossiplab-cli data` show the same report. No data leaves the computer.
 namespace gossip::datasets {
 
-/// One image before and after scaling. Both versions are padded, stretched or cut alike, so they show the same area.
-struct ShrinkExample {
-    ImageShape shape;                    ///< Of a sample.
-    int zoom = 1;                        ///< Pixels of `original` per pixel of `scaled`, along each axis.
-    std::vector<std::uint8_t> original;  ///< C × (zoom · H) × (zoom · W), planar; at most 2,048 pixels per side.
-    std::vector<std::uint8_t> scaled;    ///< C × H × W, planar, as the model receives it.
-    int detailRow = 0;                   ///< With `detailColumn`, the pixel of `scaled` that has lost the most detail.
-    int detailColumn = 0;
-};
-
 /// An imported dataset together with its report.
 struct ImportResult {
     ImportReport report;
     DatasetPtr data;
-    std::optional<ShrinkExample> shrinkExample = {};  ///< The image ShrinkReport::example, if there is one.
+    /// For a user's images only. A file has the same index as its sample in the report.
+    std::shared_ptr<const ImageFiles> files = {};
+};
+
+/// One image for display.
+struct ExampleImage {
+    ImageShape shape;
+    std::vector<std::uint8_t> pixels;  ///< C × H × W, planar. Empty if the file cannot be read.
 };
 
 /// Selects how the size of the validation split is determined.
@@ -41,24 +40,28 @@ enum class ValidationPolicy {
     proposed       ///< Use proposedValidationShare(), regardless of the scenario.
 };
 
-/// The proposed fraction of each class to hold out for validation.
+/// The proposed share of the training data to hold out for validation.
 inline constexpr double kValidationShare = 0.15;
-/// Returns kValidationShare, or less if that would take more than a fifth of the training samples. Returns 0 unless the
-/// split would hold ten samples of every class, or enough good and defective samples to choose a threshold, because
-/// fewer measure little and are better used for training.
+/// Returns kValidationShare if the validation set would then hold ten samples of every class, or enough good and
+/// defective samples to choose a threshold. Otherwise it returns 0, because fewer samples measure little and are better
+/// used for training.
 double proposedValidationShare(const ImportReport& report);
 
-/// Describes a text format in one sentence ("Read as UTF-8 …").
-LocalizedText describeTextFormat(const TextFormat& text);
+/// Reads one image for each of \p samples from its original file, scaled so that its longer side has \p side pixels.
+/// Threading: blocks, so do not call it on the GUI thread.
+/// \param samples  Indices into ImportReport::samples, in any order.
+std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side);
 
-/// Returns the split assignment of every sample as CSV with the columns name, class, group, part and reason.
+/// Returns an open question as a warning for the command line, with the options that answer it.
+LocalizedText describeQuestion(const Question& question);
+
+/// Returns the name of a role as in the JSON report, such as "number".
+std::string nameOf(Column::Role role);
+
+/// Returns the split assignment of every sample as CSV with the columns name, class, site, part, split and reason.
 std::string splitAssignmentCsv(const ImportReport& report);
 
 /// Returns the whole report as JSON, including the split assignment.
 std::string toJson(const ImportReport& report);
-
-/// Returns a PNG file with the original on the left and, enlarged to the same size without smoothing, the scaled image
-/// on the right.
-std::string toPng(const ShrinkExample& example);
 
 }  // namespace gossip::datasets
