@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/import_report.h"
+#include <gossip/core/result.h>
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <memory>
-#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -15,10 +14,7 @@ namespace gossip::datasets {
 
 /// A file that looks like an image but has not been read yet.
 struct ImageFile {
-    std::string name;            ///< Path relative to the source: UTF-8, NFC, with forward slashes.
-    std::string foundClass;      ///< Class given by the source; empty if it gives none.
-    std::string group;           ///< Group given by the source; empty if it gives none.
-    std::optional<Split> split;  ///< Split given by the source, if any.
+    std::string name;  ///< Path relative to the source: UTF-8, NFC, with forward slashes.
     std::uint64_t bytes = 0;
     /// Modification time in nanoseconds since 1970. Zip archives store whole seconds, so there the fraction is used to
     /// distinguish versions.
