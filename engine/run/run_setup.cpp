@@ -60,7 +60,7 @@ std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& part, int class
 
 Result<void> checkGoodClass(const std::string& named, const std::vector<std::string>& classNames)
 {
-    if (named.empty() || findGoodClass(classNames, named)) {
+    if (named.empty() || named == kNone || findGoodClass(classNames, named)) {
         return {};
     }
     return error(GOSSIP_TEXT("dataset.import.good_class: there is no class %1; the classes are %2"),

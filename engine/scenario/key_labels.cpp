@@ -259,8 +259,7 @@ LocalizedText valueLabel(const std::string& path, const std::string& json)
     if (value && (value->is_string() || value->is_boolean())) {
         const std::string word =
             truncateForDisplay(value->is_string() ? value->get<std::string>() : json, kMaxValueLabelLength);
-        // Free text is the user's own. The encoding is the only text key with a value that has a label ("auto").
-        const bool isFreeText = key.type == FieldInfo::Type::text && key.path != "dataset.import.encoding";
+        const bool isFreeText = key.type == FieldInfo::Type::text;
         return {"%1", {isFreeText ? word : translatable(choiceLabel(key.path, word))}};
     }
     const std::string text = truncateForDisplay(json, kMaxValueLabelLength);

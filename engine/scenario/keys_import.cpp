@@ -19,12 +19,26 @@ constexpr std::size_t kMaxImportNames = 100000;
 constexpr std::size_t kMaxListedClasses = 1000;
 constexpr double kMaxColumnNameLength = 200;
 
+std::string importPath(const char* name)
+{
+    return std::string("dataset.import.") + name;
+}
+
+/// Returns a function that gives a reference to \p member in a scenario.
+template <class T>
+auto inImport(T ImportSpec::*member)
+{
+    return [member](auto& s) -> auto&
+    {
+        return s.dataset.import.*member;
+    };
+}
+
 /// Creates a key for a list or object of `dataset.import`.
 template <class T>
-Key importKey(const std::string& name, const ValueFormat<T>& format, T ImportSpec::*member)
+Key importKey(const char* name, const ValueFormat<T>& format, T ImportSpec::*member)
 {
-    return formatKey(
-        "dataset.import." + name, format, [member](auto& s) -> auto& { return s.dataset.import.*member; });
+    return formatKey(importPath(name), format, inImport(member));
 }
 
 ValueFormat<std::vector<std::string>> importNamesFormat()
@@ -118,29 +132,23 @@ Result<void> requireFewCategories(const std::vector<std::string>& names, const s
 
 void addImageKeys(Keys& keys)
 {
-    keys.push_back(enumKey(
-        "dataset.import.kind",
-        {GOSSIP_TEXT("Data format"),
-         GOSSIP_TEXT("Layout of your data: images in class folders (folders), images listed in a CSV file (list), or "
-                     "tabular data (table). auto detects the format.")},
-        [](auto& s) -> auto& { return s.dataset.import.kind; }));
     keys.push_back(compoundKey("dataset.import.size", writeImportSize, readImportSize));
     keys.push_back(enumKey(
         "dataset.import.colour",
         {GOSSIP_TEXT("Color mode"),
          GOSSIP_TEXT("Whether your images are loaded in grayscale or color. auto uses color if any image has color.")},
-        [](auto& s) -> auto& { return s.dataset.import.color; }));
+        inImport(&ImportSpec::color)));
     keys.push_back(enumKey(
         "dataset.import.fit",
         {GOSSIP_TEXT("Resize mode"), GOSSIP_TEXT("How images with a different aspect ratio are resized: padded (pad), "
                                                  "stretched (stretch) or cropped (cut).")},
-        [](auto& s) -> auto& { return s.dataset.import.fit; }));
+        inImport(&ImportSpec::fit)));
     keys.push_back(enumKey(
         "dataset.import.range",
         {GOSSIP_TEXT("Intensity range"),
          GOSSIP_TEXT("For images with more than 8 bits. auto uses the range found in the dataset, ignoring outliers "
                      "such as hot pixels; full uses 0 to 65535.")},
-        [](auto& s) -> auto& { return s.dataset.import.range; }));
+        inImport(&ImportSpec::range)));
     keys.push_back(importKey("pixel_range", ValueFormat<std::vector<double>>{readPixelRange}.omittedIfEmpty(),
                              &ImportSpec::pixelRange));
 }
@@ -156,46 +164,63 @@ Result<void> requireSingleRoles(const std::vector<FolderRole>& roles, const std:
     return {};
 }
 
-void addFolderKeys(Keys& keys)
+/// A key of `dataset.import` that forms offer.
+template <class Member>
+struct ImportKeyRow {
+    const char* name;
+    Member member;
+    const char* label;
+    const char* help;
+};
+
+constexpr auto kImportNameKeys = std::to_array<ImportKeyRow<std::string ImportSpec::*>>({
+    {"class_pattern", &ImportSpec::classPattern, GOSSIP_TEXT("Class pattern in file names"),
+     GOSSIP_TEXT("A regular expression whose one capture group finds the class in a file name, such as ^([^_]+)_.")},
+    {"part_pattern", &ImportSpec::partPattern, GOSSIP_TEXT("Part pattern in file names"),
+     GOSSIP_TEXT("A regular expression whose one capture group finds the part in a file name, such as ^([^_]+)_.")},
+    {"file_column", &ImportSpec::fileColumn, GOSSIP_TEXT("File column"),
+     GOSSIP_TEXT("The column of an image list that holds the file names. Leave it empty to detect it.")},
+    {"label_column", &ImportSpec::labelColumn, GOSSIP_TEXT("Class column"),
+     GOSSIP_TEXT("The column that holds the class to predict. If it is empty, one is proposed.")},
+    {"site_column", &ImportSpec::siteColumn, GOSSIP_TEXT("Site column"),
+     GOSSIP_TEXT("The column that names the site, or (none). If it is empty, one may be proposed.")},
+    {"part_column", &ImportSpec::partColumn, GOSSIP_TEXT("Part column"),
+     GOSSIP_TEXT("The column that names the part or lot, or (none). The samples of one part stay in one split.")},
+    {"split_column", &ImportSpec::splitColumn, GOSSIP_TEXT("Split column"),
+     GOSSIP_TEXT("The column that marks each row as train, validation or test, or (none).")},
+    {"good_class", &ImportSpec::goodClass, GOSSIP_TEXT("Good class"),
+     GOSSIP_TEXT("The class of good parts, or (none). It is used to count missed defects and false alarms. If it is "
+                 "empty, a name such as OK is proposed.")},
+});
+
+constexpr auto kImportAnswerKeys = std::to_array<ImportKeyRow<Answer ImportSpec::*>>({
+    {"skip_masks", &ImportSpec::skipMasks, GOSSIP_TEXT("Skip masks"),
+     GOSSIP_TEXT("Whether the files that are named like masks are left out.")},
+    {"files_are_sites", &ImportSpec::filesAreSites, GOSSIP_TEXT("One file per site"),
+     GOSSIP_TEXT("Whether each of several tables holds the rows of one site.")},
+});
+
+void addRoleKeys(Keys& keys)
 {
     constexpr std::size_t kMaxFolderLevels = 65;
     const auto levels = listOf(enumOf<FolderRole>(), kMaxFolderLevels).checkedBy(requireSingleRoles);
     keys.push_back(asNameList(importKey("levels", levels.omittedIfEmpty(), &ImportSpec::levels)));
-    keys.push_back(textKey(
-        "dataset.import.class_pattern", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Class pattern in file names"),
-         GOSSIP_TEXT("A regular expression with one capture group that extracts the class from a file name, such as "
-                     "^([^_]+)_. If it is empty and the folders do not define classes, a pattern is suggested.")},
-        [](auto& s) -> auto& { return s.dataset.import.classPattern; }));
-}
-
-Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)
-{
-    return textKey(
-        path, {0, kMaxColumnNameLength},
-        std::move(texts), [member](auto& s) -> auto& { return s.dataset.import.*member; });
-}
-
-void addColumnKeys(Keys& keys)
-{
     keys.push_back(importKey("list", textOf(0, kMaxImportNameLength).omittedIfEmpty(), &ImportSpec::list));
-    keys.push_back(columnKey(
-        "dataset.import.file_column", &ImportSpec::fileColumn,
-        {GOSSIP_TEXT("File column"),
-         GOSSIP_TEXT("The column of an image list that holds the file names. Leave it empty to detect it.")}));
-    keys.push_back(columnKey("dataset.import.label_column", &ImportSpec::labelColumn,
-                             {GOSSIP_TEXT("Class column"),
-                              GOSSIP_TEXT("The column of a list or table that holds the class to predict. Leave it "
-                                          "empty to detect it by its name or its small number of distinct values.")}));
-    keys.push_back(columnKey(
-        "dataset.import.group_column", &ImportSpec::groupColumn,
-        {GOSSIP_TEXT("Site column"), GOSSIP_TEXT("The column of a list or table that holds each row's site, if there "
-                                                 "is one. Leave it empty to detect it by its name.")}));
-    keys.push_back(columnKey("dataset.import.split_column", &ImportSpec::splitColumn,
-                             {GOSSIP_TEXT("Split column"),
-                              GOSSIP_TEXT("The column of a list or table that marks each row as train, validation or "
-                                          "test, if there is one. Leave it empty to detect it by its name.")}));
+    for (const auto& row : kImportNameKeys) {
+        keys.push_back(
+            textKey(importPath(row.name), {0, kMaxColumnNameLength}, {row.label, row.help}, inImport(row.member)));
+    }
+    for (const auto& row : kImportAnswerKeys) {
+        keys.push_back(enumKey(importPath(row.name), {row.label, row.help}, inImport(row.member)));
+    }
+    keys.push_back(importKey("classes", mergedClassesFormat(), &ImportSpec::classes));
+    keys.push_back(asNameList(importKey("exclude", importNamesFormat(), &ImportSpec::exclude)));
+}
+
+void addFeatureKeys(Keys& keys)
+{
     keys.push_back(asNameList(importKey("leave_out", importNamesFormat(), &ImportSpec::leaveOut)));
+    keys.push_back(asNameList(importKey("confirmed", importNamesFormat().omittedIfEmpty(), &ImportSpec::confirmed)));
     keys.push_back(asNameList(importKey("columns", importNamesFormat().omittedIfEmpty(), &ImportSpec::columns)));
     const auto categories = mapOf<decltype(ImportSpec::categories)>(importNamesFormat().checkedBy(requireFewCategories),
                                                                     kMaxImportNameLength);
@@ -207,59 +232,42 @@ void addColumnKeys(Keys& keys)
         "dataset.import.missing",
         {GOSSIP_TEXT("Missing values"), GOSSIP_TEXT("How empty cells in a table are handled: imputed with a typical "
                                                     "value of their column (fill), or their rows are dropped (drop).")},
-        [](auto& s) -> auto& { return s.dataset.import.missing; }));
+        inImport(&ImportSpec::missing)));
 }
 
-/// Creates a key for a TextFormat option whose value is one of \p choices, which include "auto".
-Key textFormatKey(const std::string& path, std::vector<std::string> choices, std::string TextFormat::*member,
-                  KeyTexts texts)
+/// Creates a key for a TextFormat option whose value is one of \p choices.
+Key textFormatKey(const ImportKeyRow<std::string TextFormat::*>& row, std::vector<std::string> choices)
 {
     return stringChoiceKey(
-        path, std::move(choices), std::move(texts),
-        [member](const Scenario& s) { return s.dataset.import.text.*member; },
-        [member](Scenario& s, const std::string& choice) { s.dataset.import.text.*member = choice; });
+        importPath(row.name), std::move(choices), {row.label, row.help},
+        [member = row.member](const Scenario& s) { return s.dataset.import.text.*member; },
+        [member = row.member](Scenario& s, const std::string& choice) { s.dataset.import.text.*member = choice; });
 }
 
 void addTextFormatKeys(Keys& keys)
 {
-    keys.push_back(textKey(
-        "dataset.import.encoding", {1, 40},
-        {GOSSIP_TEXT("Encoding"),
-         GOSSIP_TEXT(
-             "Character encoding of a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.")},
-        [](auto& s) -> auto& { return s.dataset.import.text.encoding; }));
+    keys.push_back(textFormatKey({"encoding", &TextFormat::encoding, GOSSIP_TEXT("Encoding"),
+                                  GOSSIP_TEXT("The character encoding of a list or table. CP932 is Shift_JIS.")},
+                                 {"auto", "UTF-8", "CP932"}));
     keys.push_back(
-        textFormatKey("dataset.import.separator", {"auto", ",", ";", "tab", "|", "space"}, &TextFormat::separator,
-                      {GOSSIP_TEXT("Delimiter"),
-                       GOSSIP_TEXT("The character that separates the cells of a list or table. auto detects it.")}));
-    keys.back().read = [read = keys.back().read](const Json& json, Scenario& s) {
-        return read(json == " " ? Json("space") : json, s);
-    };
+        textFormatKey({"separator", &TextFormat::separator, GOSSIP_TEXT("Delimiter"),
+                       GOSSIP_TEXT("The character that separates the cells of a list or table. auto detects it.")},
+                      {"auto", ",", ";", "tab"}));
+    keys.push_back(textFormatKey({"decimal", &TextFormat::decimal, GOSSIP_TEXT("Decimal separator"),
+                                  GOSSIP_TEXT("The decimal separator of the numbers in a table. auto detects it.")},
+                                 {"auto", ".", ","}));
+    keys.push_back(valueKey(
+        "dataset.import.header_row", {1, 1000},
+        {GOSSIP_TEXT("Header row"), GOSSIP_TEXT("The row that names the columns. The rows above it are skipped.")},
+        [](auto& s) -> auto& { return s.dataset.import.text.headerRow; }));
     keys.push_back(textKey(
         "dataset.import.sheet", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Sheet"),
-         GOSSIP_TEXT(
-             "The sheet to read from an Excel workbook. Leave it empty to use the sheet with the largest table.")},
+        {GOSSIP_TEXT("Sheet"), GOSSIP_TEXT("The sheet of an Excel workbook. If it is empty, the first one is read.")},
         [](auto& s) -> auto& { return s.dataset.import.text.sheet; }));
-    keys.push_back(textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
-                                 {GOSSIP_TEXT("Decimal separator"),
-                                  GOSSIP_TEXT("The decimal separator of the numbers in a table. auto detects it.")}));
-    keys.push_back(textFormatKey(
-        "dataset.import.header", {"auto", "yes", "no"}, &TextFormat::header,
-        {GOSSIP_TEXT("Header row"),
-         GOSSIP_TEXT(
-             "Whether the first row of a list or table holds column names (yes) or data (no). auto detects it.")}));
 }
 
 void addSplitKeys(Keys& keys)
 {
-    keys.push_back(enumKey(
-        "dataset.split.kind",
-        {GOSSIP_TEXT("Train/test split"),
-         GOSSIP_TEXT("How your data is split. given follows the folders or the list; if they define no split, time "
-                     "series are split by time and other data at random. random is stratified by class, group keeps "
-                     "each part or lot together, and time tests on the latest rows of a table.")},
-        [](auto& s) -> auto& { return s.dataset.split.kind; }));
     keys.push_back(valueKey(
         "dataset.split.test_share", {0.01, 0.9},
         {GOSSIP_TEXT("Test fraction"),
@@ -268,9 +276,10 @@ void addSplitKeys(Keys& keys)
     keys.push_back(valueKey(
         "dataset.split.validation_share", {0, 0.5},
         {GOSSIP_TEXT("Validation fraction"),
-         GOSSIP_TEXT("Fraction of each class that is held out for validation. It is used to check the target accuracy "
-                     "and to select the best model and the decision threshold, which keeps the test result unbiased. 0 "
-                     "means no validation set.")},
+         GOSSIP_TEXT(
+             "Fraction of the training data that is held out for validation. It is used to check the target accuracy "
+             "and to select the best model and the decision threshold, which keeps the test result unbiased. 0 "
+             "means no validation set.")},
         [](auto& s) -> auto& { return s.dataset.split.validationShare; }));
     keys.push_back(valueKey(
         "dataset.split.seed", {0, kMaxSafeInteger},
@@ -279,30 +288,15 @@ void addSplitKeys(Keys& keys)
              "Random seed of the train/test split. The run's seed does not affect which samples are held out.")},
         [](auto& s) -> auto& { return s.dataset.split.seed; }));
     keys.push_back(enumKey(
-        "dataset.split.group_from",
-        {GOSSIP_TEXT("Identify parts or lots by"),
-         GOSSIP_TEXT("Where a split by part or lot finds the identifier: in a column of the list or table, in the "
-                     "image's folder, or in its file name.")},
-        [](auto& s) -> auto& { return s.dataset.split.groupFrom; }));
-    keys.push_back(textKey(
-        "dataset.split.pattern", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Pattern or column"),
-         GOSSIP_TEXT(
-             "For a split by part or lot: a regular expression with one capture group that extracts the part from a "
-             "file name, such as ^([^_]+)_, or a column name. An empty column name means the site column.")},
-        [](auto& s) -> auto& { return s.dataset.split.pattern; }));
-    keys.push_back(valueKey(
-        "dataset.split.keep_similar_together", {0, 1},
+        "dataset.split.keep_similar_together",
         {GOSSIP_TEXT("Keep similar samples together"),
-         GOSSIP_TEXT("Keeps near-duplicates and samples of the same part or lot on the same side of the split, so that "
-                     "data leakage does not inflate the test result.")},
+         GOSSIP_TEXT("Whether near duplicates stay in one split, so that they do not inflate the test result.")},
         [](auto& s) -> auto& { return s.dataset.split.keepSimilarTogether; }));
-    keys.push_back(textKey(
-        "dataset.split.time_column", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Time column"),
-         GOSSIP_TEXT("The column that orders the rows of a table for a split by time. Leave it empty to detect it; if "
-                     "there is none, the file order is used.")},
-        [](auto& s) -> auto& { return s.dataset.split.timeColumn; }));
+    keys.push_back(enumKey(
+        "dataset.split.time_order",
+        {GOSSIP_TEXT("Rows in time order"),
+         GOSSIP_TEXT("Whether the rows of a table are in time order. If so, the last rows of each site are tested.")},
+        [](auto& s) -> auto& { return s.dataset.split.isInTimeOrder; }));
 }
 
 }  // namespace
@@ -310,16 +304,9 @@ void addSplitKeys(Keys& keys)
 void addImportKeys(Keys& keys)
 {
     addImageKeys(keys);
-    addFolderKeys(keys);
-    addColumnKeys(keys);
+    addRoleKeys(keys);
+    addFeatureKeys(keys);
     addTextFormatKeys(keys);
-    keys.push_back(importKey("classes", mergedClassesFormat(), &ImportSpec::classes));
-    keys.push_back(asNameList(importKey("exclude", importNamesFormat(), &ImportSpec::exclude)));
-    keys.push_back(textKey(
-        "dataset.import.good_class", {0, kMaxColumnNameLength},
-        {GOSSIP_TEXT("Good class"), GOSSIP_TEXT("The class of good parts, used to count missed defects and false "
-                                                "alarms. Leave it empty to detect it by a name such as OK.")},
-        [](auto& s) -> auto& { return s.dataset.import.goodClass; }));
     addSplitKeys(keys);
     keys.push_back(asNameList(formatKey(
         "dataset.classes", namesFormat(kMaxListedClasses, kMaxImportNameLength).omittedIfEmpty(),

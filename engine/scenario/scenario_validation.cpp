@@ -126,20 +126,6 @@ Result<void> checkLabelNoise(const Scenario& s)
     return {};
 }
 
-Result<void> checkSplit(const SplitSpec& split)
-{
-    if (split.testShare + split.validationShare >= 1.0) {
-        return error(GOSSIP_TEXT("dataset.split: %1 for testing and %2 for validation leave no training data; their "
-                                 "sum must be less than 1"),
-                     {formatForError(split.testShare), formatForError(split.validationShare)});
-    }
-    if (split.kind == SplitKind::group && split.groupFrom == GroupSource::pattern && split.pattern.empty()) {
-        return error(GOSSIP_TEXT(
-            "dataset.split.pattern: missing; specify a regular expression with one capture group, such as ^([^_]+)_"));
-    }
-    return {};
-}
-
 Result<void> checkTraining(const Scenario& s)
 {
     if (s.training.optimizer == Optimizer::sgd && s.training.nesterov && s.training.momentum == 0.0) {
@@ -294,7 +280,6 @@ Result<void> checkCrossKeyConstraints(const Scenario& scenario)
     GOSSIP_TRY(checkPartitionClasses(scenario));
     GOSSIP_TRY(checkClassHolders(scenario));
     GOSSIP_TRY(checkLabelNoise(scenario));
-    GOSSIP_TRY(checkSplit(scenario.dataset.split));
     GOSSIP_TRY(checkHeadCompatibility(scenario));
     GOSSIP_TRY(checkClock(scenario));
     GOSSIP_TRY(checkTopologyAndNetwork(scenario));

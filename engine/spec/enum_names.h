@@ -49,14 +49,6 @@ struct EnumNames<Metric> {
 };
 
 template <>
-struct EnumNames<ImportKind> {
-    static constexpr std::array<std::pair<ImportKind, const char*>, 4> kAll{{{ImportKind::automatic, "auto"},
-                                                                             {ImportKind::folders, "folders"},
-                                                                             {ImportKind::list, "list"},
-                                                                             {ImportKind::table, "table"}}};
-};
-
-template <>
 struct EnumNames<ImportColor> {
     static constexpr std::array<std::pair<ImportColor, const char*>, 3> kAll{
         {{ImportColor::automatic, "auto"}, {ImportColor::gray, "grey"}, {ImportColor::rgb, "rgb"}}};
@@ -81,12 +73,11 @@ struct EnumNames<MissingValues> {
 };
 
 template <>
-struct EnumNames<SplitKind> {
-    static constexpr std::array<std::pair<SplitKind, const char*>, 4> kAll{{{SplitKind::given, "given"},
-                                                                            {SplitKind::random, "random"},
-                                                                            {SplitKind::group, "group"},
-                                                                            {SplitKind::time, "time"}}};
+struct EnumNames<Answer> {
+    static constexpr std::array<std::pair<Answer, const char*>, 3> kAll{
+        {{Answer::unanswered, "ask"}, {Answer::yes, "yes"}, {Answer::no, "no"}}};
 };
+
 template <>
 struct EnumNames<FolderRole> {
     static constexpr std::array<std::pair<FolderRole, const char*>, 5> kAll{{{FolderRole::site, "site"},
@@ -94,12 +85,6 @@ struct EnumNames<FolderRole> {
                                                                              {FolderRole::label, "class"},
                                                                              {FolderRole::part, "part"},
                                                                              {FolderRole::ignore, "ignore"}}};
-};
-
-template <>
-struct EnumNames<GroupSource> {
-    static constexpr std::array<std::pair<GroupSource, const char*>, 3> kAll{
-        {{GroupSource::column, "column"}, {GroupSource::folder, "folder"}, {GroupSource::pattern, "pattern"}}};
 };
 
 template <>
