@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/import_report.h"
+#include "datasets/tables/formats/cell_grid.h"
 
 #include <gossip/core/result.h>
 #include <gossip/spec/dataset_spec.h>
@@ -14,86 +14,56 @@
 #include <string_view>
 #include <vector>
 
-/// Reads tables as spreadsheets and measuring equipment save them: CSV (RFC 4180 and Excel's dialects), text
-/// with tabs or blanks, and Excel workbooks.
+/// Reads a table with one header row from a CSV file (RFC 4180) or a sheet of an Excel workbook.
 namespace gossip::datasets {
 
-/// The decimal separator of one column, and how certain it is.
-struct ColumnDecimal {
-    enum class Basis { proven, assumed, ambiguous };  ///< It is proven by cells such as 12,5, but not by 1,234.
-    char separator = '.';
-    Basis basis = Basis::assumed;
-};
-
-/// All cells of a table as text. Every row has one cell per column; missing cells are empty.
+/// All cells of a table as text. Rows are counted from 0 below the header, without the empty ones.
 class CsvTable {
 public:
-    std::string encoding;               ///< Original encoding (DecodedText::encoding).
-    bool encodingAssumed = false;       ///< True if other encodings would also fit.
-    char separator = ',';               ///< Comma, semicolon, vertical bar, tab, or a space for runs of blanks.
-    char decimal = '.';                 ///< Decimal separator: point or comma.
-    std::string sheet;                  ///< The sheet of a workbook; empty for a text file.
-    std::vector<DataWarning> warnings;  ///< What was skipped in the file, and doubts about that.
-    bool hasHeader = true;              ///< True if the first row names the columns.
-    std::size_t rowsAbove = 0;          ///< Rows skipped above the table, such as a title or equipment settings.
-    std::vector<std::string> columns;   ///< Unique column names; an unnamed column is called e.g. "column 3".
-    std::uint64_t fileBytes = 0;        ///< The size of the file, before any decompression.
+    CsvTable() = default;
+    /// Takes the names of the columns from the first non-empty row at or after `textFormat.headerRow`.
+    CsvTable(CellGrid grid, TextFormat textFormat);
 
-    /// The names that the header has more than once. The later columns are called e.g. "width (2)".
-    std::vector<std::string> repeatedNames;
+    TextFormat format;  ///< With every "auto" resolved.
+    /// Unique names. An unnamed column is called "column 3", and a repeated name becomes "width (2)".
+    std::vector<std::string> columns;
+    std::vector<std::vector<std::string>> preview;  ///< See Layout::preview.
+    std::vector<std::string> sheets;                ///< The visible sheets; empty unless the file is a workbook.
+    std::uint64_t fileBytes = 0;                    ///< The size of the file, before any decompression.
 
-    /// One entry per column if the decimal separators were detected; otherwise all columns have `decimal`.
-    std::vector<ColumnDecimal> columnDecimals;
-    [[nodiscard]] ColumnDecimal decimalOf(std::size_t column) const
-    {
-        return columnDecimals.empty() ? ColumnDecimal{decimal} : columnDecimals[column];
-    }
-
-    [[nodiscard]] std::size_t rowCount() const { return m_rowNumbers.size(); }
-    /// Returns a cell without surrounding whitespace. The view is valid for the lifetime of the table.
+    [[nodiscard]] std::size_t rowCount() const { return m_grid.rowCount() - m_firstRow; }
+    /// Returns a cell without surrounding whitespace. The view is valid until the table is moved or destroyed.
     [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
     /// Returns the row number that a spreadsheet shows: one-based, counting the header and empty rows.
-    [[nodiscard]] std::size_t rowNumber(std::size_t row) const { return m_rowNumbers[row]; }
-    /// Returns the number of cells that the row has in the file. If it exceeds the number of columns, the row's
-    /// separators or quotes are wrong and its cells cannot be assigned.
-    [[nodiscard]] std::size_t cellsInFile(std::size_t row) const { return m_cellsInFile[row]; }
-    /// Returns true if the row ends in the file before its last column, as when a cell was lost or the row was cut off.
-    [[nodiscard]] bool isShort(std::size_t row) const { return m_isShort[row]; }
+    [[nodiscard]] std::size_t rowNumber(std::size_t row) const { return m_grid.number(m_firstRow + row); }
+    /// Returns why the cells of a row cannot be assigned to the columns, or an empty text if they can.
+    [[nodiscard]] LocalizedText problemOf(std::size_t row) const;
     /// Returns the index of the column with this name, or nullopt if there is none.
     [[nodiscard]] std::optional<std::size_t> columnNamed(std::string_view name) const;
 
 private:
-    friend class CsvBuilder;
-    std::string m_text;                        ///< All cells, concatenated.
-    std::vector<std::uint32_t> m_ends;         ///< End offset of each cell in m_text.
-    std::vector<std::uint32_t> m_rowNumbers;   ///< One entry per row.
-    std::vector<std::uint32_t> m_cellsInFile;  ///< One entry per row.
-    std::vector<bool> m_isShort;               ///< One entry per row.
+    CellGrid m_grid;
+    std::size_t m_firstRow = 0;  ///< The row of the grid that follows the header.
 };
 
-/// Limits on the size of a table. Larger tables are rejected.
-inline constexpr std::size_t kMaxCsvBytes = std::size_t{1} << 30U;
-inline constexpr std::size_t kMaxCsvRows = 1'048'576;  ///< The row limit of spreadsheets.
-inline constexpr std::size_t kMaxCsvColumns = 4096;
-inline constexpr std::size_t kMaxCsvCells = 100'000'000;
-inline constexpr std::size_t kMaxCsvCellBytes = 65536;
-
-/// Reads the table in a text file or workbook, which may be gzipped. Quotes, line ends, the rows that belong to the
-/// table and all settings that \p options leaves on "auto" are detected.
-/// Fails on an unclosed quote (with the line number), if a limit is exceeded, or if the format is not read.
+/// Reads a text file or workbook, which may be gzipped. The input is untrusted. What \p options leaves on "auto" is
+/// proposed as follows:
+/// - The encoding is UTF-8 if the bytes are valid as such, and otherwise CP932.
+/// - The separator is whichever of tab, semicolon and comma the header row has most often.
+/// - The decimal sign is the comma if more cells are numbers with a comma than with a point, and otherwise the point.
+/// Fails on invalid text or quotes (with the row), if a limit in cell_grid.h is exceeded, or if the format is not read.
 /// \param source  Name of the table in error messages, e.g. the file name.
-/// \param inputs  For prediction, the names of the model's columns; see chooseTable() and findTables().
-Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options = {},
-                         std::span<const std::string> inputs = {});
+Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source,
+                         const TextFormat& options = {});
 
-/// Returns the format in which the table was read, with every "auto" resolved.
-TextFormat formatOf(const CsvTable& table);
+/// Parses a plain number: an optional sign, digits with an optional decimal sign, and an optional exponent. Returns
+/// nullopt for anything else, and from 1e30, which instruments write for an overload.
+/// engine/model_io/predict.py repeats this for exported models, so the two must be changed together.
+/// \param decimal  "." or ",".
+std::optional<double> parsePlainNumber(std::string_view cell, std::string_view decimal);
 
-/// Parses a whole cell as a number, like parseMeasurement(). A percent sign is ignored. Returns nullopt for other
-/// units, for limits and for text.
-std::optional<double> parseCellNumber(std::string_view cell, char decimal);
-
-/// Sorts numbers first, in numeric order, followed by text in alphabetical order.
-void sortClasses(std::vector<std::string>& names, char decimal = '.');
+/// Returns true if the table has numbers with its decimal sign, and in all of them the sign could also separate
+/// thousands, as in 1,152. A point raises no doubt unless the separator is the semicolon, and a workbook raises none.
+bool isDecimalSignInDoubt(const CsvTable& table);
 
 }  // namespace gossip::datasets

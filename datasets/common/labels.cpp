@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/common/labels.h"
+
+#include <gossip/core/class_names.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <tuple>
+
+namespace gossip::datasets {
+
+namespace {
+
+/// Unifies one field of all samples, and appends the spellings that it replaces to \p replaced.
+void unifyField(std::vector<Sample>& samples, std::string Sample::*field, std::vector<std::string>& replaced)
+{
+    std::map<std::string, std::size_t> counts;
+    for (const Sample& sample : samples) {
+        ++counts[sample.*field];
+    }
+    std::map<std::string, std::string> usualByKey;
+    for (const auto& [name, count] : counts) {
+        std::string& usual = usualByKey.try_emplace(classKey(name), name).first->second;
+        usual = count > counts.at(usual) ? name : usual;
+    }
+    std::map<std::string, std::string> renamed;
+    for (const auto& [name, count] : counts) {
+        renamed[name] = usualByKey.at(classKey(name));
+        if (renamed[name] != name) {
+            replaced.push_back(name + " → " + renamed[name]);
+        }
+    }
+    for (Sample& sample : samples) {
+        sample.*field = renamed.at(sample.*field);
+    }
+}
+
+}  // namespace
+
+std::string_view trimmed(std::string_view text)
+{
+    static constexpr auto kSpaces = std::to_array<std::string_view>({" ", "\t", "\r", "\n", "\u00A0", "\u3000"});
+    for (std::size_t before = 0; before != text.size();) {
+        before = text.size();
+        for (const std::string_view space : kSpaces) {
+            text.remove_prefix(text.starts_with(space) ? space.size() : 0);
+            text.remove_suffix(text.ends_with(space) ? space.size() : 0);
+        }
+    }
+    return text;
+}
+
+bool isBlank(std::string_view cell)
+{
+    static constexpr auto kMarkers =
+        std::to_array<std::string_view>({"", "na", "n/a", "#n/a", "nan", "null", "-", "?"});
+    return cell.size() <= 4 && std::ranges::count(kMarkers, toLowerAscii(cell)) > 0;
+}
+
+std::string cleanName(std::string_view name)
+{
+    name = trimmed(name);
+    return isBlank(name) ? std::string() : std::string(name);
+}
+
+void sortNames(std::vector<std::string>& names)
+{
+    std::ranges::sort(names, {}, [](const std::string& name) {
+        const std::optional<double> number = parseCsvNumber(name);
+        const double rank = number && std::isfinite(*number) ? *number : std::numeric_limits<double>::infinity();
+        return std::tuple(rank, std::string_view(name));
+    });
+}
+
+std::optional<Split> splitFromName(std::string_view name)
+{
+    static const std::map<std::string, Split> kSplits{
+        {"train", Split::training}, {"training", Split::training}, {"学習", Split::training},
+        {"訓練", Split::training},  {"test", Split::test},         {"testing", Split::test},
+        {"評価", Split::test},      {"テスト", Split::test},       {"試験", Split::test},
+        {"val", Split::validation}, {"valid", Split::validation},  {"validation", Split::validation},
+        {"dev", Split::validation}, {"検証", Split::validation}};
+    std::string word = classKey(name);
+    std::erase_if(word, [](char c) { return c == '-' || c == '_' || c == '.'; });
+    for (const std::string_view tail : {"set", "data", "images", "データ", "用"}) {
+        if (word.ends_with(tail)) {
+            word.resize(word.size() - tail.size());
+        }
+    }
+    const auto found = kSplits.find(word);
+    return found == kSplits.end() ? std::nullopt : std::optional(found->second);
+}
+
+void unifySpellings(Manifest& manifest)
+{
+    std::vector<std::string> replaced;
+    unifyField(manifest.samples, &Sample::foundClass, replaced);
+    unifyField(manifest.samples, &Sample::site, replaced);
+    if (!replaced.empty()) {
+        manifest.warnings.push_back(
+            {DataWarning::Kind::changedData,
+             false,
+             {GOSSIP_TEXT("Names that differ only by case, width, spaces or number format count as one: %1"),
+              {formatNameList(replaced)}}});
+    }
+}
+
+}  // namespace gossip::datasets

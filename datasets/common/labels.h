@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/manifest.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The rules for the names of classes, sites and splits, which folders, lists and tables share.
+/// The usual names of the good class are known to findGoodClass() in <gossip/metrics/inspection.h>.
+namespace gossip::datasets {
+
+/// Values of Sample::reason.
+inline constexpr const char* kNoClassReason = GOSSIP_TEXT("it has no class");
+inline constexpr const char* kNoSiteReason = GOSSIP_TEXT("it has no site");
+
+/// Removes ASCII, no-break and ideographic whitespace from both ends of UTF-8 text.
+std::string_view trimmed(std::string_view text);
+
+/// Returns true for a trimmed cell that is empty or marks a missing value: NA, N/A, #N/A, NaN or null in any case, - or
+/// ?.
+bool isBlank(std::string_view cell);
+
+/// Returns the name of a class or site without surrounding whitespace, or an empty string if it isBlank().
+std::string cleanName(std::string_view name);
+
+/// Sorts numbers first, in numeric order, followed by text in the order of its bytes.
+void sortNames(std::vector<std::string>& names);
+
+/// Returns the split that a folder name or cell denotes ("train", "Test", 学習, 検証, …), or nullopt if it denotes
+/// none.
+std::optional<Split> splitFromName(std::string_view name);
+
+/// Gives classes that differ only by case, width, spaces or number format their most frequent spelling, and likewise
+/// sites. Adds a warning if any name changes.
+void unifySpellings(Manifest& manifest);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/manifest.h"
+#include "datasets/io/file_tree.h"
+#include "datasets/tables/csv_table.h"
+
+#include <gossip/core/result.h>
+#include <gossip/data/data_outline.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/dataset_spec.h>
+
+#include <span>
+#include <string>
+#include <vector>
+
+/// Reads tables as training data: each row is a sample, one column holds its class, and the others are features.
+/// column_roles.h has the rules that propose the roles. Threading: a scan is immutable, so any thread may use it.
+namespace gossip::datasets {
+
+struct TableFile {
+    std::string name;  ///< Relative to the source.
+    CsvTable table;
+};
+
+/// The cells of all tables of a source.
+struct TableScan {
+    std::vector<TableFile> files;  ///< At least one, sorted by name.
+};
+
+/// Reads the .csv, .tsv and .xlsx files of \p tree or, if it has none, its other tables. A single file is read whatever
+/// its name. Succeeds wherever there is something to preview.
+Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format);
+
+/// Returns the preview of the first file and the roles of the columns. Settings that name no column are ignored.
+Layout layoutOf(const TableScan& scan, const ImportSpec& options);
+
+/// Returns one sample per row, called "row 17", or "osaka.csv, row 17" if there are several files. Names are cleaned
+/// and their spellings unified, and the rows and files in `import.exclude` are unusable. Asks about the class column,
+/// sites, the part, time order, leaks and an ambiguous format. Fails, with the row and a remedy, if the files have
+/// different columns, if a numeric column has other cells than numbers, or if there is no class column, feature or
+/// usable row.
+Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec);
+
+/// Sets the shape, the values, `preprocessing`, `labelColumn` and `isImputed` of \p data. The values of each split are
+/// in the order of Sample::indexInSplit. Fill values and categories that \p spec does not give are fitted to the
+/// training rows only. Fails if a training row has a category that is not among those listed for its column. \param
+/// samples  Those of manifestOf(), after the split.
+Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec,
+                         std::span<const Sample> samples);
+
+/// Returns the columns that \p spec would use and the memory that loading needs. Fails if the roles are invalid.
+Result<DataOutline> outlineTable(const TableScan& scan, const DatasetSpec& spec);
+
+}  // namespace gossip::datasets
