@@ -15,7 +15,7 @@ endif()
 set(test_environment
     OMP_NUM_THREADS=1
     QT_QPA_PLATFORM=offscreen
-    XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data   # Runs on a user's data remember their test sets here.
+    XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data   # Hides the user's own datasets, lessons and backbones.
     XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_cache
     XDG_DATA_DIRS=/usr/share                              # Hides a backbone that is installed in /usr/local/share.
     QTEST_FUNCTION_TIMEOUT=36000000                       # CTest's timeouts apply instead.

@@ -3,11 +3,10 @@
 
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
-#include "cli/data_warning_remedy.h"
+#include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
 #include "datasets/catalog/inspect.h"
-#include "datasets/import/frozen_test_set.h"
 
 #include <gossip/core/format.h>
 #include <gossip/core/process.h>
@@ -19,7 +18,6 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
-#include <optional>
 #include <system_error>
 
 namespace gossip::cli {
@@ -45,18 +43,16 @@ fs::path builtInScenarioFile(const std::string& name)
     return name.find('/') == std::string::npos && fs::is_regular_file(file, unreadable) ? file : fs::path();
 }
 
-/// Loads a dataset, then clears \p status and prints the serious warnings about the data.
+/// Loads a dataset, then clears \p status and prints the open questions and serious warnings.
 Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProgress& progress, StatusLine& status)
 {
     const Result<datasets::ImportResult> loaded = datasets::loadWithWarnings(spec, progress);
     GOSSIP_TRY(loaded);
     status.clear();
-    for (const datasets::DataWarning& warning : loaded->report.warnings) {
-        if (warning.serious) {
-            printDiagnostic("Warning: " + warning.text.str(), kExitDone);
-            if (const std::optional<std::string> remedy = dataWarningRemedy(warning, loaded->report)) {
-                printDiagnostic(*remedy, kExitDone);
-            }
+    for (const DataNote& note : dataNotes(loaded->report, true)) {
+        printDiagnostic((note.isSerious ? "Warning: " : "Note: ") + note.text, kExitDone);
+        for (const std::string& answer : note.answers) {
+            printDiagnostic("  " + answer, kExitDone);
         }
     }
     return loaded->data;
@@ -165,11 +161,6 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
         data = datasets::withFeatures(*data, scenario.model, progressOf("Computing features"));
     }
     status.clear();
-    if (data) {
-        if (const Result<void> kept = datasets::freezeTestSet(scenario.dataset, **data); !kept) {
-            printDiagnostic(kept.error().str(), kExitDone);
-        }
-    }
     return data;
 }
 

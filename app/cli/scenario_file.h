@@ -28,8 +28,8 @@ std::string scenarioFolder(const std::string& nameOrPath);
 /// Reads a scenario and applies the command-line overrides \p settings ("a.b=value").
 Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings);
 
-/// Selects whether loadData() prints the serious warnings about a user dataset to stderr, which `quiet` does not
-/// prevent.
+/// Selects whether loadData() prints the open questions and serious warnings about a user dataset to stderr, which
+/// `quiet` does not prevent.
 enum class DataWarnings { omit, print };
 
 /// Loads the scenario's dataset, or returns null for workloads without one. Shows progress on a terminal unless

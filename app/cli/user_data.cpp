@@ -23,11 +23,12 @@ namespace {
 
 constexpr const char* kEmptyScenario = R"({"schema_version": 1})";
 
-/// A split that the user has set explicitly takes precedence over the proposed one.
-datasets::ValidationPolicy splitModeFor(const std::vector<std::string>& settings)
+/// A validation share that the user has set takes precedence over the proposed one.
+datasets::ValidationPolicy validationPolicyFor(const std::vector<std::string>& settings)
 {
-    const bool isExplicit = std::any_of(settings.begin(), settings.end(),
-                                        [](const std::string& each) { return each.starts_with("dataset.split"); });
+    const bool isExplicit = std::ranges::any_of(settings, [](const std::string& each) {
+        return each.starts_with("dataset.split") && each.find("validation_share") != std::string::npos;
+    });
     return isExplicit ? datasets::ValidationPolicy::fromScenario : datasets::ValidationPolicy::proposed;
 }
 
@@ -122,7 +123,7 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
     GOSSIP_TRY(scenario);
     scenario->dataset.path = path;
     makePathsAbsolute(*scenario, ".");
-    Result<datasets::ImportResult> import = inspectWithProgress(*scenario, splitModeFor(settings), quiet);
+    Result<datasets::ImportResult> import = inspectWithProgress(*scenario, validationPolicyFor(settings), quiet);
     GOSSIP_TRY(import);
     std::vector<std::string> ofModel;
     std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);

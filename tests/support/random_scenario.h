@@ -99,7 +99,7 @@ private:
                    {"classes", Json{{"NG", Json::array({"dent", "傷"})}, {"OK", Json::array({"good"})}}},
                    {"exclude", Json::array({"good/1.png"})}});
         maybe(json, "split",
-              Json{{"kind", pick({"given", "random", "group"})},
+              Json{{"time_order", pick({"ask", "yes", "no"})},
                    {"test_share", real(0.01, 0.5)},
                    {"validation_share", real(0, 0.4)}});
         return json;

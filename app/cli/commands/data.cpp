@@ -5,13 +5,13 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
-#include "cli/data_warning_remedy.h"
+#include "cli/data_notes.h"
 #include "cli/user_data.h"
-#include "datasets/folders/folder_levels.h"
 #include "datasets/import/import.h"
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/format.h>
+#include <gossip/core/string_utils.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/model_label.h>
 
@@ -19,6 +19,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -29,7 +30,6 @@ namespace gossip::cli {
 namespace {
 
 using datasets::ClassReport;
-using datasets::DataWarning;
 using datasets::ImportReport;
 using datasets::SourceKind;
 
@@ -43,32 +43,13 @@ struct DataArguments {
     bool quiet = false;
 };
 
-/// Returns the path of the image that shows the effect of shrinking, which is written beside the scenario.
-std::string shrinkExamplePath(const DataArguments& arguments)
+std::string notesText(const ImportReport& report)
 {
-    return std::filesystem::path(arguments.scenario).replace_extension().string() + "-shrunk.png";
-}
-
-std::string shrinkExampleText(const ImportReport& report, const DataArguments& arguments)
-{
-    const std::string& name = report.samples[report.shrinking->example].name;
-    return wrapWithPrefix("    ",
-                          "To see " + name + " as the original and at the model's resolution, " +
-                              (arguments.scenario.empty() ? "add --scenario FILE; the image is written beside that file"
-                                                          : "open " + shrinkExamplePath(arguments)));
-}
-
-std::string dataWarningsText(const datasets::ImportResult& import, const DataArguments& arguments)
-{
-    const ImportReport& report = import.report;
     std::string text;
-    for (const DataWarning& warning : report.warnings) {
-        text += wrapWithPrefix(warning.serious ? "  ! " : "  - ", warning.text.str());
-        if (const std::optional<std::string> remedy = dataWarningRemedy(warning, report)) {
-            text += wrapWithPrefix("    ", *remedy);
-        }
-        if (warning.kind == DataWarning::Kind::shrunkImages && import.shrinkExample) {
-            text += shrinkExampleText(report, arguments);
+    for (const DataNote& note : dataNotes(report, false)) {
+        text += wrapWithPrefix(note.isSerious ? "  ! " : "  - ", note.text);
+        for (const std::string& answer : note.answers) {
+            text += "      " + answer + "\n";
         }
     }
     return text.empty() ? "" : text + "\n";
@@ -76,84 +57,63 @@ std::string dataWarningsText(const datasets::ImportResult& import, const DataArg
 
 std::string classesText(const ImportReport& report)
 {
-    int width = 10;
+    std::vector<TableRow> rows{{"Class", "training", "validation", "test"}};
     for (const ClassReport& each : report.classes) {
-        width = std::max(width, displayWidth(elided(each.name)) + 8);
+        rows.push_back({elided(each.name) + (each.name == report.goodClass ? " (good)" : ""),
+                        formatCount(each.training), formatCount(each.validation), formatCount(each.test)});
     }
-    const bool validates = std::any_of(report.classes.begin(), report.classes.end(),
-                                       [](const ClassReport& each) { return each.validation > 0; });
-    const auto line = [&](const std::string& name, const std::string& training, const std::string& validation,
-                          const std::string& test) {
-        return padded(name, width) + padded(training, 10, true) + (validates ? padded(validation, 12, true) : "") +
-               padded(test, 10, true) + "\n";
-    };
-    std::string text = line("Class", "training", "validation", "test");
-    for (const ClassReport& each : report.classes) {
-        text += line(elided(each.name) + (each.name == report.goodClass ? " (good)" : ""), formatCount(each.training),
-                     formatCount(each.validation), formatCount(each.test));
-    }
-    return text + "\n";
+    return tableText(rows) + "\n";
 }
 
-std::string levelsText(const ImportReport& report)
+std::string levelsText(const datasets::Layout& layout)
 {
+    constexpr std::array kRoles{"site", "split", "class", "part", "ignore"};  // In the order of FolderRole.
     std::string text;
-    for (std::size_t i = 0; i < report.levels.size(); ++i) {
-        const datasets::FolderLevelReport& level = report.levels[i];
+    for (std::size_t i = 0; i < layout.levels.size(); ++i) {
+        const auto& [role, distinct, examples] = layout.levels[i];
         text += wrapWithPrefix(
-            padded("Level " + std::to_string(i + 1), 10) + padded(datasets::folderRoleName(level.role), 8),
-            datasets::formatExamples(level) +
-                (level.distinct > level.examples.size() ? " (" + formatCount(level.distinct) + ")" : ""));
+            padded("Level " + std::to_string(i + 1), 10) + padded(kRoles.at(std::size_t(role)), 8),
+            joined(examples, ", ") + (distinct > examples.size() ? ", … (" + formatCount(distinct) + ")" : ""));
     }
-    return report.classPattern.empty()
+    return layout.classPattern.empty()
                ? text
-               : text + wrapWithPrefix("Classes   ", "from the file names, by " + report.classPattern);
+               : text + wrapWithPrefix("Classes   ", "from the file names, by " + layout.classPattern);
+}
+
+/// Lists all columns by their roles, and the format in which the file was read.
+std::string columnsText(const datasets::Layout& layout)
+{
+    // These are in the order of Column::Role.
+    constexpr std::array kRoles{"number", "category", "class", "file", "site", "part", "split", "unused"};
+    std::array<std::vector<std::string>, kRoles.size()> names;
+    for (const auto& [name, role, reason] : layout.columns) {
+        names.at(std::size_t(role)).push_back(elided(name) + (reason.text.empty() ? "" : " (" + reason.str() + ")"));
+    }
+    std::string text;
+    for (std::size_t role = 0; role < kRoles.size(); ++role) {
+        if (!names[role].empty()) {
+            text += wrapWithPrefix(padded(text.empty() ? "Columns" : "", 10) + padded(kRoles[role], 10),
+                                   joined(names[role], ", "));
+        }
+    }
+    const auto& [encoding, separator, decimal, headerRow, sheet] = layout.text;
+    const std::string format = layout.sheets.empty()
+                                   ? encoding + ", delimiter \"" + separator + "\", decimal sign \"" + decimal + "\""
+                                   : "sheet " + elided(sheet);
+    return text.empty() ? "" : text + "Format    " + format + ", header in row " + std::to_string(headerRow) + "\n";
 }
 
 std::string sitesText(const ImportReport& report)
 {
-    std::vector<std::size_t> counts(report.groupNames.size(), 0);
-    for (const datasets::SampleReport& sample : report.samples) {
-        if (sample.group >= 0 && sample.label >= 0) {
-            ++counts[std::size_t(sample.group)];
+    std::vector<std::string> sites;
+    for (std::size_t site = 0; site < report.sites.size(); ++site) {
+        std::size_t count = 0;
+        for (const ClassReport& each : report.classes) {
+            count += each.bySite.at(site);
         }
+        sites.push_back(elided(report.sites[site]) + " " + formatCount(count));
     }
-    std::string names;
-    for (std::size_t g = 0; g < counts.size(); ++g) {
-        names += (g == 0 ? "" : ", ") + elided(report.groupNames[g]) + " " + formatCount(counts[g]);
-    }
-    return names.empty() ? "" : wrapWithPrefix("Sites     ", names);
-}
-
-std::string sizesText(const ImportReport& report)
-{
-    constexpr std::size_t kShown = 4;
-    std::string sizes;
-    for (std::size_t i = 0; i < std::min(report.sizes.size(), kShown); ++i) {
-        const datasets::SizeReport& size = report.sizes[i];
-        sizes += (i == 0 ? "" : ", ") + std::to_string(size.width) + " × " + std::to_string(size.height) +
-                 (report.sizes.size() > 1 ? " (" + formatCount(size.count) + ")" : "");
-    }
-    return sizes.empty()
-               ? ""
-               : wrapWithPrefix("Sizes     ", sizes + (report.sizes.size() > kShown ? ", …" : "") + " pixels");
-}
-
-std::string columnsText(const ImportReport& report)
-{
-    std::string text;
-    for (const datasets::ColumnReport& column : report.columns) {
-        using Role = datasets::ColumnReport::Role;
-        const std::string role = column.role == Role::label   ? "class"
-                                 : column.role == Role::file  ? "file"
-                                 : column.role == Role::group ? "site, part or lot"
-                                 : column.role == Role::split ? "training or test"
-                                                              : "";
-        if (!role.empty()) {
-            text += (text.empty() ? "" : ", ") + column.name + " (" + role + ")";
-        }
-    }
-    return text.empty() ? "" : wrapWithPrefix("Columns   ", text);
+    return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data, so they are simulated" : joined(sites, ", "));
 }
 
 std::string proposalText(const UserData& user, const DataArguments& arguments)
@@ -161,7 +121,7 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
     const ImportReport& report = user.import.report;
     const Dataset& data = *user.import.data;
     const Scenario& proposal = report.proposal;
-    const std::string shape = report.kind == SourceKind::table
+    const std::string shape = report.layout.kind == SourceKind::table
                                   ? std::to_string(data.shape.channels) + " features per row"
                                   : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
                                         " pixels in " + (data.shape.channels == 1 ? "grayscale" : "color");
@@ -187,19 +147,10 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
 
 std::string importReportText(const UserData& user, const DataArguments& arguments)
 {
-    const datasets::ImportResult& import = user.import;
-    const ImportReport& report = import.report;
-    const std::size_t used = import.data->train.count() + import.data->validation.count() + import.data->test.count();
-    const std::string noun = report.kind == SourceKind::table ? " rows" : " images";
-    std::string text =
-        import.data->id + ": " + formatCount(used) + noun + " in " + formatCount(report.classNames.size()) + " classes";
-    if (report.samples.size() > used) {
-        text += "; skipped: " + formatCount(report.samples.size() - used);
-    }
-    text += "\n\n" + dataWarningsText(import, arguments) + classesText(report) + levelsText(report) +
-            sitesText(report) + sizesText(report) + columnsText(report) +
-            (report.text ? wrapWithPrefix("Text      ", datasets::describeTextFormat(*report.text).str()) : "");
-    return text + proposalText(user, arguments);
+    const ImportReport& report = user.import.report;
+    return wrapWithPrefix("", user.import.data->id + ": " + report.summary.str()) + "\n" + notesText(report) +
+           classesText(report) + levelsText(report.layout) + columnsText(report.layout) + sitesText(report) +
+           proposalText(user, arguments);
 }
 
 std::string importReportJson(const UserData& user)
@@ -216,9 +167,8 @@ std::string importReportJson(const UserData& user)
     return json.dump(2, ' ', false, ReportJson::error_handler_t::replace) + "\n";
 }
 
-Result<void> writeImportFiles(const datasets::ImportResult& import, const DataArguments& arguments)
+Result<void> writeImportFiles(const ImportReport& report, const DataArguments& arguments)
 {
-    const ImportReport& report = import.report;
     if (!arguments.csv.empty()) {
         GOSSIP_TRY(platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)));
     }
@@ -226,11 +176,7 @@ Result<void> writeImportFiles(const datasets::ImportResult& import, const DataAr
         return {};
     }
     const std::string folder = std::filesystem::absolute(arguments.scenario).parent_path().string();
-    GOSSIP_TRY(platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder)));
-    if (!import.shrinkExample) {
-        return {};
-    }
-    return platform::writeFileAtomically(shrinkExamplePath(arguments), toPng(*import.shrinkExample));
+    return platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder));
 }
 
 /// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
@@ -241,7 +187,7 @@ int dataCommand(const DataArguments& arguments)
     if (!user) {
         return printDiagnostic(user.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    if (const Result<void> written = writeImportFiles(user->import, arguments); !written) {
+    if (const Result<void> written = writeImportFiles(user->import.report, arguments); !written) {
         return printDiagnostic(written.error().str(), kExitFailed);
     }
     return printOutput(arguments.json ? importReportJson(*user) : importReportText(*user, arguments));
@@ -254,10 +200,9 @@ void addDataCommand(CLI::App& app, int& exitCode)
     const auto arguments = std::make_shared<DataArguments>();
     CLI::App* data = app.add_subcommand("data", "Check your images or table and propose a scenario");
     data->add_option("PATH", arguments->path,
-                     "A folder with one subfolder per class (which may be inside train/test or site folders), a zip or "
-                     "tar archive of it, or a label list or table (CSV, text or .xlsx)")
+                     "A folder or archive of images, a CSV list of images, a table (CSV or .xlsx), or a folder with one table per site")
         ->required();
-    addSetOption(*data, arguments->settings, "dataset.split.kind=random");
+    addSetOption(*data, arguments->settings, "dataset.import.good_class=OK");
     data->add_option("--csv", arguments->csv, "Write the class and split of every sample")->type_name("FILE");
     data->add_option("--scenario", arguments->scenario, "Write the proposed scenario")->type_name("FILE");
     data->add_flag("--json", arguments->json, "Print JSON that lists every sample");
@@ -270,7 +215,7 @@ void addDataCommand(CLI::App& app, int& exitCode)
                  "  gossiplab-cli data our-images --scenario ours.json\n"
                  "  gossiplab-cli run ours.json\n"
                  "  gossiplab-cli data our-images --set \"dataset.import.levels=[site,class,part]\"\n"
-                 "  gossiplab-cli data images.zip --set dataset.split.kind=random --csv split.csv\n"
+                 "  gossiplab-cli data images.zip --set dataset.split.test_share=0.3 --csv split.csv\n"
                  "  gossiplab-cli data sensors.csv --set \"dataset.import.leave_out=[TWF,HDF]\"");
     data->callback([arguments, &exitCode] { exitCode = dataCommand(*arguments); });
 }

@@ -113,18 +113,16 @@ Settings settingsForLabelColumn(const DatasetSpec& spec, const std::string& labe
     if (import.labelColumn != label) {
         settings.push_back(jsonSetting("dataset.import.label_column", label));
     }
-    resetIf(import.kind != ImportKind::automatic, "dataset.import.kind=auto");
-    resetIf(import.text.header != "auto", "dataset.import.header=auto");
+    resetIf(import.text.headerRow != 1, "dataset.import.header_row=1");
     resetIf(import.text.separator != "auto", "dataset.import.separator=auto");
     resetIf(!import.text.sheet.empty(), "dataset.import.sheet=\"\"");
     resetIf(import.text.encoding != "auto", "dataset.import.encoding=auto");
+    resetIf(!import.list.empty(), "dataset.import.list=\"\"");
     resetIf(!import.fileColumn.empty(), "dataset.import.file_column=\"\"");
     if (!keepsGrouping) {
-        resetIf(!import.groupColumn.empty(), "dataset.import.group_column=\"\"");
+        resetIf(!import.siteColumn.empty(), "dataset.import.site_column=\"\"");
+        resetIf(!import.partColumn.empty(), "dataset.import.part_column=\"\"");
         resetIf(!import.splitColumn.empty(), "dataset.import.split_column=\"\"");
-        resetIf(!spec.split.pattern.empty(), "dataset.split.pattern=\"\"");
-        resetIf(!spec.split.timeColumn.empty(), "dataset.split.time_column=\"\"");
-        resetIf(spec.split.kind == SplitKind::group, "dataset.split.kind=given");
         resetIf(settings.empty(), "dataset.import.leave_out=[]");
     }
     return settings;
@@ -227,11 +225,11 @@ Result<void> checkColumns(const std::string& site, const SitePolicy& policy, con
         const Settings settings =
             settingsForLabelColumn(spec, isLabelAllowed ? wanted.labelColumn : labels.front(), isGroupingAllowed);
         if (settings.empty() || labels.front().empty()) {
-            return error(GOSSIP_TEXT("%1 has not allowed this label, group or split column. Ask that site to list it "
+            return error(GOSSIP_TEXT("%1 has not allowed this label, site, part or split column. Ask that site to list it "
                                      "as policy.label_columns in its node.json."),
                          {site});
         }
-        return error(GOSSIP_TEXT("%1 allows only %2 to be chosen as the label, group or split column "
+        return error(GOSSIP_TEXT("%1 allows only %2 to be chosen as the label, site, part or split column "
                                  "(policy.label_columns). Use %3."),
                      {site, formatNameList(labels), formatSetOptions(settings)});
     }

@@ -296,7 +296,7 @@ void agreeOnPreprocessing(ImportSpec& import, const std::vector<DatasetProfile>&
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs)
 {
     GOSSIP_TRY(checkProtocolIsDistributable(scenario.protocol));
-    if (!scenario.dataset.import.list.empty()) {
+    if (scenario.dataset.import.namesList()) {
         return error(
             GOSSIP_TEXT("dataset.import.list names a file, and file names are not sent to other PCs. Remove it, "
                         "and give each node its list with --data."));

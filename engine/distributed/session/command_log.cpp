@@ -28,7 +28,7 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
     const std::string& backbone = scenario->model.backbone;
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
         !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty() ||
-        !scenario->dataset.import.list.empty() || !(backbone.empty() || findPretrainedBackbone(backbone))) {
+        scenario->dataset.import.namesList() || !(backbone.empty() || findPretrainedBackbone(backbone))) {
         return error(GOSSIP_TEXT("This run is not set up for several PCs."));
     }
     SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};

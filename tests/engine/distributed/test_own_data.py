@@ -103,7 +103,7 @@ class OwnData(unittest.TestCase):
             features = 'dataset.import.columns=["ohm", "volt"]'
             for words, *attack in (("does not send", "dataset.import.label_column=customer"),
                                    ("does not send", "dataset.import.label_column=customer", features),
-                                   ("does not send", listed[0], "dataset.import.header=yes"),
+                                   ("does not send", listed[0], "dataset.import.header_row=1"),
                                    ("cannot read", "dataset.import.label_column=customer", "dataset.import.good_class=x"),
                                    ("has a class", "dataset.import.label_column=customer", listed[0], features),
                                    ('text in "customer"', listed[0], 'dataset.import.columns=["customer"]'),

@@ -239,7 +239,5 @@ row("two class levels", R"({"dataset": {"import": {"levels": ["class", "class"]}
     "dataset.import.levels[1]: \"class\" is listed twice");
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",
     "dataset.import.classes.b: \"x\" already belongs to another class");
-row("parts that leave nothing", R"({"dataset": {"split": {"test_share": 0.6, "validation_share": 0.5}}})",
-    "dataset.split: 0.6 for testing and 0.5 for validation leave no training data; their sum must be less than 1");
-row("lots without a pattern", R"({"dataset": {"split": {"kind": "group", "group_from": "pattern"}}})",
-    "dataset.split.pattern: missing; specify a regular expression with one capture group, such as ^([^_]+)_");
+row("an answer that is none", R"({"dataset": {"split": {"time_order": "maybe"}}})",
+    "dataset.split.time_order: \"maybe\" is not valid; it must be one of ask, yes, no");

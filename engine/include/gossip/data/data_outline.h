@@ -12,8 +12,8 @@ struct DataOutline {
     /// The column of a table or image list that gives the classes. For images in folders it is the class pattern,
     /// "dataset.import.levels" if the scenario chooses a class level that would not be proposed, or else empty.
     std::string labelColumn = {};
-    std::vector<std::string> groupingColumns =
-        {};                                      ///< The columns that give the site, the lot or the split of a sample.
+    /// The columns that give the site, the part or the split of a sample.
+    std::vector<std::string> groupingColumns = {};
     std::vector<std::string> inputColumns = {};  ///< For tables: the columns that become the inputs of the model.
     double images = 0.0;                         ///< The number of images in all splits; 0 for a table.
 };
