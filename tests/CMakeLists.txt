@@ -124,7 +124,7 @@ endif()
 # Invariants over random scenarios.
 set_property(TEST
     test_checkpoint_round_trip test_gosgd test_gosgd_round_robin test_lesson_answers test_live_protocols
-    test_mean_preservation test_multi_host_cluster test_pairs test_partition_properties test_protocol_invariants test_comparison_runs
+    test_mean_preservation test_multi_host_cluster test_pairs test_protocol_invariants test_comparison_runs
     test_recent_protocols test_resumed_runs test_robust_aggregation test_rounds test_runs_under_faults
     test_simulated_clock test_simulated_schedule test_experiment_runs test_topology_runs
     PROPERTY LABELS property)

@@ -11,14 +11,12 @@
 
 #include <gossip/core/atomic_file.h>
 #include <gossip/core/format.h>
-#include <gossip/core/string_utils.h>
 #include <gossip/scenario/data_path.h>
 #include <gossip/scenario/model_label.h>
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
-#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <memory>
@@ -42,6 +40,15 @@ struct DataArguments {
     bool json = false;
     bool quiet = false;
 };
+
+std::string withCommas(const std::vector<std::string>& names)
+{
+    std::string text;
+    for (const std::string& name : names) {
+        text += (text.empty() ? "" : ", ") + name;
+    }
+    return text;
+}
 
 std::string notesText(const ImportReport& report)
 {
@@ -71,9 +78,9 @@ std::string levelsText(const datasets::Layout& layout)
     std::string text;
     for (std::size_t i = 0; i < layout.levels.size(); ++i) {
         const auto& [role, distinct, examples] = layout.levels[i];
-        text += wrapWithPrefix(
-            padded("Level " + std::to_string(i + 1), 10) + padded(kRoles.at(std::size_t(role)), 8),
-            joined(examples, ", ") + (distinct > examples.size() ? ", … (" + formatCount(distinct) + ")" : ""));
+        text += wrapWithPrefix(padded("Level " + std::to_string(i + 1), 10) + padded(kRoles.at(std::size_t(role)), 8),
+                               withCommas(examples) +
+                                   (distinct > examples.size() ? ", … (" + formatCount(distinct) + ")" : ""));
     }
     return layout.classPattern.empty()
                ? text
@@ -93,7 +100,7 @@ std::string columnsText(const datasets::Layout& layout)
     for (std::size_t role = 0; role < kRoles.size(); ++role) {
         if (!names[role].empty()) {
             text += wrapWithPrefix(padded(text.empty() ? "Columns" : "", 10) + padded(kRoles[role], 10),
-                                   joined(names[role], ", "));
+                                   withCommas(names[role]));
         }
     }
     const auto& [encoding, separator, decimal, headerRow, sheet] = layout.text;
@@ -113,7 +120,7 @@ std::string sitesText(const ImportReport& report)
         }
         sites.push_back(elided(report.sites[site]) + " " + formatCount(count));
     }
-    return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data, so they are simulated" : joined(sites, ", "));
+    return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data, so they are simulated" : withCommas(sites));
 }
 
 std::string proposalText(const UserData& user, const DataArguments& arguments)
@@ -200,7 +207,8 @@ void addDataCommand(CLI::App& app, int& exitCode)
     const auto arguments = std::make_shared<DataArguments>();
     CLI::App* data = app.add_subcommand("data", "Check your images or table and propose a scenario");
     data->add_option("PATH", arguments->path,
-                     "A folder or archive of images, a CSV list of images, a table (CSV or .xlsx), or a folder with one table per site")
+                     "A folder or archive of images, a CSV list of images, a table (CSV or .xlsx), or a folder with "
+                     "one table per site")
         ->required();
     addSetOption(*data, arguments->settings, "dataset.import.good_class=OK");
     data->add_option("--csv", arguments->csv, "Write the class and split of every sample")->type_name("FILE");

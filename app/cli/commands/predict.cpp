@@ -323,8 +323,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     const auto arguments = std::make_shared<PredictArguments>();
     CLI::App* predict = app.add_subcommand("predict", "Classify images or table rows with a trained model");
     predict->add_option("MODEL", arguments->model, "The model.onnx in a run folder, or an exported model")->required();
-    predict->add_option("FILES", arguments->files, "Images, folders of images, or tables (CSV, text or .xlsx)")
-        ->required();
+    predict->add_option("FILES", arguments->files, "Images, folders of images, or tables (CSV or .xlsx)")->required();
     predict
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },

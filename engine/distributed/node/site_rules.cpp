@@ -117,7 +117,7 @@ Settings settingsForLabelColumn(const DatasetSpec& spec, const std::string& labe
     resetIf(import.text.separator != "auto", "dataset.import.separator=auto");
     resetIf(!import.text.sheet.empty(), "dataset.import.sheet=\"\"");
     resetIf(import.text.encoding != "auto", "dataset.import.encoding=auto");
-    resetIf(!import.list.empty(), "dataset.import.list=\"\"");
+    resetIf(import.list == kNone, "dataset.import.list=\"\"");
     resetIf(!import.fileColumn.empty(), "dataset.import.file_column=\"\"");
     if (!keepsGrouping) {
         resetIf(!import.siteColumn.empty(), "dataset.import.site_column=\"\"");
@@ -225,9 +225,10 @@ Result<void> checkColumns(const std::string& site, const SitePolicy& policy, con
         const Settings settings =
             settingsForLabelColumn(spec, isLabelAllowed ? wanted.labelColumn : labels.front(), isGroupingAllowed);
         if (settings.empty() || labels.front().empty()) {
-            return error(GOSSIP_TEXT("%1 has not allowed this label, site, part or split column. Ask that site to list it "
-                                     "as policy.label_columns in its node.json."),
-                         {site});
+            return error(
+                GOSSIP_TEXT("%1 has not allowed this label, site, part or split column. Ask that site to list it "
+                            "as policy.label_columns in its node.json."),
+                {site});
         }
         return error(GOSSIP_TEXT("%1 allows only %2 to be chosen as the label, site, part or split column "
                                  "(policy.label_columns). Use %3."),

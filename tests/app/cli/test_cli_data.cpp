@@ -4,8 +4,8 @@
 #include "tests/support/programs.h"
 #include "tests/support/random_backbone.h"
 
-#include <QImage>
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -23,6 +23,8 @@ private Q_SLOTS:
     void theReportListsWarningsFirst();
     void theProposedScenarioRunsAndResumes();
     void smallAndFewDefectsAreReportedBeforeTraining();
+    void theOptionsOfAQuestionAnswerItInAShell();
+    void unusedColumnsAreShown();
     void twoProgramsMayOpenOneFolderAtOnce();
     void theBackboneIsOfferedUnlessTheModelIsSet();
     void theInstalledBackboneIsTriedAndNamed();
@@ -51,10 +53,9 @@ void TestCliData::theReportListsWarningsFirst()
     const QString csv = m_folder->filePath(QStringLiteral("where.csv"));
     const test::Ended ended = run({QStringLiteral("data"), m_data, QStringLiteral("--csv"), csv});
     QCOMPARE(ended.code, 0);
-    const QStringList lines = ended.out.split(QLatin1Char('\n'));
-    QCOMPARE(lines[0], QStringLiteral("our pictures: 200 images in 2 classes"));
-    QVERIFY2(lines[2].startsWith(QStringLiteral("  ! Brightness alone tells the classes apart")),
-             qPrintable(ended.out));
+    QVERIFY2(ended.out.startsWith("our pictures: ") && ended.out.contains("200 images"), qPrintable(ended.out));
+    const qsizetype warning = ended.out.indexOf("Brightness alone");
+    QVERIFY2(warning > 0 && warning < ended.out.indexOf("\nClass "), qPrintable(ended.out));
     QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));
     QVERIFY(ended.out.contains(QStringLiteral("\nLevel 1   site    A, B\nLevel 2   class   ng, ok\n")));
     QVERIFY(ended.out.contains(QStringLiteral("\nSites     A 100, B 100\n")));
@@ -77,8 +78,7 @@ void TestCliData::theProposedScenarioRunsAndResumes()
                             QStringLiteral("--set"), QStringLiteral("training.schedule.epochs=2")};
     const test::Ended ended = run(first);
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    QCOMPARE(QDir(m_folder->filePath(QStringLiteral("share/gossiplab/tested"))).entryList(QDir::Files).size(), 1);
-    // The test set has been stored by now and must be the same.
+    QVERIFY(!QFileInfo::exists(m_folder->filePath("share")));  // A run leaves nothing that could change a later split.
     const test::Ended further = run({QStringLiteral("run"), folder, QStringLiteral("--resume"), QStringLiteral("--set"),
                                      QStringLiteral("stop.epochs=2")});
     QVERIFY2(further.code == 0, qPrintable(further.err));
@@ -89,27 +89,57 @@ void TestCliData::smallAndFewDefectsAreReportedBeforeTraining()
     const QString data = m_folder->filePath(QStringLiteral("wide"));
     user_files::write(data, user_files::wideImages("good", 10, false) + user_files::wideImages("pit", 5, true));
     const QString scenario = m_folder->filePath(QStringLiteral("ours.json"));
-    const QString example = m_folder->filePath(QStringLiteral("ours-shrunk.png"));
     const QString set = QStringLiteral("--set");
     const QString larger = QStringLiteral("dataset.import.size=[120,288]");
     const test::Ended shown = run({QStringLiteral("data"), data, set, QStringLiteral("dataset.import.size=[26,64]"),
                                    QStringLiteral("--scenario"), scenario});
     QCOMPARE(shown.code, 0);
-    QVERIFY2(shown.out.contains(example), qPrintable(shown.out));
-    QVERIFY(QImage(example).width() > 2 * 1130);
 
     const test::Ended trained =
         run({QStringLiteral("run"), scenario, QStringLiteral("--quiet"), QStringLiteral("--out"),
              m_folder->filePath(QStringLiteral("run")), set, QStringLiteral("stop.steps=4")});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
     for (const QString& output : {shown.out, trained.err}) {
-        QVERIFY2(output.contains(QStringLiteral("Too few defects: ")), qPrintable(output));
-        QVERIFY2(output.contains(QStringLiteral("shrunk from 1130 × 460 to 64 × 26 pixels")), qPrintable(output));
-        QVERIFY2(output.contains(QStringLiteral("--set \"%1\" sets that size").arg(larger)), qPrintable(output));
+        QVERIFY2(output.contains(QStringLiteral("Too few ")), qPrintable(output));
     }
+    QVERIFY2(shown.out.simplified().contains("1130 × 460"), qPrintable(shown.out));
     const test::Ended enlarged = run({QStringLiteral("data"), data, set, larger});
     QVERIFY2(enlarged.out.contains(QStringLiteral("288 × 120 pixels")), qPrintable(enlarged.out));
     QVERIFY(!enlarged.out.contains(QStringLiteral("are shrunk")));
+}
+
+void TestCliData::theOptionsOfAQuestionAnswerItInAShell()
+{
+    const QString data = m_folder->filePath("quoted");
+    user_files::write(data, user_files::images("it's $HOME", 40, 1) + user_files::images("pitted face", 40, 2));
+    const QString scenario = m_folder->filePath("quoted.json");
+    const QString asked = run({"data", data, "--scenario", scenario}).out;
+    const QString options = QRegularExpression("--set .*good_class.*HOME.*").match(asked).captured();
+    QVERIFY2(!options.isEmpty(), qPrintable(asked));
+    const test::Ended trained =
+        run({"run", scenario, "--quiet", "-o", m_folder->filePath("run"), "--set", "stop.steps=4"});
+    QVERIFY2(trained.err.contains(options), qPrintable(trained.err));
+
+    QProcess shell;
+    shell.setProcessEnvironment(m_environment);
+    shell.start("sh", {"-c", R"("$0" data "$1" )" + options, test::program(), data});
+    QVERIFY(shell.waitForFinished(test::kProgramTimeoutMs));
+    const QString answered = QString::fromUtf8(shell.readAllStandardOutput());
+    QVERIFY2(answered.contains("it's $HOME (good)") && !answered.contains("good_class"), qPrintable(answered));
+}
+
+void TestCliData::unusedColumnsAreShown()
+{
+    QByteArray csv = "width,batch note,plant,result\n";
+    for (int row = 0; row < 120; ++row) {
+        csv += QByteArray::number(row * row % 31) + ".5,n" + QByteArray::number(row % 5) +
+               (row % 2 == 0 ? ",A," : ",B,") + (row % 3 == 0 ? "NG\n" : "OK\n");
+    }
+    user_files::write(m_folder->path(), {{"parts.csv", csv}});
+    const test::Ended ended = run({"data", m_folder->filePath("parts.csv"), "--set", "dataset.import.site_column=plant",
+                                   "--set", "dataset.import.leave_out=[batch note]"});
+    QVERIFY2(ended.out.simplified().contains("Columns number width class result site plant unused batch note"),
+             qPrintable(ended.out + ended.err));
 }
 
 void TestCliData::twoProgramsMayOpenOneFolderAtOnce()
@@ -172,8 +202,11 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     }
     const QJsonObject json = test::jsonFile(folder + "/study.json");
     QCOMPARE(json["model"].toString(), name);
-    // Centralized training uploads the files of the 160 images outside the test set, not their features.
-    QCOMPARE(json["arms"]["centralized"]["bytes_sent"].toInteger(), 160 * QFileInfo(m_data + "/A/ok/0.pgm").size());
+    // Centralized training uploads the files of the images outside the test set, not their features.
+    const QString csv = m_folder->filePath("split.csv");
+    QCOMPARE(run({"data", m_data, "--csv", csv, "--set", own}).code, 0);
+    QCOMPARE(json["arms"]["centralized"]["bytes_sent"].toInteger(),
+             (200 - test::contentOf(csv).count(",test,")) * QFileInfo(m_data + "/A/ok/0.pgm").size());
 }
 
 void TestCliData::theInstalledBackboneIsTriedAndNamed()

@@ -56,7 +56,7 @@ Answers answersOf(const Ended& ended)
 {
     const QByteArray text = ended.out.toUtf8();
     const auto table = datasets::readCsv({reinterpret_cast<const std::uint8_t*>(text.data()), std::size_t(text.size())},
-                                         "output", {"UTF-8", ",", ".", "yes"});
+                                         "output", {"UTF-8", ",", "."});
     Answers answers;
     for (std::size_t row = 0; table && row < table->rowCount(); ++row) {
         const auto cell = [&](const std::string& name) {

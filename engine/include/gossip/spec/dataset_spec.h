@@ -100,7 +100,7 @@ struct ImportSpec {
     /// Merges source classes and drops those not listed. If empty, all classes are kept unchanged.
     MergedClasses classes;
     std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
-    std::string goodClass;  ///< The defect-free class or kNone. If empty, it is proposed from the names.
+    std::string goodClass;             ///< The defect-free class or kNone. If empty, it is proposed from the names.
 
     [[nodiscard]] bool namesList() const { return !list.empty() && list != kNone; }
 };
