@@ -193,7 +193,7 @@ set(threaded_tests ${command_tests}
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen
-        test_backbone_dialog test_import_model)
+        test_backbone_dialog)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
 endif()

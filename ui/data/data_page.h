@@ -3,20 +3,22 @@
 
 #include <gossip/spec/scenario.h>
 
+#include <QFrame>
 #include <QList>
-#include <QWidget>
 
+class QButtonGroup;
+class QLabel;
 class QPushButton;
 class QStackedWidget;
-class QTabBar;
 
 namespace gossip::ui {
 
 class DataSession;
+class ImportPage;
 class StudyScreen;
 
-/// The page "Your data". It shows the check of the data and, once there is a study, its result.
-class DataPage : public QWidget {
+/// The page "Your data". Below a row of steps, it shows the check of the data or the result of a study.
+class DataPage : public QFrame {
     Q_OBJECT
 public:
     /// \param session  Must outlive the page.
@@ -26,16 +28,20 @@ public:
     [[nodiscard]] QList<QPushButton*> exportButtons() const;
 
 Q_SIGNALS:
-    void labRequested(const gossip::Scenario& scenario);       ///< Asks to show the scenario in the Lab.
-    void trainingRequested(const gossip::Scenario& scenario);  ///< Asks to show it there and to start it.
+    void trainingRequested(const gossip::Scenario& scenario);  ///< Asks to start the scenario in the Lab.
     void failed(const QString& message);
 
 private:
+    QLayout* makeStepRow();
     void refresh();
+    [[nodiscard]] QString sourceText() const;
 
     DataSession& m_session;
-    QTabBar* m_steps;
+    QButtonGroup* m_steps;
+    QLabel* m_source;
+    QPushButton* m_otherData;
     QStackedWidget* m_screens;
+    ImportPage* m_check;
     StudyScreen* m_study;
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/data_session.h"
 
-#include "datasets/catalog/inspect.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"
 
@@ -12,7 +11,7 @@ namespace gossip::ui {
 DataSession::DataSession(DatasetLoader& loader, QObject* parent)
     : QObject(parent),
       m_loader(loader),
-      m_import(&datasets::inspectDataset, nullptr, kDefaultBackbone),
+      m_import(kDefaultBackbone),
       m_study(loader)
 {
     connect(&m_study.experiment(), &ExperimentController::phaseChanged, this,
@@ -44,17 +43,11 @@ bool DataSession::openStudy(const QString& folder)
 
 bool DataSession::startStudy()
 {
-    const bool hasStarted = m_study.start(prepareTraining());
+    m_loader.store(m_import.found()->report.proposal.dataset, m_import.found()->data);
+    addRecentFile(RecentKind::data, m_import.path());
+    const bool hasStarted = m_study.start(m_import.scenario());
     setStep(Step::result);
     return hasStarted;
-}
-
-Scenario DataSession::prepareTraining()
-{
-    Scenario scenario = m_import.scenario();
-    m_loader.store(m_import.found()->report.proposal.dataset, m_import.found()->data);
-    addRecentFile(RecentKind::data, QString::fromStdString(scenario.dataset.path));
-    return scenario;
 }
 
 }  // namespace gossip::ui

@@ -29,9 +29,7 @@ public:
     void openData(const QString& path, const QStringList& folders = {});
     /// These show the result step, and return false if another study is still running.
     bool openStudy(const QString& folder);
-    bool startStudy();
-    /// Returns the scenario of the checked data, which must be ready, and caches the data for a run of it.
-    Scenario prepareTraining();
+    bool startStudy();  ///< The checked data must be ready.
 
 Q_SIGNALS:
     void stepChanged();

@@ -58,7 +58,6 @@ void WindowContent::makePages()
     connect(m_labPage, &LabPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_labPage, &LabPage::exported, this, &WindowContent::confirmSaved);
     connect(m_dataPage, &DataPage::failed, m_messageBar, &MessageBar::showError);
-    connect(m_dataPage, &DataPage::labRequested, this, &WindowContent::showInLab);
     connect(m_dataPage, &DataPage::trainingRequested, this, [this](const Scenario& scenario) {
         showInLab(scenario);
         m_sessions.lab.start();

@@ -26,6 +26,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <random>
 
 namespace test_study_screen {
@@ -81,6 +82,7 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
+    [[nodiscard]] QPushButton* startButton() { return &user::control<QPushButton>(*m_rig.window, "Start the study"); }
     [[nodiscard]] StudyScreen* screen() { return m_rig.window->findChild<StudyScreen*>(); }
     [[nodiscard]] StudySession& session() { return m_rig.window->sessions().yourData.study(); }
     [[nodiscard]] bool isAtRest() { return !session().isActive() && !session().isOutdated() && session().study(); }
@@ -135,13 +137,18 @@ void TestStudyScreen::dropImages()
     dropFiles(*m_rig.window, {images()});
     auto* import = &m_rig.window->sessions().yourData.importSession();
     QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
-    import->setOverrides({{"model.id", "\"softmax\""},
-                          {"stop.steps", "3000"},
-                          {"training.augment.flip", "false"},
-                          {"training.augment.flip_vertical", "false"},
-                          { "training.augment.shift",
-                            "0" }},
-                         QStringLiteral("Shorter"), {});
+    while (!import->canStart()) {
+        user::click(*m_rig.window, engineText(import->found()->report.questions.front().choices.front().label));
+        QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
+    }
+    const std::map<std::string, std::string> shorter = {{"model.id", "\"softmax\""},
+                                                        {"stop.steps", "3000"},
+                                                        {"training.augment.flip", "false"},
+                                                        {"training.augment.flip_vertical", "false"},
+                                                        {"training.augment.shift", "0"}};
+    for (const auto& [key, json] : shorter) {
+        QVERIFY(import->setOverride(key, json));
+    }
     QCOMPARE(import->scenario().stop.steps, std::uint64_t(3000));
 }
 
@@ -172,7 +179,7 @@ void TestStudyScreen::aDroppedFolderBecomesAReportInFourClicks()
             firstHeadline = headline->text();
         }
     });
-    click(find("importStudy"));
+    click(startButton());
     QCOMPARE(m_rig.window->page(), MainWindow::Page::data);
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     m_study = session().folder();
@@ -228,10 +235,9 @@ void TestStudyScreen::theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight()
         processPendingEvents();
         for (const QPushButton* button : m_rig.window->findChildren<QPushButton*>()) {
             const bool isPrimary = button->isVisible() && button->property("role") == QStringLiteral("primary");
-            QCOMPARE(isPrimary, button == find("importStudy"));
+            QCOMPARE(isPrimary, button == startButton());
         }
-        QVERIFY(isEntirelyVisible(find("importStudy")));
-        QVERIFY(isEntirelyVisible(find("importLearn")));
+        QVERIFY(isEntirelyVisible(startButton()));
     }
 }
 
@@ -247,7 +253,7 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
                        });
     };
     const QMetaObject::Connection canceling = whenRunning([this] { find("studyCancel")->click(); });
-    click(find("importStudy"));
+    click(startButton());
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     disconnect(canceling);
     QVERIFY(!session().study()->isComplete);

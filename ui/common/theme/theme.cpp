@@ -140,6 +140,7 @@ QString styleSheetOf(const Theme& t)
         {"@grid", t.grid.name()},
         {"@border", t.border.name()},
         {"@hover", blendColors(t.background, t.primary, t.dark ? 0.22 : 0.10).name()},
+        {"@question", blendColors(t.panel, t.slow, 0.12).name()},
         {"@link", t.primary.name()},
         {"@faint", blendColors(t.muted, t.panel, 0.4).name()},
         {"@slowText", t.slowText.name()},

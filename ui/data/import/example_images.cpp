@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/data/import/example_images.h"
+
+#include "ui/common/sample_image.h"
+#include "ui/common/theme/theme.h"
+
+#include <QPainter>
+#include <QPainterPath>
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kExampleReadSide = 160;  // In pixels; enough for screens with twice the usual density.
+constexpr int kExampleGap = 4;
+constexpr double kExampleRadius = 4.0;
+
+QImage readExampleImage(const datasets::ImportResult& import, std::size_t sample)
+{
+    std::vector<datasets::ExampleImage> read = datasets::readExamples(import, {&sample, 1}, kExampleReadSide);
+    if (read.empty()) {
+        return {};
+    }
+    LabeledSamples one;
+    one.pixels = std::move(read.front().pixels);
+    return sampleImage(one, read.front().shape, 0);
+}
+
+}  // namespace
+
+ExampleImages::ExampleImages(QObject* parent) : QObject(parent)
+{
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &ExampleImages::readWanted);
+}
+
+void ExampleImages::setImport(ImportPtr import)
+{
+    m_import = std::move(import);
+    m_wanted.clear();  // The indices belong to the earlier result.
+}
+
+void ExampleImages::clear()
+{
+    m_job.requestStop();
+    m_images.clear();
+    setImport(nullptr);
+}
+
+QImage ExampleImages::image(std::size_t sample)
+{
+    if (!m_import || sample >= m_import->report.samples.size()) {
+        return {};
+    }
+    if (const auto known = m_images.find(m_import->report.samples[sample].name); known != m_images.end()) {
+        return known->second;
+    }
+    if (std::ranges::find(m_wanted, sample) == m_wanted.end()) {
+        m_wanted.push_back(sample);
+        m_timer.start(0);
+    }
+    return {};
+}
+
+void ExampleImages::readWanted()
+{
+    if (m_job.isBusy() || m_wanted.empty()) {
+        return;
+    }
+    std::erase_if(m_wanted,
+                  [this](std::size_t sample) { return m_images.contains(m_import->report.samples[sample].name); });
+    m_job.startCancelable([this, import = m_import, samples = std::exchange(m_wanted, {})](
+                              const std::stop_token& stop) -> BackgroundJob::Completion {
+        for (const std::size_t sample : samples) {
+            if (stop.stop_requested()) {
+                break;
+            }
+            const std::string& name = import->report.samples[sample].name;
+            m_job.post([this, stop, name, read = readExampleImage(*import, sample)] {
+                if (!stop.stop_requested()) {
+                    m_images[name] = read;
+                    Q_EMIT loaded();
+                }
+            });
+        }
+        return [this] { readWanted(); };
+    });
+}
+
+ExampleStrip::ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side)
+    : m_images(images),
+      m_samples(std::move(samples)),
+      m_side(side)
+{
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    connect(&images, &ExampleImages::loaded, this, [this] { update(); });
+}
+
+QSize ExampleStrip::sizeHint() const
+{
+    return {int(m_samples.size()) * (m_side + kExampleGap), m_side};
+}
+
+void ExampleStrip::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
+    QRect tile(0, (height() - m_side) / 2, m_side, m_side);
+    for (const std::size_t sample : m_samples) {
+        if (tile.right() >= width()) {
+            break;
+        }
+        QPainterPath outline;
+        outline.addRoundedRect(tile, kExampleRadius, kExampleRadius);
+        painter.setClipPath(outline);
+        painter.fillRect(tile, theme().grid);
+        if (const QImage image = m_images.image(sample); !image.isNull()) {
+            // The whole image is shown, because a defect may lie at its edge.
+            QRect target({}, image.size().scaled(tile.size(), Qt::KeepAspectRatio));
+            target.moveCenter(tile.center());
+            painter.drawImage(target, image);
+        }
+        tile.translate(m_side + kExampleGap, 0);
+    }
+}
+
+}  // namespace gossip::ui

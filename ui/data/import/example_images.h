@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+#include "ui/common/background_job.h"
+
+#include <QImage>
+#include <QTimer>
+#include <QWidget>
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace gossip::ui {
+
+using ImportPtr = std::shared_ptr<const datasets::ImportResult>;
+
+/// Reads small copies of the user's images when they are first shown, and keeps them while the source stays open.
+///
+/// Threading: lives on the GUI thread and reads the files on a background thread.
+class ExampleImages : public QObject {
+    Q_OBJECT
+public:
+    explicit ExampleImages(QObject* parent = nullptr);
+
+    void setImport(ImportPtr import);  ///< Sets another result for the same source.
+    void clear();
+    /// Returns the image of a sample, or a null image until loaded() or if the file cannot be read.
+    [[nodiscard]] QImage image(std::size_t sample);
+
+Q_SIGNALS:
+    void loaded();
+
+private:
+    void readWanted();
+
+    ImportPtr m_import;
+    std::map<std::string, QImage> m_images;  ///< By sample name.
+    std::vector<std::size_t> m_wanted;
+    QTimer m_timer;       ///< Collects the requests of one repaint.
+    BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
+};
+
+/// A row of images. It shows as many of its samples as fit.
+class ExampleStrip : public QWidget {
+public:
+    /// \param side  The width and height of each image, in pixels.
+    ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side);
+
+    [[nodiscard]] QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    ExampleImages& m_images;
+    std::vector<std::size_t> m_samples;
+    int m_side;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/data/import/import_footer.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/forms/backbone_dialog.h"
+#include "ui/common/model/plain_label.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/data/import/import_session.h"
+#include "ui/data/import/study_duration.h"
+#include "ui/data/import/training_dialog.h"
+
+#include <gossip/scenario/model_label.h>
+
+#include <QBoxLayout>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include <cmath>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kImportProgressWidth(160);
+
+}  // namespace
+
+ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
+    : QFrame(parent),
+      m_session(session),
+      m_training(makePlainLabel({}, "muted")),
+      m_change(new QPushButton(tr("Change…"))),
+      m_download(new QPushButton(tr("Get the pretrained model…"))),
+      m_undo(new QPushButton(tr("Undo"))),
+      m_status(new QLabel),
+      m_progress(new QProgressBar),
+      m_cancel(new QPushButton(tr("Cancel"))),
+      m_start(new QPushButton(tr("Start the study")))
+{
+    setRole(this, "bottomRow");
+    setRole(m_status, "muted");
+    setRole(m_start, "primary");
+    for (QPushButton* link : {m_change, m_download, m_undo, m_cancel}) {
+        setRole(link, "link");
+    }
+    m_download->setToolTip(tr("With this few images, a pretrained model is usually much more accurate."));
+    m_undo->setShortcut(QKeySequence::Undo);
+    m_undo->setToolTip(tr("Takes back the latest answer or change."));
+    m_progress->setTextVisible(false);
+    m_progress->setAccessibleName(tr("Progress of reading the data"));
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(48, 12, 48, 12);
+    row->setSpacing(8);
+    row->addWidget(m_training, 100);  // It wraps only if the row is full; see refresh().
+    row->addWidget(m_change);
+    row->addWidget(m_download);
+    row->addStretch(1);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_undo, m_status, m_progress, m_cancel, m_start}) {
+        row->addWidget(part);
+    }
+
+    connect(m_change, &QPushButton::clicked, this, [this] {
+        auto* dialog = new TrainingDialog(m_session, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->open();
+    });
+    connect(m_download, &QPushButton::clicked, this, &ImportFooter::offerBackbone);
+    connect(m_undo, &QPushButton::clicked, &session, &ImportSession::undo);
+    connect(m_cancel, &QPushButton::clicked, &session, &ImportSession::cancel);
+    connect(m_start, &QPushButton::clicked, this, &ImportFooter::studyRequested);
+    connect(&session, &ImportSession::progressed, m_progress, &QProgressBar::setValue);
+    connect(&session, &ImportSession::changed, this, &ImportFooter::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportFooter::refresh);
+    refresh();
+}
+
+void ImportFooter::refresh()
+{
+    const bool isFound = m_session.found() != nullptr;
+    const bool isInspecting = m_session.isInspecting();
+    m_training->setText(isFound ? trainingText() : QString());
+    m_training->setMaximumWidth(QFontMetrics(uiFont()).horizontalAdvance(m_training->text()) + 4);
+    m_change->setVisible(isFound);
+    m_change->setEnabled(!isInspecting);
+    m_download->setVisible(m_session.offersBackbone());
+    m_undo->setVisible(m_session.canUndo() && !isInspecting);
+    m_status->setText(statusText());
+    m_progress->setFixedWidth(kImportProgressWidth.rounded());
+    m_progress->setVisible(isInspecting);
+    m_cancel->setVisible(isInspecting);
+    m_start->setEnabled(m_session.canStart());
+}
+
+void ImportFooter::offerBackbone()
+{
+    auto* dialog = new BackboneDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this] {
+        if (m_session.found()) {
+            m_session.setBackbone(kDefaultBackbone);
+        }
+    });
+    dialog->open();
+}
+
+QString ImportFooter::trainingText() const
+{
+    const Scenario scenario = m_session.scenario();
+    const QString model = scenario.model.backbone.empty()
+                              ? engineText(modelLabel(scenario.model))
+                              : tr("pretrained %1").arg(QString::fromStdString(backboneLabel(scenario.model.backbone)));
+    // The share is counted, because a split that the source gives does not follow the setting.
+    const Dataset& dataset = *m_session.found()->data;
+    const auto total = double(dataset.train.count() + dataset.validation.count() + dataset.test.count());
+    QStringList parts = {tr("Model: %1").arg(model),
+                         tr("%1 held out for testing").arg(percentText(double(dataset.test.count()) / total, 0))};
+    if (scenario.dataset.partition.kind != PartitionKind::sites) {
+        parts << tr("%1 simulated sites").arg(scenario.workers.count);
+    }
+    return parts.join(tr(" · "));
+}
+
+QString ImportFooter::statusText() const
+{
+    if (!m_session.isReady()) {
+        return {};
+    }
+    if (!m_session.canStart()) {
+        return tr("Answer the question first");
+    }
+    const double minutes = estimateStudySeconds(m_session.scenario(), *m_session.found()->data) / 60.0;
+    return minutes < 1.5 ? tr("About a minute") : tr("About %1 minutes").arg(std::lround(minutes));
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/data/import/training_dialog.h"
+
+#include "datasets/catalog/model_decision.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/forms/choice_box.h"
+#include "ui/common/forms/field_editor.h"
+#include "ui/common/forms/scenario_form.h"
+#include "ui/common/forms/value_text.h"
+#include "ui/common/model/plain_label.h"
+#include "ui/common/theme/theme.h"
+#include "ui/data/import/import_session.h"
+
+#include <QBoxLayout>
+#include <QDialogButtonBox>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QTableWidget>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr auto kTrainedModelKey = "model.id";
+constexpr auto kTestShareKey = "dataset.split.test_share";
+constexpr auto kSimulatedSitesKey = "workers.count";
+constexpr int kOfferedImageSides[] = {32, 48, 64, 96, 128, 224, 320};  // In pixels.
+constexpr Px kTrainingDialogWidth(460);
+constexpr Px kImageSizeBoxWidth(152);  // That of the other rows.
+
+/// Returns the class that \p found counts as, or an empty name if it is left out.
+std::string mergedNameOf(const std::string& found, const MergedClasses& merged)
+{
+    for (const auto& [name, members] : merged) {
+        if (std::ranges::find(members, found) != members.end()) {
+            return name;
+        }
+    }
+    return merged.empty() ? found : std::string();
+}
+
+}  // namespace
+
+TrainingDialog::TrainingDialog(ImportSession& session, QWidget* parent)
+    : QDialog(parent),
+      m_session(session),
+      m_size(new ChoiceBox(this)),
+      m_merging(new QTableWidget(0, 2)),
+      m_failure(makePlainLabel({}, "error"))
+{
+    setWindowTitle(tr("Training settings"));
+    setMinimumWidth(kTrainingDialogWidth.rounded());
+    makeEditors();
+    m_merging->setAccessibleName(tr("Merge classes"));
+    m_merging->setHorizontalHeaderLabels({tr("Class in the data"), tr("Counts as")});
+    m_merging->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    m_merging->verticalHeader()->hide();
+    m_merging->setEditTriggers(QAbstractItemView::AllEditTriggers);
+    m_merging->setTabKeyNavigation(false);
+    auto* buttons = new QDialogButtonBox;
+    buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole)->setAutoDefault(false);
+
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(m_editors.at(kBackbonePath));
+    column->addWidget(m_editors.at(kTrainedModelKey));
+    column->addWidget(makeSizeRow());
+    column->addWidget(m_editors.at(kTestShareKey));
+    column->addWidget(m_editors.at(kSimulatedSitesKey));
+    column->addSpacing(8);
+    column->addWidget(makePlainLabel(tr("Merge classes"), "title"));
+    column->addWidget(
+        makePlainLabel(tr("Give classes the same name to merge them. Clear a name to leave the class out."), "muted"));
+    column->addWidget(m_merging, 1);
+    column->addWidget(m_failure);
+    column->addWidget(buttons);
+    refresh();
+
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_size, &QComboBox::activated, this, &TrainingDialog::chooseSize);
+    connect(m_merging, &QTableWidget::itemChanged, this, &TrainingDialog::mergeClasses);
+    connect(&session, &ImportSession::changed, this, &TrainingDialog::refresh);
+}
+
+void TrainingDialog::makeEditors()
+{
+    const std::vector<FieldInfo> fields = formFields(m_session.scenario());
+    for (const std::string key : {kBackbonePath, kTrainedModelKey, kTestShareKey, kSimulatedSitesKey}) {
+        FieldInfo field = *std::ranges::find(fields, key, &FieldInfo::path);
+        if (key == kSimulatedSitesKey) {
+            field.label = tr("Number of simulated sites").toStdString();
+            field.help = tr("Your data name no sites, so they are divided at random.").toStdString();
+            field.minimum = 2;
+        }
+        m_editors[key] = new FieldEditor(field, FieldLayout::narrow, this);
+        connect(m_editors[key], &FieldEditor::edited, this, &TrainingDialog::edit);
+    }
+}
+
+QWidget* TrainingDialog::makeSizeRow()
+{
+    auto* line = new QWidget(this);
+    m_size->setAccessibleName(tr("Image size"));
+    m_size->setFixedWidth(kImageSizeBoxWidth.rounded());
+    auto* row = new QHBoxLayout(line);
+    row->setContentsMargins({});
+    row->addWidget(new QLabel(tr("Image size")), 1);
+    row->addWidget(m_size);
+    return line;
+}
+
+void TrainingDialog::refresh()
+{
+    if (!m_session.found()) {
+        reject();
+        return;
+    }
+    if (m_session.isInspecting()) {
+        return;
+    }
+    Scenario shown = m_session.scenario();
+    const bool hasRealSites = shown.dataset.partition.kind == PartitionKind::sites;
+    shown.dataset.split = m_session.requested().dataset.split;  // A value that has failed stays until it is corrected.
+    shown.model.backbone = m_session.requested().model.backbone;
+    for (const auto& [key, editor] : m_editors) {
+        // An unchanged value is not set again, because the user may be typing in its field.
+        if (const std::string value = fieldValue(shown, key); value != editor->value()) {
+            editor->setValue(value);
+        }
+    }
+    const bool hasImages = m_session.found()->files != nullptr;
+    m_editors.at(kBackbonePath)->setVisible(hasImages);
+    m_editors.at(kSimulatedSitesKey)->setVisible(!hasRealSites);
+    m_size->parentWidget()->setVisible(hasImages);
+    m_failure->setText(m_session.failure());
+    m_failure->setVisible(!m_session.failure().isEmpty());
+    showSizes();
+    showMerging();
+}
+
+void TrainingDialog::showSizes()
+{
+    const auto textOf = [](const QSize& pixels) {
+        return QStringLiteral("%1 × %2").arg(pixels.width()).arg(pixels.height());
+    };
+    const Scenario& asked = m_session.requested();
+    const ImportSpec suggested = datasets::suggestedImageSize(m_session.found()->report, asked.model.backbone);
+    const QSize automatic(suggested.width, suggested.height);
+    const QSize chosen(asked.dataset.import.width, asked.dataset.import.height);
+    const ImageShape& shape = m_session.found()->data->shape;
+    m_size->clear();
+    m_size->addItem(chosen == automatic ? tr("%1 (auto)").arg(textOf({shape.width, shape.height})) : tr("automatic"),
+                    automatic);
+    for (const int side : kOfferedImageSides) {
+        m_size->addItem(textOf({side, side}), QSize(side, side));
+    }
+    if (m_size->findData(chosen) < 0) {
+        m_size->addItem(textOf(chosen), chosen);
+    }
+    m_size->setCurrentIndex(m_size->findData(chosen));
+}
+
+/// The cells are filled only once, because later results would overwrite what the user is typing.
+void TrainingDialog::showMerging()
+{
+    if (m_merging->rowCount() > 0) {
+        return;
+    }
+    const QSignalBlocker blocker(m_merging);
+    for (const std::string& found : m_session.found()->report.foundClasses) {
+        const int row = m_merging->rowCount();
+        const std::string name = mergedNameOf(found, m_session.requested().dataset.import.classes);
+        m_merging->insertRow(row);
+        m_merging->setItem(row, 0, new QTableWidgetItem(QString::fromStdString(found)));
+        m_merging->setItem(row, 1, new QTableWidgetItem(QString::fromStdString(name)));
+        m_merging->item(row, 0)->setFlags(Qt::ItemIsEnabled);
+    }
+}
+
+void TrainingDialog::edit(const std::string& key, const std::string& json)
+{
+    if (key == kBackbonePath) {
+        m_session.setBackbone(parseJsonValue(json).toString().toStdString());
+        return;
+    }
+    const Result<void> applied =
+        key == kTestShareKey ? m_session.assign({key + "=" + json}) : m_session.setOverride(key, json);
+    if (applied) {
+        m_editors.at(key)->setValue(json);
+    } else {
+        m_editors.at(key)->showError(engineText(applied.error()));
+    }
+}
+
+void TrainingDialog::chooseSize()
+{
+    ImportSpec import = m_session.requested().dataset.import;
+    import.width = m_size->currentData().toSize().width();
+    import.height = m_size->currentData().toSize().height();
+    m_session.setImport(import);
+}
+
+void TrainingDialog::mergeClasses()
+{
+    MergedClasses merged;
+    bool isUnchanged = true;
+    for (int row = 0; row < m_merging->rowCount(); ++row) {
+        const std::string found = m_merging->item(row, 0)->text().toStdString();
+        const std::string name = m_merging->item(row, 1)->text().trimmed().toStdString();
+        isUnchanged = isUnchanged && name == found;
+        const auto known = std::ranges::find(merged, name, &MergedClasses::value_type::first);
+        if (known != merged.end()) {
+            known->second.push_back(found);
+        } else if (!name.empty()) {
+            merged.push_back({name, {found}});
+        }
+    }
+    ImportSpec import = m_session.requested().dataset.import;
+    const bool keepsGoodClass = std::ranges::count(merged, import.goodClass, &MergedClasses::value_type::first) > 0;
+    if (!keepsGoodClass && import.goodClass != kNone) {
+        import.goodClass.clear();
+    }
+    import.classes = isUnchanged ? MergedClasses() : merged;
+    m_session.setImport(import);
+}
+
+}  // namespace gossip::ui
