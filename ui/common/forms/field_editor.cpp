@@ -7,7 +7,6 @@
 #include "ui/common/forms/choice_box.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/forms/value_text.h"
-#include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
@@ -20,7 +19,6 @@
 #include <QLineEdit>
 #include <QLocale>
 #include <QMenu>
-#include <QPushButton>
 #include <QToolButton>
 
 #include <cmath>
@@ -34,8 +32,6 @@ constexpr Px kWideEntryWidth(260);
 constexpr Px kWideNumberEditWidth(130);
 constexpr Px kNarrowEntryWidth(152);
 constexpr Px kNarrowNumberEditWidth(66);
-constexpr Px kNumberColumnWidth(112);  // Includes the unit.
-constexpr Px kResetButtonSize(26);
 
 bool isListField(const FieldInfo& field)
 {
@@ -170,8 +166,7 @@ void FieldEditor::makeLayout()
 void FieldEditor::fitWidths()
 {
     const bool isWide = m_fieldLayout == FieldLayout::wide;
-    const Px narrow = m_fieldLayout == FieldLayout::numbers ? kNumberColumnWidth : kNarrowEntryWidth;
-    m_entry->setFixedWidth((isWide ? kWideEntryWidth : narrow).rounded());
+    m_entry->setFixedWidth((isWide ? kWideEntryWidth : kNarrowEntryWidth).rounded());
     if (isNumberField(m_field)) {
         m_lineEdit->setFixedWidth((isWide ? kWideNumberEditWidth : kNarrowNumberEditWidth).rounded());
     }
@@ -183,11 +178,6 @@ QWidget* FieldEditor::editor() const
         return m_choice;
     }
     return m_check != nullptr ? static_cast<QWidget*>(m_check) : m_lineEdit;
-}
-
-QString FieldEditor::errorText() const
-{
-    return m_error->text();
 }
 
 void FieldEditor::setValue(const std::string& json)
@@ -227,25 +217,6 @@ void FieldEditor::showChoices()
     m_choice->setCurrentIndex(m_choice->findData(current));
 }
 
-void FieldEditor::setDefault(const std::string& json)
-{
-    if (m_reset == nullptr) {
-        m_reset = new QPushButton(themedIcon(IconShape::restore), QString(), this);
-        setRole(m_reset, "quiet");
-        m_reset->setToolTip(tr("Reset to default"));
-        m_reset->setAccessibleName(tr("%1: reset to default").arg(engineText(m_field.label)));
-        m_reset->setFixedSize(kResetButtonSize.rounded(), kResetButtonSize.rounded());
-        QSizePolicy keepsPlace = m_reset->sizePolicy();
-        keepsPlace.setRetainSizeWhenHidden(true);
-        m_reset->setSizePolicy(keepsPlace);
-        layout()->addWidget(m_reset);
-        setTabOrder(editor(), m_reset);
-        connect(m_reset, &QPushButton::clicked, this, [this] { Q_EMIT edited(m_field.path, m_default); });
-    }
-    m_default = json;
-    setErrorText(errorText());
-}
-
 void FieldEditor::showError(const QString& message)
 {
     setErrorText(message);
@@ -257,9 +228,6 @@ void FieldEditor::setErrorText(const QString& message)
     m_error->setText(message);
     m_error->setVisible(!message.isEmpty());
     editor()->setAccessibleDescription(message.isEmpty() ? engineText(m_field.help) : message);
-    if (m_reset != nullptr) {
-        m_reset->setVisible(m_value != m_default || !message.isEmpty());
-    }
 }
 
 /// For a backbone, first asks for the weights file or offers the download, if the choice needs that.
@@ -289,14 +257,6 @@ void FieldEditor::submitPath(const QString& path)
 {
     if (!path.isEmpty()) {
         Q_EMIT edited(m_field.path, toJsonString(path));
-    }
-}
-
-void FieldEditor::enterText(const QString& text)
-{
-    if (m_lineEdit != nullptr) {
-        m_lineEdit->setText(text);
-        commit();
     }
 }
 

@@ -11,16 +11,14 @@ class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
-class QPushButton;
 class QToolButton;
 
 namespace gossip::ui {
 
 /// The layout of a form row, depending on the available width.
 enum class FieldLayout {
-    wide,    ///< With the help text below the label.
-    narrow,  ///< For use next to other content.
-    numbers  ///< Like `narrow`, for a column of numbers and check boxes.
+    wide,   ///< With the help text below the label.
+    narrow  ///< For use next to other content.
 };
 
 /// One row of a form: a label, the input widget with its unit, and an error message if the input was rejected. Invalid
@@ -32,14 +30,10 @@ public:
 
     [[nodiscard]] const FieldInfo& field() const { return m_field; }
     [[nodiscard]] const std::string& value() const { return m_value; }
-    [[nodiscard]] QString errorText() const;
     [[nodiscard]] QWidget* editor() const;   ///< The input widget.
     void setValue(const std::string& json);  ///< Displays the value and clears any error.
-    /// Adds a button that restores \p json. It is visible while the field holds something else.
-    void setDefault(const std::string& json);
     void showError(const QString& message);
-    void commit();                        ///< Submits the text that is being typed.
-    void enterText(const QString& text);  ///< Submits text as if the user had typed it; only for line edits.
+    void commit();  ///< Submits the text that is being typed.
     /// Describes the valid input, such as "a whole number 1–4,096" or "0–100 %".
     [[nodiscard]] static QString rangeText(const FieldInfo& field);
 
@@ -60,12 +54,10 @@ private:
 
     FieldInfo m_field;
     FieldLayout m_fieldLayout;
-    std::string m_default;
     std::string m_value;
     QString m_enteredText;  ///< The last text that was processed, so that leaving the field does not submit it again.
     QWidget* m_entry;       ///< Holds the input widget and its unit or browse button.
     QLabel* m_error;
-    QPushButton* m_reset = nullptr;
     QLineEdit* m_lineEdit = nullptr;
     QComboBox* m_choice = nullptr;
     QCheckBox* m_check = nullptr;

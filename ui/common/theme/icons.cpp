@@ -28,11 +28,6 @@ IconPaths iconPaths(IconShape shape)
         d.areas.addRect(3.5, 2.5, 3.2, 11);
         d.areas.addRect(9.3, 2.5, 3.2, 11);
         break;
-    case IconShape::restore:
-        d.lines.arcMoveTo(2.5, 2.5, 11, 11, 60);
-        d.lines.arcTo(2.5, 2.5, 11, 11, 60, 290);
-        d.areas.addPolygon(QPolygonF({{9.6, 0.6}, {14.4, 2.2}, {11.0, 5.8}, {9.6, 0.6}}));
-        break;
     case IconShape::close:
         d.lines.moveTo(3.5, 3.5);
         d.lines.lineTo(12.5, 12.5);
