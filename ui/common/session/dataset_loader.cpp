@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/session/dataset_loader.h"
 
-#include "datasets/import/frozen_test_set.h"
 #include "datasets/import/import.h"
 
 #include <gossip/scenario/parser.h>
@@ -43,8 +42,6 @@ gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::DatasetSpec
         data = *loaded;
         store(spec, data);
     }
-    // Errors are ignored: if this cannot be written, neither can the run folder, and that failure is reported.
-    static_cast<void>(gossip::datasets::freezeTestSet(spec, *data));
     return data;
 }
 

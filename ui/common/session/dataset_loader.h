@@ -16,9 +16,8 @@ bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b);
 /// Threading: thread-safe.
 class DatasetLoader {
 public:
-    /// Loads a dataset for a run or study, blocking until it is ready. Because users select models by these results,
-    /// the test set is recorded with freezeTestSet(). \param progress  Called on the calling thread with the fraction
-    /// loaded; returning false cancels loading.
+    /// Loads a dataset for a run or study, blocking until it is ready.
+    /// \param progress  Called on the calling thread with the fraction loaded; returning false cancels loading.
     gossip::Result<gossip::DatasetPtr> load(const gossip::DatasetSpec& spec,
                                             const gossip::datasets::LoadProgress& progress);
     /// Loads the dataset of \p scenario with the features that its model needs.
