@@ -3,17 +3,15 @@
 
 #include "datasets/builtin/idx_reader.h"
 #include "datasets/io/byte_source.h"
+#include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
-#include "datasets/io/text_encoding.h"
-
-#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <limits>
-#include <set>
+#include <optional>
 #include <span>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -29,11 +27,7 @@ constexpr std::size_t kCifarImageBytes = 3 * 32 * 32;
 constexpr std::size_t kCifarRecordBytes = 1 + kCifarImageBytes;
 constexpr std::size_t kMaxRecordsPerFile = 10000;
 constexpr std::size_t kRecordsPerRead = 200;
-constexpr std::size_t kMaxCifarMetaBytes = 65536;
-constexpr std::size_t kMaxCifarClasses = 256;  ///< A label is one byte.
-constexpr std::size_t kMaxCifarClassNameBytes = 100;
 
-constexpr const char* kCifarMetaFile = "batches.meta.txt";
 /// The batch files, with the test set last.
 constexpr std::array<const char*, 6> kCifarBatchFiles{"data_batch_1.bin", "data_batch_2.bin", "data_batch_3.bin",
                                                       "data_batch_4.bin", "data_batch_5.bin", "test_batch.bin"};
@@ -41,38 +35,6 @@ constexpr std::size_t kTestBatchIndex = kCifarBatchFiles.size() - 1;
 
 /// Reads the next bytes of a file on disk or in an archive, like ByteSource::read().
 using ReadFunction = std::function<Result<std::size_t>(std::span<std::uint8_t>)>;
-
-std::string trimClassName(const std::string& line)
-{
-    constexpr const char* kBlank = " \t\r\v\f";
-    const std::size_t first = line.find_first_not_of(kBlank);
-    return first == std::string::npos ? "" : line.substr(first, line.find_last_not_of(kBlank) + 1 - first);
-}
-
-bool isPrintable(const std::string& text)
-{
-    const auto characters = decodeUtf8(text);
-    return characters && std::none_of(characters->begin(), characters->end(), isControl);
-}
-
-Result<std::vector<std::string>> parseCifarClassNames(const std::string& text, const std::string& where)
-{
-    std::istringstream lines(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
-    std::vector<std::string> names;
-    for (std::string line; std::getline(lines, line);) {
-        const std::string name = trimClassName(line);
-        if (name.empty()) {
-            continue;
-        }
-        if (!isPrintable(name) || name.size() > kMaxCifarClassNameBytes || names.size() == kMaxCifarClasses) {
-            return error(GOSSIP_TEXT("%1 is not a list of class names; it must have at most %2 lines of printable "
-                                     "UTF-8, each of up to %3 bytes"),
-                         {where, std::to_string(kMaxCifarClasses), std::to_string(kMaxCifarClassNameBytes)});
-        }
-        names.push_back(name);
-    }
-    return names.empty() ? Result<std::vector<std::string>>(cifarClassNames()) : names;
-}
 
 /// Assembles the dataset from its files, which may arrive in any order.
 class CifarAssembler {
@@ -86,48 +48,29 @@ public:
 private:
     struct Batch {
         bool present = false;
-        std::string where;
         LabeledSamples images;
     };
 
-    Result<void> readClassNames(const std::string& where, const ReadFunction& read);
     Result<void> readBatch(std::size_t index, const std::string& where, const ReadFunction& read);
     [[nodiscard]] std::size_t recordLimit(std::size_t index) const;
-    Result<void> checkLabels(std::size_t classes) const;
 
     const DatasetSpec& m_spec;
     const LoadProgress& m_progress;
     std::array<Batch, kCifarBatchFiles.size()> m_batches;
-    std::optional<std::vector<std::string>> m_names;
-    std::set<std::string> m_otherFiles;  ///< Names of files that do not belong to the dataset.
     std::size_t m_records = 0;
 };
 
 Result<void> CifarAssembler::addFile(const std::string& name, const std::string& where, const ReadFunction& read)
 {
     const auto found = std::find(kCifarBatchFiles.begin(), kCifarBatchFiles.end(), name);
-    const bool isMeta = name == kCifarMetaFile;
-    if (found == kCifarBatchFiles.end() && !isMeta) {
-        m_otherFiles.insert(name);
+    if (found == kCifarBatchFiles.end()) {
         return {};
     }
     const auto index = std::size_t(found - kCifarBatchFiles.begin());
-    if (isMeta ? m_names.has_value() : m_batches[index].present) {
+    if (m_batches[index].present) {
         return error(GOSSIP_TEXT("%1 exists twice; remove one of the copies"), {where});
     }
-    return isMeta ? readClassNames(where, read) : readBatch(index, where, read);
-}
-
-Result<void> CifarAssembler::readClassNames(const std::string& where, const ReadFunction& read)
-{
-    std::vector<std::uint8_t> bytes(kMaxCifarMetaBytes);
-    const Result<std::size_t> got = read(bytes);
-    GOSSIP_TRY(got);
-    Result<std::vector<std::string>> names =
-        parseCifarClassNames({bytes.begin(), bytes.begin() + std::ptrdiff_t(*got)}, where);
-    GOSSIP_TRY(names);
-    m_names = std::move(*names);
-    return {};
+    return readBatch(index, where, read);
 }
 
 /// Returns how many records to read from a batch: the split's limit minus the records of the preceding training
@@ -149,7 +92,6 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
 {
     Batch& batch = m_batches[index];
     batch.present = true;
-    batch.where = where;
     std::vector<std::uint8_t> bytes(kRecordsPerRead * kCifarRecordBytes);
     LabeledSamples& images = batch.images;
     for (const std::size_t most = recordLimit(index); images.count() < most;) {
@@ -177,23 +119,11 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
             break;
         }
     }
-    return {};
-}
-
-Result<void> CifarAssembler::checkLabels(std::size_t classes) const
-{
-    for (const Batch& batch : m_batches) {
-        GOSSIP_TRY(datasets::checkLabels(batch.images.labels, int(classes), batch.where));
-    }
-    return {};
+    return checkLabels(images.labels, int(cifarClassNames().size()), where);
 }
 
 Result<Dataset> CifarAssembler::finish(const std::string& where)
 {
-    if (const auto other =
-            unsupportedCifarError(where, [this](const std::string& name) { return m_otherFiles.contains(name); })) {
-        return *other;
-    }
     for (std::size_t i = 0; i < kCifarBatchFiles.size(); ++i) {
         if (!m_batches[i].present) {
             return error(
@@ -204,8 +134,7 @@ Result<Dataset> CifarAssembler::finish(const std::string& where)
     }
     Dataset dataset;
     dataset.shape = kCifarShape;
-    dataset.classNames = m_names ? std::move(*m_names) : cifarClassNames();
-    GOSSIP_TRY(checkLabels(dataset.classNames.size()));
+    dataset.classNames = cifarClassNames();
     std::size_t count = 0;
     for (std::size_t i = 0; i < kTestBatchIndex; ++i) {
         count += m_batches[i].images.count();
@@ -237,32 +166,25 @@ bool containsCifar(const fs::path& folder)
                        [&](const char* name) { return fs::exists(folder / name, unreadable); });
 }
 
-std::optional<Error> unsupportedCifarError(const std::string& place,
-                                           const std::function<bool(const std::string& name)>& holds)
+bool isCifarArchive(const std::string& path)
 {
-    // For each variant: the official archive name, the folder inside it, and a file that only this folder has.
-    const auto isThere = [&](std::initializer_list<const char*> names) {
-        return std::any_of(names.begin(), names.end(),
-                           [&](const char* name) { return holds(name) || fs::path(place).filename() == name; });
-    };
-    if (isThere({"cifar-10-python.tar.gz", "cifar-10-batches-py", "data_batch_1"})) {
-        return error(GOSSIP_TEXT("%1 is the Python version of CIFAR-10; use the binary version, %2"),
-                     {place, kCifarArchive});
+    const auto archive = TarReader::open(path);
+    while (archive) {
+        const Result<std::optional<std::string>> name = (*archive)->nextFile();
+        if (!name || !*name || looksLikeImage(**name) || lowercaseExtension(**name) == "csv") {
+            break;
+        }
+        if (std::find(kCifarBatchFiles.begin(), kCifarBatchFiles.end(), **name) != kCifarBatchFiles.end()) {
+            return true;
+        }
     }
-    if (isThere({"cifar-100-binary.tar.gz", "cifar-100-binary", "fine_label_names.txt", "cifar-100-python.tar.gz",
-                 "cifar-100-python", "file.txt~"})) {
-        return error(GOSSIP_TEXT("%1 is CIFAR-100, which is not supported; use the binary version of CIFAR-10, %2"),
-                     {place, kCifarArchive});
-    }
-    return std::nullopt;
+    return false;
 }
 
 Result<Dataset> readCifarFolder(const fs::path& folder, const DatasetSpec& spec, const LoadProgress& progress)
 {
     CifarAssembler collector(spec, progress);
-    std::vector<std::string> names{kCifarMetaFile};
-    names.insert(names.end(), kCifarBatchFiles.begin(), kCifarBatchFiles.end());
-    for (const std::string& name : names) {
+    for (const char* name : kCifarBatchFiles) {
         const std::string path = (folder / name).string();
         if (std::error_code unreadable; !fs::exists(path, unreadable)) {
             continue;

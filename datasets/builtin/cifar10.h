@@ -8,15 +8,13 @@
 #include <gossip/spec/dataset_spec.h>
 
 #include <filesystem>
-#include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
 /// Reads the binary version of CIFAR-10 (A. Krizhevsky, "Learning Multiple Layers of Features from Tiny Images",
 /// 2009).
 /// data_batch_1.bin … data_batch_5.bin and test_batch.bin hold records of one label byte and 3072 pixel bytes (red,
-/// green and blue planes of 32 × 32); batches.meta.txt holds the class names. Input is untrusted, and every error
+/// green and blue planes of 32 × 32). Input is untrusted, and every error
 /// message names the file.
 namespace gossip::datasets {
 
@@ -30,11 +28,8 @@ std::vector<std::string> cifarClassNames();
 /// Returns true if the folder contains at least one of the batch files.
 bool containsCifar(const std::filesystem::path& folder);
 
-/// Returns an explanatory error if \p place holds an unsupported variant (the Python version of CIFAR-10, or
-/// CIFAR-100), otherwise nullopt.
-/// \param holds  Returns whether \p place contains a file or folder of the given name.
-std::optional<Error> unsupportedCifarError(const std::string& place,
-                                           const std::function<bool(const std::string& name)>& holds);
+/// Returns true if \p path is a tar archive in which a batch file comes before any image or table.
+bool isCifarArchive(const std::string& path);
 
 /// Reads CIFAR-10 from a folder or, with the second function, from its archive. No more of each split is read than the
 /// limits in \p spec require.

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-/// The four files of an MNIST-like data set, gzipped or not, under the names that MNIST (train-images-idx3-ubyte, …),
-/// EMNIST (emnist-letters-train-images-idx3-ubyte, …) and QMNIST (qmnist-train-images-idx3-ubyte, …) give them.
+/// The four files of an MNIST-like data set, gzipped or not, under the names that MNIST gives them
+/// (train-images-idx3-ubyte, …).
 namespace gossip::datasets {
 
 /// Returns true if the folder contains all four files of a dataset.
@@ -23,12 +23,8 @@ bool containsIdx(const std::filesystem::path& folder);
 std::vector<std::filesystem::path> findIdxFolders(const std::filesystem::path& folder);
 
 /// Reads a dataset, with no more images than the limits in \p spec require. If a file is missing, the error names it.
-/// \param place  The folder or, if it contains several datasets, any file of the desired one.
 /// \param classNames  If empty, the classes are derived from the training labels and named by number.
-Result<Dataset> readIdxFolder(const std::filesystem::path& place, const DatasetSpec& spec,
+Result<Dataset> readIdxFolder(const std::filesystem::path& folder, const DatasetSpec& spec,
                               std::vector<std::string> classNames, const LoadProgress& progress);
-
-/// Returns true if \p name is the name of an IDX image or label file.
-bool isIdxName(const std::string& name);
 
 }  // namespace gossip::datasets

@@ -9,9 +9,9 @@
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
+
 #include <gossip/backbone/backbone.h>
 #include <gossip/core/standard_folders.h>
-
 #include <gossip/core/string_utils.h>
 #include <gossip/scenario/data_path.h>
 
@@ -294,56 +294,39 @@ Result<Dataset> loadById(const DatasetSpec& spec, const LoadProgress& progress)
                  {spec.id, formatNameList(ids)});
 }
 
-Result<LoadedData> withoutReport(Result<Dataset> data)
+/// Returns true if \p path is a dataset in a standard format. Anything else is a user dataset.
+bool isStandardFormat(const std::string& path)
 {
-    return data ? Result<LoadedData>(LoadedData{std::move(*data), {}, {}}) : data.error();
+    return isDirectory(path) ? !findCifarIn(path).empty() || !findIdxFolders(path).empty() : isCifarArchive(path);
 }
 
-Result<LoadedData> loadFile(const DatasetSpec& spec, const LoadProgress& progress)
+Result<Dataset> loadStandardFormat(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    const std::string name = fs::path(spec.path).filename().string();
-    if (isIdxName(name)) {
-        return withoutReport(readIdxFolder(spec.path, spec, {}, progress));
+    if (const fs::path cifar = isDirectory(spec.path) ? findCifarIn(spec.path) : fs::path(spec.path); !cifar.empty()) {
+        return readCifar(cifar, spec, progress);
     }
-    return isUserDatasetFile(spec.path) ? readUserDataset(spec, progress)
-                                        : withoutReport(readCifarArchive(spec.path, spec, progress));
-}
-
-Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progress)
-{
-    const fs::path path(spec.path);
-    std::error_code unreadable;
-    if (!fs::exists(path, unreadable)) {
-        return error(GOSSIP_TEXT("dataset.path: there is no folder or file %1"), {spec.path});
-    }
-    if (!isDirectory(path)) {
-        return loadFile(spec, progress);
-    }
-    if (const fs::path found = findCifarIn(path); !found.empty()) {
-        return withoutReport(readCifar(found, spec, progress));
-    }
-    const std::vector<fs::path> idx = findIdxFolders(path);
+    const std::vector<fs::path> idx = findIdxFolders(spec.path);
     if (idx.size() > 1) {
         return error(GOSSIP_TEXT("dataset.path: %1 holds several datasets; name the folder of one, such as %2"),
                      {spec.path, idx.front().string()});
     }
-    if (!idx.empty()) {
-        return withoutReport(readIdxFolder(idx.front(), spec, {}, progress));
-    }
-    if (const auto other = unsupportedCifarError(spec.path, [&path](const std::string& name) {
-            std::error_code unknown;
-            return fs::exists(path / name, unknown);
-        })) {
-        return *other;
-    }
-    return readUserDataset(spec, progress);
+    return readIdxFolder(idx.empty() ? fs::path(spec.path) : idx.front(), spec, {}, progress);
 }
 
-/// Returns true if loadByPath() reads \p path by readUserDataset().
-bool isUserDatasetPath(const std::string& path)
+Result<LoadedData> loadAnyDataset(const DatasetSpec& spec, UserSource& source, const LoadProgress& progress)
 {
-    return isDirectory(path) ? findCifarIn(path).empty() && findIdxFolders(path).empty()
-                             : !isIdxName(fs::path(path).filename().string()) && isUserDatasetFile(path);
+    if (std::error_code unreadable; !spec.path.empty() && !fs::exists(spec.path, unreadable)) {
+        return error(GOSSIP_TEXT("dataset.path: there is no folder or file %1"), {spec.path});
+    }
+    if (!spec.path.empty() && !isStandardFormat(spec.path)) {
+        return source.read(spec, progress);
+    }
+    Result<Dataset> data = spec.path.empty() ? loadById(spec, progress) : loadStandardFormat(spec, progress);
+    GOSSIP_TRY(data);
+    truncateToLimit(data->train, data->shape, spec.trainLimit);
+    truncateToLimit(data->test, data->shape, spec.testLimit);
+    holdOutValidationSet(*data, spec.split);
+    return LoadedData{std::move(*data)};
 }
 
 /// Derives a dataset's name from its path: the folder name, or the file name without extensions.
@@ -394,34 +377,25 @@ int trainingCount(const DatasetSpec& spec)
     return limited - int(std::lround(spec.split.validationShare * limited));
 }
 
-Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress)
-{
-    try {
-        Result<LoadedData> loaded =
-            spec.path.empty() ? withoutReport(loadById(spec, progress)) : loadByPath(spec, progress);
-        GOSSIP_TRY(loaded);
-        Dataset& dataset = loaded->data;
-        dataset.id = spec.path.empty() ? spec.id : datasetName(spec);
-        if (loaded->report.samples.empty()) {  // Loaders that produce a report limit and split by themselves.
-            truncateToLimit(dataset.train, dataset.shape, spec.trainLimit);
-            truncateToLimit(dataset.test, dataset.shape, spec.testLimit);
-            holdOutValidationSet(dataset, spec.split);
-        }
-        if (progress && !progress(1.0)) {
-            return loadCancelled();
-        }
-        return loaded;
-    } catch (const std::bad_alloc&) {
-        return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
-    } catch (const fs::filesystem_error& failure) {  // A folder disappeared while it was being listed.
-        return error(GOSSIP_TEXT("Cannot read %1: %2"), {failure.path1().string(), failure.code().message()});
+Result<LoadedData> loadWithReport(const DatasetSpec& spec, UserSource& source, const LoadProgress& progress)
+try {
+    Result<LoadedData> loaded = loadAnyDataset(spec, source, progress);
+    GOSSIP_TRY(loaded);
+    loaded->data.id = spec.path.empty() ? spec.id : datasetName(spec);
+    if (progress && !progress(1.0)) {
+        return loadCancelled();
     }
+    return loaded;
+} catch (const std::bad_alloc&) {
+    return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
+} catch (const fs::filesystem_error& failure) {  // A folder disappeared while it was being listed.
+    return error(GOSSIP_TEXT("Cannot read %1: %2"), {failure.path1().string(), failure.code().message()});
 }
 
 Result<DataOutline> outline(const DatasetSpec& spec)
 try {
     if (!spec.path.empty()) {
-        return isUserDatasetPath(spec.path) ? outlineUserDataset(spec) : DataOutline();
+        return isStandardFormat(spec.path) ? DataOutline() : UserSource().outline(spec);
     }
     const BuiltInDataset* set = findBuiltInDataset(spec.id);
     const DatasetInfo info = set != nullptr ? set->describe(spec) : DatasetInfo();
@@ -435,7 +409,8 @@ try {
 
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    Result<LoadedData> loaded = loadWithReport(spec, progress);
+    UserSource source;
+    Result<LoadedData> loaded = loadWithReport(spec, source, progress);
     if (!loaded) {
         Error why = loaded.error();
         why.kind = spec.path.empty() ? why.kind : FailureKind::data;

@@ -2,15 +2,12 @@
 #include "datasets/catalog/inspect.h"
 
 #include "datasets/catalog/load_with_report.h"
-#include "datasets/import/data_warnings.h"
-#include "datasets/import/image_shrinking.h"
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
 
 #include <gossip/scenario/parser.h>
 
 #include <memory>
-#include <optional>
 #include <utility>
 
 namespace gossip::datasets {
@@ -19,48 +16,59 @@ namespace {
 /// Fills in the report for a standard dataset, which has a predefined split.
 void describeStandardDataset(const Dataset& data, ImportReport& report)
 {
-    report.kind = SourceKind::known;
+    report.layout.kind = SourceKind::known;
+    report.summary = {GOSSIP_TEXT("A standard dataset with %1 classes."), {std::to_string(data.classNames.size())}};
     report.foundClasses = data.classNames;
-    report.classNames = data.classNames;
-    report.groupNames = data.groupNames;
+    report.sites = data.groupNames;
     for (const std::string& name : data.classNames) {
-        report.classes.push_back({name, 0, 0, 0});
+        report.classes.push_back({.name = name, .bySite = std::vector<std::size_t>(report.sites.size())});
     }
-    for (const std::uint16_t label : data.train.labels) {
-        ++report.classes[label].training;
-    }
-    for (const std::uint16_t label : data.validation.labels) {
-        ++report.classes[label].validation;
-    }
-    for (const std::uint16_t label : data.test.labels) {
-        ++report.classes[label].test;
-    }
+    const auto count = [&report](const LabeledSamples& samples, std::size_t ClassReport::*split) {
+        for (std::size_t i = 0; i < samples.count(); ++i) {
+            ClassReport& counts = report.classes[samples.labels[i]];
+            ++(counts.*split);
+            if (!samples.groups.empty()) {
+                ++counts.bySite[samples.groups[i]];
+            }
+        }
+    };
+    count(data.train, &ClassReport::training);
+    count(data.validation, &ClassReport::validation);
+    count(data.test, &ClassReport::test);
     report.sizes = {
         {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
 }
 
+ImportResult resultOf(LoadedData loaded)
+{
+    return {std::move(loaded.report), std::make_shared<const Dataset>(std::move(loaded.data)), loaded.files};
+}
+
 }  // namespace
 
-Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
 {
-    Result<LoadedData> loaded = loadWithReport(scenario.dataset, progress);
+    if (!m_source) {
+        m_source = std::make_shared<UserSource>();
+    }
+    Result<LoadedData> loaded = loadWithReport(scenario.dataset, *m_source, progress);
+    m_layout = m_source->takeLayout();
     GOSSIP_TRY(loaded);
     if (const double share = proposedValidationShare(loaded->report);
         policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
         *loaded = {};  // Free the first copy; two may not fit into memory.
         Scenario next = scenario;
         next.dataset.split.validationShare = share;
-        return inspectDataset(next, progress);  // The decoded images now come from the cache.
+        return inspect(next, progress);
     }
     ImportReport& report = loaded->report;
     if (report.samples.empty()) {
         describeStandardDataset(loaded->data, report);
-    } else {
-        addDataWarnings(*loaded, scenario.dataset.import.fit);
+        report.source = scenario.dataset.path;
+        m_layout = report.layout;
     }
-    report.source = scenario.dataset.path;
     Scenario recipe = proposeScenario(scenario, report, loaded->data);
-    if (!scenario.model.backbone.empty() && report.kind != SourceKind::table) {
+    if (!scenario.model.backbone.empty() && report.layout.kind != SourceKind::table) {
         recipe = proposeWithBackbone(std::move(recipe), report);
         recipe.model.backbone = scenario.model.backbone;
         recipe.dataset.import = scenario.dataset.import;  // The report describes the images as they were read.
@@ -68,25 +76,30 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
     const Result<Scenario> proposal = checkScenario(recipe);
     GOSSIP_TRY(proposal);
     report.proposal = *proposal;
-    std::optional<ShrinkExample> example =
-        report.shrinking ? readShrinkExample(*report.shrinking, *loaded->files, loaded->data) : std::nullopt;
-    return ImportResult{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data)),
-                        std::move(example)};
+    return resultOf(std::move(*loaded));
+}
+
+Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+{
+    return Importer().inspect(scenario, progress, policy);
 }
 
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    Result<LoadedData> loaded = loadWithReport(spec, progress);
+    UserSource source;
+    Result<LoadedData> loaded = loadWithReport(spec, source, progress);
     GOSSIP_TRY(loaded);
-    if (!loaded->report.samples.empty()) {
-        addDataWarnings(*loaded, spec.import.fit);
-    }
-    return ImportResult{std::move(loaded->report), std::make_shared<const Dataset>(std::move(loaded->data))};
+    return resultOf(std::move(*loaded));
 }
 
 std::vector<LocalizedText> warningsAboutResults(const ImportReport& report)
 {
     std::vector<LocalizedText> texts;
+    for (const Question& question : report.questions) {
+        if (!question.isSafe) {
+            texts.push_back(describeQuestion(question));
+        }
+    }
     for (const DataWarning& warning : report.warnings) {
         if (warning.serious || warning.kind == DataWarning::Kind::shortcut) {
             texts.push_back(warning.text);

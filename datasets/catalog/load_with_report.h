@@ -10,6 +10,7 @@
 namespace gossip::datasets {
 
 /// Like load(), but returns the dataset by value together with its report.
-Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress);
+/// \param source  Reads a user dataset, and keeps what a later call can use again.
+Result<LoadedData> loadWithReport(const DatasetSpec& spec, UserSource& source, const LoadProgress& progress);
 
 }  // namespace gossip::datasets

@@ -35,7 +35,7 @@ constexpr double kNearlyPerfectScore = 0.99;
 
 bool holdsUserImages(const ImportReport& report)
 {
-    return report.kind != SourceKind::table && report.kind != SourceKind::known;
+    return report.layout.kind != SourceKind::table && report.layout.kind != SourceKind::known;
 }
 
 /// One of the two recipes, with its data.

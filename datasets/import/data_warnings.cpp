@@ -1,18 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/data_warnings.h"
 
-#include "datasets/import/image_shrinking.h"
-#include "datasets/import/import.h"
-#include "datasets/import/shortcut_detection.h"
-#include "datasets/io/file_names.h"
-
 #include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
-#include <cmath>
+#include <set>
 #include <span>
-#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -22,7 +16,6 @@ namespace {
 
 /// With fewer test samples, the metrics of a class are unreliable.
 constexpr std::size_t kMinReliableTestSamples = 30;
-constexpr std::size_t kMaxReportedPairs = 1000;  ///< Per warning.
 
 /// The numbers of samples below which a class cannot be learned or cannot be measured.
 struct SampleMinimum {
@@ -41,49 +34,26 @@ constexpr SampleMinimum kDefectMinimum{10, 5};
 /// If no good class is known, a class counts as a defect if the largest class is this many times as large.
 constexpr std::size_t kRareClassRatio = 10;
 
-void appendWarning(ImportReport& report, DataWarning::Kind kind, bool serious, LocalizedText text,
-                   std::vector<std::size_t> samples = {})
+void warnOfFewSamples(ImportReport& report, bool serious, LocalizedText text)
 {
-    report.warnings.push_back({kind, serious, std::move(text), std::move(samples)});
+    report.warnings.push_back({DataWarning::Kind::tooFewSamples, serious, std::move(text)});
 }
 
-void addDuplicateWarnings(ImportReport& report)
+void addConflictWarning(ImportReport& report)
 {
-    std::size_t copies = 0;
-    std::size_t conflicts = 0;
-    std::vector<std::size_t> equal;
-    std::vector<std::size_t> different;
-    // Keyed by the first duplicate, which may itself be excluded.
-    std::unordered_map<std::size_t, std::size_t> firstUsed;
+    std::unordered_map<std::uint64_t, std::size_t> firstUsed;
+    std::vector<std::size_t> pairs;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
-        const SampleReport& sample = report.samples[i];
-        if (sample.label < 0) {
-            continue;
-        }
-        const std::size_t first = sample.copyOf < 0 ? i : std::size_t(sample.copyOf);
-        const std::size_t other = firstUsed.emplace(first, i).first->second;
-        if (other == i) {
-            continue;
-        }
-        const bool same = sample.label == report.samples[other].label;
-        ++(same ? copies : conflicts);
-        std::vector<std::size_t>& pairs = same ? equal : different;
-        if (pairs.size() < 2 * kMaxReportedPairs) {
-            pairs.insert(pairs.end(), {other, i});
+        const Sample& sample = report.samples[i];
+        const std::size_t first = sample.label < 0 ? i : firstUsed.try_emplace(sample.contentHash, i).first->second;
+        if (sample.label != report.samples[first].label) {
+            pairs.insert(pairs.end(), {first, i});
         }
     }
-    if (conflicts > 0) {
-        appendWarning(report, DataWarning::Kind::conflict, true,
-                      {GOSSIP_TEXT("Identical samples in two classes: %1. One of the labels must be wrong"),
-                       {std::to_string(conflicts)}},
-                      std::move(different));
-    }
-    if (copies > 0) {
-        appendWarning(report, DataWarning::Kind::copies, false,
-                      {GOSSIP_TEXT("Samples that are exact copies of another: %1. Each stays with its original, so "
-                                   "that none is in both training and test"),
-                       {std::to_string(copies)}},
-                      std::move(equal));
+    if (!pairs.empty()) {
+        const LocalizedText text{GOSSIP_TEXT("Identical samples in two classes: %1. One of the labels must be wrong"),
+                                 {formatCount(pairs.size() / 2)}};
+        report.warnings.push_back({DataWarning::Kind::conflict, true, text, std::move(pairs)});
     }
 }
 
@@ -102,8 +72,8 @@ bool addDefectCountWarning(ImportReport& report)
     if (report.goodClass.empty() || kDefectMinimum.isMetBy(defects)) {
         return false;
     }
-    appendWarning(
-        report, DataWarning::Kind::tooFewSamples, true,
+    warnOfFewSamples(
+        report, true,
         {GOSSIP_TEXT("Too few defects: %1 for training and %2 for testing. With so few, detection cannot be "
                      "learned or measured reliably, and calling everything good already scores %3 accuracy. "
                      "Collect more defects, ideally %4 or more each for training and testing"),
@@ -126,22 +96,19 @@ std::string classCountsText(std::span<const ClassReport> classes)
 
 void addClassWarnings(ImportReport& report)
 {
+    const std::size_t earlierWarnings = report.warnings.size();
     const bool warnedOfDefects = addDefectCountWarning(report);
     std::size_t largest = 0;
     for (const ClassReport& counts : report.classes) {
         largest = std::max(largest, counts.training);
     }
     std::vector<ClassReport> tooFew;
-    std::vector<std::string> empty;
     std::vector<std::string> untrained;
     std::vector<std::string> untested;
     std::vector<std::string> few;
-    for (std::size_t c = 0; c < report.classes.size(); ++c) {
-        const ClassReport& counts = report.classes[c];
+    for (const ClassReport& counts : report.classes) {
         const bool isRare = report.goodClass.empty() && counts.training * kRareClassRatio <= largest;
-        if (c >= report.classNames.size()) {
-            empty.push_back(counts.name);
-        } else if (counts.training == 0) {
+        if (counts.training == 0) {
             untrained.push_back(counts.name);
         } else if (counts.test == 0) {
             untested.push_back(counts.name);
@@ -154,90 +121,108 @@ void addClassWarnings(ImportReport& report)
         }
     }
     if (!untrained.empty()) {
-        appendWarning(report, DataWarning::Kind::smallClass, true,
-                      {GOSSIP_TEXT("Classes with no training samples: %1. The model cannot learn to recognize them"),
-                       {formatNameList(untrained)}});
+        warnOfFewSamples(report, true,
+                         {GOSSIP_TEXT("Classes with no training samples: %1. The model cannot learn to recognize them"),
+                          {formatNameList(untrained)}});
     }
     if (!untested.empty()) {
-        appendWarning(report, DataWarning::Kind::smallClass, true,
-                      {GOSSIP_TEXT("Classes with no test samples: %1. Their recall cannot be measured"),
-                       {formatNameList(untested)}});
+        warnOfFewSamples(report, true,
+                         {GOSSIP_TEXT("Classes with no test samples: %1. Their recall cannot be measured"),
+                          {formatNameList(untested)}});
     }
     if (!tooFew.empty()) {
-        appendWarning(report, DataWarning::Kind::tooFewSamples, true,
-                      {GOSSIP_TEXT("Classes with too few samples (training / test): %1. They cannot be learned or "
-                                   "measured reliably, and accuracy can look high even if they are always missed. "
-                                   "Collect more, ideally %2 or more each for training and testing, or merge similar "
-                                   "classes"),
-                       {classCountsText(tooFew), std::to_string(kMinReliableTestSamples)}});
+        warnOfFewSamples(
+            report, true,
+            {GOSSIP_TEXT("Classes with too few samples (training / test): %1. They cannot be learned or "
+                         "measured reliably, and accuracy can look high even if they are always missed. "
+                         "Collect more, ideally %2 or more each for training and testing, or merge similar "
+                         "classes"),
+             {classCountsText(tooFew), std::to_string(kMinReliableTestSamples)}});
     }
-    if (!few.empty()) {
-        appendWarning(
-            report, DataWarning::Kind::smallClass, false,
+    if (!few.empty() && report.warnings.size() == earlierWarnings) {  // A serious warning of this kind says more.
+        warnOfFewSamples(
+            report, false,
             {GOSSIP_TEXT(
                  "Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable"),
              {formatNameList(few)}});
     }
-    if (!empty.empty()) {
-        appendWarning(report, DataWarning::Kind::emptyClass, false,
-                      {GOSSIP_TEXT("Classes with no images: %1"), {formatNameList(empty)}});
+}
+
+void addIdleSiteWarning(ImportReport& report)
+{
+    std::vector<std::string> idle = report.sites;
+    for (const Sample& sample : report.samples) {
+        if (sample.split == Split::training) {
+            std::erase(idle, sample.site);
+        }
+    }
+    if (!idle.empty()) {
+        warnOfFewSamples(report, true,
+                         {GOSSIP_TEXT("Sites that do not train, because none of their samples is training data: %1"),
+                          {formatNameList(idle)}});
     }
 }
 
-/// Codes such as 0, 1 and 2 or True and False do not say which split they stand for, so they are not guessed.
-void addUnusedSplitWarning(ImportReport& report)
+/// Sorts the most harmful warnings to the front, and joins those of one kind so that they cannot displace other kinds.
+std::vector<DataWarning> joinByKind(std::vector<DataWarning> warnings)
 {
-    using Role = ColumnReport::Role;
-    constexpr std::size_t kMaxFolds = 10;
-    const auto givesSplit = [](const ColumnReport& column) {
-        return column.role == Role::split && std::ranges::any_of(column.examples, [](const std::string& cell) {
-                   return cell.empty() || splitFromName(cell).has_value();
-               });
-    };
-    if (std::ranges::any_of(report.columns, givesSplit)) {
-        return;
-    }
-    for (const ColumnReport& column : report.columns) {
-        if (column.role != Role::label && column.role != Role::group && column.distinct > 1 &&
-            column.distinct <= kMaxFolds && looksLikeSplitColumn(column.name)) {
-            appendWarning(
-                report, DataWarning::Kind::ignoredData, true,
-                {GOSSIP_TEXT(
-                     "The column \"%1\" is named like a split, but is not used as one. To use it, name it \"split\" "
-                     "and write train, val or test in its cells. If it means something else, rename it"),
-                 {column.name}});
-            return;
+    std::ranges::stable_sort(warnings, {}, [](const DataWarning& each) { return std::pair(!each.serious, each.kind); });
+    std::vector<DataWarning> joined;
+    for (DataWarning& warning : warnings) {
+        const auto same = std::ranges::find(joined, warning.kind, &DataWarning::kind);
+        if (same == joined.end()) {
+            joined.push_back(std::move(warning));
+        } else {
+            same->text = {GOSSIP_TEXT("%1. %2"), {same->text, warning.text}};
+            same->samples.insert(same->samples.end(), warning.samples.begin(), warning.samples.end());
         }
     }
+    return joined;
+}
+
+LocalizedText summarizeReport(const ImportReport& report)
+{
+    const std::size_t kinds = report.classes.size() - (report.goodClass.empty() ? 0 : 1);
+    const LocalizedText classes{report.goodClass.empty() ? GOSSIP_TEXT("%1 classes")
+                                : kinds > 1              ? GOSSIP_TEXT("%1 kinds of defects")
+                                                         : GOSSIP_TEXT("good and defective parts"),
+                                {formatCount(kinds)}};
+    std::set<std::string_view> trainingSites;
+    for (const Sample& sample : report.samples) {
+        if (sample.split == Split::training) {
+            trainingSites.insert(sample.site);
+        }
+    }
+    if (trainingSites.size() < 2) {
+        const auto used = std::ranges::count_if(report.samples, [](const Sample& each) { return each.label >= 0; });
+        return {GOSSIP_TEXT("%1 samples, %2. The data are not divided into sites, so sites are simulated."),
+                {formatCount(std::size_t(used)), classes}};
+    }
+    std::size_t completeSites = 0;
+    for (std::size_t site = 0; site < report.sites.size(); ++site) {
+        const auto isSeen = [&](const ClassReport& each) {
+            return each.name == report.goodClass || each.bySite[site] > 0;
+        };
+        completeSites += std::ranges::all_of(report.classes, isSeen) ? 1 : 0;
+    }
+    const char* text = kinds == 1           ? GOSSIP_TEXT("%1 sites, %2.")
+                       : completeSites == 0 ? GOSSIP_TEXT("%1 sites, %2. No site has seen all of them.")
+                       : completeSites < report.sites.size()
+                           ? GOSSIP_TEXT("%1 sites, %2. Not every site has seen all of them.")
+                           : GOSSIP_TEXT("%1 sites, %2. Every site has seen all of them.");
+    return {text, {formatCount(report.sites.size()), classes}};
 }
 
 }  // namespace
 
-void addDataWarnings(LoadedData& loaded, ImportFit fit)
+void finishReport(ImportReport& report)
 {
-    ImportReport& report = loaded.report;
-    const std::span<const ImageTraits> traits = loaded.traits;
-    addDuplicateWarnings(report);
+    addConflictWarning(report);
     addClassWarnings(report);
-    addUnusedSplitWarning(report);
-    if (!traits.empty()) {
-        if (const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits)) {
-            const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };
-            // Real defects change brightness and sharpness too, so a partial success is only worth a note.
-            constexpr double kSeriousShareOfGap = 0.75;
-            const bool isSerious =
-                shortcut->balancedAccuracy - shortcut->chance >= kSeriousShareOfGap * (1.0 - shortcut->chance);
-            appendWarning(report, DataWarning::Kind::shortcut, isSerious,
-                          {shortcut->text, {percent(shortcut->balancedAccuracy), percent(shortcut->chance)}});
-        }
-        report.shrinking = findShrinking(report, traits, loaded.data.shape, fit);
-        if (report.shrinking) {
-            appendWarning(report, DataWarning::Kind::shrunkImages, true,
-                          describeShrinking(*report.shrinking, loaded.data.shape));
-        }
-    }
-    std::stable_sort(report.warnings.begin(), report.warnings.end(),
-                     [](const DataWarning& a, const DataWarning& b) { return a.serious && !b.serious; });
+    addIdleSiteWarning(report);
+    report.warnings = joinByKind(std::move(report.warnings));
+    std::ranges::stable_sort(report.questions, {}, &Question::isSafe);
+    report.summary = summarizeReport(report);
 }
 
 }  // namespace gossip::datasets

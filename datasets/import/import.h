@@ -42,9 +42,9 @@ enum class ValidationPolicy {
 
 /// The proposed share of the training data to hold out for validation.
 inline constexpr double kValidationShare = 0.15;
-/// Returns kValidationShare if the validation set would then hold ten samples of every class, or enough good and
-/// defective samples to choose a threshold. Otherwise it returns 0, because fewer samples measure little and are better
-/// used for training.
+/// Returns kValidationShare if the validation set can be expected to hold ten samples of every class, or enough good
+/// and defective samples to choose a threshold. Otherwise it returns 0, because fewer samples measure little and are
+/// better used for training.
 double proposedValidationShare(const ImportReport& report);
 
 /// Reads one image for each of \p samples from its original file, scaled so that its longer side has \p side pixels.

@@ -1,229 +1,161 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 
-#include "datasets/folders/folder_levels.h"
 #include "datasets/io/text_encoding.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/scenario/command_line.h>
 #include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
+
+#include <array>
 
 namespace gossip::datasets {
 namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string nameOf(Split part)
+// Each list follows the order of its enumeration.
+constexpr std::array kSplitNames{"training", "validation", "test", "left out"};
+constexpr std::array kSourceKindNames{"folders", "list", "table", "known"};
+constexpr std::array kLevelRoleNames{"site", "split", "class", "part", "ignore"};
+constexpr std::array kColumnRoleNames{"number", "category", "label", "file", "site", "part", "split", "unused"};
+constexpr std::array kQuestionKindNames{"classes", "sites",          "good_class", "time_order", "part",
+                                        "masks",   "similar_images", "leak",       "format"};
+constexpr std::array kWarningKindNames{"leak",           "conflict",        "shortcut",
+                                       "unused_samples", "too_few_samples", "shrunk_images",
+                                       "changed_data",   "unused_data"};
+
+const std::string& classNameOf(const Sample& sample, const ImportReport& report)
 {
-    switch (part) {
-    case Split::training:
-        return "training";
-    case Split::validation:
-        return "validation";
-    case Split::test:
-        return "test";
-    case Split::excluded:
-        break;
-    }
-    return "left out";
+    return sample.label < 0 ? sample.foundClass : report.classes[std::size_t(sample.label)].name;
 }
 
-std::string nameOf(SourceKind kind)
+void addLayout(Json& json, const Layout& layout)
 {
-    switch (kind) {
-    case SourceKind::folders:
-        return "folders";
-    case SourceKind::list:
-        return "list";
-    case SourceKind::table:
-        return "table";
-    case SourceKind::known:
-        break;
+    for (const FolderLevel& level : layout.levels) {
+        json["levels"].push_back({{"role", kLevelRoleNames.at(std::size_t(level.role))},
+                                  {"distinct", level.distinct},
+                                  {"examples", level.examples}});
     }
-    return "known";
+    if (!layout.classPattern.empty()) {
+        json["class_pattern"] = layout.classPattern;
+    }
+    for (const Column& column : layout.columns) {
+        json["columns"].push_back(
+            {{"name", column.name}, {"role", nameOf(column.role)}, {"reason", column.reason.str()}});
+    }
+    if (!layout.columns.empty()) {
+        json["text"] = {{"encoding", layout.text.encoding},
+                        {"separator", layout.text.separator},
+                        {"decimal", layout.text.decimal},
+                        {"header_row", layout.text.headerRow},
+                        {"sheet", layout.text.sheet}};
+    }
 }
 
-std::string nameOf(ColumnReport::Role role)
+Json questionJson(const Question& question)
 {
-    using Role = ColumnReport::Role;
-    switch (role) {
-    case Role::number:
-        return "number";
-    case Role::category:
-        return "category";
-    case Role::label:
-        return "label";
-    case Role::file:
-        return "file";
-    case Role::group:
-        return "group";
-    case Role::split:
-        return "split";
-    case Role::excluded:
-        break;
+    Json json{{"kind", kQuestionKindNames.at(std::size_t(question.kind))},
+              {"safe", question.isSafe},
+              {"text", question.text.str()},
+              {"detail", question.detail.str()}};
+    for (const Question::Choice& choice : question.choices) {
+        json["choices"].push_back({{"label", choice.label.str()}, {"settings", choice.settings}});
     }
-    return "left out";
+    return json;
 }
 
-std::string nameOf(DataWarning::Kind kind)
+Json warningJson(const DataWarning& warning, const ImportReport& report)
 {
-    using Kind = DataWarning::Kind;
-    switch (kind) {
-    case Kind::unreadable:
-        return "unreadable";
-    case Kind::copies:
-        return "copies";
-    case Kind::nearCopies:
-        return "near_copies";
-    case Kind::conflict:
-        return "conflict";
-    case Kind::leak:
-        return "leak";
-    case Kind::smallClass:
-        return "small_class";
-    case Kind::tooFewSamples:
-        return "too_few_samples";
-    case Kind::shrunkImages:
-        return "shrunk_images";
-    case Kind::emptyClass:
-        return "empty_class";
-    case Kind::shortcut:
-        return "shortcut";
-    case Kind::tellingColumn:
-        return "telling_column";
-    case Kind::ambiguous:
-        return "ambiguous";
-    case Kind::labels:
-        return "labels";
-    case Kind::oddCells:
-        return "odd_cells";
-    case Kind::ignoredData:
-        return "ignored_data";
-    case Kind::rowNumber:
-        return "row_number";
-    case Kind::assumed:
-        break;
+    Json json{{"kind", kWarningKindNames.at(std::size_t(warning.kind))},
+              {"serious", warning.serious},
+              {"text", warning.text.str()},
+              {"samples", Json::array()}};
+    for (const std::size_t sample : warning.samples) {
+        json["samples"].push_back(report.samples[sample].name);
     }
-    return "assumed";
+    return json;
 }
 
-std::string nameAt(const std::vector<std::string>& names, int number)
+Json sampleJson(const Sample& sample, const ImportReport& report)
 {
-    return number < 0 ? "" : names[std::size_t(number)];
-}
-
-Json samplesJson(const ImportReport& report)
-{
-    Json samples = Json::array();
-    for (const SampleReport& sample : report.samples) {
-        Json json{{"name", sample.name},
-                  {"found_class", sample.foundClass},
-                  {"class", nameAt(report.classNames, sample.label)},
-                  {"group", nameAt(report.groupNames, sample.group)},
-                  {"part", nameOf(sample.part)}};
-        if (!sample.reason.text.empty()) {
-            json["reason"] = sample.reason.str();
-        }
-        if (sample.copyOf >= 0) {
-            json["copy_of"] = report.samples[std::size_t(sample.copyOf)].name;
-        }
-        samples.push_back(std::move(json));
+    Json json{{"name", sample.name},
+              {"found_class", sample.foundClass},
+              {"class", classNameOf(sample, report)},
+              {"site", sample.site},
+              {"part", sample.part},
+              {"split", kSplitNames.at(std::size_t(sample.split))}};
+    if (!sample.isUsable()) {
+        json["reason"] = sample.reason.str();
     }
-    return samples;
+    return json;
 }
 
 }  // namespace
 
-LocalizedText describeTextFormat(const TextFormat& text)
+std::string nameOf(Column::Role role)
 {
-    if (!text.sheet.empty()) {
-        return {text.header == "yes" ? GOSSIP_TEXT("Read from the sheet \"%1\"; the first row is the header")
-                                     : GOSSIP_TEXT("Read from the sheet \"%1\"; there is no header row"),
-                {text.sheet}};
+    return kColumnRoleNames.at(std::size_t(role));
+}
+
+LocalizedText describeQuestion(const Question& question)
+{
+    LocalizedText answers;
+    for (const Question::Choice& choice : question.choices) {
+        const LocalizedText answer{GOSSIP_TEXT("\"%1\" with %2"), {choice.label, formatSetOptions(choice.settings)}};
+        answers = answers.text.empty() ? answer : LocalizedText{GOSSIP_TEXT("%1, or %2"), {answers, answer}};
     }
-    const TextArgument separator = text.separator == "tab"     ? translatable(GOSSIP_TEXT("tab"))
-                                   : text.separator == "space" ? translatable(GOSSIP_TEXT("spaces"))
-                                                               : text.separator;
-    return {
-        text.header == "yes"
-            ? GOSSIP_TEXT("Read as %1 with delimiter \"%2\" and decimal separator \"%3\"; the first row is the header")
-            : GOSSIP_TEXT("Read as %1 with delimiter \"%2\" and decimal separator \"%3\"; there is no header row"),
-        {text.encoding, separator, text.decimal}};
+    return {GOSSIP_TEXT("%1 %2 Answer %3. Until then, the first answer is assumed"),
+            {question.text, question.detail, answers}};
 }
 
 std::string splitAssignmentCsv(const ImportReport& report)
 {
     std::string csv(kByteOrderMark);
-    csv += "name,class,group,part,reason\n";
-    for (const SampleReport& sample : report.samples) {
-        const std::string& name = sample.label < 0 ? sample.foundClass : report.classNames[std::size_t(sample.label)];
-        csv += csvField(sample.name) + ',' + csvField(name) + ',' + csvField(nameAt(report.groupNames, sample.group)) +
-               ',' + nameOf(sample.part) + ',' + csvField(sample.reason.str()) + '\n';
+    csv += "name,class,site,part,split,reason\n";
+    for (const Sample& sample : report.samples) {
+        for (const std::string& cell : {sample.name, classNameOf(sample, report), sample.site, sample.part}) {
+            csv += csvField(cell) + ',';
+        }
+        csv += kSplitNames.at(std::size_t(sample.split)) + (',' + csvField(sample.reason.str())) + '\n';
     }
     return csv;
 }
 
 std::string toJson(const ImportReport& report)
 {
-    Json json{{"kind", nameOf(report.kind)},    {"source", report.source},
-              {"good_class", report.goodClass}, {"found_classes", report.foundClasses},
-              {"groups", report.groupNames},    {"passed_over", report.passedOver},
-              {"classes", Json::array()},       {"sizes", Json::array()},
-              {"columns", Json::array()},       {"warnings", Json::array()}};
+    Json json{{"kind", kSourceKindNames.at(std::size_t(report.layout.kind))},
+              {"source", report.source},
+              {"summary", report.summary.str()},
+              {"good_class", report.goodClass},
+              {"found_classes", report.foundClasses},
+              {"sites", report.sites}};
+    for (const char* list : {"classes", "sizes", "levels", "columns", "questions", "warnings", "samples"}) {
+        json[list] = Json::array();
+    }
+    addLayout(json, report.layout);
     for (const ClassReport& each : report.classes) {
-        json["classes"].push_back(
-            {{"name", each.name}, {"training", each.training}, {"validation", each.validation}, {"test", each.test}});
+        json["classes"].push_back({{"name", each.name},
+                                   {"training", each.training},
+                                   {"validation", each.validation},
+                                   {"test", each.test},
+                                   {"by_site", each.bySite}});
     }
     for (const SizeReport& each : report.sizes) {
         json["sizes"].push_back({{"height", each.height}, {"width", each.width}, {"count", each.count}});
     }
-    if (const std::optional<ShrinkReport>& shrinking = report.shrinking) {
-        json["shrinking"] = {{"height", shrinking->height},
-                             {"width", shrinking->width},
-                             {"factor", shrinking->factor},
-                             {"example", report.samples[shrinking->example].name}};
-        if (const std::optional<SizeOffer>& offer = shrinking->offer) {
-            json["shrinking"]["offer"] = {{"height", offer->height},
-                                          {"width", offer->width},
-                                          {"factor", offer->factor},
-                                          {"time_ratio", offer->timeRatio}};
-        }
+    for (const Question& question : report.questions) {
+        json["questions"].push_back(questionJson(question));
     }
-    json["levels"] = Json::array();
-    for (const FolderLevelReport& each : report.levels) {
-        json["levels"].push_back(
-            {{"role", folderRoleName(each.role)}, {"distinct", each.distinct}, {"examples", each.examples}});
+    for (const DataWarning& warning : report.warnings) {
+        json["warnings"].push_back(warningJson(warning, report));
     }
-    if (!report.classPattern.empty()) {
-        json["class_pattern"] = report.classPattern;
-    }
-    for (const ColumnReport& each : report.columns) {
-        json["columns"].push_back({{"name", each.name},
-                                   {"role", nameOf(each.role)},
-                                   {"missing", each.missing},
-                                   {"distinct", each.distinct},
-                                   {"examples", each.examples}});
-    }
-    json["split_by_time"] = report.isSplitByTime;
-    if (report.text) {
-        json["text"] = {{"encoding", report.text->encoding},
-                        {"separator", report.text->separator},
-                        {"decimal", report.text->decimal},
-                        {"header", report.text->header},
-                        {"sheet", report.text->sheet}};
-    }
-    for (const DataWarning& each : report.warnings) {
-        Json names = Json::array();
-        for (const std::size_t sample : each.samples) {
-            names.push_back(report.samples[sample].name);
-        }
-        json["warnings"].push_back(
-            {{"kind", nameOf(each.kind)}, {"serious", each.serious}, {"text", each.text.str()}, {"samples", names}});
+    for (const Sample& sample : report.samples) {
+        json["samples"].push_back(sampleJson(sample, report));
     }
     json["proposal"] = Json::parse(toEffectiveJson(report.proposal));
-    json["samples"] = samplesJson(report);
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

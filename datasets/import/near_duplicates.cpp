@@ -3,9 +3,6 @@
 
 #include "datasets/images/image_sample.h"
 #include "datasets/import/image_signature.h"
-#include "datasets/io/fast_hash.h"
-
-#include <gossip/core/mutex.h>
 
 #include <algorithm>
 #include <array>
@@ -31,7 +28,6 @@ constexpr std::size_t kMaxReferenceImages = 1024;
 constexpr std::size_t kMaxExhaustiveImages = 2500;
 constexpr std::size_t kMaxLeafViews = 1024;
 constexpr int kProjectionTrees = 8;
-constexpr std::size_t kMaxClosestPairs = 500;
 
 /// An image in one orientation, with a score whose meaning depends on the use. The highest score sorts first.
 struct ImageView {
@@ -74,29 +70,28 @@ double unexplainedShare(std::span<const DetailWindow> windows)
 /// depend on the files. The steps return false if the user has canceled.
 class SimilarImageSearch {
 public:
-    SimilarImageSearch(const SourceSamples& input, const LoadProgress& progress) : m_input(input), m_progress(progress)
+    SimilarImageSearch(std::span<const Sample> input, const LoadProgress& progress)
+        : m_input(input),
+          m_progress(progress)
     {}
 
-    bool describeImages(std::span<const ImageTraits> traits, ImportFit fit);
+    bool describeImages(const DecodedImages& images, ImportFit fit);
     bool findCandidates();
-    bool verifyCandidates(SimilarImages& found);
+    bool verifyCandidates(std::vector<SamplePair>& found);
 
 private:
     [[nodiscard]] bool shouldContinue(std::size_t step) const
     {
         return step % 256 != 255 || !m_progress || m_progress(1.0);
     }
-    [[nodiscard]] std::string_view classOf(std::size_t image) const
-    {
-        return m_input.samples[m_samples[image]].foundClass;
-    }
+    [[nodiscard]] std::string_view classOf(std::size_t image) const { return m_input[m_samples[image]].foundClass; }
     bool searchTree(std::span<ImageView> views, std::mt19937& random);
     bool searchLeaf(std::span<const ImageView> views);
     void offerCandidate(std::size_t image, const ImageView& view);
     [[nodiscard]] std::size_t possibleCopies(std::size_t image, std::span<const ImageView> nearest) const;
     double individualityOf(std::size_t image);
 
-    const SourceSamples& m_input;
+    std::span<const Sample> m_input;
     const LoadProgress& m_progress;
     std::vector<std::size_t> m_samples;  ///< The sample of each image.
     std::vector<ImageSignature> m_signatures;
@@ -106,24 +101,24 @@ private:
     std::vector<std::optional<double>> m_individuality;
 };
 
-bool SimilarImageSearch::describeImages(std::span<const ImageTraits> traits, ImportFit fit)
+bool SimilarImageSearch::describeImages(const DecodedImages& images, ImportFit fit)
 {
-    for (std::size_t i = 0; i < m_input.samples.size(); ++i) {
-        if (m_input.samples[i].reason.text.empty()) {
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        if (m_input[i].isUsable()) {
             m_samples.push_back(i);
         }
     }
-    const auto hashOf = [this](std::size_t i) { return m_input.origins[i].contentHash; };
+    const auto hashOf = [&images](std::size_t i) { return images.metadata[i].contentHash; };
     std::ranges::sort(m_samples, {},
-                      [&](std::size_t i) { return std::pair(hashOf(i), std::string_view(m_input.samples[i].name)); });
+                      [&](std::size_t i) { return std::pair(hashOf(i), std::string_view(m_input[i].name)); });
     const auto isDuplicate = [&](std::size_t a, std::size_t b) { return hashOf(a) == hashOf(b); };
     m_samples.erase(std::unique(m_samples.begin(), m_samples.end(), isDuplicate), m_samples.end());
-    const ImageShape& shape = m_input.shape;
+    const ImageShape& shape = images.shape;
     m_signatures.reserve(m_samples.size());
     for (const std::size_t i : m_samples) {
         const ImagePlacement frame =
-            placementFor({traits[i].height, traits[i].width}, {shape.height, shape.width}, fit);
-        m_signatures.push_back(signatureOf(std::span(m_input.pixels).subspan(i * shape.size(), shape.size()), shape,
+            placementFor({images.metadata[i].height, images.metadata[i].width}, {shape.height, shape.width}, fit);
+        m_signatures.push_back(signatureOf(std::span(images.pixels).subspan(i * shape.size(), shape.size()), shape,
                                            {double(frame.top), double(frame.top + frame.size.height)},
                                            {double(frame.left), double(frame.left + frame.size.width)}));
         if (!shouldContinue(m_signatures.size())) {
@@ -276,10 +271,9 @@ double SimilarImageSearch::individualityOf(std::size_t image)
     return m_individuality[image].emplace(unexplainedShare(windows));
 }
 
-bool SimilarImageSearch::verifyCandidates(SimilarImages& found)
+bool SimilarImageSearch::verifyCandidates(std::vector<SamplePair>& found)
 {
     constexpr int kMaxMisses = 3;  // The candidates are sorted, so later ones are unlikely to match.
-    std::map<SamplePair, double> closest;
     for (std::size_t image = 0; image < m_samples.size(); ++image) {
         const DetailWindow target = windowOf(m_signatures[image].detail);
         int misses = 0;
@@ -287,13 +281,9 @@ bool SimilarImageSearch::verifyCandidates(SimilarImages& found)
             const double correlation =
                 correlationOf(target, alignedWindow(m_signatures[view.image].detail, view.symmetry, target));
             const double needed = (1.0 - correlation + kDifferenceFloor) / kMaxDifferenceRatio;
-            const SamplePair pair = std::minmax(m_samples[image], m_samples[view.image]);
-            if (&view == m_candidates[image].data() && 1.0 - correlation <= kMaxSimilarPairDifference) {
-                closest.emplace(pair, std::max(0.0, 1.0 - correlation));
-            }
             if (correlation >= kMinDetailCorrelation && individualityOf(image) > needed &&
                 individualityOf(view.image) > needed) {
-                found.nearDuplicates.push_back(pair);
+                found.emplace_back(std::minmax(m_samples[image], m_samples[view.image]));
             } else if (++misses == kMaxMisses) {
                 break;
             }
@@ -302,51 +292,19 @@ bool SimilarImageSearch::verifyCandidates(SimilarImages& found)
             return false;
         }
     }
-    for (const auto& [pair, difference] : closest) {
-        found.closest.push_back({pair.first, pair.second, difference});
-    }
-    std::ranges::stable_sort(found.closest, {}, &SimilarPair::difference);
-    found.closest.resize(std::min(found.closest.size(), kMaxClosestPairs));
     return true;
-}
-
-/// Returns a hash of everything that the result of a search depends on.
-std::uint64_t hashOfSearch(const SourceSamples& input, std::span<const ImageTraits> traits, ImportFit fit)
-{
-    FastHash hash;
-    hash.add(std::as_bytes(std::span(input.pixels)));
-    for (const int value : {input.shape.channels, input.shape.height, input.shape.width, int(fit)}) {
-        hash.add(std::uint64_t(value));
-    }
-    for (std::size_t i = 0; i < input.samples.size(); ++i) {
-        const SampleReport& sample = input.samples[i];
-        const std::string texts = sample.name + '\0' + sample.foundClass + '\0' + sample.reason.text;
-        hash.add(std::as_bytes(std::span(texts)));
-        hash.add(input.origins[i].contentHash);
-        hash.add(std::uint64_t(traits[i].height) << 32U | std::uint64_t(traits[i].width));
-    }
-    return hash.value();
 }
 
 }  // namespace
 
-Result<SimilarImages> findSimilarImages(const SourceSamples& input, std::span<const ImageTraits> traits, ImportFit fit,
-                                        const LoadProgress& progress)
+Result<std::vector<SamplePair>> findSimilarImages(std::span<const Sample> samples, const DecodedImages& images,
+                                                  ImportFit fit, const LoadProgress& progress)
 {
-    // The same images are loaded again after each change of the split or the classes, so the last result is kept.
-    static Mutex mutex;
-    static std::optional<std::pair<std::uint64_t, SimilarImages>> last;
-    const std::uint64_t hash = hashOfSearch(input, traits, fit);
-    if (const Lock lock(mutex); last && last->first == hash) {
-        return last->second;
-    }
-    SimilarImageSearch search(input, progress);
-    SimilarImages found;
-    if (!search.describeImages(traits, fit) || !search.findCandidates() || !search.verifyCandidates(found)) {
+    SimilarImageSearch search(samples, progress);
+    std::vector<SamplePair> found;
+    if (!search.describeImages(images, fit) || !search.findCandidates() || !search.verifyCandidates(found)) {
         return loadCancelled();
     }
-    const Lock lock(mutex);
-    last.emplace(hash, found);
     return found;
 }
 

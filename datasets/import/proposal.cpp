@@ -13,9 +13,7 @@
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -138,31 +136,15 @@ std::string scenarioNameFor(const Dataset& data)
 double proposedValidationShare(const ImportReport& report)
 {
     constexpr std::uint64_t kMinPerClass = 10;
-    constexpr std::size_t kMaxPercentOfTraining = 20;
-    std::map<std::string_view, PieceCounts> found;  // The split is stratified by the classes as found, before merging.
-    std::size_t used = 0;
-    std::size_t outsideTest = 0;
-    for (const SampleReport& sample : report.samples) {
-        if (sample.label >= 0) {
-            PieceCounts& pieces = found[sample.foundClass];
-            ++(report.classNames[std::size_t(sample.label)] == report.goodClass ? pieces.good : pieces.defects);
-            ++used;
-            outsideTest += sample.part == Split::test ? 0 : 1;
-        }
-    }
-    // The share counts all samples but is taken from the training samples, which a large test set leaves few of.
-    const std::size_t affordablePercent = kMaxPercentOfTraining * outsideTest / std::max<std::size_t>(used, 1);
-    const double share = std::min(kValidationShare, double(affordablePercent) / 100.0);
     PieceCounts held;
-    bool coversEveryClass = !found.empty();
-    for (const auto& [name, pieces] : found) {
-        const auto good = std::uint64_t(share * double(pieces.good));
-        const auto defects = std::uint64_t(share * double(pieces.defects));
-        held.good += good;
-        held.defects += defects;
-        coversEveryClass = coversEveryClass && good + defects >= kMinPerClass;
+    bool coversEveryClass = true;
+    for (const ClassReport& counts : report.classes) {
+        const auto expected = std::uint64_t(kValidationShare * double(counts.training + counts.validation));
+        (counts.name == report.goodClass ? held.good : held.defects) += expected;
+        coversEveryClass = coversEveryClass && expected >= kMinPerClass;
     }
-    return coversEveryClass || hasEnoughPieces(held) ? share : 0.0;
+    const bool isUserDataset = !report.samples.empty();
+    return isUserDataset && (coversEveryClass || hasEnoughPieces(held)) ? kValidationShare : 0.0;
 }
 
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data)
@@ -175,7 +157,7 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
     proposeWorkers(scenario, data);
 
     scenario.training = proposedTraining();
-    if (report.kind == SourceKind::table) {
+    if (report.layout.kind == SourceKind::table) {
         scenario.model.id = "mlp";
     } else {
         scenario.model.id = "compact-cnn";

@@ -73,7 +73,7 @@ std::vector<TraitExample> drawTraitExamples(const ImportReport& report, std::spa
     }
     std::sort(drawn.begin(), drawn.end());
     drawn.resize(std::min(drawn.size(), kMaxShortcutSamples));
-    std::vector<int> next(report.classNames.size(), 0);
+    std::vector<int> next(report.classes.size(), 0);
     std::vector<TraitExample> examples;
     for (const auto& [rank, i] : drawn) {
         const auto label = std::size_t(report.samples[i].label);
@@ -218,7 +218,7 @@ std::size_t dropRareClasses(std::vector<TraitExample>& examples, std::size_t cla
 std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
 {
     std::vector<TraitExample> examples = drawTraitExamples(report, traits);
-    const std::size_t classes = dropRareClasses(examples, report.classNames.size());
+    const std::size_t classes = dropRareClasses(examples, report.classes.size());
     if (classes < 2 || classes > kMaxTraitClasses) {
         return std::nullopt;
     }

@@ -28,7 +28,7 @@ struct ShortcutFinding {
 
 /// Cross-validates a small model that sees only brightness, sharpness, size and date. If it does well, a network may
 /// learn the lighting instead of the defect (shortcut learning).
-/// \param traits  One entry per sample of \p report; excluded samples are ignored.
+/// \param traits  One entry per sample of \p report, up to the last that is used. Excluded samples are ignored.
 /// \return nullopt if the accuracy is within the range of chance or closes less than half of the gap between chance and
 /// 100 %.
 std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits);

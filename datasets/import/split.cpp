@@ -1,269 +1,261 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/split.h"
 
-#include "datasets/folders/class_pattern.h"
-
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <ranges>
 #include <set>
-#include <tuple>
-#include <unordered_map>
 #include <utility>
+#include <vector>
 
 namespace gossip::datasets {
 namespace {
 
-/// Pairs of class index and sample count.
-using ClassCountList = std::vector<std::pair<std::size_t, int>>;
-
-/// Samples that must stay in the same split: one lot, or a set of duplicates.
+/// The samples of one part, which move between the splits together.
 struct SplitUnit {
-    std::string_view name;  ///< The lot's name, or the alphabetically first duplicate's.
+    std::vector<std::size_t> samples;  ///< In ascending order.
     std::uint64_t rank = 0;
-    std::vector<std::size_t> samples;
-    ClassCountList classes;
-    bool inFrozenTest = false;
-    bool wasTrainedOn = false;
 };
 
-/// Draws stratified splits from the training samples without separating a SplitUnit.
-class Splitter {
+/// Returns the parts of the usable samples in the order in which they begin.
+std::vector<SplitUnit> collectUnits(std::span<const Sample> samples, const PartNumbers& parts)
+{
+    std::vector<SplitUnit> units;
+    std::map<std::uint32_t, std::size_t> unitOfPart;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (samples[i].isUsable()) {
+            const std::size_t unit = unitOfPart.try_emplace(parts[i], units.size()).first->second;
+            units.resize(unitOfPart.size());
+            units[unit].samples.push_back(i);
+        }
+    }
+    return units;
+}
+
+std::string_view nameOfUnit(std::span<const Sample> samples, const SplitUnit& unit)
+{
+    const auto nameOfSample = [samples](std::size_t i) {
+        const bool standsAlone = samples[i].part.empty();
+        return std::pair<bool, std::string_view>(standsAlone, standsAlone ? samples[i].name : samples[i].part);
+    };
+    return nameOfSample(std::ranges::min(unit.samples, {}, nameOfSample)).second;
+}
+
+void assignUnit(std::span<Sample> samples, const SplitUnit& unit, Split split)
+{
+    for (const std::size_t i : unit.samples) {
+        samples[i].split = split;
+    }
+}
+
+/// The samples of one class, at one site or at all of them.
+struct Stratum {
+    double size = 0.0;
+    double heldOut = 0.0;
+
+    [[nodiscard]] double training() const { return size - heldOut; }
+};
+
+/// Moves units between the training data and one other split until no stratum is short of samples on either side.
+class StratumBalancer {
 public:
-    Splitter(std::span<const SplitCandidate> samples, std::uint64_t seed)
-        : assignments(samples.size(), Split::training),
-          m_samples(samples),
-          m_seed(seed)
-    {
-        std::map<std::string_view, std::size_t> numbers;
-        for (const SplitCandidate& sample : samples) {
-            numbers.emplace(sample.foundClass, 0);
-        }
-        for (auto& [name, number] : numbers) {
-            number = m_total.size();
-            m_total.push_back(0);
-        }
-        for (const SplitCandidate& sample : samples) {
-            m_classes.push_back(numbers.at(sample.foundClass));
-            ++m_total[m_classes.back()];
-        }
-    }
+    /// \param units  In the order in which they are moved. They must outlive this object.
+    StratumBalancer(std::span<Sample> samples, std::span<const SplitUnit> units, Split side, bool bySite);
 
-    std::vector<Split> assignments;  ///< One entry per sample.
-
-    /// Moves \p share of each class to \p part, drawing from the training samples for which \p free is true. Every
-    /// class keeps some training samples.
-    void draw(Split part, double share, const std::vector<bool>& free)
-    {
-        std::vector<SplitUnit> units = unitsOf(free);
-        if (part == Split::test) {
-            std::ranges::stable_sort(units, {}, &SplitUnit::wasTrainedOn);
-        }
-        std::vector<int> left(m_total.size(), 0);  // Units per class that remain for training.
-        for (const SplitUnit& unit : units) {
-            for (const auto& [number, count] : unit.classes) {
-                ++left[number];
-            }
-        }
-        std::vector<double> wanted;  // Samples still needed per class; the target is at least one.
-        std::transform(m_total.begin(), m_total.end(), std::back_inserter(wanted),
-                       [share](int total) { return std::max(1.0, share * total); });
-        std::vector<bool> has(m_total.size(), false);
-        for (std::size_t i = 0; i < assignments.size(); ++i) {
-            if (assignments[i] == part) {
-                has[m_classes[i]] = true;
-                wanted[m_classes[i]] -= 1.0;
-            }
-        }
-        const auto assignUnit = [&](SplitUnit& unit) {
-            for (const auto& [number, count] : unit.classes) {
-                wanted[number] -= count;
-                --left[number];
-                has[number] = true;
-            }
-            for (const std::size_t sample : unit.samples) {
-                assignments[sample] = part;
-            }
-            unit.samples.clear();
-        };
-        for (SplitUnit& unit : units) {
-            if (unit.inFrozenTest && part == Split::test) {
-                assignUnit(unit);
-            }
-        }
-        for (SplitUnit& unit : units) {
-            if (!unit.samples.empty() && !isLastOfAnyClass(unit, left) && deviationChange(unit, wanted) < -1e-9) {
-                assignUnit(unit);
-            }
-        }
-        // Lots larger than twice the share were all rejected above. A class that has no unit yet gets the best-fitting
-        // one.
-        for (std::size_t number = 0; number < has.size(); ++number) {
-            SplitUnit* best = nullptr;
-            for (SplitUnit& unit : units) {
-                if (!has[number] && !unit.samples.empty() && containsClass(unit, number) &&
-                    !isLastOfAnyClass(unit, left) &&
-                    (best == nullptr || deviationChange(unit, wanted) < deviationChange(*best, wanted))) {
-                    best = &unit;
-                }
-            }
-            if (best != nullptr) {
-                assignUnit(*best);
-            }
-        }
-    }
+    /// Gives both sides the minimum that follows from the held-out \p share.
+    void balance(double share);
+    /// Holds out one unit of each stratum that has none, unless that leaves a stratum without training samples.
+    void holdOutAtLeastOne();
 
 private:
-    [[nodiscard]] std::vector<SplitUnit> unitsOf(const std::vector<bool>& free) const
+    template <class Predicate>
+    [[nodiscard]] bool touches(const SplitUnit& unit, const Predicate& isShort) const
     {
-        std::vector<SplitUnit> units;
-        std::unordered_map<std::string_view, std::size_t> lots;
-        std::unordered_map<std::uint64_t, std::size_t> copies;
-        for (std::size_t i = 0; i < m_samples.size(); ++i) {
-            if (!free[i] || assignments[i] != Split::training) {
-                continue;
-            }
-            const SplitCandidate& sample = m_samples[i];
-            const std::size_t number = sample.lot.empty()
-                                           ? copies.try_emplace(sample.contentHash, units.size()).first->second
-                                           : lots.try_emplace(sample.lot, units.size()).first->second;
-            if (number == units.size()) {
-                units.push_back({sample.lot.empty() ? sample.name : sample.lot, 0, {}, {}});
-            }
-            SplitUnit& unit = units[number];
-            unit.name = sample.lot.empty() ? std::min(unit.name, sample.name) : unit.name;
-            unit.samples.push_back(i);
-            unit.inFrozenTest = unit.inFrozenTest || sample.inFrozenTest;
-            unit.wasTrainedOn = unit.wasTrainedOn || sample.wasTrainedOn;
-            const auto known = std::find_if(unit.classes.begin(), unit.classes.end(),
-                                            [&](const auto& each) { return each.first == m_classes[i]; });
-            if (known == unit.classes.end()) {
-                unit.classes.emplace_back(m_classes[i], 1);
-            } else {
-                ++known->second;
-            }
-        }
-        for (SplitUnit& unit : units) {
-            unit.rank = samplingRank(unit.name, m_seed);
-        }
-        std::sort(units.begin(), units.end(), [](const SplitUnit& a, const SplitUnit& b) {
-            return std::tie(a.rank, a.name) < std::tie(b.rank, b.name);
-        });
-        return units;
+        return std::ranges::any_of(unit.samples, [&](std::size_t i) { return isShort(*m_stratumOf[i]); });
     }
+    template <class IsShort, class LacksTraining>
+    void holdOutWhere(const IsShort& isShort, const LacksTraining& lacksTraining);
+    void moveUnit(const SplitUnit& unit, Split split);
 
-    static bool isLastOfAnyClass(const SplitUnit& unit, const std::vector<int>& left)
-    {
-        return std::any_of(unit.classes.begin(), unit.classes.end(),
-                           [&](const auto& each) { return left[each.first] <= 1; });
-    }
-
-    static bool containsClass(const SplitUnit& unit, std::size_t number)
-    {
-        return std::any_of(unit.classes.begin(), unit.classes.end(),
-                           [number](const auto& each) { return each.first == number; });
-    }
-
-    /// Returns how much drawing the unit would increase the deviation from the wanted class counts, relative to class
-    /// size. A negative value is an improvement.
-    [[nodiscard]] double deviationChange(const SplitUnit& unit, const std::vector<double>& wanted) const
-    {
-        double further = 0.0;
-        for (const auto& [number, count] : unit.classes) {
-            further += (std::abs(wanted[number] - count) - std::abs(wanted[number])) / m_total[number];
-        }
-        return further;
-    }
-
-    std::span<const SplitCandidate> m_samples;
-    std::uint64_t m_seed;
-    std::vector<std::size_t> m_classes;  ///< Class index of each sample; classes are numbered alphabetically.
-    std::vector<int> m_total;            ///< Number of samples per class.
+    std::span<Sample> m_samples;
+    std::span<const SplitUnit> m_units;
+    Split m_side;
+    std::map<std::pair<std::string_view, std::string_view>, Stratum> m_strata;
+    std::vector<Stratum*> m_stratumOf;  ///< One entry per sample.
 };
 
-/// Returns the priority of a split (test, then validation, then training). Duplicates are kept only in the split of
-/// highest priority.
-int splitPriority(Split part)
+StratumBalancer::StratumBalancer(std::span<Sample> samples, std::span<const SplitUnit> units, Split side, bool bySite)
+    : m_samples(samples),
+      m_units(units),
+      m_side(side),
+      m_stratumOf(samples.size())
 {
-    return part == Split::test ? 2 : part == Split::validation ? 1 : 0;
-}
-
-/// Returns the split of highest priority in which each content hash occurs.
-std::unordered_map<std::uint64_t, Split> highestSplitByContent(std::span<const SplitCandidate> samples,
-                                                               const std::vector<std::optional<Split>>& parts)
-{
-    std::unordered_map<std::uint64_t, Split> highest;
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (parts[i]) {
-            Split& part = highest.try_emplace(samples[i].contentHash, *parts[i]).first->second;
-            part = splitPriority(*parts[i]) > splitPriority(part) ? *parts[i] : part;
+    for (const SplitUnit& unit : units) {
+        for (const std::size_t i : unit.samples) {
+            const std::string_view site = bySite ? std::string_view(samples[i].site) : std::string_view();
+            m_stratumOf[i] = &m_strata[{site, samples[i].foundClass}];
+            m_stratumOf[i]->size += 1.0;
+            m_stratumOf[i]->heldOut += samples[i].split == side ? 1.0 : 0.0;
         }
     }
-    return highest;
 }
 
-bool isGivenForAny(std::span<const SplitCandidate> samples, Split part)
+void StratumBalancer::moveUnit(const SplitUnit& unit, Split split)
 {
-    return std::ranges::any_of(samples, [part](const SplitCandidate& sample) { return sample.givenSplit == part; });
+    for (const std::size_t i : unit.samples) {
+        if (std::exchange(m_samples[i].split, split) != split) {
+            m_stratumOf[i]->heldOut += split == m_side ? 1.0 : -1.0;
+        }
+    }
 }
 
-/// Returns the splits that the source specifies, or none if they would leave nothing to train or test on.
-std::vector<std::optional<Split>> usableGivenSplits(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec,
-                                                    SplitResult& split)
+template <class IsShort, class LacksTraining>
+void StratumBalancer::holdOutWhere(const IsShort& isShort, const LacksTraining& lacksTraining)
 {
-    std::vector<std::optional<Split>> given(samples.size());
-    if (splitSpec.kind != SplitKind::given) {
-        return given;
-    }
-    std::set<std::string_view> all;
-    std::set<std::string_view> trainingClasses;
-    for (const SplitCandidate& sample : samples) {
-        all.insert(sample.foundClass);
-        if (!sample.givenSplit || sample.givenSplit == Split::training) {
-            trainingClasses.insert(sample.foundClass);
+    for (const SplitUnit& unit : m_units) {
+        if (m_samples[unit.samples.front()].split != m_side && touches(unit, isShort)) {
+            moveUnit(unit, m_side);
+            if (touches(unit, lacksTraining)) {
+                moveUnit(unit, Split::training);
+            }
         }
     }
-    const bool tests = isGivenForAny(samples, Split::test);
-    if (!hasGivenSplits(samples)) {
-        return given;
-    }
-    if (trainingClasses.size() < 2 && all.size() > 1) {
-        split.givenIgnored = true;
-        return given;
-    }
-    split.validationUsedAsTest = !tests;
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        given[i] = !tests && samples[i].givenSplit == Split::validation ? Split::test : samples[i].givenSplit;
-    }
-    const std::unordered_map<std::uint64_t, Split> highest = highestSplitByContent(samples, given);
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (const auto copy = highest.find(samples[i].contentHash); !given[i] && copy != highest.end()) {
-            given[i] = copy->second;
+}
+
+void StratumBalancer::balance(double share)
+{
+    const double minTrainingShare = std::max(1.0 - 2.0 * share, (1.0 - share) / 2.0);
+    const auto lacksTraining = [minTrainingShare](const Stratum& stratum) {
+        return stratum.training() < std::max(1.0, std::round(minTrainingShare * stratum.size));
+    };
+    for (const SplitUnit& unit : m_units) {
+        if (touches(unit, lacksTraining)) {
+            moveUnit(unit, Split::training);
         }
     }
-    return given;
+    holdOutWhere([share](const Stratum& stratum) { return stratum.heldOut < std::round(share / 2.0 * stratum.size); },
+                 lacksTraining);
+}
+
+void StratumBalancer::holdOutAtLeastOne()
+{
+    holdOutWhere([](const Stratum& stratum) { return stratum.heldOut < 1.0; },
+                 [](const Stratum& stratum) { return stratum.training() < 1.0; });
+}
+
+void holdOutByHash(std::span<Sample> samples, std::vector<SplitUnit> units, Split side, double share,
+                   std::uint64_t seed)
+{
+    // The validation set has hashes of its own, so that it does not depend on the test share.
+    const std::uint64_t seedOfSide = side == Split::test ? seed : ~seed;
+    for (SplitUnit& unit : units) {
+        unit.rank = samplingRank(nameOfUnit(samples, unit), seedOfSide);
+        if (std::ldexp(double(unit.rank), -64) < share) {
+            assignUnit(samples, unit, side);
+        }
+    }
+    std::ranges::sort(units, {}, &SplitUnit::rank);
+    StratumBalancer sites(samples, units, side, true);
+    sites.balance(share);
+    if (side == Split::test) {
+        sites.holdOutAtLeastOne();
+    }
+    StratumBalancer(samples, units, side, false).holdOutAtLeastOne();
+}
+
+void holdOutLatest(std::span<Sample> samples, std::span<const SplitUnit> units, Split side, double share)
+{
+    std::map<std::string_view, Stratum> sites;
+    for (const SplitUnit& unit : units) {
+        sites[samples[unit.samples.front()].site].size += double(unit.samples.size());
+    }
+    for (const SplitUnit& unit : std::views::reverse(units)) {
+        Stratum& site = sites[samples[unit.samples.front()].site];
+        const auto size = double(unit.samples.size());
+        if (site.heldOut < std::max(1.0, std::round(share * site.size)) && site.training() > size) {
+            site.heldOut += size;
+            assignUnit(samples, unit, side);
+        }
+    }
+}
+
+/// Moves about \p share of the \p units, which are all in the training data, to \p side.
+void holdOutShare(std::span<Sample> samples, std::vector<SplitUnit> units, Split side, const SplitSpec& spec)
+{
+    const double share = side == Split::test ? spec.testShare : spec.validationShare;
+    if (spec.isInTimeOrder == Answer::yes) {
+        holdOutLatest(samples, units, side, share);
+    } else {
+        holdOutByHash(samples, std::move(units), side, share, spec.seed);
+    }
+}
+
+std::size_t countClassesIn(std::span<const Sample> samples, Split split)
+{
+    std::set<std::string_view> classes;
+    for (const Sample& sample : samples) {
+        if (sample.split == split) {
+            classes.insert(sample.foundClass);
+        }
+    }
+    return classes.size();
+}
+
+/// Puts each sample where the source says. Other samples follow their part, or else begin in the training data.
+void applyGivenSplit(std::span<Sample> samples, std::span<const SplitUnit> units)
+{
+    for (const SplitUnit& unit : units) {
+        Split ofPart = Split::training;
+        for (const std::size_t i : unit.samples) {
+            ofPart = std::max(ofPart, samples[i].givenSplit.value_or(Split::training));
+        }
+        for (const std::size_t i : unit.samples) {
+            samples[i].split = samples[i].givenSplit.value_or(ofPart);
+        }
+    }
+}
+
+/// Repairs a given split that cannot be used as it is, and says so.
+std::optional<DataWarning> repairGivenSplit(std::span<Sample> samples)
+{
+    const auto moveAll = [samples](Split from, Split to) {
+        for (Sample& sample : samples) {
+            sample.split = sample.split == from ? to : sample.split;
+        }
+    };
+    const bool hasTest = countClassesIn(samples, Split::test) > 0;
+    const bool hasValidation = countClassesIn(samples, Split::validation) > 0;
+    if ((hasTest || hasValidation) && countClassesIn(samples, Split::training) < 2) {
+        moveAll(Split::validation, Split::training);
+        moveAll(Split::test, Split::training);
+        const char* text = GOSSIP_TEXT(
+            "The given training data have fewer than two classes, so all samples were combined and split again");
+        return DataWarning{DataWarning::Kind::changedData, true, {text, {}}};
+    }
+    if (hasValidation && !hasTest) {
+        moveAll(Split::validation, Split::test);
+        const char* text = GOSSIP_TEXT("There is no test set, so the validation set is used instead");
+        return DataWarning{DataWarning::Kind::changedData, false, {text, {}}};
+    }
+    return std::nullopt;
+}
+
+void holdOutValidation(std::span<Sample> samples, std::vector<SplitUnit> units, const SplitSpec& spec)
+{
+    std::erase_if(units, [samples](const SplitUnit& unit) {
+        return std::ranges::any_of(unit.samples,
+                                   [samples](std::size_t i) { return samples[i].split != Split::training; });
+    });
+    holdOutShare(samples, units, Split::validation, spec);
+    if (countClassesIn(samples, Split::validation) < 2) {  // A constant answer would be perfect on it.
+        for (const SplitUnit& unit : units) {
+            assignUnit(samples, unit, Split::training);
+        }
+    }
 }
 
 }  // namespace
-
-void dropOneClassValidation(std::span<const SplitCandidate> samples, std::vector<Split>& assignments)
-{
-    std::set<std::string_view> classes;
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (assignments[i] == Split::validation) {
-            classes.insert(samples[i].foundClass);
-        }
-    }
-    if (classes.size() < 2) {
-        std::ranges::replace(assignments, Split::validation, Split::training);
-    }
-}
-
-bool hasGivenSplits(std::span<const SplitCandidate> samples)
-{
-    return isGivenForAny(samples, Split::training) &&
-           (isGivenForAny(samples, Split::test) || isGivenForAny(samples, Split::validation));
-}
 
 std::uint64_t samplingRank(std::string_view name, std::uint64_t seed)
 {
@@ -277,38 +269,23 @@ std::uint64_t samplingRank(std::string_view name, std::uint64_t seed)
     return hash ^ (hash >> 31U);
 }
 
-SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec)
+std::optional<DataWarning> splitSamples(std::span<Sample> samples, const PartNumbers& parts, const SplitSpec& spec)
 {
-    SplitResult split;
-    const std::vector<std::optional<Split>> given = usableGivenSplits(samples, splitSpec, split);
-    Splitter splitter(samples, splitSpec.seed);
-    std::vector<bool> free(samples.size());
-    bool validated = false;
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        free[i] = !given[i];
-        splitter.assignments[i] = given[i].value_or(Split::training);
-        validated = validated || given[i] == Split::validation;
+    std::vector<SplitUnit> units = collectUnits(samples, parts);
+    applyGivenSplit(samples, units);
+    std::optional<DataWarning> repair = repairGivenSplit(samples);
+    std::vector<SplitUnit> undecided = units;
+    if (countClassesIn(samples, Split::test) > 0) {
+        std::erase_if(undecided, [samples](const SplitUnit& unit) {
+            return std::ranges::any_of(unit.samples,
+                                       [samples](std::size_t i) { return samples[i].givenSplit.has_value(); });
+        });
     }
-    splitter.draw(Split::test, splitSpec.testShare, free);
-    if (splitSpec.validationShare > 0.0 && !validated) {
-        splitter.draw(Split::validation, splitSpec.validationShare, std::vector<bool>(samples.size(), true));
-        dropOneClassValidation(samples, splitter.assignments);
+    holdOutShare(samples, std::move(undecided), Split::test, spec);
+    if (spec.validationShare > 0.0 && countClassesIn(samples, Split::validation) == 0) {
+        holdOutValidation(samples, std::move(units), spec);
     }
-    split.assignments = std::move(splitter.assignments);
-    const std::unordered_map<std::uint64_t, Split> highest =
-        highestSplitByContent(samples, {split.assignments.begin(), split.assignments.end()});
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (highest.at(samples[i].contentHash) != split.assignments[i]) {
-            split.assignments[i] = Split::excluded;
-        }
-    }
-    return split;
-}
-
-Result<std::vector<std::string>> groupsByPattern(std::span<const std::string> names, const std::string& pattern)
-{
-    return captureInFileNames(std::vector<std::string_view>(names.begin(), names.end()), pattern,
-                              "dataset.split.pattern");
+    return repair;
 }
 
 }  // namespace gossip::datasets

@@ -1,58 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/import_report.h"
+#include "datasets/import/parts.h"
 
 #include <cstdint>
 #include <optional>
 #include <span>
-#include <string>
 #include <string_view>
-#include <vector>
 
-/// Assigns samples to the training, validation and test splits.
 namespace gossip::datasets {
 
-/// Returns a platform-independent hash of name and seed that determines the order in which samples are drawn.
+/// Returns a pseudo-random number that depends only on its arguments, and is the same on every computer.
 std::uint64_t samplingRank(std::string_view name, std::uint64_t seed);
 
-/// The properties of a sample that determine its split.
-struct SplitCandidate {
-    std::string_view name;            ///< Path relative to the source.
-    std::string_view foundClass;      ///< The split is stratified by this class.
-    std::string_view lot;             ///< Samples of one lot stay together; if empty, only duplicates do.
-    std::uint64_t contentHash = 0;    ///< Equal for duplicates.
-    std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
-    bool inFrozenTest = false;        ///< True if an earlier run was evaluated on this sample.
-    std::string_view site = {};       ///< For a split by time, like `timeRank`.
-    std::size_t timeRank = 0;
-    bool wasTrainedOn = false;  ///< If an earlier run trained on it, it is the last choice for the test set.
-};
-
-/// The result of splitSamples().
-struct SplitResult {
-    /// The split of each sample. A sample is `excluded` if it has a duplicate in a split of higher priority (test, then
-    /// validation, then training).
-    std::vector<Split> assignments;
-    /// True if the source has no test split and its validation split is used instead.
-    bool validationUsedAsTest = false;
-    /// True if the source's training split has only one class, so the samples were split anew.
-    bool givenIgnored = false;
-};
-
-/// Computes a stratified split. It depends on names, classes, contents and the seed, but never on the order of the
-/// samples. Adding samples later moves few others, and none of a frozen test set.
-SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec);
-
-/// Returns true if the source specifies a training split and a test or validation split.
-bool hasGivenSplits(std::span<const SplitCandidate> samples);
-
-/// Returns the validation samples to training if they are all of one class, because a constant answer would be perfect
-/// on them.
-void dropOneClassValidation(std::span<const SplitCandidate> samples, std::vector<Split>& assignments);
-
-/// Returns the text that the pattern's single capture group matches in each file name, or an empty string if there is
-/// no match. Folders are ignored, so "LOT12" is one lot across all classes. Fails if the pattern is invalid.
-Result<std::vector<std::string>> groupsByPattern(std::span<const std::string> names, const std::string& pattern);
+/// Sets Sample::split of the usable samples, by these rules:
+/// - A split that the source gives is kept. Its validation set serves as the test set if it has none. It is given up
+///   only if it leaves fewer than two classes to train on.
+/// - Every other part is tested if the hash of its name falls into the test share, so it stays where it is when samples
+///   are added. The name of a part is its first Sample::part or, without one, its first Sample::name.
+/// - If a site's class then has too few samples on one side, its parts with the lowest hashes move there. The test side
+///   needs half of its share, and at least one sample. The training side must not lose more than twice the test share.
+/// - The validation set is drawn likewise from the training data, but needs only one sample per class over all sites.
+///   It stays empty if it would hold a single class.
+/// - For rows in time order, the parts that begin last at each site are held out instead.
+///
+/// Except for time order, the result does not depend on the order of the samples.
+/// \return A warning if the given split was not kept as it is.
+std::optional<DataWarning> splitSamples(std::span<Sample> samples, const PartNumbers& parts, const SplitSpec& spec);
 
 }  // namespace gossip::datasets

@@ -1,36 +1,61 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/import_report.h"
 #include "datasets/common/load_progress.h"
-#include "datasets/import/shortcut_detection.h"
-#include "datasets/io/image_files.h"
+#include "datasets/images/image_source.h"
+#include "datasets/images/image_store.h"
+#include "datasets/import/parts.h"
+#include "datasets/tables/table_source.h"
 
 #include <gossip/data/data_outline.h>
 #include <gossip/data/dataset.h>
 
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
-/// The loading code shared by load() and inspectDataset().
 namespace gossip::datasets {
 
-/// A loaded dataset with the information that the import report is built from.
+/// A loaded dataset and its report.
 struct LoadedData {
     Dataset data;
-    ImportReport report;              ///< For user datasets only; lacks the parts that inspectDataset() adds.
-    std::vector<ImageTraits> traits;  ///< For user images only; one entry per sample of the report.
+    ImportReport report = {};  ///< For user datasets only. It has no proposal.
     /// For user images only. A file has the same index as its sample in the report.
     std::shared_ptr<const ImageFiles> files = {};
 };
 
-/// Reads the images or the table at `dataset.path`.
-Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress);
+/// Runs the steps of an import: scan, manifest, decode, and split and check. It keeps the results of the slow steps for
+/// as long as their inputs are unchanged, so what it returns never depends on earlier calls.
+/// Threading: use each object on one thread at a time.
+class UserSource {
+public:
+    /// Reads the images or the tables at `dataset.path`.
+    Result<LoadedData> read(const DatasetSpec& spec, const LoadProgress& progress);
+    /// Tells what read() would use.
+    Result<DataOutline> outline(const DatasetSpec& spec);
+    /// Returns the layout that the last call found, even if it failed, and forgets it.
+    Layout takeLayout();
 
-/// Tells what readUserDataset() would use.
-Result<DataOutline> outlineUserDataset(const DatasetSpec& spec);
+private:
+    Result<void> scan(const DatasetSpec& spec, const LoadProgress& progress);
+    Result<void> decode(const DatasetSpec& spec, const LoadProgress& progress);
+    Result<void> findSimilar(const std::vector<Sample>& samples, const LoadProgress& progress);
+    Result<LoadedData> readImages(const DatasetSpec& spec, const LoadProgress& progress);
+    Result<LoadedData> readTables(const DatasetSpec& spec);
+    [[nodiscard]] ImportReport reportOf(Manifest manifest, const DatasetSpec& spec) const;
 
-/// Returns true if a file should be read as a user dataset rather than a standard one: a zip archive, a list, a table,
-/// a tar archive of images, or a single image (which is then rejected).
-bool isUserDatasetFile(const std::string& path);
+    Layout m_layout;
+    DatasetSpec m_scannedWith;
+    std::optional<ImageScan> m_images;
+    std::optional<TableScan> m_tables;
+    std::optional<DataWarning> m_unusedFiles;
+    ImportSpec m_decodedWith;
+    std::optional<DecodedImages> m_decoded;
+    /// The class of each sample in the last search for similar images. It is empty for an unusable sample.
+    std::vector<std::string> m_searchedClasses;
+    std::vector<SamplePair> m_similar;
+};
 
 }  // namespace gossip::datasets

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/import/pixel_warnings.h"
+#include "datasets/import/image_warnings.h"
+
+#include "datasets/import/shortcut_detection.h"
 
 #include <gossip/core/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <utility>
 
@@ -43,7 +46,7 @@ AffectedImages findAffectedImages(const ImportReport& report, const DecodedImage
         const double share = count.first / count.second;
         found.lowestShare = std::min(found.lowestShare, share);
         found.highestShare = std::max(found.highestShare, share);
-        if (report.classNames[std::size_t(label)] != report.goodClass) {
+        if (report.classes[std::size_t(label)].name != report.goodClass) {
             found.highestDefectShare = std::max(found.highestDefectShare, share);
         }
     }
@@ -79,9 +82,7 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
          std::move(others.samples)});
 }
 
-}  // namespace
-
-void addPixelWarnings(ImportReport& report, const DecodedImages& images, const ImportSpec& options)
+void addPixelWarnings(ImportReport& report, const DecodedImages& images)
 {
     using Kind = DataWarning::Kind;
     const auto having = [&](bool PixelProperties::*property) {
@@ -93,16 +94,15 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
             report.warnings.push_back({kind, serious, std::move(text), affected.samples});
         }
     };
-    addMixedTypeWarning(report, images, options);
     const AffectedImages unused = having(&PixelProperties::hasUnusedContent);
     warn(
-        Kind::ignoredData, unused.highestShare >= kNotableShare,
+        Kind::unusedData, unused.highestShare >= kNotableShare,
         {GOSSIP_TEXT("Files with further pages, frames or channels that are not used: %1. Only the first image of each "
                      "file is read. If a defect shows in the others, save those as files of their own"),
          {unused.count()}},
         unused);
     const AffectedImages missing = having(&PixelProperties::hasMissingPixels);
-    warn(Kind::assumed, false,
+    warn(Kind::changedData, false,
          {GOSSIP_TEXT("Images with pixels that have no value (NaN or infinite): %1. These pixels get the lowest value "
                       "of their image, or the highest for positive infinity"),
           {missing.count()}},
@@ -113,12 +113,12 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
     const std::string black = formatPixelValue(images.levels.black);
     const std::string white = formatPixelValue(images.levels.white);
     report.warnings.push_back(
-        {Kind::assumed,
+        {Kind::changedData,
          false,
          {GOSSIP_TEXT("In images of more than 8 bits, the value %1 becomes black and %2 becomes white"),
           {black, white}}});
     const AffectedImages clipped = having(&PixelProperties::isClipped);
-    warn(Kind::ignoredData, clipped.marksAClass(),
+    warn(Kind::changedData, clipped.marksAClass(),
          {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
                       "clipped to black or white. If the differences among them matter, set dataset.import.pixel_range "
                       "to [%4, %5]"),
@@ -129,11 +129,74 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images, const I
     // they are rather a reflection or a flaw of the sensor.
     const AffectedImages dominated = having(&PixelProperties::isDominated);
     const AffectedImages flattened = dominated.lowestShare >= 0.5 ? dominated : having(&PixelProperties::isFlattened);
-    warn(Kind::ignoredData, flattened.highestDefectShare >= 0.5,
+    warn(Kind::changedData, flattened.highestDefectShare >= 0.5,
          {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
                       "that all images use the same unit and offset, or set dataset.import.pixel_range"),
           {flattened.count(), black, white}},
          flattened);
+}
+
+void addShortcutWarning(ImportReport& report, const ImageFiles& files, const DecodedImages& images)
+{
+    std::vector<ImageTraits> traits;
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        const ImageMetadata& image = images.metadata[i];
+        traits.push_back({image.brightness, image.sharpness, image.height, image.width, files.files()[i].modifiedNs});
+    }
+    const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits);
+    if (!shortcut) {
+        return;
+    }
+    const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };
+    // Real defects change brightness and sharpness too, so a partial success is only worth a note.
+    constexpr double kSeriousShareOfGap = 0.75;
+    const bool isSerious =
+        shortcut->balancedAccuracy - shortcut->chance >= kSeriousShareOfGap * (1.0 - shortcut->chance);
+    const LocalizedText text{shortcut->text, {percent(shortcut->balancedAccuracy), percent(shortcut->chance)}};
+    report.warnings.push_back({DataWarning::Kind::shortcut, isSerious, text});
+}
+
+/// Warns if at least a quarter of the used images are shrunk more than about fourfold.
+void addShrinkingWarning(ImportReport& report, const DecodedImages& images, ImportFit fit)
+{
+    constexpr double kMinWarnedFactor = 4.5;  // The smallest factor that is printed as more than fourfold.
+    std::vector<std::pair<double, std::size_t>> factors;
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        const double vertical = double(images.metadata[i].height) / images.shape.height;
+        const double horizontal = double(images.metadata[i].width) / images.shape.width;
+        if (report.samples[i].label >= 0) {
+            factors.emplace_back(
+                fit == ImportFit::cut ? std::min(vertical, horizontal) : std::max(vertical, horizontal), i);
+        }
+    }
+    // The upper quartile notices one site with a finer camera, which the median would not, and ignores stray files.
+    std::ranges::sort(factors);
+    const auto [factor, typical] = factors[factors.size() * 3 / 4];
+    if (factor < kMinWarnedFactor) {
+        return;
+    }
+    const auto sizeText = [](const auto& size) {
+        return std::to_string(size.width) + " × " + std::to_string(size.height);
+    };
+    const LocalizedText text{
+        GOSSIP_TEXT("Images are shrunk from %1 to %2 pixels, so a defect smaller than about %3 pixels may vanish. If "
+                    "yours are that small, choose a larger image size or crop the images to the area that matters"),
+        {sizeText(images.metadata[typical]), sizeText(images.shape), std::to_string(std::lround(factor))}};
+    report.warnings.push_back({DataWarning::Kind::shrunkImages, true, text, {typical}});
+}
+
+}  // namespace
+
+void addImageWarnings(ImportReport& report, const ImageFiles& files, const DecodedImages& images,
+                      const ImportSpec& options)
+{
+    addMixedTypeWarning(report, images, options);
+    addPixelWarnings(report, images);
+    addShortcutWarning(report, files, images);
+    addShrinkingWarning(report, images, options.fit);
+    if (!images.cacheWarning.text.empty()) {
+        report.warnings.push_back({DataWarning::Kind::unusedData, false, images.cacheWarning});
+    }
 }
 
 }  // namespace gossip::datasets

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/class_labels.h"
+
+#include "datasets/common/labels.h"
+
+#include <gossip/core/class_names.h>
+#include <gossip/core/string_utils.h>
+#include <gossip/metrics/inspection.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxClasses = 1000;
+constexpr std::size_t kMaxGoodClassChoices = 6;
+
+/// Maps each found class that is used to the class that it becomes.
+using ClassMapping = std::map<std::string, std::string>;
+
+Result<ClassMapping> mapFoundClasses(const std::vector<std::string>& found, const DatasetSpec& spec)
+{
+    ClassMapping mapping;
+    if (spec.import.classes.empty()) {
+        for (const std::string& name : found) {
+            mapping[name] = name;
+        }
+    }
+    for (const auto& [name, members] : spec.import.classes) {
+        for (const std::string& member : members) {
+            if (const std::optional<std::size_t> index = findClassName(found, member)) {
+                mapping[found[*index]] = name;
+            } else if (spec.classes.empty()) {  // With a list of all classes, a site may lack some.
+                return error(
+                    GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in the data; the classes are %2"),
+                    {member, formatNameList(found)});
+            }
+        }
+    }
+    return mapping;
+}
+
+/// Excludes the samples whose class is not mapped or has no other sample. Returns the remaining classes in order.
+std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassMapping& mapping,
+                                              const MergedClasses& merged)
+{
+    std::map<std::string, std::vector<std::size_t>> members;
+    for (std::size_t i = 0; i < report.samples.size(); ++i) {
+        Sample& sample = report.samples[i];
+        if (sample.isUsable() && mapping.contains(sample.foundClass)) {
+            members[mapping.at(sample.foundClass)].push_back(i);
+        } else if (sample.isUsable()) {
+            excludeSample(sample, GOSSIP_TEXT("its class is left out"));
+        }
+    }
+    std::vector<std::string> names = merged.empty() ? report.foundClasses : std::vector<std::string>();
+    for (const auto& each : merged) {
+        names.push_back(each.first);
+    }
+    DataWarning single{DataWarning::Kind::tooFewSamples, true, {}};
+    std::vector<std::string> singleNames;
+    for (const std::string& name : names) {
+        if (members[name].size() == 1) {
+            singleNames.push_back(name);
+            single.samples.push_back(members[name].front());
+            excludeSample(report.samples[single.samples.back()], GOSSIP_TEXT("it is the only sample of its class"));
+        }
+    }
+    if (!singleNames.empty()) {
+        single.text = {GOSSIP_TEXT("Classes that are left out because they have only one sample: %1"),
+                       {formatNameList(singleNames)}};
+        report.warnings.push_back(std::move(single));
+    }
+    std::erase_if(names, [&members](const std::string& name) { return members[name].size() < 2; });
+    return names;
+}
+
+Question askAboutGoodClass(std::vector<ClassReport> classes)
+{
+    const auto setting = [](const std::string& name) {
+        // As JSON, a name such as 0 or true stays a text.
+        const auto quoted = nlohmann::json(name).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+        return std::vector{"dataset.import.good_class=" + quoted};
+    };
+    Question question;
+    question.kind = Question::Kind::goodClass;
+    question.text.text = GOSSIP_TEXT("Which class holds the good parts?");
+    question.detail.text = GOSSIP_TEXT("With a good class, the result also counts missed defects and false alarms.");
+    question.choices.push_back({{GOSSIP_TEXT("None of them"), {}}, setting(kNone)});
+    // Good parts are usually the most frequent, so the largest classes are offered.
+    std::ranges::stable_sort(classes, std::greater(),
+                             [](const ClassReport& each) { return each.training + each.validation + each.test; });
+    classes.resize(std::min(classes.size(), kMaxGoodClassChoices));
+    for (const ClassReport& each : classes) {
+        question.choices.push_back({{"%1", {each.name}}, setting(each.name)});
+    }
+    question.isSafe = true;
+    return question;
+}
+
+}  // namespace
+
+void excludeSample(Sample& sample, const char* reason)
+{
+    sample.split = Split::excluded;
+    sample.label = -1;
+    sample.reason = {reason, {}};
+}
+
+Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
+{
+    std::set<std::string> found;
+    for (const Sample& sample : report.samples) {
+        if (!sample.foundClass.empty()) {
+            found.insert(sample.foundClass);
+        }
+    }
+    report.foundClasses.assign(found.begin(), found.end());
+    sortNames(report.foundClasses);
+    const Result<ClassMapping> mapping = mapFoundClasses(report.foundClasses, spec);
+    GOSSIP_TRY(mapping);
+    const std::vector<std::string> kept = keepLearnableClasses(report, *mapping, spec.import.classes);
+    if (kept.size() > kMaxClasses) {
+        return error(GOSSIP_TEXT("%1 has %2 classes, but the limit is %3. Choose other folders or another column as "
+                                 "the classes"),
+                     {spec.path, std::to_string(kept.size()), std::to_string(kMaxClasses)});
+    }
+    // With `dataset.classes`, sites that see different defects number them alike, so that they can train one model.
+    const std::vector<std::string>& names = spec.classes.empty() ? kept : spec.classes;
+    std::map<std::string, int> labels;
+    for (const std::string& name : kept) {
+        const std::optional<std::size_t> index = findClassName(names, name);
+        if (!index) {
+            return error(GOSSIP_TEXT("dataset.classes: the data also has the class \"%1\"; the listed classes are %2"),
+                         {name, formatNameList(names)});
+        }
+        labels[name] = int(*index);
+    }
+    for (Sample& sample : report.samples) {
+        sample.label = sample.isUsable() ? labels.at(mapping->at(sample.foundClass)) : -1;
+    }
+    for (const std::string& name : names) {
+        report.classes.push_back({name});
+    }
+    return {};
+}
+
+Result<void> chooseGoodClass(ImportReport& report, const ImportSpec& options)
+{
+    if (options.goodClass == kNone) {
+        return {};
+    }
+    std::vector<std::string> names(report.classes.size());
+    std::ranges::transform(report.classes, names.begin(), &ClassReport::name);
+    if (const std::optional<int> good = findGoodClass(names, options.goodClass)) {
+        report.goodClass = names[std::size_t(*good)];
+    } else if (options.goodClass.empty()) {
+        report.questions.push_back(askAboutGoodClass(report.classes));
+    } else {
+        return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in the data; the classes are %2"),
+                     {options.goodClass, formatNameList(names)});
+    }
+    return {};
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/import_report.h"
+
+namespace gossip::datasets {
+
+/// Takes a sample out of the dataset.
+/// \param reason  A GOSSIP_TEXT.
+void excludeSample(Sample& sample, const char* reason);
+
+/// Sets Sample::label and the names of the report's classes. Classes are merged and ordered as \p spec says, and those
+/// with a single sample are left out with a warning. Fails if \p spec does not fit the classes of the data.
+Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec);
+
+/// Sets the report's good class, or asks for it if neither \p options nor the names tell. The classes must have been
+/// counted. Fails if the class that \p options names does not exist.
+Result<void> chooseGoodClass(ImportReport& report, const ImportSpec& options);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_sample.h"
+#include "datasets/import/import.h"
+
+#include <algorithm>
+#include <map>
+
+namespace gossip::datasets {
+namespace {
+
+/// \param preprocessing  Gives the value range of images of more than 8 bits.
+ExampleImage decodeExample(std::span<const std::uint8_t> file, ImagePreprocessing preprocessing, int side)
+{
+    const Result<std::unique_ptr<ImageDecoder>> decoder = ImageDecoder::open(file);
+    if (!decoder) {
+        return {};
+    }
+    const ImageSize size = placementFor((*decoder)->size(), {side, side}, ImportFit::pad).size;
+    const Result<ProcessedImage> image = processImage(file, size, ImportFit::stretch);
+    if (!image) {
+        return {};
+    }
+    preprocessing.shape = {image->scaled.channels, size.height, size.width};
+    ExampleImage example{preprocessing.shape, std::vector<std::uint8_t>(preprocessing.shape.size())};
+    writeSample(image->scaled, preprocessing, example.pixels);
+    return example;
+}
+
+}  // namespace
+
+std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side)
+{
+    std::vector<ExampleImage> examples(samples.size());
+    const Result<ImagePreprocessing> preprocessing = parseImagePreprocessing(result.data->preprocessing);
+    if (!result.files || !preprocessing) {
+        return examples;
+    }
+    std::vector<std::size_t> wanted(samples.begin(), samples.end());
+    std::erase_if(wanted, [&result](std::size_t i) { return i >= result.files->files().size(); });
+    std::ranges::sort(wanted);
+    wanted.erase(std::unique(wanted.begin(), wanted.end()), wanted.end());
+    std::map<std::size_t, ExampleImage> decoded;
+    // If the source can no longer be read, the remaining examples stay empty.
+    static_cast<void>(result.files->visit(wanted, [&](std::size_t number, Result<std::vector<std::uint8_t>> content) {
+        decoded[number] = content ? decodeExample(*content, *preprocessing, side) : ExampleImage();
+        return true;
+    }));
+    std::ranges::transform(samples, examples.begin(), [&decoded](std::size_t i) { return decoded[i]; });
+    return examples;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/parts.h"
+
+#include <gossip/core/format.h>
+
+#include <numeric>
+#include <set>
+#include <string_view>
+#include <unordered_map>
+
+namespace gossip::datasets {
+namespace {
+
+/// Returns the root of a sample in a union-find forest, and shortens the path to it.
+std::uint32_t rootOf(PartNumbers& parents, std::size_t sample)
+{
+    while (parents[sample] != sample) {
+        parents[sample] = parents[parents[sample]];
+        sample = parents[sample];
+    }
+    return parents[sample];
+}
+
+}  // namespace
+
+PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePair> similar)
+{
+    PartNumbers parents(samples.size());
+    std::iota(parents.begin(), parents.end(), 0U);
+    const auto join = [&parents](std::size_t a, std::size_t b) {
+        const std::uint32_t root = rootOf(parents, a);
+        parents[rootOf(parents, b)] = root;
+    };
+    std::unordered_map<std::string_view, std::size_t> firstOfPart;
+    std::unordered_map<std::uint64_t, std::size_t> firstOfContent;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (!samples[i].isUsable()) {
+            continue;
+        }
+        join(firstOfContent.try_emplace(samples[i].contentHash, i).first->second, i);
+        if (!samples[i].part.empty()) {
+            join(firstOfPart.try_emplace(samples[i].part, i).first->second, i);
+        }
+    }
+    for (const auto& [a, b] : similar) {
+        join(a, b);
+    }
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        parents[i] = rootOf(parents, i);
+    }
+    return parents;
+}
+
+std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, const PartNumbers& parts)
+{
+    std::unordered_map<std::uint32_t, std::size_t> firstUsed;
+    std::set<std::uint32_t> divided;
+    std::vector<std::size_t> pairs;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (samples[i].label < 0) {
+            continue;
+        }
+        const std::size_t first = firstUsed.try_emplace(parts[i], i).first->second;
+        if (samples[first].split != samples[i].split && divided.insert(parts[i]).second) {
+            pairs.insert(pairs.end(), {first, i});
+        }
+    }
+    if (pairs.empty()) {
+        return std::nullopt;
+    }
+    const LocalizedText text{
+        GOSSIP_TEXT(
+            "Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test "
+            "result will be too good. Test with other parts than those that are trained on"),
+        {formatCount(divided.size()), samples[pairs[0]].name, samples[pairs[1]].name}};
+    return DataWarning{DataWarning::Kind::leak, true, text, std::move(pairs)};
+}
+
+std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, std::span<const SamplePair> similar)
+{
+    const PartNumbers known = findParts(samples, {});
+    const PartNumbers joined = findParts(samples, similar);
+    Question question;
+    std::set<std::size_t> images;
+    std::set<std::uint32_t> groups;
+    for (const auto& [a, b] : similar) {
+        if (known[a] == known[b] || samples[a].label < 0 || samples[b].label < 0) {
+            continue;
+        }
+        if (images.empty()) {
+            question.samples = {a, b};
+        }
+        images.insert({a, b});
+        groups.insert(joined[a]);
+    }
+    if (images.empty()) {
+        return std::nullopt;
+    }
+    question.kind = Question::Kind::similarImages;
+    question.text.text = GOSSIP_TEXT("Are these several photos of one part?");
+    question.detail = {
+        GOSSIP_TEXT("Very similar images: %1. Groups that they form: %2. A part that is in both training "
+                    "and test makes the result look too good."),
+        {formatCount(images.size()), formatCount(groups.size())}};
+    question.choices.push_back(
+        {{GOSSIP_TEXT("Yes, keep them together"), {}}, {"dataset.split.keep_similar_together=yes"}});
+    question.choices.push_back({{GOSSIP_TEXT("No"), {}}, {"dataset.split.keep_similar_together=no"}});
+    question.isSafe = true;
+    return question;
+}
+
+}  // namespace gossip::datasets

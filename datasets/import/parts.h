@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/manifest.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+/// Finds the samples that belong together, because testing on one of them after training on another measures nothing.
+namespace gossip::datasets {
+
+using SamplePair = std::pair<std::size_t, std::size_t>;  ///< Two sample indices.
+/// One number per sample, which is equal for the samples of one part and less than the number of samples.
+using PartNumbers = std::vector<std::uint32_t>;
+
+/// Joins the usable samples that have the same Sample::part, have the same content, or are a \p similar pair.
+PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePair> similar);
+
+/// Returns the warning about parts whose used samples lie in more than one split, if there are any.
+std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, const PartNumbers& parts);
+
+/// Returns the question whether the \p similar pairs show the same parts, unless they are known to do so.
+std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, std::span<const SamplePair> similar);
+
+}  // namespace gossip::datasets
