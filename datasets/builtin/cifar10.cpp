@@ -191,9 +191,8 @@ Result<Dataset> readCifarFolder(const fs::path& folder, const DatasetSpec& spec,
         }
         auto source = ByteSource::open(path);
         GOSSIP_TRY(source);
-        const Result<void> taken =
-            collector.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return (*source)->read(bytes); });
-        GOSSIP_TRY(taken);
+        GOSSIP_TRY(
+            collector.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return (*source)->read(bytes); }));
     }
     return collector.finish(folder.string());
 }
@@ -209,9 +208,8 @@ Result<Dataset> readCifarArchive(const std::string& path, const DatasetSpec& spe
         if (!*name) {
             return collector.finish(path);
         }
-        const Result<void> taken = collector.addFile(
-            **name, path + ": " + **name, [&](std::span<std::uint8_t> bytes) { return (*archive)->read(bytes); });
-        GOSSIP_TRY(taken);
+        GOSSIP_TRY(collector.addFile(**name, path + ": " + **name,
+                                     [&](std::span<std::uint8_t> bytes) { return (*archive)->read(bytes); }));
     }
 }
 

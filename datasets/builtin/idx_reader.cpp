@@ -12,12 +12,11 @@
 namespace gossip::datasets {
 namespace {
 
-/// Accepted magic numbers, the standard one first. They encode the value type (08 for bytes, 0C for 32-bit numbers) and
+/// Accepted magic numbers, the standard one first. They encode the value type (08 for bytes) and
 /// the number of dimensions.
-constexpr std::array<std::uint32_t, 4> kMagicLabels{0x00000801, 0x00000802, 0x00000C01, 0x00000C02};
+constexpr std::array<std::uint32_t, 1> kMagicLabels{0x00000801};
 constexpr std::array<std::uint32_t, 2> kMagicImages{0x00000803, 0x00000804};
 constexpr std::uint32_t kMaxIdxSide = 1024;  ///< In pixels.
-constexpr std::uint32_t kMaxIdxLabel = 0xFFFF;
 /// Limit on what is read into memory from one file.
 constexpr std::uint64_t kMaxIdxContentBytes = std::uint64_t{1} << 30U;
 /// Bytes read between calls of the progress callback.
@@ -27,7 +26,6 @@ constexpr std::size_t kIdxProgressStepBytes = std::size_t{1} << 20U;
 struct IdxFile {
     std::unique_ptr<ByteSource> source;
     std::vector<std::uint32_t> sizes;  ///< Number of entries, followed for images by height and width.
-    std::size_t valueBytes = 1;
     std::uint64_t itemBytes = 1;
 };
 
@@ -109,14 +107,11 @@ Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> 
     if (idx.sizes.size() == 4) {
         GOSSIP_TRY(dropChannels(idx.sizes, path));
     }
-    idx.valueBytes = *found >> 8U == 0x0C ? 4 : 1;
-    idx.itemBytes = idx.valueBytes;
     for (std::size_t i = 1; i < idx.sizes.size(); ++i) {
         // Larger sizes are rejected below; this prevents overflow.
         idx.itemBytes *= std::min(idx.sizes[i], kMaxIdxSide);
     }
-    const Result<void> possible = checkSizes(idx, path);
-    GOSSIP_TRY(possible);
+    GOSSIP_TRY(checkSizes(idx, path));
     return idx;
 }
 
@@ -182,21 +177,7 @@ Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
     const Result<std::vector<std::uint8_t>> bytes = readItems(*idx, idx->sizes[0], path, {});
     GOSSIP_TRY(bytes);
     GOSSIP_TRY(expectEnd(*idx->source, path));
-    std::vector<std::uint16_t> labels;
-    labels.reserve(idx->sizes[0]);
-    for (std::size_t at = 0; at < bytes->size(); at += idx->itemBytes) {
-        std::uint32_t label = 0;
-        for (std::size_t i = 0; i < idx->valueBytes; ++i) {
-            label = label << 8U | (*bytes)[at + i];
-        }
-        if (label > kMaxIdxLabel) {
-            return error(GOSSIP_TEXT("%1: label %2 of image %3 is out of range; it must be between 0 and %4"),
-                         {path, std::to_string(std::int32_t(label)), std::to_string(at / idx->itemBytes),
-                          std::to_string(kMaxIdxLabel)});
-        }
-        labels.push_back(std::uint16_t(label));
-    }
-    return labels;
+    return std::vector<std::uint16_t>(bytes->begin(), bytes->end());
 }
 
 Result<void> checkLabels(const std::vector<std::uint16_t>& labels, int classes, const std::string& path)

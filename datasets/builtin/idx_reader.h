@@ -29,8 +29,7 @@ struct IdxImages {
 /// read.
 Result<IdxImages> readIdxImages(const std::string& path, int limit = 0, const LoadProgress& progress = {});
 
-/// Reads all labels, stored as bytes or 32-bit numbers. If there are several numbers per image (QMNIST), the first is
-/// the label. Use checkLabels() to validate their range.
+/// Reads all labels, which are stored as bytes. Use checkLabels() to validate their range.
 Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path);
 
 /// Fails when a label is not below \p classes.

@@ -103,32 +103,18 @@ void addClassWarnings(ImportReport& report)
         largest = std::max(largest, counts.training);
     }
     std::vector<ClassReport> tooFew;
-    std::vector<std::string> untrained;
-    std::vector<std::string> untested;
     std::vector<std::string> few;
     for (const ClassReport& counts : report.classes) {
         const bool isRare = report.goodClass.empty() && counts.training * kRareClassRatio <= largest;
-        if (counts.training == 0) {
-            untrained.push_back(counts.name);
-        } else if (counts.test == 0) {
-            untested.push_back(counts.name);
-        } else if (warnedOfDefects && counts.name != report.goodClass) {
+        const bool isOnBothSides = counts.training > 0 && counts.test > 0;
+        if (warnedOfDefects && counts.name != report.goodClass && isOnBothSides) {
             continue;
-        } else if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {
+        }
+        if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {
             tooFew.push_back(counts);
         } else if (counts.test < kMinReliableTestSamples) {
             few.push_back(counts.name);
         }
-    }
-    if (!untrained.empty()) {
-        warnOfFewSamples(report, true,
-                         {GOSSIP_TEXT("Classes with no training samples: %1. The model cannot learn to recognize them"),
-                          {formatNameList(untrained)}});
-    }
-    if (!untested.empty()) {
-        warnOfFewSamples(report, true,
-                         {GOSSIP_TEXT("Classes with no test samples: %1. Their recall cannot be measured"),
-                          {formatNameList(untested)}});
     }
     if (!tooFew.empty()) {
         warnOfFewSamples(

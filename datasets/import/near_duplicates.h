@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
+#include "datasets/common/manifest.h"
 #include "datasets/images/image_store.h"
 #include "datasets/import/parts.h"
 

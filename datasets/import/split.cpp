@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <ranges>
 #include <set>
 #include <utility>
 #include <vector>
@@ -164,13 +163,14 @@ void holdOutByHash(std::span<Sample> samples, std::vector<SplitUnit> units, Spli
     StratumBalancer(samples, units, side, false).holdOutAtLeastOne();
 }
 
-void holdOutLatest(std::span<Sample> samples, std::span<const SplitUnit> units, Split side, double share)
+void holdOutLatest(std::span<Sample> samples, std::vector<SplitUnit> units, Split side, double share)
 {
     std::map<std::string_view, Stratum> sites;
     for (const SplitUnit& unit : units) {
         sites[samples[unit.samples.front()].site].size += double(unit.samples.size());
     }
-    for (const SplitUnit& unit : std::views::reverse(units)) {
+    std::reverse(units.begin(), units.end());
+    for (const SplitUnit& unit : units) {
         Stratum& site = sites[samples[unit.samples.front()].site];
         const auto size = double(unit.samples.size());
         if (site.heldOut < std::max(1.0, std::round(share * site.size)) && site.training() > size) {
@@ -185,7 +185,7 @@ void holdOutShare(std::span<Sample> samples, std::vector<SplitUnit> units, Split
 {
     const double share = side == Split::test ? spec.testShare : spec.validationShare;
     if (spec.isInTimeOrder == Answer::yes) {
-        holdOutLatest(samples, units, side, share);
+        holdOutLatest(samples, std::move(units), side, share);
     } else {
         holdOutByHash(samples, std::move(units), side, share, spec.seed);
     }

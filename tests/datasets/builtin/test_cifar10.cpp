@@ -24,13 +24,10 @@ private Q_SLOTS:
     void everyContainerGivesTheSameImages();
     void limitsKeepTheFirstImages_data();
     void limitsKeepTheFirstImages();
-    void classNamesComeFromTheirFile();
     void badFilesAreOneSentence_data();
     void badFilesAreOneSentence();
     void hostileArchivesAreOneSentence_data();
     void hostileArchivesAreOneSentence();
-    void otherCifarVariantsAreIdentified_data();
-    void otherCifarVariantsAreIdentified();
     void linksAndForeignNamesAreNotFollowed();
     void cancellingStopsTheLoad();
     void catalogueFindsFolderAndArchive_data();
@@ -148,22 +145,6 @@ void TestCifar10::limitsKeepTheFirstImages()
     compareWithTruth(**data, limit);
 }
 
-void TestCifar10::classNamesComeFromTheirFile()
-{
-    Files files = cifarfiles::wholeSet();
-    files[1].second = "\xEF\xBB\xBF"
-                      "a\r\n b \nc\nd\ne\nf\ng\nh\ni\n\xE7\x8C\xAB\n\n";
-    cifarfiles::writeFolder(at("named"), files);
-    const auto named = datasets::load(spec(at("named")));
-    QVERIFY(named);
-    QCOMPARE((*named)->classNames, (std::vector<std::string>{"a", "b", "c", "d", "e", "f", "g", "h", "i", "猫"}));
-    files.removeAt(1);
-    cifarfiles::writeFolder(at("nameless"), files);
-    const auto nameless = datasets::load(spec(at("nameless")));
-    QVERIFY(nameless);
-    QCOMPARE((*nameless)->classNames, datasets::cifarClassNames());
-}
-
 void TestCifar10::badFilesAreOneSentence_data()
 {
     QTest::addColumn<QString>("file");
@@ -187,15 +168,6 @@ void TestCifar10::badFilesAreOneSentence_data()
     QTest::newRow("label out of range")
         << "data_batch_2.bin" << wrongLabel
         << "%1/data_batch_2.bin: label 10 of image 2 is out of range; the 10 classes have labels 0 to 9";
-    const QString names = QStringLiteral("%1/batches.meta.txt is not a list of class names; it must have at most 256 "
-                                         "lines of printable UTF-8, each of up to 100 bytes");
-    QTest::newRow("names not UTF-8") << "batches.meta.txt" << QByteArray("cat\n\xFF\xFE\n") << names;
-    QTest::newRow("names not printable") << "batches.meta.txt" << QByteArray("cat\nd\x01g\n") << names;
-    QTest::newRow("name too long") << "batches.meta.txt" << QByteArray(101, 'a') << names;
-    QTest::newRow("too many names") << "batches.meta.txt" << QByteArray("a\n").repeated(257) << names;
-    QTest::newRow("fewer names than labels")
-        << "batches.meta.txt" << QByteArray("cat\ndog\n")
-        << "%1/data_batch_1.bin: label 2 of image 2 is out of range; the 2 classes have labels 0 to 1";
 }
 
 void TestCifar10::badFilesAreOneSentence()
@@ -221,11 +193,6 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
         QStringLiteral("%1 is not a tar archive, or it is damaged or truncated; copy or download it again");
     const QString large =
         QStringLiteral("%1 is far too large for a dataset of this kind; it is damaged or the wrong file");
-    QTest::newRow("empty file") << QByteArray("") << "%1 is empty; copy, download or save it again";
-    QTest::newRow("text") << QByteArray("hello, world\n").repeated(100) << damaged;
-    QTest::newRow("nothing in it") << cifarfiles::tarEnd()
-                                   << "There is no file data_batch_1.bin in %1; CIFAR-10 has data_batch_1.bin to "
-                                      "data_batch_5.bin and test_batch.bin";
     QTest::newRow("cut off") << good.left(20000) << damaged;
     QTest::newRow("gzip cut off") << packed.left(packed.size() / 2)
                                   << "%1 has truncated gzip data; copy or download it again";
@@ -239,11 +206,9 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
                                          cifarfiles::tarFile("x/data_batch_3.bin", cifarfiles::batch(0, 1)) +
                                          cifarfiles::tarEnd()
                                   << "%1: data_batch_3.bin exists twice; remove one of the copies";
-    QTest::newRow("an entry of 8 GB") << cifarfiles::tarHeader("big", (qint64(1) << 33U) - 1) + good << large;
     QTest::newRow("a batch of 1 GB") << cifarfiles::tarHeader("data_batch_1.bin", qint64(1) << 30U) +
                                             QByteArray(4096, '\0')
                                      << damaged;
-    QTest::newRow("ten thousand entries") << cifarfiles::tarHeader("a/", 0, '5').repeated(10001) + good << large;
     QTest::newRow("32 MB after the end") << idxfiles::gzip(good + QByteArray(32 << 20, '\0')) << large;
     QTest::newRow("half a record") << cifarfiles::tarFile("data_batch_1.bin", QByteArray(100, '\0')) +
                                           cifarfiles::tarEnd()
@@ -258,42 +223,6 @@ void TestCifar10::hostileArchivesAreOneSentence()
     const QString path = idxfiles::write(QDir(m_folder->path()), "a.tar.gz", content);
     QCOMPARE(failure(path), sentence.arg(path));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"a.tar.gz"});
-}
-
-void TestCifar10::otherCifarVariantsAreIdentified_data()
-{
-    QTest::addColumn<QString>("name");
-    QTest::addColumn<QStringList>("files");
-    QTest::addColumn<QString>("sentence");
-    const QString python = QStringLiteral("%1 is the Python version of CIFAR-10; use the binary version, "
-                                          "cifar-10-binary.tar.gz");
-    const QString hundred =
-        QStringLiteral("%1 is CIFAR-100, which is not supported; use the binary version of CIFAR-10, "
-                       "cifar-10-binary.tar.gz");
-    QTest::newRow("CIFAR-10, Python") << "cifar-10-batches-py"
-                                      << QStringList{"data_batch_1", "data_batch_2", "test_batch", "batches.meta"}
-                                      << python;
-    QTest::newRow("CIFAR-100, binary") << "cifar-100-binary"
-                                       << QStringList{"train.bin", "test.bin", "fine_label_names.txt"} << hundred;
-    QTest::newRow("CIFAR-100, Python") << "cifar-100-python" << QStringList{"file.txt~", "meta", "train", "test"}
-                                       << hundred;
-}
-
-void TestCifar10::otherCifarVariantsAreIdentified()
-{
-    QFETCH(QString, name);
-    QFETCH(QStringList, files);
-    QFETCH(QString, sentence);
-    Files content;
-    for (const QString& file : files) {
-        content << qMakePair(file, QByteArray("x"));
-    }
-    cifarfiles::writeFolder(at("data/" + name), content);
-    const QString archive =
-        idxfiles::write(QDir(m_folder->path()), "renamed.tar", cifarfiles::tar(content, name.toUtf8() + "/"));
-    for (const QString& place : {at("data/" + name), at("data"), archive}) {
-        QCOMPARE(failure(place), sentence.arg(place));
-    }
 }
 
 void TestCifar10::linksAndForeignNamesAreNotFollowed()

@@ -44,7 +44,6 @@ void TestFuzzCifar10::damagedSetsLoadValidDataOrGiveOneError_data()
     QTest::newRow("archive") << "a.tar" << false;
     QTest::newRow("archive, packed after the damage") << "a.tar" << true;
     QTest::newRow("batch") << "data_batch_3.bin" << false;
-    QTest::newRow("names") << "batches.meta.txt" << false;
 }
 
 void TestFuzzCifar10::damagedSetsLoadValidDataOrGiveOneError()
@@ -54,7 +53,7 @@ void TestFuzzCifar10::damagedSetsLoadValidDataOrGiveOneError()
     const QTemporaryDir temporary;
     const QDir folder(temporary.path());
     const bool archive = file == QStringLiteral("a.tar");
-    QByteArray good = file == QStringLiteral("batches.meta.txt") ? cifarfiles::meta() : cifarfiles::batch(300, 6);
+    QByteArray good = cifarfiles::batch(300, 6);
     if (archive) {
         good = cifarfiles::tar(cifarfiles::wholeSet());
     } else {

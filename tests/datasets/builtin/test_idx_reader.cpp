@@ -139,18 +139,9 @@ void TestIdxReader::formatVariantsGiveTheSameContent()
         QCOMPARE(read->shape, (ImageShape{1, 3, 4}));
         QCOMPARE(read->pixels, expected);
     }
-    const auto usual = readIdxLabels(at(labels(23)));
-    for (const QByteArray& content : {wideLabels(23), wideLabels(23, 8)}) {
-        const auto read = readIdxLabels(at(content));
-        QVERIFY2(read, read ? "" : read.error().str().c_str());
-        QCOMPARE(*read, *usual);
-    }
     const auto color = readIdxImages(at(header(0x804, {1, 3, 4, 3}) + QByteArray(36, 'x')));
     QVERIFY(!color);
     QVERIFY(color.error().str().find("images with 3 channels") != std::string::npos);
-    const auto negative = readIdxLabels(at(header(0xC01, {2}) + number(3) + number(0xFFFFFFFFU)));
-    QVERIFY(!negative);
-    QVERIFY(negative.error().str().find("label -1 of image 1 is out of range") != std::string::npos);
 }
 
 void TestIdxReader::aLimitReadsTheFirstImagesOnly()
@@ -353,10 +344,6 @@ void TestIdxReader::mnistVariantsLoadUnderTheirNames_data()
                            << "t10k-%1-idx3-ubyte.gz";
     QTest::newRow("MNIST with dots") << "train-%1.idx3-ubyte"
                                      << "t10k-%1.idx3-ubyte";
-    QTest::newRow("EMNIST") << "emnist-letters-train-%1-idx3-ubyte.gz"
-                            << "emnist-letters-test-%1-idx3-ubyte.gz";
-    QTest::newRow("QMNIST") << "qmnist-train-%1-idx2-int"
-                            << "qmnist-test-%1-idx2-int.gz";
 }
 
 void TestIdxReader::mnistVariantsLoadUnderTheirNames()
@@ -364,10 +351,9 @@ void TestIdxReader::mnistVariantsLoadUnderTheirNames()
     using namespace idxfiles;
     QFETCH(QString, training);
     QFETCH(QString, testing);
-    const bool wide = training.startsWith(QLatin1String("qmnist"));
     for (const auto& [name, count] : {std::pair(training, 40U), std::pair(testing, 20U)}) {
         write(folder(), name.arg(QStringLiteral("images")), images(count, 6, 5));
-        write(folder(), name.arg(QStringLiteral("labels")), wide ? wideLabels(count, 8) : labels(count));
+        write(folder(), name.arg(QStringLiteral("labels")), labels(count));
     }
     DatasetSpec spec;
     spec.path = folder().path().toStdString();
@@ -375,10 +361,7 @@ void TestIdxReader::mnistVariantsLoadUnderTheirNames()
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->train.count(), std::size_t(40));
     QCOMPARE((*data)->test.labels[12], std::uint16_t(2));
-    // EMNIST stores its images in column-major order.
-    const bool isTransposed = training.startsWith(QLatin1String("emnist"));
-    QCOMPARE((*data)->shape, isTransposed ? (ImageShape{1, 5, 6}) : (ImageShape{1, 6, 5}));
-    QCOMPARE((*data)->train.pixels[30 + 1], std::uint8_t(isTransposed ? 30 + 5 : 30 + 1));
+    QCOMPARE((*data)->shape, (ImageShape{1, 6, 5}));
 }
 
 void TestIdxReader::pytorchsFoldersLoad_data()
@@ -402,29 +385,16 @@ void TestIdxReader::pytorchsFoldersLoad()
 
 void TestIdxReader::ambiguousFoldersRequireAChoice()
 {
-    const QDir raw(folder().filePath(QStringLiteral("EMNIST/raw")));
+    const QDir raw(folder().filePath(QStringLiteral("KMNIST/raw")));
     idxfiles::writeDataset(raw);
-    for (const QString& name : raw.entryList(QDir::Files)) {
-        const QString part = QString(name).replace(QLatin1String("t10k"), QLatin1String("test"));
-        QVERIFY(QFile::copy(raw.filePath(name), raw.filePath(QStringLiteral("emnist-digits-") + part)));
-        QVERIFY(QFile::rename(raw.filePath(name), raw.filePath(QStringLiteral("emnist-mnist-") + part)));
-    }
     DatasetSpec spec;
-    spec.path = raw.path().toStdString();
-    const auto several = load(spec);
-    QVERIFY(!several);
-    QCOMPARE(several.error().str(), spec.path + " contains several datasets; specify a file of the one to use: "
-                                                "emnist-digits-train-images-idx3-ubyte.gz, "
-                                                "emnist-mnist-train-images-idx3-ubyte.gz");
-    spec.path += "/emnist-mnist-train-images-idx3-ubyte.gz";
-    QVERIFY(load(spec));
     idxfiles::writeDataset(QDir(folder().filePath(QStringLiteral("MNIST/raw"))));
     spec.path = folder().path().toStdString();
     const auto twoFolders = load(spec);
     QVERIFY(!twoFolders);
     QCOMPARE(twoFolders.error().str(), "dataset.path: " + spec.path +
                                            " holds several datasets; name the folder of one, such as " + spec.path +
-                                           "/EMNIST/raw");
+                                           "/KMNIST/raw");
 }
 
 void TestIdxReader::aLabelOutOfRangeOfFashionMnistIsOneSentence()

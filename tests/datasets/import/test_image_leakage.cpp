@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/inspect.h"
-#include "datasets/import/copy_names.h"
-#include "datasets/import/frozen_test_set.h"
-#include "datasets/import/lots.h"
 #include "datasets/import/near_duplicates.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/nearest_neighbor.h"
@@ -76,6 +73,13 @@ QString textsOf(const ImportReport& report, Kind kind)
     return texts;
 }
 
+/// Returns the detail of the question about similar images, or an empty string if it is not asked.
+QString similarityOf(const ImportReport& report)
+{
+    const auto question = std::ranges::find(report.questions, Question::Kind::similarImages, &Question::kind);
+    return question == report.questions.end() ? QString() : QString::fromStdString(question->detail.str());
+}
+
 }  // namespace
 
 /// Tests that images of one part stay on one side of the split, and that unrelated images are left alone.
@@ -89,17 +93,12 @@ private Q_SLOTS:
     void memorizingPartsGivesChanceAccuracy();
     void augmentedCopies();
     void slightlyRotatedCopiesAreFound();
-    void serialNumbersInNamesAreParts_data();
-    void serialNumbersInNamesAreParts();
     void alteredCopiesAreFound();
     void unrelatedImagesAreLeftAlone_data();
     void unrelatedImagesAreLeftAlone();
     void aGivenSplitThatDividesPartsIsSerious();
-    void aClassOfOnePartIsDividedWithAWarning();
+    void aClassOfOnePartIsNotTested();
     void lotsStayTogetherByDefault();
-    void aTestSetFrozenWithoutGroupsIsGivenUp();
-    void namesTellCopies_data();
-    void namesTellCopies();
     void aLargeSetIsSearchedInAnyOrderAndCanBeCanceled();
 
 private:
@@ -137,8 +136,8 @@ private:
     [[nodiscard]] int dividedParts(const ImportReport& report) const
     {
         std::map<int, std::set<Split>> sides;
-        for (const SampleReport& sample : report.samples) {
-            sides[m_parts.at(sample.name)].insert(sample.part);
+        for (const Sample& sample : report.samples) {
+            sides[m_parts.at(sample.name)].insert(sample.split);
         }
         return int(std::ranges::count_if(sides, [](const auto& each) { return each.second.size() > 1; }));
     }
@@ -174,20 +173,23 @@ void TestImageLeakage::exposuresOfOnePartStayTogether()
     const ImportResult import = inspected({"dataset.split.validation_share=0.15"});
     QCOMPARE(dividedParts(import.report), 0);
     QVERIFY(import.data->validation.count() > 0);
-    QCOMPARE(textsOf(import.report, Kind::nearCopies),
-             QString("- Near duplicates, such as repeated exposures or flipped copies: %1 images in %2 groups. Each "
-                     "group stays on one side of the split")
-                 .arg(repeated * exposures)
-                 .arg(repeated));
-    const ImportReport mixed = inspected({"dataset.split.keep_similar_together=false"}).report;
-    QVERIFY(dividedParts(mixed) > 0);
-    QVERIFY(textsOf(mixed, Kind::nearCopies).startsWith("! "));
+    QVERIFY(similarityOf(import.report)
+                .startsWith(QString("Very similar images: %1. Groups that they form: %2.")
+                                .arg(repeated * exposures)
+                                .arg(repeated)));
+    const Question& question = import.report.questions.back();
+    QVERIFY(question.isSafe);
+    const ImportReport together = inspected(question.choices.front().settings).report;
+    const ImportReport apart = inspected(question.choices.back().settings).report;
+    QCOMPARE(dividedParts(together), 0);
+    QVERIFY(dividedParts(apart) > 0);
+    QCOMPARE(similarityOf(together) + similarityOf(apart), QString());
 }
 
 void TestImageLeakage::memorizingPartsGivesChanceAccuracy()
 {
     addExposures(120, 120, 4);
-    QVERIFY(test::nearestNeighborAccuracy(*inspected({"dataset.split.keep_similar_together=false"}).data) > 0.9);
+    QVERIFY(test::nearestNeighborAccuracy(*inspected({"dataset.split.keep_similar_together=no"}).data) > 0.9);
     QVERIFY(test::nearestNeighborAccuracy(*inspected().data) < 0.7);
 }
 
@@ -201,50 +203,16 @@ void TestImageLeakage::slightlyRotatedCopiesAreFound()
                 turned.copy(turned.width() / 2 - 24, turned.height() / 2 - 24, 48, 48), part);
         }
     }
-    const QString text = textsOf(inspected().report, Kind::nearCopies);
+    const QString text = similarityOf(inspected().report);
     // Only some angles are tried, so the search misses about one pair in twenty-five.
-    QVERIFY2(text.contains(QRegularExpression("76 images in 38|78 images in 39|80 images in 40")), qPrintable(text));
-}
-
-void TestImageLeakage::serialNumbersInNamesAreParts_data()
-{
-    // In a name, P is a part, V one of its five views, I a running number and N a number that each class starts anew.
-    QTest::addColumn<QString>("name");
-    QTest::addColumn<QString>("firstLot");
-    QTest::newRow("views by serial") << "20260301_I_snP_camV.png"
-                                     << "sn0";
-    QTest::newRow("a counter in every class") << "camV_N.png"
-                                              << "";
-    QTest::newRow("a counter in every folder") << "V/P.png"
-                                               << "";
-    QTest::newRow("unrelated") << "20260301_I.png"
-                               << "";
-}
-
-void TestImageLeakage::serialNumbersInNamesAreParts()
-{
-    QFETCH(QString, name);
-    QFETCH(QString, firstLot);
-    std::vector<SampleReport> samples(200);
-    for (int i = 0; i < 200; ++i) {
-        QString filled = name;
-        for (const auto& [letter, number] : {std::pair('P', i / 5), {'V', i % 5}, {'I', i}, {'N', i / 5 % 30}}) {
-            filled.replace(letter, QString::number(number));
-        }
-        samples[std::size_t(i)].foundClass = i < 150 ? "OK" : "NG";
-        samples[std::size_t(i)].name = samples[std::size_t(i)].foundClass + '/' + filled.toStdString();
-    }
-    std::vector<SampleOrigin> origins(samples.size());
-    findSerialNumbers(samples, origins);
-    QCOMPARE(QString::fromStdString(origins.front().lot), firstLot);
+    QVERIFY2(text.contains(QRegularExpression("form: (38|39|40)")), qPrintable(text));
 }
 
 void TestImageLeakage::augmentedCopies()
 {
     for (int part = 0; part < 40; ++part) {
         const QImage image = surface(32, {32, 32});
-        // The last copy is beyond recognition, so only its name tells.
-        for (const QImage& copy : {image, image.mirrored(true, false), surface(32, {32, 32})}) {
+        for (const QImage& copy : {image, image.mirrored(true, false), image.transformed(QTransform().rotate(90))}) {
             add(QString(part < 20 ? "good/p%1_png.rf.%2.png" : "dent/p%1_png.rf.%2.png").arg(part).arg(m_parts.size()),
                 copy, part);
         }
@@ -265,10 +233,8 @@ void TestImageLeakage::alteredCopiesAreFound()
         add(QString("%1/b%2.jpg").arg(part % 4 / 2).arg(part), copy, part);  // Half of them are in the other class.
     }
     const ImportReport report = inspected().report;
-    QVERIFY2(textsOf(report, Kind::nearCopies).contains("112 images in 56 groups"),
-             qPrintable(textsOf(report, Kind::nearCopies)));
+    QVERIFY2(similarityOf(report).contains("112. Groups that they form: 56."), qPrintable(similarityOf(report)));
     QCOMPARE(dividedParts(report), 0);
-    QCOMPARE(report.similarPairs.size(), std::size_t(56));
 }
 
 void TestImageLeakage::unrelatedImagesAreLeftAlone_data()
@@ -295,8 +261,8 @@ void TestImageLeakage::unrelatedImagesAreLeftAlone()
         add(QString("%1/%2.png").arg(i % 2).arg(i), image, i);
     }
     const ImportResult import = inspected();
-    QCOMPARE(textsOf(import.report, Kind::nearCopies) + textsOf(import.report, Kind::leak), QString());
-    QCOMPARE(import.data->test.names, inspected({"dataset.split.keep_similar_together=false"}).data->test.names);
+    QCOMPARE(similarityOf(import.report) + textsOf(import.report, Kind::leak), QString());
+    QCOMPARE(import.data->test.names, inspected({"dataset.split.keep_similar_together=no"}).data->test.names);
 }
 
 void TestImageLeakage::aGivenSplitThatDividesPartsIsSerious()
@@ -306,12 +272,12 @@ void TestImageLeakage::aGivenSplitThatDividesPartsIsSerious()
         add(QString("train/%1/a%2.png").arg(part % 2).arg(part), image, part);
         add(QString("test/%1/b%2.png").arg(part % 2).arg(part), image.mirrored(), part);
     }
-    const QString text = textsOf(inspected().report, Kind::nearCopies);
-    QVERIFY2(text.startsWith("! ") && text.contains("divides 30 of") && text.contains("to random"), qPrintable(text));
-    QCOMPARE(dividedParts(inspected({"dataset.split.kind=random"}).report), 0);
+    const QString text = textsOf(inspected().report, Kind::leak);
+    QVERIFY2(text.startsWith("! ") && text.contains("both sides of the split: 30"), qPrintable(text));
+    QCOMPARE(dividedParts(inspected({R"(dataset.import.levels=["ignore", "class"])"}).report), 0);
 }
 
-void TestImageLeakage::aClassOfOnePartIsDividedWithAWarning()
+void TestImageLeakage::aClassOfOnePartIsNotTested()
 {
     addExposures(30, 30, 2);
     const QImage image = surface(8, {16, 16});
@@ -319,8 +285,8 @@ void TestImageLeakage::aClassOfOnePartIsDividedWithAWarning()
         add(QString("rust/%1.png").arg(k), exposed(image, 0.8 + 0.05 * k), -1);
     }
     const ImportReport report = inspected().report;
-    QCOMPARE(dividedParts(report), 1);
-    QVERIFY(textsOf(report, Kind::leak).startsWith("! Nearly all samples of \"rust\" belong to one part"));
+    QCOMPARE(dividedParts(report), 0);
+    QVERIFY(textsOf(report, Kind::tooFewSamples).contains(R"("rust" 8 / 0)"));
 }
 
 void TestImageLeakage::lotsStayTogetherByDefault()
@@ -328,52 +294,8 @@ void TestImageLeakage::lotsStayTogetherByDefault()
     for (int i = 0; i < 60; ++i) {
         add(QString("%1/lot%2_%3.png").arg(i % 2 == 0 ? "OK" : "NG").arg(i / 6).arg(i), surface(16, {16, 16}), i / 6);
     }
-    const ImportResult import = inspected({"dataset.split.group_from=pattern", "dataset.split.pattern=^([^_]+)_"});
+    const ImportResult import = inspected({"dataset.import.part_pattern=^([^_]+)_"});
     QCOMPARE(dividedParts(import.report), 0);
-    QCOMPARE(import.data->test.count(), std::size_t(12));
-    QVERIFY(textsOf(import.report, Kind::assumed).contains("Parts or lots: 10"));
-}
-
-void TestImageLeakage::aTestSetFrozenWithoutGroupsIsGivenUp()
-{
-    addExposures(30, 30, 6);
-    QVERIFY(freezeTestSet(scenario().dataset, *inspected({"dataset.split.keep_similar_together=false"}).data));
-    const ImportResult import = inspected();
-    QCOMPARE(dividedParts(import.report), 0);
-    QCOMPARE(import.data->test.count(), std::size_t(36));
-    QVERIFY(textsOf(import.report, Kind::assumed).contains("cannot be compared"));
-    QVERIFY(freezeTestSet(scenario().dataset, *import.data));
-    addExposures(10, 10, 6);
-    const std::vector<std::string> later = inspected().data->test.names;
-    for (const std::string& name : import.data->test.names) {
-        QVERIFY2(std::ranges::count(later, name) == 1, name.c_str());
-    }
-}
-
-void TestImageLeakage::namesTellCopies_data()
-{
-    QTest::addColumn<QString>("names");
-    QTest::addColumn<int>("pairs");
-    const auto row = [](const char* names, int pairs) { QTest::newRow(names) << QString::fromUtf8(names) << pairs; };
-    row("train/a_jpg.rf.1f|valid/a_jpg.rf.2e|train/b_jpg.rf.3d", 1);
-    row("p1|p1_aug3|p1_flip|P1-Rot90_flip|p2_rot90", 3);
-    row("p1_aug1|p1_aug2|p11_aug1", 1);
-    row("p|p (2)|p - Copy|p - コピー (2)|pのコピー|Copy of p|aug_p", 6);
-    row("good (1)|good (2)|good (3)", 0);
-    row("image|image (1)|image (2)|image (3)|image (4)|image (5)", 0);
-    row("apple_rot_1|apple_rot_2|noise_1|noise_2|rotor1|rotor1_a|august1", 0);
-    row("train/1|test/1|train/1_flip", 1);
-}
-
-void TestImageLeakage::namesTellCopies()
-{
-    QFETCH(QString, names);
-    QFETCH(int, pairs);
-    std::vector<SampleReport> samples(20);
-    for (const QString& name : names.split('|')) {
-        samples.emplace_back().name = name.toStdString() + ".png";
-    }
-    QCOMPARE(int(findCopiesByName(samples).size()), pairs);
 }
 
 void TestImageLeakage::aLargeSetIsSearchedInAnyOrderAndCanBeCanceled()
@@ -388,24 +310,23 @@ void TestImageLeakage::aLargeSetIsSearchedInAnyOrderAndCanBeCanceled()
                 : exposed(all[kImages - 1 - i], 0.9, 3.0).transformed(QTransform().rotate(90.0 * double(i % 4))));
     }
     const auto search = [&](bool isReversed, const LoadProgress& progress) {
-        SourceSamples input;
+        DecodedImages input;
         input.shape = {1, 16, 16};
-        input.samples.resize(kImages);
         for (std::size_t k = 0; k < kImages; ++k) {
             const std::size_t i = isReversed ? kImages - 1 - k : k;
-            input.origins.emplace_back().contentHash = i * 0x9E3779B97F4A7C15U;
+            input.metadata.emplace_back().contentHash = i * 0x9E3779B97F4A7C15U;
             for (int place = 0; place < 256; ++place) {
                 input.pixels.push_back(std::uint8_t(qGray(all[i].pixel(place % 16, place / 16))));
             }
         }
-        return findSimilarImages(input, std::vector<ImageTraits>(kImages), ImportFit::stretch, progress);
+        return findSimilarImages(std::vector<Sample>(kImages), input, ImportFit::stretch, progress);
     };
     std::set<SamplePair> expected;  // Reversing the order maps these pairs to themselves.
     for (std::size_t i = 0; i < kCopies; ++i) {
         expected.emplace(i, kImages - 1 - i);
     }
     for (const bool isReversed : {false, true}) {
-        const std::vector<SamplePair> found = search(isReversed, {})->nearDuplicates;
+        const std::vector<SamplePair> found = *search(isReversed, {});
         QVERIFY(std::set(found.begin(), found.end()) == expected);
     }
     QVERIFY(!search(false, [](double) { return false; }));

@@ -51,7 +51,7 @@ void TestProposedSplit::init()
 void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
 {
     const user_files::Files files =
-        user_files::images("good", 200, 1) + user_files::images("dent", 120, 2) + user_files::images("scratch", 100, 3);
+        user_files::images("good", 500, 1) + user_files::images("dent", 300, 2) + user_files::images("scratch", 200, 3);
     const ImportResult import = writeAndInspect(files, ValidationPolicy::proposed);
     const DatasetSpec& spec = import.report.proposal.dataset;
     QCOMPARE(spec.split.validationShare, kValidationShare);
@@ -77,7 +77,7 @@ void TestProposedSplit::aValidationSplitNeedsEnoughSamples_data()
         << user_files::images("train/cat", 10, 1) + user_files::images("train/dog", 10, 2) +
                user_files::images("test/cat", 200, 3) + user_files::images("test/dog", 200, 4)
         << 0.0;
-    QTest::newRow("ten of each class") << user_files::images("cat", 70, 1) + user_files::images("dog", 70, 2)
+    QTest::newRow("ten of each class") << user_files::images("cat", 110, 1) + user_files::images("dog", 110, 2)
                                        << kValidationShare;
 }
 

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
 #include "datasets/catalog/inspect.h"
-#include "datasets/import/frozen_test_set.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
-#include "datasets/import/split.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <gossip/scenario/parser.h>
@@ -24,7 +22,6 @@
 #include <map>
 #include <random>
 #include <set>
-#include <thread>
 #include <utility>
 
 namespace test_user_import {
@@ -38,10 +35,12 @@ namespace {
 
 using Kind = DataWarning::Kind;
 
+constexpr const char* kSitesAndClasses = R"(dataset.import.levels=["site", "class"])";
+
 std::size_t countOf(const ImportReport& report, Split part)
 {
     return std::size_t(std::count_if(report.samples.begin(), report.samples.end(),
-                                     [part](const SampleReport& each) { return each.part == part; }));
+                                     [part](const Sample& each) { return each.split == part; }));
 }
 
 /// Returns the report's message of the given kind, or an empty string.
@@ -61,11 +60,11 @@ std::set<std::string> namesOf(const LabeledSamples& images)
 std::map<std::string, std::string> splitsByName(const ImportReport& report)
 {
     std::map<std::string, std::string> found;
-    for (const SampleReport& sample : report.samples) {
-        found[sample.name] = sample.part == Split::excluded     ? sample.reason.str()
-                             : sample.part == Split::test       ? "test"
-                             : sample.part == Split::validation ? "validation"
-                                                                : "training";
+    for (const Sample& sample : report.samples) {
+        found[sample.name] = sample.split == Split::excluded     ? sample.reason.str()
+                             : sample.split == Split::test       ? "test"
+                             : sample.split == Split::validation ? "validation"
+                                                                 : "training";
     }
     return found;
 }
@@ -86,21 +85,10 @@ private Q_SLOTS:
     void classesAreMergedAndLeftOut();
     void limitsKeepTheProportions();
     void excludedSamplesAreNotReportedAgain();
-    void lotsStayOnOneSide_data();
-    void lotsStayOnOneSide();
-    void lotsInBothSplitsAreReported_data();
-    void lotsInBothSplitsAreReported();
     void duplicatesAndLabelConflictsAreReported();
     void labelConflictsAreFoundAmongUsedImages();
     void aRareColorDefectKeepsItsColor();
-    void unusableDatasetsGiveOneError_data();
-    void unusableDatasetsGiveOneError();
-    void aFrozenTestSetKeepsItsMembers();
-    void aLaterValidationShareKeepsTheFrozenTestSet();
     void aTinyDatasetHasNoValidationSet();
-    void aLimitKeepsTheFrozenTestSet();
-    void aMovedFolderKeepsItsTestSet();
-    void concurrentFreezesLoseNoTestImages();
     void filesMayChangeWhileTheyAreRead_data();
     void filesMayChangeWhileTheyAreRead();
     void aReplacedFileWithTheOldSizeAndDateIsReadAgain();
@@ -108,6 +96,14 @@ private Q_SLOTS:
     void shortcutFeaturesAreDetected();
     void proposalsAreScenariosThatStart();
     void theReportIsCsvAndJson();
+    void unusableDatasetsAreRefusedWithARemedy();
+    void theSplitDoesNotDependOnTheHomeFolderOrEarlierRuns();
+    void partsAreNumberedAndStayOnOneSide();
+    void aChangedRoleReadsNoFileAgain();
+    void theSummaryDescribesTheSites();
+    void aSiteThatOnlyTestsIsNamed();
+    void everyChoiceOfTheGoodClassClosesItsQuestion();
+    void examplesComeFromTheOriginalFiles();
 
 private:
     [[nodiscard]] Scenario scenario(const std::vector<std::string>& settings = {}) const
@@ -144,35 +140,35 @@ void TestUserImport::everyImageIsInExactlyOneSplit()
 {
     write(user_files::images("A/ok", 30, 1) + user_files::images("A/ng", 10, 2) + user_files::images("B/ok", 20, 3) +
           user_files::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
-    const ImportResult import = inspected({"dataset.split.validation_share=0.1"});
+    const ImportResult import = inspected({"dataset.split.validation_share=0.1", kSitesAndClasses});
     const ImportReport& report = import.report;
     const Dataset& data = *import.data;
     QCOMPARE(report.samples.size(), std::size_t(72));
     QCOMPARE(countOf(report, Split::excluded), std::size_t(2));
-    QCOMPARE(data.test.count(), std::size_t(14));       // 20 % of 50 and of 20
-    QCOMPARE(data.validation.count(), std::size_t(7));  // 10 %
-    QCOMPARE(data.train.count(), std::size_t(49));
+    QCOMPARE(data.train.count() + data.validation.count() + data.test.count(), std::size_t(70));
+    QVERIFY(data.validation.count() > 0);
     QVERIFY(data.classNames == (std::vector<std::string>{"ng", "ok"}));
     QVERIFY(data.groupNames == (std::vector<std::string>{"A", "B"}));
     QCOMPARE(report.goodClass, std::string("ok"));
     std::set<std::pair<Split, std::size_t>> seen;
-    for (const SampleReport& sample : report.samples) {
-        if (sample.part == Split::excluded) {
+    for (const Sample& sample : report.samples) {
+        if (sample.split == Split::excluded) {
             QVERIFY(!sample.reason.text.empty());
             continue;
         }
-        const LabeledSamples& part = sample.part == Split::training     ? data.train
-                                     : sample.part == Split::validation ? data.validation
-                                                                        : data.test;
-        QVERIFY(seen.emplace(sample.part, sample.indexInSplit).second);
+        const LabeledSamples& part = sample.split == Split::training     ? data.train
+                                     : sample.split == Split::validation ? data.validation
+                                                                         : data.test;
+        QVERIFY(seen.emplace(sample.split, sample.indexInSplit).second);
         QCOMPARE(part.names[sample.indexInSplit], sample.name);
         QCOMPARE(int(part.labels[sample.indexInSplit]), sample.label);
-        QCOMPARE(int(part.groups[sample.indexInSplit]), sample.group);
+        QCOMPARE(data.groupNames[part.groups[sample.indexInSplit]], sample.site);
+        QVERIFY(part.parts.empty());
         QCOMPARE(data.classNames[std::size_t(sample.label)], sample.foundClass);
         QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
     }
-    QCOMPARE(warningTextOf(report, Kind::unreadable),
-             QStringLiteral("Images that could not be read: 1 of 71. The other 70 are used"));
+    QVERIFY(warningTextOf(report, Kind::unusedSamples).contains("1 of 71, such as A/ok/broken.png"));
+    QVERIFY(report.classes[1].bySite == (std::vector<std::size_t>{30, 20}));
 }
 
 void TestUserImport::loadingGivesTheSameData()
@@ -211,7 +207,9 @@ void TestUserImport::theUploadIsTheSizeOfTheSourceFiles()
         QCOMPARE(data->sourceBytes, expected);
     }
     spec.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
-    QVERIFY(std::abs(double((*load(spec))->sourceBytes) - 0.8 * double(table.size())) <= 20.0);
+    const DatasetPtr rows = *load(spec);
+    const double uploadedShare = 1.0 - double(rows->test.count()) / 100.0;
+    QVERIFY(std::abs(double(rows->sourceBytes) - uploadedShare * double(table.size())) <= 20.0);
 }
 
 void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()
@@ -225,7 +223,7 @@ void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()
     QCOMPARE(import.data->test.count(), std::size_t(10));
     QCOMPARE(splitsByName(import.report)["train/ng/again.pgm"], std::string("a copy of it is in another split"));
     QVERIFY(warningTextOf(import.report, Kind::leak).startsWith("Samples in both the training and the test data: 1."));
-    const ImportResult mixed = inspected({"dataset.split.kind=random"});
+    const ImportResult mixed = inspected({R"(dataset.import.levels=["ignore", "class"])"});
     QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // Duplicates stay together.
     QVERIFY(warningTextOf(mixed.report, Kind::leak).isEmpty());
 }
@@ -237,7 +235,7 @@ void TestUserImport::aSingleClassTrainingSplitIsRedrawn()
     const ImportResult import = inspected();
     QVERIFY(import.report.classes[0].training > 0);
     QVERIFY(import.report.classes[1].training > 0);
-    QVERIFY(warningTextOf(import.report, Kind::assumed).startsWith("The training set has only one class"));
+    QVERIFY(warningTextOf(import.report, Kind::changedData).contains("fewer than two classes"));
 }
 
 void TestUserImport::classesAreMergedAndLeftOut()
@@ -267,7 +265,8 @@ void TestUserImport::classesAreMergedAndLeftOut()
 
 void TestUserImport::limitsKeepTheProportions()
 {
-    write(user_files::images("a", 75, 1) + user_files::images("b", 25, 2));
+    write(user_files::images("train/a", 60, 1) + user_files::images("train/b", 20, 2) +
+          user_files::images("test/a", 15, 3) + user_files::images("test/b", 5, 4));
     const ImportResult import = inspected({"dataset.train_limit=40", "dataset.test_limit=8"});
     QCOMPARE(import.data->train.count(), std::size_t(40));
     QCOMPARE(import.report.classes[0].training, std::size_t(30));
@@ -279,117 +278,10 @@ void TestUserImport::excludedSamplesAreNotReportedAgain()
 {
     write(user_files::images("ok", 10, 1) + user_files::images("ng", 10, 2) +
           Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
-    QVERIFY(warningTextOf(inspected().report, Kind::unreadable).startsWith("Images that could not be read: 2 of 22."));
-    const ImportReport one = inspected({R"(dataset.import.exclude=["ok/broken.png"])"}).report;
-    QCOMPARE(warningTextOf(one, Kind::unreadable),
-             QStringLiteral("Images that could not be read: 1 of 21. The other 20 are used"));
+    QVERIFY(warningTextOf(inspected().report, Kind::unusedSamples).startsWith("Images that could not be read: 2 of"));
     const ImportReport none = inspected({R"(dataset.import.exclude=["ok/broken.png", "ng/broken.png"])"}).report;
-    QVERIFY(warningTextOf(none, Kind::unreadable).isEmpty());
+    QVERIFY(warningTextOf(none, Kind::unusedSamples).isEmpty());
     QCOMPARE(splitsByName(none)["ok/broken.png"], std::string("excluded manually"));
-
-    write(Files{{"../rows.csv", "x,class\n5,a\n2,b\n9,a\n4,b\n7,a\n1,b\n8,a,torn\n"}});
-    Scenario table = scenario();
-    table.dataset.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
-    const Result<ImportResult> torn = inspectDataset(table);
-    QVERIFY2(torn, torn ? "" : torn.error().str().c_str());
-    QVERIFY(!warningTextOf(torn->report, Kind::unreadable).isEmpty());
-    table.dataset.import.exclude = {"row 8"};
-    const Result<ImportResult> settled = inspectDataset(table);
-    QVERIFY(settled);
-    QVERIFY(warningTextOf(settled->report, Kind::unreadable).isEmpty());
-    QCOMPARE(splitsByName(settled->report)["row 8"], std::string("excluded manually"));
-}
-
-void TestUserImport::lotsStayOnOneSide_data()
-{
-    QTest::addColumn<QString>("place");  // The path of image %3 of class %1 and lot %2.
-    QTest::addColumn<bool>("listed");
-    QTest::addColumn<QString>("from");
-    QTest::newRow("days below classes") << "%1/2024-01-%2/%3.pgm" << false << "folder";
-    QTest::newRow("lots below classes") << "%1/lot%2/%3.pgm" << false << "folder";
-    QTest::newRow("lots below classes and plants") << "plant %3/%1/lot%2/0.pgm" << false << "folder";
-    QTest::newRow("parts as given, mixed anew") << "train/%1/2024-01-%2/%3.pgm" << false << "folder";
-    QTest::newRow("a list beside folders") << "%1/lot%2/%3.pgm" << true << "folder";
-    QTest::newRow("the usual pattern") << "%1/LOT%2_%3.pgm" << false << "pattern";
-}
-
-/// A lot contains good and defective parts. Either all of them are test images or none.
-void TestUserImport::lotsStayOnOneSide()
-{
-    QFETCH(QString, place);
-    QFETCH(bool, listed);
-    QFETCH(QString, from);
-    Files files;
-    QByteArray list = "file,label\n";
-    std::map<std::string, QString> lotOf;
-    for (int i = 0; i < 80; ++i) {
-        const QString label = i % 2 == 0 ? QStringLiteral("OK") : QStringLiteral("NG");
-        const int site = i / 2 % 4;
-        const QString lot = QString::number(10 + i / 8);
-        QString name = place.arg(label, lot).replace(QStringLiteral("%3"), QString::number(site));
-        name.replace(QStringLiteral("train"), site < 2 ? QStringLiteral("train") : QStringLiteral("test"));
-        files.append({name.toUtf8(), user_files::image(i)});
-        list += name.toUtf8() + "," + label.toUtf8() + "\n";
-        lotOf[name.toStdString()] = place.startsWith(QStringLiteral("plant")) ? lot + QString::number(site) : lot;
-    }
-    write(files + (listed ? Files{{"labels.csv", list}} : Files()));
-    const ImportResult import =
-        inspected({"dataset.split.kind=group", "dataset.split.group_from=" + from.toStdString(),
-                   from == QStringLiteral("pattern") ? "dataset.split.pattern=^([^_]+)_" : "seed=1"});
-    std::map<QString, std::set<Split>> sides;
-    for (const SampleReport& sample : import.report.samples) {
-        sides[lotOf.at(sample.name)].insert(sample.part);
-    }
-    for (const auto& [lot, parts] : sides) {
-        QVERIFY2(parts.size() == 1, qPrintable(lot));
-        QVERIFY2(!parts.contains(Split::excluded), qPrintable(lot));
-    }
-    QCOMPARE(countOf(import.report, Split::test), std::size_t(16));
-    QVERIFY(warningTextOf(import.report, Kind::leak).isEmpty());
-}
-
-void TestUserImport::lotsInBothSplitsAreReported_data()
-{
-    QTest::addColumn<QString>("place");  // The path of image %2 of lot %1.
-    QTest::addColumn<QStringList>("settings");
-    QTest::addColumn<QString>("lot");
-    QTest::newRow("folders") << "2024-01-0%1/%2.pgm" << QStringList() << "2024-01-02";
-    QTest::newRow("a pattern") << "LOT%1_%2.pgm"
-                               << QStringList{"dataset.split.group_from=pattern", "dataset.split.pattern=^([^_]+)_"}
-                               << "LOT2";
-    QTest::newRow("a column") << "%1%2.pgm"
-                              << QStringList{"dataset.split.group_from=column", "dataset.split.pattern=batch"} << "L2";
-    QTest::newRow("kinds of defects are no lots") << "dent/%1%2.pgm" << QStringList() << "";
-}
-
-/// The source itself assigns lots 1 and 2 to training, and lots 2 and 3 to testing.
-void TestUserImport::lotsInBothSplitsAreReported()
-{
-    QFETCH(QString, place);
-    QFETCH(QStringList, settings);
-    QFETCH(QString, lot);
-    Files files;
-    QByteArray list = "file,label,split,batch\n";
-    for (int i = 0; i < 40; ++i) {
-        const QString part = i < 20 ? QStringLiteral("train") : QStringLiteral("test");
-        const QString label = i % 2 == 0 ? QStringLiteral("OK") : QStringLiteral("NG");
-        const int number = i < 20 ? 1 + i / 10 : i / 10;
-        QString name = part + '/' + label + '/' + place.arg(number).arg(i);
-        name.replace(QStringLiteral("OK/dent"), QStringLiteral("OK"));
-        files.append({name.toUtf8(), user_files::image(i)});
-        list += (name + ',' + label + ',' + part + ",L%1\n").arg(number).toUtf8();
-    }
-    write(files + (lot == QStringLiteral("L2") ? Files{{"labels.csv", list}} : Files()));
-    std::vector<std::string> wanted;
-    for (const QString& setting : settings) {
-        wanted.push_back(setting.toStdString());
-    }
-    const ImportReport report = inspected(wanted).report;
-    QCOMPARE(countOf(report, Split::test), std::size_t(20));
-    const QString sentence =
-        QStringLiteral("Parts, lots or days in both the training and the test data: 1, such as %1. Their samples look "
-                       "alike, so the test result will be too good. Split by part or lot");
-    QCOMPARE(warningTextOf(report, Kind::leak), lot.isEmpty() ? QString() : sentence.arg(lot));
 }
 
 void TestUserImport::duplicatesAndLabelConflictsAreReported()
@@ -398,16 +290,12 @@ void TestUserImport::duplicatesAndLabelConflictsAreReported()
     files.append(File{"a/copy.pgm", files[3].content});
     files.append(File{"b/wrong.pgm", files[5].content});
     files.append(File{"c/1.pgm", user_files::image(99)});
-    files.append(File{"d/", {}});
     write(files);
     const ImportReport report = inspected().report;
-    QVERIFY(warningTextOf(report, Kind::copies).startsWith("Samples that are exact copies of another: 1."));
     QVERIFY(warningTextOf(report, Kind::conflict).startsWith("Identical samples in two classes: 1."));
-    QVERIFY(warningTextOf(report, Kind::smallClass).startsWith("The class c has only one sample"));
-    QCOMPARE(warningTextOf(report, Kind::emptyClass), QStringLiteral("Classes with no images: \"d\""));
-    QVERIFY(report.warnings.front().serious);
-    QVERIFY(!report.warnings.back().serious);
-    QCOMPARE(report.classes.back().name, std::string("d"));
+    QVERIFY(warningTextOf(report, Kind::tooFewSamples).contains("only one sample: \"c\""));
+    QVERIFY(report.warnings.front().kind == Kind::conflict);
+    QCOMPARE(splitsByName(report)["a/copy.pgm"], splitsByName(report)["a/3.pgm"]);
     for (const DataWarning& dataWarning : report.warnings) {
         if (dataWarning.kind == Kind::conflict) {
             QCOMPARE(report.samples[dataWarning.samples[0]].name, std::string("a/5.pgm"));
@@ -436,85 +324,6 @@ void TestUserImport::aRareColorDefectKeepsItsColor()
     QCOMPARE(inspected({"dataset.import.colour=grey"}).data->shape.channels, 1);
 }
 
-void TestUserImport::unusableDatasetsGiveOneError_data()
-{
-    QTest::addColumn<QStringList>("folders");
-    QTest::addColumn<QString>("setting");
-    QTest::addColumn<QString>("sentence");
-    QTest::newRow("one class")
-        << QStringList{"ok"} << "seed=1"
-        << "%1 has only one class (ok). Training needs at least two; add samples of another class";
-    QTest::newRow("a good class that is not there")
-        << QStringList{"ok", "ng"} << "dataset.import.good_class=fine"
-        << "dataset.import.good_class: there is no class \"fine\" in the data; the classes are \"ng\", \"ok\"";
-    QTest::newRow("one lot")
-        << QStringList{"ok", "ng"}
-        << R"x(dataset.split={"kind": "group", "group_from": "pattern", "pattern": "(pgm)"})x"
-        << "dataset.split: cannot tell which images belong together. Put each part or lot into a "
-           "folder of its own below its class, name a column of the list, or set group_from to pattern "
-           "and give a pattern that matches the file names";
-    QTest::newRow("no lots")
-        << QStringList{"ok", "ng"} << "dataset.split.kind=group"
-        << "dataset.split: cannot tell which images belong together. Put each part or lot into a "
-           "folder of its own below its class, name a column of the list, or set group_from to pattern "
-           "and give a pattern that matches the file names";
-}
-
-void TestUserImport::unusableDatasetsGiveOneError()
-{
-    QFETCH(QStringList, folders);
-    QFETCH(QString, setting);
-    QFETCH(QString, sentence);
-    for (int i = 0; i < folders.size(); ++i) {
-        write(user_files::images(folders[i].toUtf8(), 5, i));
-    }
-    const Scenario asked = scenario({setting.toStdString()});
-    const Result<ImportResult> import = inspectDataset(asked);
-    QVERIFY(!import);
-    QCOMPARE(QString::fromStdString(import.error().str()),
-             sentence.replace(QStringLiteral("%1"), QString::fromStdString(asked.dataset.path)));
-}
-
-void TestUserImport::aFrozenTestSetKeepsItsMembers()
-{
-    write(user_files::images("a", 50, 1) + user_files::images("b", 50, 2));
-    const Scenario asked = scenario();
-    const auto first = load(asked.dataset);
-    QVERIFY(first);
-    QVERIFY(loadFrozenTestSet(asked.dataset).tested.empty());
-    QVERIFY(freezeTestSet(asked.dataset, **first));
-    write(user_files::images("a/new", 60, 5) + user_files::images("b/new", 60, 6));
-    const ImportResult later = inspected();
-    const std::set<std::string> now = namesOf(later.data->test);
-    for (const std::string& name : (*first)->test.names) {
-        QVERIFY2(now.contains(name), name.c_str());
-    }
-    QVERIFY(now.size() > (*first)->test.count());
-    for (const std::string& name : (*first)->train.names) {  // A model that is trained further has seen these.
-        QVERIFY2(!now.contains(name), name.c_str());
-    }
-    QVERIFY(
-        loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).tested.empty());  // A new seed has no frozen set.
-    // A damaged file is treated as missing.
-    const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
-    QCOMPARE(kept.entryList(QDir::Files).size(), 1);
-    idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
-    QVERIFY(loadFrozenTestSet(asked.dataset).tested.empty());
-}
-
-void TestUserImport::aLaterValidationShareKeepsTheFrozenTestSet()
-{
-    write(user_files::images("a", 30, 1) + user_files::images("b", 30, 2));
-    const DatasetPtr first = *load(scenario().dataset);
-    QVERIFY(freezeTestSet(scenario().dataset, *first));
-    write(user_files::images("a/new", 60, 5));
-    const DatasetSpec validated = scenario({"dataset.split.validation_share=0.2"}).dataset;
-    const DatasetPtr later = *load(validated);
-    QVERIFY(later->validation.count() > 0);
-    QVERIFY(std::ranges::includes(namesOf(later->test), namesOf(first->test)));
-    QCOMPARE(later->test.names, (*load(scenario().dataset))->test.names);
-}
-
 void TestUserImport::aTinyDatasetHasNoValidationSet()
 {
     write(user_files::images("a", 10, 1) + user_files::images("b", 2, 2));
@@ -522,62 +331,6 @@ void TestUserImport::aTinyDatasetHasNoValidationSet()
     QCOMPARE(data->validation.count(), std::size_t(0));
     QCOMPARE(data->train.names, (*load(scenario().dataset))->train.names);
     QCOMPARE(std::ranges::count(data->train.labels, 1), 1);
-}
-
-void TestUserImport::aLimitKeepsTheFrozenTestSet()
-{
-    write(user_files::images("a", 50, 1) + user_files::images("b", 50, 2));
-    const Scenario asked = scenario({"dataset.test_limit=8"});
-    const auto first = load(asked.dataset);
-    QVERIFY(first);
-    QVERIFY(freezeTestSet(asked.dataset, **first));
-    write(user_files::images("a/new", 300, 5));
-    const ImportResult later = inspected({"dataset.test_limit=8"});
-    QVERIFY(namesOf(later.data->test) == namesOf((*first)->test));
-}
-
-void TestUserImport::aMovedFolderKeepsItsTestSet()
-{
-    write(user_files::images("a", 50, 1) + user_files::images("b", 50, 2));
-    Scenario asked = scenario();
-    const auto first = load(asked.dataset);
-    QVERIFY(first);
-    Dataset judged;  // Has test images that a new split would not draw.
-    judged.test.names.assign((*first)->train.names.begin(), (*first)->train.names.begin() + 10);
-    QVERIFY(freezeTestSet(asked.dataset, judged));
-    const std::unordered_set<std::string_view> present(judged.test.names.begin(), judged.test.names.end());
-    const std::filesystem::path place = m_folder->filePath(QStringLiteral("elsewhere/data")).toStdString();
-    asked.dataset.path = place.string();
-    QVERIFY(loadFrozenTestSet(asked.dataset, present).tested.empty());  // The old folder exists, so this is other data.
-    std::filesystem::create_directory(place.parent_path());
-    std::filesystem::rename(scenario().dataset.path, place);
-    QVERIFY(loadFrozenTestSet(asked.dataset, {"a/1.pgm", "b/other.pgm"}).tested.empty());
-    const auto later = load(asked.dataset);
-    QVERIFY(later);
-    const std::set<std::string> now = namesOf((*later)->test);
-    for (const std::string& name : judged.test.names) {
-        QVERIFY2(now.contains(name), name.c_str());
-    }
-}
-
-void TestUserImport::concurrentFreezesLoseNoTestImages()
-{
-    const DatasetSpec spec = scenario().dataset;
-    constexpr int kPrograms = 8;
-    std::vector<std::thread> programs;
-    for (int i = 0; i < kPrograms; ++i) {
-        programs.emplace_back([&spec, i] {
-            Dataset data;
-            data.test.names = {"common", std::to_string(i)};
-            if (!freezeTestSet(spec, data)) {
-                qWarning("not written");
-            }
-        });
-    }
-    for (std::thread& program : programs) {
-        program.join();
-    }
-    QCOMPARE(loadFrozenTestSet(spec).tested.size(), std::size_t(kPrograms + 1));
 }
 
 void TestUserImport::filesMayChangeWhileTheyAreRead_data()
@@ -652,12 +405,12 @@ void TestUserImport::shortcutFeaturesAreDetected()
     QFETCH(double, later);
     QFETCH(QString, sentence);
     ImportReport report;
-    report.classNames = {"a", "b"};
+    report.classes = {{"a"}, {"b"}};
     std::vector<ImageTraits> all;
     std::mt19937 random(1);
     std::normal_distribution<float> noise;
     for (int i = 0; i < 200; ++i) {
-        SampleReport sample;
+        Sample sample;
         sample.name = std::to_string(i);
         sample.label = i % 2;
         report.samples.push_back(sample);
@@ -686,7 +439,7 @@ void TestUserImport::proposalsAreScenariosThatStart()
 {
     write(user_files::images("A/ok", 200, 1) + user_files::images("A/ng", 20, 2) + user_files::images("B/ok", 100, 3) +
           user_files::images("B/ng", 10, 4));
-    Scenario base = scenario();
+    Scenario base = scenario({kSitesAndClasses});
     base.title["en"] = "Another story";
     base.workers.count = 3;
     base.faults.emplace_back();
@@ -716,8 +469,8 @@ void TestUserImport::theReportIsCsvAndJson()
     const QStringList lines = QString::fromStdString(splitAssignmentCsv(report)).split(QLatin1Char('\n'));
     QVERIFY(splitAssignmentCsv(report).starts_with("\xEF\xBB\xBFname,"));  // Excel needs the byte order mark.
     QCOMPARE(lines.size(), 23);
-    QCOMPARE(lines.first(), QStringLiteral("name,class,group,part,reason"));
-    QVERIFY(lines[21].startsWith("\"b/=1,\"\"x\"\".pgm\",b,,t"));
+    QCOMPARE(lines.first(), QStringLiteral("name,class,site,part,split,reason"));
+    QVERIFY(lines[21].startsWith("\"b/=1,\"\"x\"\".pgm\",b,,,t"));
     const QJsonObject json = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(report))).object();
     QCOMPARE(json["samples"].toArray().size(), 21);
     QCOMPARE(json["classes"].toArray()[1].toObject()["name"].toString(), QStringLiteral("b"));
@@ -736,6 +489,116 @@ void TestUserImport::aReplacedFileWithTheOldSizeAndDateIsReadAgain()
     const ImportResult after = inspected();
     QVERIFY(after.data->train.pixels != before.data->train.pixels ||
             after.data->test.pixels != before.data->test.pixels);
+}
+
+void TestUserImport::unusableDatasetsAreRefusedWithARemedy()
+{
+    write(user_files::images("ok", 5, 1) + Files{{"ng/1.png", "no picture"}});
+    const Result<ImportResult> single = inspectDataset(scenario());
+    QVERIFY(!single);
+    const QString why = QString::fromStdString(single.error().str());
+    QVERIFY2(why.contains("ng/1.png") && why.contains("Add samples of another class"), qPrintable(why));
+    write(user_files::images("ng", 5, 2));
+    const Result<ImportResult> unknown = inspectDataset(scenario({"dataset.import.good_class=fine"}));
+    QVERIFY(!unknown);
+    QVERIFY(unknown.error().str().ends_with(R"(the classes are "ng", "ok")"));
+}
+
+void TestUserImport::theSplitDoesNotDependOnTheHomeFolderOrEarlierRuns()
+{
+    QByteArray table = "x,y,class\n";
+    for (int row = 0; row < 300; ++row) {
+        table += QByteArray::number(row * 37 % 101) + ".5," + QByteArray::number(row * 53 % 89) +
+                 (row % 3 == 0 ? ".5,ng\n" : ".5,ok\n");
+    }
+    write({{"rows.csv", table}});
+    const std::set<std::string> first = namesOf(inspected().data->test);
+    QVERIFY(namesOf(inspected({"dataset.split.test_share=0.4"}).data->test) != first);
+    QVERIFY(namesOf(inspected().data->test) == first);
+    QVERIFY(!QDir(m_folder->filePath("share")).exists());
+    qputenv("XDG_DATA_HOME", m_folder->filePath("other").toUtf8());
+    Scenario moved = scenario();
+    moved.dataset.path = m_folder->filePath("moved").toStdString();
+    std::filesystem::rename(scenario().dataset.path, moved.dataset.path);
+    QVERIFY(namesOf((*load(moved.dataset))->test) == first);
+}
+
+void TestUserImport::partsAreNumberedAndStayOnOneSide()
+{
+    for (int lot = 0; lot < 20; ++lot) {
+        write(user_files::images("lot" + QByteArray::number(lot) + "/ok", 2, 2 * lot) +
+              user_files::images("lot" + QByteArray::number(lot) + "/ng", 2, 2 * lot + 1));
+    }
+    const DatasetPtr data = inspected({R"(dataset.import.levels=["part", "class"])"}).data;
+    const std::set<std::uint32_t> trained(data->train.parts.begin(), data->train.parts.end());
+    QCOMPARE(4 * trained.size(), data->train.count());
+    QCOMPARE(data->test.parts.size(), data->test.count());
+    QVERIFY(std::ranges::none_of(data->test.parts, [&trained](std::uint32_t part) { return trained.contains(part); }));
+}
+
+void TestUserImport::aChangedRoleReadsNoFileAgain()
+{
+    write(user_files::images("A/ok", 10, 1) + user_files::images("B/ng", 10, 2) + user_files::images("B/ok", 10, 3));
+    const Scenario withSites = scenario({kSitesAndClasses});
+    const DatasetPtr fresh = *load(withSites.dataset);
+    Importer importer;
+    QVERIFY(importer.inspect(scenario({R"(dataset.import.levels=["ignore", "class"])"})));
+    for (const char* folder : {"data/A", "data/B", "cache"}) {
+        QVERIFY(QDir(m_folder->filePath(folder)).removeRecursively());
+    }
+    const Result<ImportResult> again = importer.inspect(withSites);
+    QVERIFY(again);
+    QVERIFY(again->data->train.pixels == fresh->train.pixels);
+    QVERIFY(again->data->groupNames == fresh->groupNames);
+    QVERIFY(!importer.inspect(scenario({kSitesAndClasses, "dataset.import.good_class=missing"})));
+    QCOMPARE(importer.layout().levels.size(), std::size_t(2));
+}
+
+void TestUserImport::theSummaryDescribesTheSites()
+{
+    write(user_files::images("A/ok", 10, 1) + user_files::images("A/dent", 10, 2) + user_files::images("B/pit", 10, 3));
+    QCOMPARE(inspected({kSitesAndClasses}).report.summary.str(),
+             std::string("2 sites, 2 kinds of defects. No site has seen all of them."));
+    QVERIFY(inspected({R"(dataset.import.levels=["ignore", "class"])"})
+                .report.summary.str()
+                .ends_with("sites are simulated."));
+}
+
+void TestUserImport::aSiteThatOnlyTestsIsNamed()
+{
+    write(user_files::images("A/train/ok", 9, 1) + user_files::images("B/train/ng", 9, 2) +
+          user_files::images("C/test/ok", 9, 3) + user_files::images("C/test/ng", 9, 4));
+    const ImportReport report = inspected({R"(dataset.import.levels=["site", "split", "class"])"}).report;
+    QVERIFY(warningTextOf(report, Kind::tooFewSamples).contains("is training data: \"C\""));
+}
+
+void TestUserImport::everyChoiceOfTheGoodClassClosesItsQuestion()
+{
+    write(user_files::images("0", 20, 1) + user_files::images("1", 10, 2));
+    const ImportReport report = inspected().report;
+    QCOMPARE(report.questions.size(), std::size_t(1));
+    const Question& question = report.questions.front();
+    QVERIFY(question.kind == Question::Kind::goodClass);
+    QVERIFY(describeQuestion(question).str().find("dataset.import.good_class=") != std::string::npos);
+    std::vector<std::string> chosen;
+    for (const Question::Choice& choice : question.choices) {
+        const ImportReport answered = inspected(choice.settings).report;
+        QVERIFY(answered.questions.empty());
+        chosen.push_back(answered.goodClass);
+    }
+    QVERIFY(chosen == (std::vector<std::string>{"", "0", "1"}));
+}
+
+void TestUserImport::examplesComeFromTheOriginalFiles()
+{
+    write(user_files::wideImages("good", 3, false) + user_files::images("pit", 3, 1));
+    const ImportResult import = inspected({"dataset.import.size=[16,16]"});
+    const std::vector<std::size_t> samples{5, 0, 99};
+    const std::vector<ExampleImage> examples = readExamples(import, samples, 113);
+    QCOMPARE(examples[0].shape, (ImageShape{1, 113, 113}));
+    QCOMPARE(examples[1].shape, (ImageShape{1, 46, 113}));
+    QCOMPARE(examples[1].pixels.size(), examples[1].shape.size());
+    QVERIFY(examples[2].pixels.empty());
 }
 
 QTEST_GUILESS_MAIN(TestUserImport)

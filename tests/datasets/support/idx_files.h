@@ -52,17 +52,6 @@ inline QByteArray labels(std::uint32_t count, std::uint32_t classes = 10)
     return bytes;
 }
 
-/// Returns the labels of labels() as 32-bit numbers. With more than one column they have the layout of QMNIST, whose
-/// other columns identify the writer.
-inline QByteArray wideLabels(std::uint32_t count, std::uint32_t columns = 1)
-{
-    QByteArray bytes = columns == 1 ? header(0xC01, {count}) : header(0xC02, {count, columns});
-    for (std::uint32_t i = 0; i < count * columns; ++i) {
-        bytes.append(number(i % columns == 0 ? i / columns % 10 : 4711));
-    }
-    return bytes;
-}
-
 inline QByteArray gzip(const QByteArray& content)
 {
     z_stream stream{};
