@@ -83,7 +83,7 @@ std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassM
 Question askAboutGoodClass(std::vector<ClassReport> classes)
 {
     const auto setting = [](const std::string& name) {
-        // As JSON, a name such as 0 or true stays a text.
+        // As JSON, a name with brackets or quotation marks is read back unchanged.
         const auto quoted = nlohmann::json(name).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
         return std::vector{"dataset.import.good_class=" + quoted};
     };
