@@ -1,49 +1,51 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/folders/folder_levels.h"
 
-#include "datasets/folders/name_hints.h"
+#include "datasets/common/labels.h"
+#include "datasets/io/ascii.h"
 #include "datasets/io/file_names.h"
 
-#include <gossip/core/utf8.h>
-#include <gossip/scenario/command_line.h>
+#include <gossip/core/class_names.h>
+#include <gossip/core/string_utils.h>
 
 #include <algorithm>
+#include <array>
+#include <map>
+#include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace gossip::datasets {
+namespace {
 
-FolderPath foldersOf(std::string_view fileName)
+constexpr std::size_t kMaxFolderLevels = 64;
+constexpr std::size_t kMaxProposedSites = 64;  ///< More folders than this are more likely parts.
+constexpr std::size_t kExamplesPerLevel = 5;
+
+bool hasVerdictName(const std::set<std::string>& names)
 {
-    constexpr std::size_t kMaxLevels = 64;
-    FolderPath folders = pathComponents(fileName);
-    folders.resize(std::min(folders.size() - 1, kMaxLevels));
-    return folders;
+    return std::ranges::any_of(names,
+                               [](const auto& name) { return meaningOfClassName(name) != ClassMeaning::unknown; });
 }
 
-std::optional<std::size_t> levelOf(const FolderRoles& roles, FolderRole role)
+/// Returns true if folders are named like sites or test data, or differ only in numbers, as dates, lots and cameras do.
+/// Short numbers alone are usual names of classes.
+bool areUnlikeClasses(const std::set<std::string>& names)
 {
-    const auto found = std::ranges::find(roles, role);
-    return found == roles.end() ? std::nullopt : std::optional(std::size_t(found - roles.begin()));
-}
-
-std::string folderRoleName(FolderRole role)
-{
-    switch (role) {
-    case FolderRole::site:
-        return "site";
-    case FolderRole::split:
-        return "split";
-    case FolderRole::label:
-        return "class";
-    case FolderRole::part:
-        return "part";
-    case FolderRole::ignore:
-        break;
+    std::set<std::string> withoutDigits;
+    for (std::string name : names) {
+        if (hasSiteWord(name) || splitOfFolder(name).value_or(Split::training) != Split::training) {
+            return true;
+        }
+        if (name.size() > 2) {
+            std::erase_if(name, isAsciiDigit);
+        }
+        withoutDigits.insert(name);
     }
-    return "ignore";
+    return withoutDigits.size() == 1;
 }
 
-std::string levelsSetting(const FolderRoles& roles)
+std::string levelsSetting(std::span<const FolderRole> roles)
 {
     std::string list;
     for (const FolderRole role : roles) {
@@ -52,154 +54,224 @@ std::string levelsSetting(const FolderRoles& roles)
     return "dataset.import.levels=[" + list + "]";
 }
 
-std::string levelsOption(const FolderRoles& roles)
+}  // namespace
+
+std::string folderRoleName(FolderRole role)
 {
-    return formatSetOptions({levelsSetting(roles)});
+    constexpr std::array kNames{"site", "split", "class", "part", "ignore"};
+    return kNames.at(std::size_t(role));
 }
 
-std::string formatExamples(const FolderLevelReport& level)
+FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<FolderRole>& given, ClassPattern inNames)
+    : m_inNames(std::move(inNames))
 {
-    constexpr std::size_t kMaxNameLength = 40;
-    std::string text;
-    for (const std::string& name : level.examples) {
-        text += (text.empty() ? "" : ", ") + truncateForDisplay(name, kMaxNameLength);
-    }
-    return level.distinct > level.examples.size() ? text + ", …" : text;
-}
-
-FolderLevels::FolderLevels(const ImageFolders& folders, FolderRoles roles)
-    : m_folders(folders),
-      m_roles(std::move(roles)),
-      m_splitLevel(levelOf(m_roles, FolderRole::split))
-{
-    for (const auto& [path, images] : folders) {
-        if (m_splitLevel && *m_splitLevel < path.size() && splitFromFolderName(path[*m_splitLevel])) {
-            m_splitParents.emplace(path.begin(), path.begin() + std::ptrdiff_t(*m_splitLevel));
+    survey(samples);
+    for (std::size_t i = 0; i < m_levels.size(); ++i) {
+        if (i < given.size()) {
+            m_levels[i].role = given[i];
+            m_levels[i].isSettled = true;
+        } else if (!levelOf(FolderRole::split)) {
+            proposeSplit(m_levels[i]);
         }
     }
-    if (!folders.empty()) {  // The paths are sorted, so what the first and the last share is shared by all.
-        const FolderPath& first = folders.begin()->first;
-        m_commonLevels = std::size_t(std::ranges::mismatch(first, folders.rbegin()->first).in1 - first.begin());
+    if (!m_hasClasses && !levelOf(FolderRole::label)) {
+        proposeClass();
     }
-}
-
-FolderRole FolderLevels::roleAt(std::size_t level) const
-{
-    return level < m_roles.size() ? m_roles[level] : FolderRole::ignore;
-}
-
-bool FolderLevels::hasSubfolders(const FolderPath& path) const
-{
-    const auto next = m_folders.upper_bound(path);
-    return next != m_folders.end() && std::ranges::mismatch(path, next->first).in1 == path.end();
-}
-
-FolderPath FolderLevels::aligned(FolderPath path) const
-{
-    if (m_splitLevel && *m_splitLevel < path.size()) {
-        const auto place = path.begin() + std::ptrdiff_t(*m_splitLevel);
-        if (!m_splitParents.contains(FolderPath(path.begin(), place))) {
-            path.insert(place, std::string_view());
+    for (Level& level : m_levels) {
+        if (level.isSettled || level.repeatsLabels || (level.names.size() == 1 && level.isComplete)) {
+            continue;
+        }
+        level.isInDoubt = true;
+        if (level.names.size() > kMaxProposedSites) {
+            level.role = levelOf(FolderRole::part) ? FolderRole::ignore : FolderRole::part;
+        } else if (level.isComplete && !m_hasSites && !levelOf(FolderRole::site)) {
+            level.role = FolderRole::site;
         }
     }
-    const std::size_t partLevel = levelOf(m_roles, FolderRole::part).value_or(0);
-    if (path.size() > m_commonLevels + 1 && path.size() <= partLevel && roleAt(path.size() - 1) != FolderRole::site &&
-        m_splitLevel.value_or(0) + 1 < path.size() && suggests(path.back(), NameHint::lot)) {
-        path.insert(path.end() - 1, partLevel + 1 - path.size(), std::string_view());
-    }
-    return path;
 }
 
-FolderLabels FolderLevels::labelsOf(const FolderPath& path) const
+void FolderLevels::survey(std::span<const Sample> samples)
 {
-    const FolderPath names = aligned(path);
-    std::optional<std::size_t> classLevel = levelOf(m_roles, FolderRole::label);
-    if (classLevel && *classLevel >= names.size() && !names.empty() && roleAt(names.size() - 1) == FolderRole::ignore &&
-        !hasSubfolders(path)) {
-        classLevel = names.size() - 1;
-    } else if (classLevel > 0U && *classLevel < names.size() && names[*classLevel].empty() &&
-               roleAt(*classLevel - 1) == FolderRole::ignore) {
-        --*classLevel;
+    std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> counts;
+    std::size_t total = 0;
+    for (const Sample& sample : samples) {
+        if (sample.isUsable()) {
+            ++counts[{folderPartOf(sample.name), sample.foundClass, sample.site}];
+            ++total;
+            m_hasClasses |= !sample.foundClass.empty();
+            m_hasSites |= !sample.site.empty();
+        }
     }
-    FolderLabels labels;
-    FolderPath site;
-    FolderPath part;
-    FolderPath others;
-    for (std::size_t level = 0; level < names.size(); ++level) {
-        const std::string_view name = names[level];
-        const FolderRole role = roleAt(level);
-        if (level == classLevel) {
-            labels.foundClass = name;
-        } else if (role == FolderRole::split) {
-            labels.split = splitFromFolderName(name);
-            labels.isBesideSplits = !labels.split && !name.empty();
+    std::array<std::size_t, kMaxFolderLevels> images{};
+    for (const auto& [labels, count] : counts) {
+        const auto& [folder, foundClass, site] = labels;
+        const std::vector<std::string_view> path = pathComponents(folder);
+        m_levels.resize(std::clamp(path.size(), m_levels.size(), kMaxFolderLevels));
+        for (std::size_t i = 0; i < std::min(path.size(), m_levels.size()); ++i) {
+            const std::string key = classKey(path[i]);
+            images[i] += count;
+            m_levels[i].names.emplace(path[i]);
+            m_levels[i].repeatsLabels &= key == classKey(foundClass) || key == classKey(site);
+            m_levels[i].isComplete = 10 * images[i] >= 9 * total;
+        }
+    }
+}
+
+void FolderLevels::proposeSplit(Level& level)
+{
+    std::set<Split> splits;
+    for (const std::string& name : level.names) {
+        if (const std::optional<Split> split = splitOfFolder(name)) {
+            splits.insert(*split);
+        }
+    }
+    if (splits.size() > 1 && splits.contains(Split::training)) {
+        level.role = FolderRole::split;
+        level.isSettled = true;
+        level.isInDoubt = level.names.size() > splits.size();  // The names may say more, as in Osaka_train.
+    }
+}
+
+std::optional<std::size_t> FolderLevels::proposeClassLevel() const
+{
+    std::optional<std::size_t> best;
+    std::tuple<bool, bool, bool> bestRank;
+    for (std::size_t i = 0; i < m_levels.size(); ++i) {
+        const Level& level = m_levels[i];
+        if (level.isSettled || level.repeatsLabels || level.names.size() < 2) {
+            continue;
+        }
+        const std::tuple rank(hasVerdictName(level.names), level.isComplete, !areUnlikeClasses(level.names));
+        if (rank >= bestRank) {
+            best = i;
+            bestRank = rank;
+        }
+    }
+    return best;
+}
+
+void FolderLevels::proposeClass()
+{
+    if (const std::optional<std::size_t> best = proposeClassLevel()) {
+        Level& level = m_levels[*best];
+        level.role = FolderRole::label;
+        level.isSettled = true;
+        level.isInDoubt = areUnlikeClasses(level.names) || (m_inNames.dividesFolders && !hasVerdictName(level.names));
+    } else if (m_inNames.pattern.empty() && !m_levels.empty() && !m_levels.back().isSettled) {
+        // A single folder is a class if the other PCs of a run have the other classes.
+        m_levels.back().role = FolderRole::label;
+        m_levels.back().isSettled = true;
+    }
+}
+
+std::optional<std::size_t> FolderLevels::levelOf(FolderRole role) const
+{
+    const auto found = std::ranges::find(m_levels, role, &Level::role);
+    return found == m_levels.end() ? std::nullopt : std::optional(std::size_t(found - m_levels.begin()));
+}
+
+std::vector<FolderLevel> FolderLevels::describe() const
+{
+    std::vector<FolderLevel> described;
+    for (const Level& level : m_levels) {
+        std::vector<std::string> examples(level.names.begin(), level.names.end());
+        examples.resize(std::min(examples.size(), kExamplesPerLevel));
+        described.push_back({level.role, level.names.size(), std::move(examples)});
+    }
+    return described;
+}
+
+void FolderLevels::applyTo(Sample& sample) const
+{
+    const std::vector<std::string_view> path = pathComponents(folderPartOf(sample.name));
+    std::string part;
+    for (std::size_t i = 0; i < m_levels.size() && sample.isUsable(); ++i) {
+        const std::string_view name = i < path.size() ? path[i] : std::string_view();
+        const FolderRole role = m_levels[i].role;
+        if (role == FolderRole::label) {
+            sample.foundClass = cleanName(name);
+            sample.reason.text = sample.foundClass.empty() ? GOSSIP_TEXT("it is not in a class folder") : "";
         } else if (role == FolderRole::site) {
-            site.push_back(name);
-        } else if (role == FolderRole::part) {
-            part.push_back(name);
-        }
-        if (level != classLevel && role != FolderRole::split && level >= m_commonLevels) {
-            others.push_back(name);
+            sample.site = cleanName(name);
+            sample.reason.text = sample.site.empty() ? GOSSIP_TEXT("it is not in a site folder") : "";
+        } else if (role == FolderRole::split && !sample.givenSplit) {
+            sample.givenSplit = splitOfFolder(name);
+            sample.reason.text = sample.givenSplit ? "" : GOSSIP_TEXT("it is outside the training and test folders");
+        } else if (role == FolderRole::part && !name.empty()) {
+            part.append("/").append(name);
         }
     }
-    labels.site = joinPathComponents(site);
     if (!part.empty()) {
-        part.insert(part.begin(), site.begin(), site.end());
-        labels.part = joinPathComponents(part);
+        // Each site numbers its own lots, but a lot spans several classes.
+        sample.part = sample.site.empty() ? part.substr(1) : sample.site + part;
     }
-    labels.otherFolders = joinPathComponents(others);
-    return labels;
 }
 
-std::vector<FolderLevelReport> FolderLevels::describe() const
+std::string FolderLevels::namesAt(std::size_t level) const
 {
-    constexpr std::size_t kMaxExamples = 4;
-    std::vector<std::set<std::string_view>> names;
-    for (const auto& [path, images] : m_folders) {
-        const FolderPath folders = aligned(path);
-        names.resize(std::max(names.size(), folders.size()));
-        for (std::size_t level = 0; level < folders.size(); ++level) {
-            names[level].insert(folders[level]);
-        }
-    }
-    std::vector<FolderLevelReport> levels;
-    for (std::set<std::string_view>& each : names) {
-        each.erase(std::string_view());
-        const auto shown = std::ptrdiff_t(std::min(each.size(), kMaxExamples));
-        levels.push_back({roleAt(levels.size()), each.size(),
-                          std::vector<std::string>(each.begin(), std::next(each.begin(), shown))});
-    }
-    return levels;
+    const FolderLevel described = describe()[level];
+    return formatNameList(described.examples) + (described.distinct > described.examples.size() ? ", …" : "");
 }
 
-Result<void> FolderLevels::check(const FolderRoles& proposed) const
+/// Returns the setting that gives \p level a role. It ends before the next level that is in doubt, so that this level
+/// is asked about next. A level that had the role before takes the one that \p level had.
+std::string FolderLevels::settingWith(std::size_t level, FolderRole role) const
 {
-    if (m_splitLevel && m_splitParents.empty()) {
-        return error(GOSSIP_TEXT("dataset.import.levels: no folder at level %1 is named after a split, such as train, "
-                                 "val or test. Give that level another role, or rename its folders"),
-                     {std::to_string(*m_splitLevel + 1)});
+    std::vector<FolderRole> roles;
+    for (std::size_t i = 0; i < m_levels.size() && (i <= level || !m_levels[i].isInDoubt); ++i) {
+        const bool losesRole = m_levels[i].role == role && role != FolderRole::ignore;
+        roles.push_back(i == level ? role : m_levels[losesRole ? level : i].role);
     }
-    std::size_t all = 0;
-    std::size_t deeper = 0;
-    for (const auto& [path, images] : m_folders) {
-        all += images;
-        deeper += aligned(path).size() > m_roles.size() ? images : 0;
+    return levelsSetting(roles);
+}
+
+Question FolderLevels::askAboutClasses(std::size_t level) const
+{
+    Question asked{Question::Kind::classes,
+                   {GOSSIP_TEXT("Are these folders the classes?"), {}},
+                   {GOSSIP_TEXT("The folders %1 may also be sites, lots or test data. If they are, the classes must "
+                                "come from other folders, the file names or a list."),
+                    {namesAt(level)}},
+                   {{{GOSSIP_TEXT("They are the classes"), {}}, {settingWith(level, FolderRole::label)}}}};
+    if (!m_inNames.pattern.empty()) {
+        asked.choices.push_back(
+            {{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", m_inNames.pattern)}});
     }
-    const std::vector<FolderLevelReport> levels = describe();
-    const bool namesMissingLevel =
-        std::any_of(m_roles.begin() + std::ptrdiff_t(std::min(levels.size(), m_roles.size())), m_roles.end(),
-                    [](FolderRole role) { return role != FolderRole::ignore; });
-    if (!namesMissingLevel && 2 * deeper <= all) {
-        return {};
+    return asked;
+}
+
+Question FolderLevels::askAboutSites(std::size_t level) const
+{
+    Question asked{Question::Kind::sites,
+                   {GOSSIP_TEXT("Are these folders sites?"), {}},
+                   {GOSSIP_TEXT("The folders are %1. Each site trains on its own images. The images of one part or "
+                                "lot are never divided between training and test."),
+                    {namesAt(level)}},
+                   {}};
+    const FolderRole current = m_levels[level].role;
+    const auto offer = [&](FolderRole role, const char* label) {
+        asked.choices.insert(role == current ? asked.choices.begin() : asked.choices.end(),
+                             Question::Choice{{label, {}}, {settingWith(level, role)}});
+    };
+    offer(FolderRole::site, GOSSIP_TEXT("They are sites"));
+    offer(FolderRole::part, GOSSIP_TEXT("They are parts or lots"));
+    offer(FolderRole::ignore, GOSSIP_TEXT("Ignore these folders"));
+    if (current == FolderRole::split) {
+        offer(FolderRole::split, GOSSIP_TEXT("They are the split"));
+    } else if (current == FolderRole::site && levelOf(FolderRole::label)) {
+        offer(FolderRole::label, GOSSIP_TEXT("Swap classes and sites"));
     }
-    std::string examples;
-    for (const FolderLevelReport& level : levels) {
-        examples += (examples.empty() ? "" : " / ") + formatExamples(level);
+    return asked;
+}
+
+std::optional<Question> FolderLevels::question() const
+{
+    const auto doubtful = std::ranges::find(m_levels, true, &Level::isInDoubt);
+    if (doubtful == m_levels.end()) {
+        return std::nullopt;
     }
-    return error(GOSSIP_TEXT("dataset.import.levels: the number of roles is %1, but the number of folder levels is %2 "
-                             "(%3). Give each level one role, for example with %4"),
-                 {std::to_string(m_roles.size()), std::to_string(levels.size()), examples.empty() ? "–" : examples,
-                  levelsOption(proposed)});
+    const auto level = std::size_t(doubtful - m_levels.begin());
+    return doubtful->role == FolderRole::label ? askAboutClasses(level) : askAboutSites(level);
 }
 
 }  // namespace gossip::datasets

@@ -1,78 +1,65 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/import_report.h"
+#include "datasets/common/manifest.h"
+#include "datasets/folders/name_rules.h"
 
-#include <map>
+#include <cstddef>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
-/// Applies a role to each level of a folder hierarchy. proposeLevels() chooses the roles if the user has not.
 namespace gossip::datasets {
-
-/// The folders that lead to an image, from the outermost. The names point into the image's path.
-using FolderPath = std::vector<std::string_view>;
-/// The folders that hold images, with the number of images directly in each.
-using ImageFolders = std::map<FolderPath, std::size_t>;
-using FolderRoles = std::vector<FolderRole>;
-
-/// Returns the folders in the path of a file. Those below the 64th level are dropped.
-FolderPath foldersOf(std::string_view fileName);
-
-/// Returns the first level that has \p role.
-std::optional<std::size_t> levelOf(const FolderRoles& roles, FolderRole role);
 
 /// Returns the name of a role in `dataset.import.levels`.
 std::string folderRoleName(FolderRole role);
 
-/// Returns the setting (KEY=VALUE) that gives the levels these \p roles.
-std::string levelsSetting(const FolderRoles& roles);
-/// Returns the command-line option that sets \p roles.
-std::string levelsOption(const FolderRoles& roles);
-
-/// Lists the examples of a level: "a, b, c, …".
-std::string formatExamples(const FolderLevelReport& level);
-
-/// What its folders say about an image.
-struct FolderLabels {
-    std::string foundClass;  ///< Empty if the image lies in no folder of a class.
-    std::string site;
-    std::optional<Split> split;
-    bool isBesideSplits = false;  ///< True if the folder at the split level names no split.
-    std::string part;             ///< Includes the site but not the class, because a lot or day spans several classes.
-    std::string otherFolders;     ///< The path without the class, the split and the folders that hold everything.
-};
-
-/// A folder hierarchy with a role for each level. Three rules cover branches of different depth:
-/// - Where no folder of a split level names a split, that branch has no such level.
-/// - A date or lot in which a branch ends early belongs to the part level, as in OK/lot1 beside NG/dent/lot1.
-/// - In a branch without a class level, the ignored folder above is the class, like OK beside NG/dent.
+/// Gives each level of folders a role. The settings give the roles of the outermost levels, and the rest is proposed:
+/// 1. A level with one name, or with names that repeat the classes or sites of a list or pattern, is ignored.
+/// 2. A level with a training folder beside a test or validation folder is the split.
+/// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
+///    have and that is not named like sites or lots.
+/// 4. Any further level is asked about, as is a class level that is named like something else.
 class FolderLevels {
 public:
-    /// \param folders  Must outlive this object.
-    /// \param roles  Further levels are ignored.
-    FolderLevels(const ImageFolders& folders, FolderRoles roles);
+    /// \param samples  Only the usable ones count. If a list or pattern has given them classes, no level is the class.
+    /// \param inNames  The classes that the file names could give instead.
+    FolderLevels(std::span<const Sample> samples, const std::vector<FolderRole>& given, ClassPattern inNames);
 
-    /// Returns \p path with empty names in place of the levels that its branch lacks.
-    [[nodiscard]] FolderPath aligned(FolderPath path) const;
-    [[nodiscard]] FolderLabels labelsOf(const FolderPath& path) const;
-    [[nodiscard]] std::vector<FolderLevelReport> describe() const;
-    /// Fails if the roles cannot have been meant for these folders.
-    /// \param proposed  The roles that the error suggests instead.
-    [[nodiscard]] Result<void> check(const FolderRoles& proposed) const;
+    [[nodiscard]] std::vector<FolderLevel> describe() const;
+    /// Returns the first level that has \p role.
+    [[nodiscard]] std::optional<std::size_t> levelOf(FolderRole role) const;
+    /// Returns true if a level would be the class, were the classes not given otherwise.
+    [[nodiscard]] bool offersClasses() const { return proposeClassLevel().has_value(); }
+    /// Sets the class, site, part and split that the folders give, or the reason if a folder for them is missing.
+    void applyTo(Sample& sample) const;
+    /// Returns the question about the outermost level whose role is in doubt. Its answer leaves further ones open.
+    [[nodiscard]] std::optional<Question> question() const;
 
 private:
-    [[nodiscard]] FolderRole roleAt(std::size_t level) const;
-    [[nodiscard]] bool hasSubfolders(const FolderPath& path) const;
+    struct Level {
+        std::set<std::string> names;
+        bool isComplete = false;    ///< True if nearly all images lie in a folder of this level.
+        bool repeatsLabels = true;  ///< True if each folder is named like the class or site that its images have.
+        FolderRole role = FolderRole::ignore;
+        bool isSettled = false;  ///< True once the role is given or proposed.
+        bool isInDoubt = false;
+    };
+    void survey(std::span<const Sample> samples);
+    void proposeSplit(Level& level);
+    [[nodiscard]] std::optional<std::size_t> proposeClassLevel() const;
+    void proposeClass();
+    [[nodiscard]] std::string namesAt(std::size_t level) const;
+    [[nodiscard]] std::string settingWith(std::size_t level, FolderRole role) const;
+    [[nodiscard]] Question askAboutClasses(std::size_t level) const;
+    [[nodiscard]] Question askAboutSites(std::size_t level) const;
 
-    const ImageFolders& m_folders;
-    FolderRoles m_roles;
-    std::optional<std::size_t> m_splitLevel;
-    std::set<FolderPath> m_splitParents;  ///< The folders that contain the folder of a split.
-    std::size_t m_commonLevels = 0;       ///< Number of leading folders that hold all images.
+    std::vector<Level> m_levels;
+    ClassPattern m_inNames;
+    bool m_hasClasses = false;  ///< True if a list or pattern gives the classes.
+    bool m_hasSites = false;    ///< True if a list gives the sites.
 };
 
 }  // namespace gossip::datasets

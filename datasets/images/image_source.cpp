@@ -1,115 +1,250 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
-#include "datasets/images/unused_files.h"
-#include "datasets/io/file_kind.h"
+#include "datasets/common/labels.h"
+#include "datasets/folders/folder_levels.h"
+#include "datasets/folders/name_rules.h"
+#include "datasets/images/lists/image_list.h"
 #include "datasets/io/file_names.h"
 
 #include <algorithm>
-#include <array>
-#include <filesystem>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
 
 namespace gossip::datasets {
 namespace {
 
-/// A list carries more information than folders, so it is tried first.
-constexpr std::array<const SourceLayout*, 2> kSourceLayouts{&kImageListLayout, &kClassFoldersLayout};
-
-class TreeImageFiles : public ImageFiles {
+/// Applies the roles to a scan, with one member function per step.
+class ImageReading {
 public:
-    TreeImageFiles(std::shared_ptr<const FileTree> tree, std::vector<std::size_t> numbers, std::vector<ImageFile> files)
-        : m_tree(std::move(tree)),
-          m_treeIndices(std::move(numbers)),
-          m_files(std::move(files))
-    {}
+    ImageReading(const ImageScan& scan, const ImportSpec& options) : m_scan(scan), m_options(options) {}
 
-    [[nodiscard]] const std::vector<ImageFile>& files() const override { return m_files; }
+    /// Fills in the manifest. The layout is filled in even if this fails.
+    Result<void> run();
 
-    Result<void> visit(std::span<const std::size_t> wanted, const Visitor& visitor) const override
-    {
-        std::vector<std::size_t> inTree;
-        inTree.reserve(wanted.size());
-        std::transform(wanted.begin(), wanted.end(), std::back_inserter(inTree),
-                       [this](std::size_t number) { return m_treeIndices[number]; });
-        return m_tree->visit(inTree, [&](std::size_t place, Result<std::vector<std::uint8_t>> content) {
-            const auto number =
-                std::lower_bound(m_treeIndices.begin(), m_treeIndices.end(), place) - m_treeIndices.begin();
-            return visitor(std::size_t(number), std::move(content));
-        });
-    }
+    Layout layout;
+    Manifest manifest;
 
 private:
-    std::shared_ptr<const FileTree> m_tree;
-    std::vector<std::size_t> m_treeIndices;  ///< For each file, its index in the tree.
-    std::vector<ImageFile> m_files;
+    void leaveOutMasks();
+    Result<void> readList();
+    void askAboutLists(bool foldersGiveClasses);
+    Result<void> readClassPattern(const std::string& pattern);
+    Result<void> readFolders();
+    Result<void> readPartPattern();
+    [[nodiscard]] Error noClassesError() const;
+
+    const ImageScan& m_scan;
+    const ImportSpec& m_options;
+    std::vector<std::string_view> m_paths;  ///< One entry per image.
 };
 
-Result<SourceTree> openSourceTree(const std::string& path, const LoadProgress& progress)
+Result<void> ImageReading::run()
 {
-    const std::filesystem::path file(path);
-    const bool list = isTableFile(path);
-    Result<std::unique_ptr<FileTree>> tree = openFileTree(list ? file.parent_path().string() : path, progress);
-    GOSSIP_TRY(tree);
-    std::vector<std::string> name{list ? file.filename().string() : ""};
-    normalizeNames(name, path);
-    return SourceTree{std::move(*tree), name.front()};
+    for (const ImageFile& file : m_scan.files->files()) {
+        m_paths.push_back(file.name);
+        manifest.samples.push_back({.name = file.name, .bytes = file.bytes});
+    }
+    leaveOutMasks();
+    const bool hasClassLevel = std::ranges::count(m_options.levels, FolderRole::label) > 0;
+    const bool hasPattern = !m_options.classPattern.empty();
+    const Result<void> named = hasPattern      ? readClassPattern(m_options.classPattern)
+                               : hasClassLevel ? Result<void>()
+                                               : readList();
+    const Result<void> sorted = readFolders();
+    if (int(hasClassLevel) + int(hasPattern) + int(m_scan.isListChosen) > 1) {
+        return error(GOSSIP_TEXT("The classes come from a folder level, a pattern or a list; use only one of "
+                                 "dataset.import.levels, class_pattern and list for them"));
+    }
+    GOSSIP_TRY(named);
+    GOSSIP_TRY(sorted);
+    if (!m_scan.listProblem.text.empty()) {
+        manifest.warnings.push_back({DataWarning::Kind::unusedData, false, m_scan.listProblem});
+    }
+    if (std::optional<DataWarning> unused = findUnusedFiles(m_scan.tree->listing())) {
+        manifest.warnings.push_back(std::move(*unused));
+    }
+    return readPartPattern();
+}
+
+void ImageReading::leaveOutMasks()
+{
+    const std::vector<std::size_t> masks =
+        m_options.skipMasks == Answer::no ? std::vector<std::size_t>() : findMasks(m_paths);
+    for (const std::size_t i : masks) {
+        manifest.samples[i].reason.text = GOSSIP_TEXT("it is the mask of another image");
+    }
+    if (!masks.empty() && m_options.skipMasks == Answer::unanswered) {
+        manifest.questions.push_back(
+            {.kind = Question::Kind::masks,
+             .text = {GOSSIP_TEXT("Are these images masks?"), {}},
+             .detail = {GOSSIP_TEXT("Images that are named like masks: %1, such as %2. A mask marks the defect in "
+                                    "another image, so it would give the class away."),
+                        {std::to_string(masks.size()), manifest.samples[masks.front()].name}},
+             .choices = {{{GOSSIP_TEXT("Leave the masks out"), {}}, {importTextSetting("skip_masks", "yes")}},
+                         {{GOSSIP_TEXT("They are ordinary images"), {}}, {importTextSetting("skip_masks", "no")}}},
+             .samples = masks});
+    }
+}
+
+/// Uses the first list, unless it has not been chosen and the folders give other classes.
+Result<void> ImageReading::readList()
+{
+    if (m_scan.lists.empty()) {
+        return {};
+    }
+    const ImageList& list = *m_scan.lists.front();
+    const ListColumns columns(list, m_options);
+    std::vector<Sample> listed = manifest.samples;
+    const Result<void> applied = columns.applyTo(listed);
+    const bool isWanted = m_scan.isListChosen || !m_options.labelColumn.empty();
+    const bool foldersGiveClasses = !isWanted && FolderLevels(listed, m_options.levels, {}).offersClasses();
+    if (foldersGiveClasses || m_scan.lists.size() > 1) {
+        askAboutLists(foldersGiveClasses);
+    }
+    if (!foldersGiveClasses) {
+        layout = {SourceKind::list, {}, {}, columns.columns(), list.table.format, list.table.sheets, list.table.preview};
+        manifest.samples = std::move(listed);
+        manifest.questions.insert(manifest.questions.end(), columns.questions().begin(), columns.questions().end());
+    }
+    return foldersGiveClasses ? Result<void>() : applied;
+}
+
+void ImageReading::askAboutLists(bool foldersGiveClasses)
+{
+    Question asked{Question::Kind::classes,
+                   {GOSSIP_TEXT("Where do the classes come from?"), {}},
+                   {GOSSIP_TEXT("%1 is a list of the images. Only one list is read; to use several, join them and add "
+                                "a column for the split or the site."),
+                    {m_scan.lists.front()->name}},
+                   {}};
+    if (foldersGiveClasses) {
+        asked.choices.push_back({{GOSSIP_TEXT("Use the folders"), {}}, {importTextSetting("list", kNone)}});
+    }
+    for (const std::shared_ptr<const ImageList>& list : m_scan.lists) {
+        asked.choices.push_back({{GOSSIP_TEXT("Use %1"), {list->name}}, {importTextSetting("list", list->name)}});
+    }
+    manifest.questions.push_back(std::move(asked));
+}
+
+Result<void> ImageReading::readClassPattern(const std::string& pattern)
+{
+    layout.classPattern = pattern;
+    const auto captured = captureInFileNames(m_paths, pattern, "dataset.import.class_pattern");
+    GOSSIP_TRY(captured);
+    if (std::ranges::count(*captured, "") == std::ssize(m_paths) && !m_paths.empty()) {
+        return error(GOSSIP_TEXT("dataset.import.class_pattern: \"%1\" matches no file name; one of them is %2"),
+                     {pattern, std::string(fileNameOf(m_paths.front()))});
+    }
+    for (std::size_t i = 0; i < m_paths.size(); ++i) {
+        Sample& sample = manifest.samples[i];
+        sample.foundClass = sample.isUsable() ? cleanName((*captured)[i]) : "";
+        if (sample.isUsable() && sample.foundClass.empty()) {
+            sample.reason.text = GOSSIP_TEXT("its name does not match the class pattern");
+        }
+    }
+    return {};
+}
+
+Result<void> ImageReading::readFolders()
+{
+    const bool needsClasses = layout.kind != SourceKind::list && layout.classPattern.empty();
+    const ClassPattern inNames = needsClasses ? proposeClassPattern(m_paths) : ClassPattern();
+    const FolderLevels levels(manifest.samples, m_options.levels, inNames);
+    layout.levels = levels.describe();
+    for (std::size_t i = layout.levels.size(); i < m_options.levels.size(); ++i) {
+        if (m_options.levels[i] != FolderRole::ignore) {
+            return error(GOSSIP_TEXT("dataset.import.levels gives level %1 a role, but no image lies that deep in %2; "
+                                     "remove the role"),
+                         {std::to_string(i + 1), m_scan.path});
+        }
+    }
+    if (!inNames.pattern.empty() && !levels.levelOf(FolderRole::label)) {
+        GOSSIP_TRY(readClassPattern(inNames.pattern));
+        manifest.questions.push_back(
+            {Question::Kind::classes,
+             {GOSSIP_TEXT("Do the file names give the classes?"), {}},
+             {GOSSIP_TEXT("No folders give classes, so they are taken from names such as %1. If that is wrong, put the "
+                          "images of each class into a folder of its own."),
+              {std::string(fileNameOf(m_paths.front()))}},
+             {{{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", inNames.pattern)}}}});
+    }
+    if (std::optional<Question> asked = levels.question()) {
+        manifest.questions.push_back(std::move(*asked));
+    }
+    bool hasClasses = false;
+    for (Sample& sample : manifest.samples) {
+        levels.applyTo(sample);
+        hasClasses |= sample.isUsable() && !sample.foundClass.empty();
+    }
+    return hasClasses ? Result<void>() : noClassesError();
+}
+
+Error ImageReading::noClassesError() const
+{
+    if (!manifest.samples.empty() && std::ranges::none_of(manifest.samples, &Sample::isUsable)) {
+        return error(GOSSIP_TEXT("With these roles no image can be used, so change them. The first is %1: %2"),
+                     {manifest.samples.front().name, manifest.samples.front().reason});
+    }
+    if (!m_scan.listProblem.text.empty()) {
+        return {m_scan.listProblem};
+    }
+    return error(GOSSIP_TEXT("Neither the folders, the file names nor a CSV list in %1 give classes; annotations for "
+                             "object detection are not read. Put the images of each class into a folder of its own"),
+                 {m_scan.path});
+}
+
+Result<void> ImageReading::readPartPattern()
+{
+    const bool hasParts = std::ranges::any_of(manifest.samples, [](const Sample& each) { return !each.part.empty(); });
+    const bool isOpen = m_options.partPattern.empty() && !hasParts;
+    const std::string pattern = isOpen ? proposePartPattern(m_paths) : m_options.partPattern;
+    if (pattern.empty() || pattern == kNone) {
+        return {};
+    }
+    const auto captured = captureInFileNames(m_paths, pattern, "dataset.import.part_pattern");
+    GOSSIP_TRY(captured);
+    const auto example = std::ranges::find_if(*captured, [](const std::string& part) { return !part.empty(); });
+    if (example == captured->end()) {
+        return error(GOSSIP_TEXT("dataset.import.part_pattern: \"%1\" matches no file name; one of them is %2"),
+                     {pattern, std::string(fileNameOf(m_paths.front()))});
+    }
+    const std::set<std::string_view> parts(captured->begin(), captured->end());
+    for (std::size_t i = 0; i < m_paths.size(); ++i) {
+        // An original such as 12.png belongs to the part of its copies, such as 12_flip.png.
+        const std::string_view stem = stemOf(m_paths[i]);
+        manifest.samples[i].part = (*captured)[i].empty() && parts.contains(stem) ? std::string(stem) : (*captured)[i];
+    }
+    if (isOpen) {
+        manifest.questions.push_back(
+            {.kind = Question::Kind::part,
+             .text = {GOSSIP_TEXT("Do images whose names begin alike show the same part?"), {}},
+             .detail = {GOSSIP_TEXT("Names that begin with \"%1\" look like copies or views of one part. Testing on "
+                                    "a copy of a training image makes the results look too good."),
+                        {*example}},
+             .choices = {{{GOSSIP_TEXT("Keep them together"), {}}, {importTextSetting("part_pattern", pattern)}},
+                         {{GOSSIP_TEXT("They are different parts"), {}}, {importTextSetting("part_pattern", kNone)}}},
+             .isSafe = true});
+    }
+    return {};
 }
 
 }  // namespace
 
-void ImageFilesBuilder::add(std::size_t number, ImageFile file)
+Layout layoutOf(const ImageScan& scan, const ImportSpec& options)
 {
-    m_numbers.push_back(number);
-    m_files.push_back(std::move(file));
+    ImageReading reading(scan, options);
+    (void)reading.run();  // The roles are shown even if they give no dataset, so that they can be changed.
+    return std::move(reading.layout);
 }
 
-std::unique_ptr<ImageFiles> ImageFilesBuilder::finish(std::shared_ptr<const FileTree> tree)
+Result<ImageManifest> manifestOf(const ImageScan& scan, const ImportSpec& options)
 {
-    return std::make_unique<TreeImageFiles>(std::move(tree), std::move(m_numbers), std::move(m_files));
-}
-
-Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress& progress)
-{
-    const Result<SourceTree> source = openSourceTree(spec.path, progress);
-    GOSSIP_TRY(source);
-    std::vector<DataWarning> passedOver;  // Why an earlier layout was not used.
-    std::set<std::string> lists;
-    // Roles or a class pattern say that the names give the classes, even if a list lies among the images.
-    const bool readsNames = (!spec.import.levels.empty() || !spec.import.classPattern.empty()) && source->list.empty();
-    const ImportKind kind =
-        spec.import.kind == ImportKind::automatic && readsNames ? ImportKind::folders : spec.import.kind;
-    for (const SourceLayout* layout : kSourceLayouts) {
-        if (kind != ImportKind::automatic && kind != layout->kind) {
-            continue;
-        }
-        Result<std::optional<ImageSource>> found = layout->open(*source, spec);
-        GOSSIP_TRY(found);
-        if (*found) {
-            lists.merge((*found)->lists);
-        }
-        if (*found && !(*found)->files->files().empty()) {
-            const FileListing& listing = source->tree->listing();
-            (*found)->skippedCount += listing.skippedCount;
-            for (const LocalizedText& closed : listing.folderErrors) {
-                (*found)->warnings.push_back({DataWarning::Kind::unreadable, true, closed});
-            }
-            (*found)->warnings.insert((*found)->warnings.end(), passedOver.begin(), passedOver.end());
-            if (std::optional<DataWarning> unused = findUnusedFiles(listing, lists, layout->kind, spec.import)) {
-                (*found)->warnings.push_back(std::move(*unused));
-            }
-            return std::move(**found);
-        }
-        if (*found) {
-            passedOver = std::move((*found)->warnings);
-        }
-    }
-    if (!passedOver.empty()) {
-        return Error{passedOver.front().text};
-    }
-    return error(
-        GOSSIP_TEXT("dataset.path: %1 contains no recognizable dataset. Put the images of each class into a folder of "
-                    "its own, or add a list (CSV or .xlsx) with a column of file names and one of classes"),
-        {spec.path});
+    ImageReading reading(scan, options);
+    GOSSIP_TRY(reading.run());
+    return ImageManifest{std::move(reading.manifest), scan.files};
 }
 
 }  // namespace gossip::datasets

@@ -1,57 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/io/file_tree.h"
+#include "datasets/io/image_files.h"
 
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 namespace gossip::datasets {
 
-/// Returns true if a cell is a path or URL with the extension of an image.
-bool namesImageFile(std::string_view cell);
-
-/// Returns the split that a word of a file or folder name denotes, as in "train_labels.csv". No other name
-/// confirms the result, so this is stricter than splitFromFolderName(): 試験結果.csv and machine_learning name no
-/// split.
-std::optional<Split> splitInWordsOf(std::string_view name);
-
-/// What tells apart several files with the name that a row gives.
-struct FileContext {
-    std::string_view folder;  ///< Of the list, with a final slash unless it is empty.
-    std::optional<Split> split = {};
-    std::string_view label = {};
-};
-
-/// The result of FileFinder::find().
-struct FileMatch {
-    std::optional<std::size_t> file = {};  ///< Index into the listing; absent if no file or several files match.
-    std::size_t closeness = 0;             ///< Higher if more of the path matches; 0 if no file matches.
-};
-
-/// Resolves the file references in lists: a path relative to the list or the source, a path from another computer or a
-/// URL, with / or \, in any letter case, and with another extension or none.
+/// Finds the image that a cell of a list names. The cell is a path from the list's folder, or it ends like the path of
+/// exactly one image. Case, the kind of slash and a missing extension do not matter.
 class FileFinder {
 public:
-    /// \param files  Must outlive the finder.
-    explicit FileFinder(const std::vector<TreeFile>& files);
+    explicit FileFinder(const std::vector<ImageFile>& files);
 
-    [[nodiscard]] FileMatch find(std::string_view cell, const FileContext& context) const;
+    /// Returns the index of the file, or nullopt if none or several fit.
+    /// \param list  The name of the list in the source.
+    [[nodiscard]] std::optional<std::size_t> find(std::string_view cell, std::string_view list) const;
 
 private:
-    using Index = std::unordered_map<std::string, std::vector<std::size_t>>;
-
-    [[nodiscard]] std::optional<std::size_t> chooseAmong(std::vector<std::size_t> files,
-                                                         const FileContext& context) const;
-
-    const std::vector<TreeFile>& m_files;
-    std::unordered_map<std::string_view, std::size_t> m_paths;
-    Index m_names;  ///< By each trailing part of the folded path.
-    Index m_stems;  ///< Likewise, without the extension.
+    /// Maps each ending of each path to its file, or to nullopt if several files share it. Whole paths begin with a
+    /// slash.
+    std::unordered_map<std::string, std::optional<std::size_t>> m_endings;
+    std::unordered_set<std::string> m_folderNames;
 };
 
 }  // namespace gossip::datasets

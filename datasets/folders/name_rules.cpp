@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/folders/name_rules.h"
+
+#include "datasets/common/labels.h"
+#include "datasets/io/ascii.h"
+#include "datasets/io/file_names.h"
+
+#include <gossip/core/class_names.h>
+#include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <regex>
+#include <set>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+/// Returns the runs of letters in lower case. Every character outside ASCII counts as a letter.
+std::vector<std::string> wordsOfName(std::string_view name)
+{
+    const std::string text = toLowerAscii(name);
+    const auto isLetter = [](char c) { return isAsciiLower(c) || !isAscii(c); };
+    std::vector<std::string> words;
+    for (auto begin = std::ranges::find_if(text, isLetter); begin != text.end();) {
+        const auto end = std::find_if_not(begin, text.end(), isLetter);
+        words.emplace_back(begin, end);
+        begin = std::find_if(end, text.end(), isLetter);
+    }
+    return words;
+}
+
+bool endsWithMaskWord(std::string_view name)
+{
+    static const std::set<std::string> kWords{"mask",  "masks",  "gt",  "truth",        "groundtruth",
+                                              "label", "labels", "seg", "segmentation", "マスク"};
+    const std::vector<std::string> words = wordsOfName(name);
+    return !words.empty() && kWords.contains(words.back());
+}
+
+/// Returns evenly spaced paths, because regular expressions are too slow to be tried on a million names.
+std::vector<std::string_view> somePathsOf(ImagePaths paths)
+{
+    constexpr std::size_t kMaxTried = 1000;
+    std::vector<std::string_view> some;
+    for (std::size_t i = 0; i < paths.size(); i += paths.size() / kMaxTried + 1) {
+        some.push_back(paths[i]);
+    }
+    return some;
+}
+
+}  // namespace
+
+std::string importTextSetting(const std::string& key, const std::string& value)
+{
+    return "dataset.import." + key + "=" + value;
+}
+
+bool hasWordAmong(std::string_view name, std::string_view words)
+{
+    const std::vector<std::string> found = wordsOfName(foldCaseAndWidth(name));
+    return std::ranges::any_of(pathComponents(words), [&](std::string_view word) {
+        return isAscii(word.front()) ? std::ranges::count(found, word) > 0 : name.find(word) != std::string_view::npos;
+    });
+}
+
+bool hasSiteWord(std::string_view name)
+{
+    return hasWordAmong(name, "site/plant/factory/line/工場/拠点/ライン");
+}
+
+std::optional<Split> splitOfFolder(std::string_view name)
+{
+    for (const std::string& word : wordsOfName(name)) {
+        if (const std::optional<Split> split = splitFromName(word)) {
+            return split;
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<std::size_t> findMasks(ImagePaths paths)
+{
+    const auto withoutExtension = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
+    std::set<std::string_view> photographs;
+    for (const std::string_view path : paths) {
+        if (lowercaseExtension(path).starts_with("jp")) {
+            photographs.insert(withoutExtension(path));
+        }
+    }
+    std::vector<std::size_t> masks;
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        const std::string_view plain = withoutExtension(paths[i]);
+        if (std::ranges::any_of(pathComponents(plain), endsWithMaskWord) ||
+            (lowercaseExtension(paths[i]) == "png" && photographs.contains(plain))) {
+            masks.push_back(i);
+        }
+    }
+    return masks.size() < paths.size() ? masks : std::vector<std::size_t>();
+}
+
+Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key)
+{
+    auto flags = std::regex::ECMAScript | std::regex::optimize;
+#ifdef __GLIBCXX__
+    flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
+#endif
+    const Error invalid =
+        error(GOSSIP_TEXT("%1: \"%2\" is not a regular expression with one group in parentheses; an example is "
+                          "^([^_]+)_, which finds abc in abc_0012.png"),
+              {std::string(key), pattern});
+    try {
+        const std::regex expression(pattern, flags);
+        if (expression.mark_count() != 1) {
+            return invalid;
+        }
+        std::vector<std::string> captured;
+        for (const std::string_view path : paths) {
+            const std::string file(fileNameOf(path));
+            std::smatch match;
+            std::string name = std::regex_search(file, match, expression) ? match[1].str() : "";
+            name.resize(validUtf8Length(name));  // The expression counts bytes, so it can cut a character in two.
+            captured.push_back(std::move(name));
+        }
+        return captured;
+    } catch (const std::regex_error&) {
+        return invalid;
+    }
+}
+
+ClassPattern proposeClassPattern(ImagePaths paths)
+{
+    constexpr std::size_t kMinFilesPerClass = 5;  // On average.
+    const std::vector<std::string_view> tried = somePathsOf(paths);
+    for (const char* pattern : {"^([^0-9]*[^0-9 ._-])[ ._-]*[0-9]",           // pitted_surface_12.jpg
+                                "[0-9][ _-]+([^0-9 ._-][^0-9.]*)[.][^.]+$",   // 0012_dent.png
+                                "[_-]([^0-9._-]+)[_-][0-9_-]+[.][^.]+$"}) {  // 20240105_NG_0012.png
+        const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
+        std::set<std::string_view> classes;
+        std::set<std::string_view> folders;
+        std::set<std::pair<std::string_view, std::string_view>> pairs;
+        std::size_t matched = 0;
+        for (std::size_t i = 0; i < tried.size(); ++i) {
+            if (!captured[i].empty()) {
+                ++matched;
+                classes.insert(captured[i]);
+                folders.insert(folderPartOf(tried[i]));
+                pairs.emplace(folderPartOf(tried[i]), captured[i]);
+            }
+        }
+        if (classes.size() > 1 && classes.size() * kMinFilesPerClass <= matched && 2 * matched >= tried.size()) {
+            return {pattern, 2 * pairs.size() >= 3 * folders.size()};
+        }
+    }
+    return {};
+}
+
+std::string proposePartPattern(ImagePaths paths)
+{
+    constexpr std::size_t kMinParts = 5;  // Fewer are more likely days or machines, and could not be split.
+    const std::vector<std::string_view> tried = somePathsOf(paths);
+    for (const char* pattern : {"^(.+)[.]rf[.]", "^(.*[0-9])[ _-](?:aug|flip|rot|crop|tile|cam|view)"}) {
+        const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
+        if (std::set<std::string>(captured.begin(), captured.end()).size() >= kMinParts) {
+            return pattern;
+        }
+    }
+    return {};
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/manifest.h"
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The rules by which the import proposes what the names of files and folders mean. None of them reads a file.
+namespace gossip::datasets {
+
+using ImagePaths = std::span<const std::string_view>;
+
+/// Returns the setting (KEY=VALUE) that gives a key of `dataset.import` a text as its value.
+std::string importTextSetting(const std::string& key, const std::string& value);
+
+/// Returns true if a word of \p name is one of \p words, which are in lower case and separated by slashes. Words that
+/// are not ASCII may be anywhere, because Japanese has no spaces.
+bool hasWordAmong(std::string_view name, std::string_view words);
+
+/// Returns true if a folder or column is named with a word such as "site", "plant" or "line".
+bool hasSiteWord(std::string_view name);
+
+/// Returns the split that the name of a folder or one of its words denotes, as in "train_data" and "val2017".
+std::optional<Split> splitOfFolder(std::string_view name);
+
+/// Returns the indices of the images that are named like masks: the last word of the file name or of a folder is one
+/// such as "mask" or "gt", or a PNG file lies beside a JPEG file of the same name. If all would be masks, none is.
+std::vector<std::size_t> findMasks(ImagePaths paths);
+
+/// Returns for each path what the one group of \p pattern captures in the file name, or an empty string if the pattern
+/// does not match. Fails if \p pattern is not a regular expression with one group.
+/// \param key  The scenario key that the error names.
+Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key);
+
+struct ClassPattern {
+    std::string pattern;          ///< Empty if no usual pattern sorts most files into a few classes.
+    bool dividesFolders = false;  ///< True if the folders usually hold several of these classes.
+};
+
+/// Tries the text before the number in the file names, then the text after it, then the text between two numbers.
+ClassPattern proposeClassPattern(ImagePaths paths);
+
+/// Returns a pattern that groups the copies or views of a part, such as 12_flip.png and 12_cam2.png, or an empty string
+/// if the names show none.
+std::string proposePartPattern(ImagePaths paths);
+
+}  // namespace gossip::datasets

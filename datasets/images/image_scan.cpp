@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_source.h"
+
+#include "datasets/images/lists/image_list.h"
+#include "datasets/io/file_names.h"
+#include "datasets/io/unicode_normalization.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxTriedLists = 10;
+
+class TreeImageFiles : public ImageFiles {
+public:
+    explicit TreeImageFiles(std::shared_ptr<const FileTree> tree) : m_tree(std::move(tree))
+    {
+        const std::vector<TreeFile>& all = m_tree->listing().files;
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            if (looksLikeImage(all[i].name)) {
+                m_treeIndices.push_back(i);
+                m_files.push_back({all[i].name, all[i].bytes, all[i].modifiedNs, all[i].changedNs});
+            }
+        }
+    }
+
+    [[nodiscard]] const std::vector<ImageFile>& files() const override { return m_files; }
+
+    Result<void> visit(std::span<const std::size_t> wanted, const Visitor& visitor) const override
+    {
+        std::vector<std::size_t> inTree;
+        for (const std::size_t number : wanted) {
+            inTree.push_back(m_treeIndices[number]);
+        }
+        return m_tree->visit(inTree, [&](std::size_t place, Result<std::vector<std::uint8_t>> content) {
+            const auto number = std::ranges::lower_bound(m_treeIndices, place) - m_treeIndices.begin();
+            return visitor(std::size_t(number), std::move(content));
+        });
+    }
+
+private:
+    std::shared_ptr<const FileTree> m_tree;
+    std::vector<std::size_t> m_treeIndices;  ///< For each file, its index in the tree.
+    std::vector<ImageFile> m_files;
+};
+
+/// Reads the \p tables of the tree, and keeps those that are lists.
+Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, const TextFormat& format)
+{
+    const auto finder = std::make_shared<const FileFinder>(scan.files->files());
+    return scan.tree->visit(tables, [&](std::size_t number, const Result<std::vector<std::uint8_t>>& bytes) {
+        const std::string& name = scan.tree->listing().files[number].name;
+        Result<CsvTable> table =
+            bytes ? readCsv(*bytes, name, format) : error(GOSSIP_TEXT("%1: %2"), {name, bytes.error().message});
+        if (!table) {
+            scan.listProblem = table.error().message;
+            return true;
+        }
+        auto list = std::make_shared<const ImageList>(ImageList{name, std::move(*table), finder});
+        if (scan.isListChosen || findFileColumn(*list)) {
+            scan.lists.push_back(std::move(list));
+        } else {
+            scan.listProblem = {GOSSIP_TEXT("%1 is not used as a list, because no column names the images. Write "
+                                            "their file names into one column, or choose the file to read it as a table"),
+                                {name}};
+        }
+        return true;
+    });
+}
+
+}  // namespace
+
+Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
+{
+    const std::string chosen = spec.import.list.empty() ? source.chosenFile : normalizeNfc(spec.import.list);
+    ImageScan scan{spec.path, source.tree, std::make_shared<const TreeImageFiles>(source.tree), {}};
+    if (chosen == kNone) {
+        return scan;
+    }
+    scan.isListChosen = !chosen.empty();
+    const std::vector<TreeFile>& files = source.tree->listing().files;
+    std::vector<std::size_t> tables;
+    for (std::size_t i = 0; i < files.size() && tables.size() < kMaxTriedLists; ++i) {
+        if (scan.isListChosen ? files[i].name == chosen : looksLikeTable(files[i].name)) {
+            tables.push_back(i);
+        }
+    }
+    if (!tables.empty()) {
+        GOSSIP_TRY(readLists(scan, tables, spec.import.text));
+    }
+    if (scan.isListChosen && scan.lists.empty()) {
+        return !tables.empty() ? Error{scan.listProblem}
+                               : error(GOSSIP_TEXT("%1 has no list %2; choose a CSV file in it (dataset.import.list)"),
+                                       {spec.path, chosen});
+    }
+    return scan;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/lists/image_list.h"
+
+#include "datasets/common/labels.h"
+#include "datasets/folders/name_rules.h"
+
+#include <gossip/core/class_names.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxListedClasses = 1000;
+constexpr std::size_t kMaxListedSites = 64;
+constexpr std::size_t kMinListedParts = 10;
+constexpr std::size_t kMaxOfferedColumns = 5;
+
+std::set<std::string_view> valuesOfListColumn(const CsvTable& table, std::size_t column)
+{
+    std::set<std::string_view> values;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        values.insert(table.cell(row, column));
+    }
+    values.erase("");
+    return values;
+}
+
+bool hasClassWord(std::string_view name)
+{
+    return hasWordAmong(name, "label/class/category/result/verdict/choice/defect/ラベル/クラス/判定/分類");
+}
+
+}  // namespace
+
+std::optional<std::size_t> findFileColumn(const ImageList& list)
+{
+    constexpr std::size_t kMaxTriedRows = 500;
+    const std::size_t rows = list.table.rowCount();
+    const std::size_t step = rows / kMaxTriedRows + 1;
+    std::optional<std::size_t> best;
+    std::pair<bool, std::size_t> bestRank;
+    for (std::size_t column = 0; column < list.table.columns.size(); ++column) {
+        std::set<std::size_t> files;
+        bool hasExtension = false;  // It tells the names from a running number that happens to fit.
+        for (std::size_t row = 0; row < rows; row += step) {
+            const std::string_view cell = list.table.cell(row, column);
+            if (const std::optional<std::size_t> file = list.finder->find(cell, list.name)) {
+                files.insert(*file);
+                hasExtension |= cell.find('.') != std::string_view::npos;
+            }
+        }
+        const std::pair rank(hasExtension, files.size());
+        if (10 * step * files.size() >= rows && rank > bestRank) {
+            best = column;
+            bestRank = rank;
+        }
+    }
+    return best;
+}
+
+ListColumns::ListColumns(const ImageList& list, const ImportSpec& options) : m_list(list), m_options(options)
+{
+    for (const std::string& name : list.table.columns) {
+        m_columns.push_back({name, Role::unused});
+    }
+    for (const auto& [role, name] : {std::pair(Role::file, options.fileColumn),
+                                     {Role::label, options.labelColumn},
+                                     {Role::site, options.siteColumn},
+                                     {Role::part, options.partColumn},
+                                     {Role::split, options.splitColumn}}) {
+        if (name.empty() || name == kNone) {
+            continue;
+        }
+        if (const auto column = list.table.columnNamed(name); column && m_columns[*column].role == Role::unused) {
+            m_columns[*column].role = role;
+        } else {
+            m_status = error(GOSSIP_TEXT("%1 has no column \"%2\", or it has two roles; choose among %3"),
+                             {list.name, name, formatNameList(list.table.columns)});
+        }
+    }
+    proposeByNameAndCells();
+    if (options.labelColumn.empty()) {
+        proposeClass();
+    }
+    if (options.siteColumn.empty() && !columnOf(Role::site)) {
+        ask({Question::Kind::sites, {GOSSIP_TEXT("Does a column of the list name the sites?"), {}}, {}, {}},
+            "site_column", repeatingColumns(2, kMaxListedSites));
+    }
+    if (options.partColumn.empty() && options.partPattern.empty() && !columnOf(Role::part)) {
+        ask({Question::Kind::part, {GOSSIP_TEXT("Does a column of the list name the part or lot?"), {}}, {}, {}},
+            "part_column", repeatingColumns(kMinListedParts, list.table.rowCount() * 2 / 3));
+    }
+}
+
+std::optional<std::size_t> ListColumns::columnOf(Role role) const
+{
+    const auto found = std::ranges::find(m_columns, role, &Column::role);
+    return found == m_columns.end() ? std::nullopt : std::optional(std::size_t(found - m_columns.begin()));
+}
+
+/// Returns the columns without a role that have this many distinct values, and fewer than there are rows.
+std::vector<std::size_t> ListColumns::repeatingColumns(std::size_t minValues, std::size_t maxValues) const
+{
+    std::vector<std::size_t> found;
+    for (std::size_t i = 0; i < m_columns.size(); ++i) {
+        if (m_columns[i].role == Role::unused && m_distinct[i] >= minValues && m_distinct[i] <= maxValues &&
+            m_distinct[i] < m_list.table.rowCount()) {
+            found.push_back(i);
+        }
+    }
+    return found;
+}
+
+void ListColumns::proposeByNameAndCells()
+{
+    const std::optional<std::size_t> fileColumn = findFileColumn(m_list);
+    for (std::size_t i = 0; i < m_columns.size(); ++i) {
+        const auto propose = [&](Role role, const std::string& given, bool fits) {
+            if (fits && given.empty() && m_columns[i].role == Role::unused && !columnOf(role)) {
+                m_columns[i].role = role;
+            }
+        };
+        const std::set<std::string_view> values = valuesOfListColumn(m_list.table, i);
+        const std::string& name = m_columns[i].name;
+        const auto isSplit = [](std::string_view value) { return splitFromName(value).has_value(); };
+        m_distinct.push_back(values.size());
+        propose(Role::file, m_options.fileColumn, fileColumn == i);
+        propose(Role::split, m_options.splitColumn, values.size() > 1 && std::ranges::all_of(values, isSplit));
+        propose(Role::site, m_options.siteColumn,
+                hasSiteWord(name) && !values.empty() && values.size() <= kMaxListedSites);
+        propose(Role::part, m_options.partColumn,
+                hasWordAmong(name, "part/lot/serial/ロット/シリアル") && values.size() >= kMinListedParts);
+    }
+}
+
+void ListColumns::proposeClass()
+{
+    std::vector<std::size_t> candidates = repeatingColumns(1, kMaxListedClasses);
+    const auto isNamed = [this](std::size_t i) { return hasClassWord(m_columns[i].name); };
+    std::ranges::stable_sort(candidates, {}, [&](std::size_t i) { return std::pair(!isNamed(i), m_distinct[i] < 2); });
+    if (candidates.empty()) {
+        return;
+    }
+    m_columns[candidates.front()].role = Role::label;
+    if (candidates.size() > 1 && std::ranges::count_if(candidates, isNamed) != 1) {
+        ask({Question::Kind::classes,
+             {GOSSIP_TEXT("Which column of the list is the class?"), {}},
+             {GOSSIP_TEXT("One column must hold the name of the class. If each class has a column of its own, add such "
+                          "a column to %1."),
+              {m_list.name}},
+             {}},
+            "label_column", candidates);
+    }
+}
+
+/// Adds \p question with a choice for each candidate, if there are any. Only the class column cannot be missing.
+void ListColumns::ask(Question question, const char* key, const std::vector<std::size_t>& candidates)
+{
+    if (candidates.empty()) {
+        return;
+    }
+    if (question.kind != Question::Kind::classes) {
+        question.detail = {GOSSIP_TEXT("%1 has further columns whose values repeat. They are not used so far."),
+                           {m_list.name}};
+        question.choices.push_back({{GOSSIP_TEXT("No such column"), {}}, {importTextSetting(key, kNone)}});
+    }
+    for (std::size_t k = 0; k < std::min(candidates.size(), kMaxOfferedColumns); ++k) {
+        const std::string& name = m_columns[candidates[k]].name;
+        question.choices.push_back({{GOSSIP_TEXT("Column \"%1\""), {name}}, {importTextSetting(key, name)}});
+    }
+    m_questions.push_back(std::move(question));
+}
+
+Sample ListColumns::readRow(std::size_t row) const
+{
+    const auto cellOf = [&](Role role) {
+        const std::optional<std::size_t> column = columnOf(role);
+        return column ? m_list.table.cell(row, *column) : std::string_view();
+    };
+    Sample sample{std::string(cellOf(Role::file)), cleanName(cellOf(Role::label)), cleanName(cellOf(Role::site)),
+                  cleanName(cellOf(Role::part)), splitFromName(cellOf(Role::split))};
+    if (sample.foundClass.empty()) {
+        sample.reason.text = GOSSIP_TEXT("it has no class");
+    } else if (columnOf(Role::site) && sample.site.empty()) {
+        sample.reason.text = GOSSIP_TEXT("it has no site");
+    } else if (columnOf(Role::split) && !sample.givenSplit) {
+        sample.reason.text = GOSSIP_TEXT("its split is not train, validation or test");
+    }
+    return sample;
+}
+
+Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
+{
+    GOSSIP_TRY(m_status);
+    if (!columnOf(Role::file) || !columnOf(Role::label)) {
+        return error(GOSSIP_TEXT("%1 needs a column that names the images in or below its folder, and one of classes. "
+                                 "Choose them among %2 (dataset.import.file_column and label_column)"),
+                     {m_list.name, formatNameList(m_list.table.columns)});
+    }
+    const auto labelsOf = [](const Sample& each) {
+        return std::tuple(classKey(each.foundClass), each.site, each.givenSplit);
+    };
+    std::vector<bool> isListed(samples.size());
+    for (std::size_t row = 0; row < m_list.table.rowCount(); ++row) {
+        Sample listed = readRow(row);
+        const std::optional<std::size_t> file = m_list.finder->find(listed.name, m_list.name);
+        if (!file) {
+            listed.reason = {GOSSIP_TEXT("no image, or more than one, is named \"%1\""), {listed.name}};
+            listed.name = m_list.name + ':' + std::to_string(m_list.table.rowNumber(row));
+            samples.push_back(std::move(listed));
+        } else if (!isListed[*file] && samples[*file].isUsable()) {
+            listed.name = std::move(samples[*file].name);
+            listed.bytes = samples[*file].bytes;
+            samples[*file] = std::move(listed);
+            isListed[*file] = true;
+        } else if (isListed[*file] && labelsOf(listed) != labelsOf(samples[*file])) {
+            samples[*file].reason.text = GOSSIP_TEXT("its rows in the list contradict each other");
+        }
+    }
+    for (std::size_t i = 0; i < isListed.size(); ++i) {
+        if (!isListed[i] && samples[i].isUsable()) {
+            samples[i].reason.text = GOSSIP_TEXT("it is not in the list");
+        }
+    }
+    return {};
+}
+
+}  // namespace gossip::datasets
