@@ -83,7 +83,7 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
         }
         level.isInDoubt = true;
         if (level.names.size() > kMaxProposedSites) {
-            level.role = levelOf(FolderRole::part) ? FolderRole::ignore : FolderRole::part;
+            level.role = FolderRole::part;
         } else if (level.isComplete && !m_hasSites && !levelOf(FolderRole::site)) {
             level.role = FolderRole::site;
         }
@@ -106,7 +106,7 @@ void FolderLevels::survey(std::span<const Sample> samples)
     for (const auto& [labels, count] : counts) {
         const auto& [folder, foundClass, site] = labels;
         const std::vector<std::string_view> path = pathComponents(folder);
-        m_levels.resize(std::clamp(path.size(), m_levels.size(), kMaxFolderLevels));
+        m_levels.resize(std::min(std::max(path.size(), m_levels.size()), kMaxFolderLevels));
         for (std::size_t i = 0; i < std::min(path.size(), m_levels.size()); ++i) {
             const std::string key = classKey(path[i]);
             images[i] += count;
@@ -164,6 +164,12 @@ void FolderLevels::proposeClass()
     }
 }
 
+bool FolderLevels::offersClasses() const
+{
+    const std::optional<std::size_t> level = m_hasClasses ? proposeClassLevel() : levelOf(FolderRole::label);
+    return level && m_levels[*level].names.size() > 1;
+}
+
 std::optional<std::size_t> FolderLevels::levelOf(FolderRole role) const
 {
     const auto found = std::ranges::find(m_levels, role, &Level::role);
@@ -192,8 +198,9 @@ void FolderLevels::applyTo(Sample& sample) const
             sample.foundClass = cleanName(name);
             sample.reason.text = sample.foundClass.empty() ? GOSSIP_TEXT("it is not in a class folder") : "";
         } else if (role == FolderRole::site) {
-            sample.site = cleanName(name);
-            sample.reason.text = sample.site.empty() ? GOSSIP_TEXT("it is not in a site folder") : "";
+            const std::string site = cleanName(name);
+            sample.site += (sample.site.empty() ? "" : "/") + site;
+            sample.reason.text = site.empty() ? GOSSIP_TEXT("it is not in a site folder") : "";
         } else if (role == FolderRole::split && !sample.givenSplit) {
             sample.givenSplit = splitOfFolder(name);
             sample.reason.text = sample.givenSplit ? "" : GOSSIP_TEXT("it is outside the training and test folders");
@@ -213,13 +220,13 @@ std::string FolderLevels::namesAt(std::size_t level) const
     return formatNameList(described.examples) + (described.distinct > described.examples.size() ? ", …" : "");
 }
 
-/// Returns the setting that gives \p level a role. It ends before the next level that is in doubt, so that this level
-/// is asked about next. A level that had the role before takes the one that \p level had.
+/// Returns the setting that gives \p level a role. It ends before the next level in doubt, which so stays open. If the
+/// role is the class, the former class level takes the role that \p level had.
 std::string FolderLevels::settingWith(std::size_t level, FolderRole role) const
 {
     std::vector<FolderRole> roles;
     for (std::size_t i = 0; i < m_levels.size() && (i <= level || !m_levels[i].isInDoubt); ++i) {
-        const bool losesRole = m_levels[i].role == role && role != FolderRole::ignore;
+        const bool losesRole = m_levels[i].role == role && role == FolderRole::label;
         roles.push_back(i == level ? role : m_levels[losesRole ? level : i].role);
     }
     return levelsSetting(roles);

@@ -32,7 +32,7 @@ public:
     /// Returns the first level that has \p role.
     [[nodiscard]] std::optional<std::size_t> levelOf(FolderRole role) const;
     /// Returns true if a level would be the class, were the classes not given otherwise.
-    [[nodiscard]] bool offersClasses() const { return proposeClassLevel().has_value(); }
+    [[nodiscard]] bool offersClasses() const;
     /// Sets the class, site, part and split that the folders give, or the reason if a folder for them is missing.
     void applyTo(Sample& sample) const;
     /// Returns the question about the outermost level whose role is in doubt. Its answer leaves further ones open.

@@ -84,16 +84,19 @@ std::vector<std::size_t> findMasks(ImagePaths paths)
 {
     const auto withoutExtension = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
     std::set<std::string_view> photographs;
+    std::string_view common = paths.empty() ? "" : folderPartOf(paths.front());  // It tells no images apart.
     for (const std::string_view path : paths) {
+        while (!path.starts_with(common)) {
+            common = folderPartOf(common.substr(0, common.size() - 1));
+        }
         if (lowercaseExtension(path).starts_with("jp")) {
             photographs.insert(withoutExtension(path));
         }
     }
     std::vector<std::size_t> masks;
     for (std::size_t i = 0; i < paths.size(); ++i) {
-        const std::string_view plain = withoutExtension(paths[i]);
-        if (std::ranges::any_of(pathComponents(plain), endsWithMaskWord) ||
-            (lowercaseExtension(paths[i]) == "png" && photographs.contains(plain))) {
+        if (std::ranges::any_of(pathComponents(withoutExtension(paths[i].substr(common.size()))), endsWithMaskWord) ||
+            (lowercaseExtension(paths[i]) == "png" && photographs.contains(withoutExtension(paths[i])))) {
             masks.push_back(i);
         }
     }
@@ -133,8 +136,8 @@ ClassPattern proposeClassPattern(ImagePaths paths)
 {
     constexpr std::size_t kMinFilesPerClass = 5;  // On average.
     const std::vector<std::string_view> tried = somePathsOf(paths);
-    for (const char* pattern : {"^([^0-9]*[^0-9 ._-])[ ._-]*[0-9]",           // pitted_surface_12.jpg
-                                "[0-9][ _-]+([^0-9 ._-][^0-9.]*)[.][^.]+$",   // 0012_dent.png
+    for (const char* pattern : {"^([^0-9]*[^0-9 ._-])[ ._-]*[0-9]",          // pitted_surface_12.jpg
+                                "[0-9][ _-]+([^0-9 ._-][^0-9.]*)[.][^.]+$",  // 0012_dent.png
                                 "[_-]([^0-9._-]+)[_-][0-9_-]+[.][^.]+$"}) {  // 20240105_NG_0012.png
         const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
         std::set<std::string_view> classes;

@@ -62,9 +62,10 @@ Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, 
         if (scan.isListChosen || findFileColumn(*list)) {
             scan.lists.push_back(std::move(list));
         } else {
-            scan.listProblem = {GOSSIP_TEXT("%1 is not used as a list, because no column names the images. Write "
-                                            "their file names into one column, or choose the file to read it as a table"),
-                                {name}};
+            scan.listProblem = {
+                GOSSIP_TEXT("%1 is not used as a list, because no column names the images. Write "
+                            "their file names into one column, or choose the file to read it as a table"),
+                {name}};
         }
         return true;
     });

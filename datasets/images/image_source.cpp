@@ -105,7 +105,8 @@ Result<void> ImageReading::readList()
         askAboutLists(foldersGiveClasses);
     }
     if (!foldersGiveClasses) {
-        layout = {SourceKind::list, {}, {}, columns.columns(), list.table.format, list.table.sheets, list.table.preview};
+        layout = {SourceKind::list,  {}, {}, columns.columns(), list.table.format, list.table.sheets,
+                  list.table.preview};
         manifest.samples = std::move(listed);
         manifest.questions.insert(manifest.questions.end(), columns.questions().begin(), columns.questions().end());
     }
@@ -244,6 +245,7 @@ Result<ImageManifest> manifestOf(const ImageScan& scan, const ImportSpec& option
 {
     ImageReading reading(scan, options);
     GOSSIP_TRY(reading.run());
+    unifySpellings(reading.manifest);
     return ImageManifest{std::move(reading.manifest), scan.files};
 }
 

@@ -9,30 +9,23 @@
 #include <span>
 #include <string>
 
-/// Identifies a file by its content, so that a refusal can name the real reason and a remedy.
+/// Identifies a file by its first bytes, so that a refusal can name the real reason and a remedy.
 namespace gossip::datasets {
 
-/// Returns the refusal for content that is empty or in a known format that is not read, such as 7z, .xls or a Git LFS
-/// pointer. Image formats are left to the image decoders.
+/// A `table` is a workbook or text. Text and tar archives may be gzipped.
+enum class FileKind { folder, zip, tar, table, image };
+
+/// Tells what \p path is, or fails with a remedy if it cannot be read or is none of these. An image is known by its
+/// name alone.
+Result<FileKind> kindOfFile(const std::string& path);
+
+/// Returns the refusal for content that is empty or in a format that is often taken for a table or an archive, such as
+/// 7z, .xls or JSON.
 /// \param bytes  The content, or its beginning.
 /// \param source  Name of the file in the message.
 std::optional<Error> refusalOfContent(std::span<const std::uint8_t> bytes, const std::string& source);
 
-/// Like refusalOfContent(), for a file that may be gzipped. It also recognizes the parts of a split archive.
-std::optional<Error> refusalOfFile(const std::string& path);
-
-/// Returns the refusal for a zip archive that is really a document in a format that is not read, such as .ods or .npz.
-std::optional<Error> refusalOfZipContent(const ZipArchive& archive, const std::string& source);
-
 /// Returns true if a zip archive is an Excel workbook (.xlsx or .xlsm).
 bool isWorkbookArchive(const ZipArchive& archive);
-
-/// Returns true if a file is a tar archive, which may be gzipped, or if it is named like one or cannot be read and is
-/// not known to be anything else.
-bool mayBeTarFile(const std::string& path);
-
-/// Returns true if a file that the user has named is to be read as a table or list: it is a workbook, or it is text
-/// and not named like an archive. Among the files of a folder, only the name counts; see looksLikeTable().
-bool isTableFile(const std::string& path);
 
 }  // namespace gossip::datasets

@@ -28,14 +28,6 @@ std::string replaceNonAscii(std::string name)
     return name;
 }
 
-/// Converts a name to lower case and removes word separators.
-std::string normalizeKeyword(std::string_view name)
-{
-    std::string word = toLowerAscii(name);
-    std::erase_if(word, [](char c) { return c == ' ' || c == '-' || c == '_' || c == '.'; });
-    return word;
-}
-
 }  // namespace
 
 void normalizeNames(std::vector<std::string>& names, const std::string& source)
@@ -73,20 +65,10 @@ std::string lowercaseExtension(std::string_view name)
 
 bool isJunkFileName(std::string_view name)
 {
-    static constexpr auto kNames =
-        std::to_array<std::string_view>({"thumbs.db",       "ehthumbs.db",
-                                         "desktop.ini",     "$recycle.bin",
-                                         "recycler",        "system volume information",  // Windows
-                                         "__macosx",        "network trash folder",
-                                         "temporary items",  // macOS
-                                         "@eadir",          "@tmp",
-                                         "@sharebin",       "#recycle",
-                                         "#snapshot",  // Synology
-                                         "@recycle",        "@recently-snapshot",
-                                         "@__thumb",        "@transcode",  // QNAP
-                                         "trashbox",        "~snapshot",
-                                         "lost+found",      "__pycache__"});
-    return name.empty() || name.front() == '.' || isOneOf(toLowerAscii(name), kNames);
+    static constexpr auto kNames = std::to_array<std::string_view>(
+        {"thumbs.db", "desktop.ini", "$recycle.bin", "system volume information", "__macosx", "@eadir", "#recycle",
+         "#snapshot", "@recycle", "@recently-snapshot", "@__thumb", "trashbox", "~snapshot", "lost+found"});
+    return name.empty() || name.front() == '.' || name.starts_with("~$") || isOneOf(toLowerAscii(name), kNames);
 }
 
 bool looksLikeImage(std::string_view name)
@@ -103,66 +85,11 @@ bool looksLikeImage(std::string_view name)
     return number || isOneOf(lowercaseExtension(name), kEndings);
 }
 
-bool looksLikePlainText(std::string_view name)
-{
-    static constexpr auto kEndings = std::to_array<std::string_view>({"txt", "dat", "log", "json", "jsonl"});
-    return isOneOf(lowercaseExtension(name.substr(0, name.size() - (lowercaseExtension(name) == "gz" ? 3 : 0))),
-                   kEndings);
-}
-
 bool looksLikeTable(std::string_view name)
 {
-    static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "tab", "xlsx", "xlsm"});
-    if (fileNameOf(name).starts_with("~$")) {
-        return false;  // Excel's lock file for a workbook that is open.
-    }
-    if (looksLikePlainText(name)) {
-        return true;
-    }
-    const std::string ending = lowercaseExtension(name);
-    return isOneOf(ending == "gz" ? lowercaseExtension(name.substr(0, name.size() - 3)) : ending, kEndings);
-}
-
-bool looksLikeJson(std::string_view name)
-{
-    const std::string ending = lowercaseExtension(name);
-    return ending == "json" || ending == "jsonl";
-}
-
-std::optional<Split> splitFromName(std::string_view name)
-{
-    static constexpr auto kTraining =
-        std::to_array<std::string_view>({"train", "training", "trainset", "trainingset", "学習", "訓練"});
-    static constexpr auto kTest =
-        std::to_array<std::string_view>({"test", "testing", "testset", "評価", "テスト", "試験"});
-    static constexpr auto kValidation =
-        std::to_array<std::string_view>({"val", "valid", "validation", "validationset", "dev", "検証"});
-    std::string word = normalizeKeyword(name);
-    for (const std::string_view tail : {"用データ", "データ", "用"}) {
-        if (word.size() > tail.size() && word.ends_with(tail)) {
-            word.resize(word.size() - tail.size());
-        }
-    }
-    if (isOneOf(word, kTraining)) {
-        return Split::training;
-    }
-    if (isOneOf(word, kTest)) {
-        return Split::test;
-    }
-    return isOneOf(word, kValidation) ? std::optional(Split::validation) : std::nullopt;
-}
-
-bool looksLikeSplitColumn(std::string_view name)
-{
-    static constexpr auto kNames = std::to_array<std::string_view>(
-        {"isvalid", "isval", "isvalidation", "istest", "istrain", "istraining", "istrainingimage", "partition", "fold",
-         "kfold", "cvfold", "split", "splitid", "datasplit", "traintest", "traintestsplit", "subset", "分割"});
-    return isOneOf(normalizeKeyword(name), kNames);
-}
-
-bool looksLikeSidecar(std::string_view name)
-{
-    return isOneOf(lowercaseExtension(name), std::to_array<std::string_view>({"txt", "xml", "json"}));
+    static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "xlsx", "xlsm"});
+    name.remove_suffix(name.ends_with(".gz") ? 3 : 0);
+    return isOneOf(lowercaseExtension(name), kEndings);
 }
 
 std::string_view folderPartOf(std::string_view path)
@@ -190,16 +117,6 @@ std::vector<std::string_view> pathComponents(std::string_view path)
         path.remove_prefix(std::min(end + 1, path.size()));
     }
     return parts;
-}
-
-std::string joinPathComponents(const std::vector<std::string_view>& parts)
-{
-    std::string path;
-    for (const std::string_view part : parts) {
-        path += path.empty() ? "" : "/";
-        path += part;
-    }
-    return path;
 }
 
 std::unordered_set<std::string> excludedNames(const ImportSpec& options)

@@ -14,7 +14,7 @@
 /// Lists the files of a user dataset, a folder or an archive, before any content is read.
 namespace gossip::datasets {
 
-/// A file that may be an image or a list of images.
+/// A file that is named like an image or a table.
 struct TreeFile {
     std::string name;  ///< Relative path: UTF-8, NFC, with forward slashes.
     std::uint64_t bytes = 0;
@@ -23,13 +23,10 @@ struct TreeFile {
     std::int64_t changedNs = 0;   ///< See changeTimeNs(); 0 if a checksum tells the versions apart.
 };
 
-/// The files and folders of a source, without their content.
+/// The files of a source, without their content.
 struct FileListing {
     std::vector<TreeFile> files;              ///< Sorted by name.
-    std::vector<std::string> folders;         ///< All folders below the source, sorted and unique.
-    std::vector<std::string> sidecars;        ///< The .txt, .xml and .json files, which may be annotations; sorted.
     std::vector<std::string> otherFiles;      ///< Files that are neither images, tables nor junk; sorted.
-    std::size_t skippedCount = 0;             ///< Number of files of other types and of junk files.
     std::vector<LocalizedText> folderErrors;  ///< One message for each folder that could not be read.
 };
 
@@ -47,7 +44,7 @@ protected:
 };
 
 /// Limits for user datasets. Input that exceeds them is rejected with an error message.
-inline constexpr std::size_t kMaxEntries = 1'000'000;                              ///< Number of files and folders.
+inline constexpr std::size_t kMaxEntries = 1'000'000;                              ///< Number of files.
 inline constexpr std::uint64_t kMaxSourceFileBytes = std::uint64_t{1} << 30U;      ///< Size of one image or list.
 inline constexpr std::uint64_t kMaxArchiveContentBytes = std::uint64_t{1} << 40U;  ///< Uncompressed size of an archive.
 
@@ -60,15 +57,13 @@ Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const Lo
 /// \param number  Index into the tree's listing.
 Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number);
 
-/// A container format: one function recognizes it from the path and the first bytes (empty for a folder), the other
-/// opens it.
-struct ContainerFormat {
-    bool (*recognize)(const std::string& path, std::span<const std::uint8_t> head);
-    Result<std::unique_ptr<FileTree>> (*open)(const std::string& path, const LoadProgress& progress);
-};
-extern const ContainerFormat kFolderFormat;
-extern const ContainerFormat kZipFormat;
-extern const ContainerFormat kTarFormat;
+/// The parts of openFileTree(), one for each kind of container.
+Result<std::unique_ptr<FileTree>> openFolderTree(const std::string& path, const LoadProgress& progress);
+Result<std::unique_ptr<FileTree>> openZipTree(const std::string& path);
+Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const LoadProgress& progress);
+
+/// Returns a tree that holds only \p file of \p folder, whatever its name is.
+std::unique_ptr<FileTree> openSingleFile(const std::string& folder, const std::string& file);
 
 /// Builds a FileListing from a container's entries, which are added in the container's own order.
 class ListingBuilder {
@@ -78,8 +73,6 @@ public:
     /// \param entry  See TreeFile::entry.
     Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry,
                          std::int64_t changedNs = 0);
-    Result<void> addFolder(const std::string& place);
-    void countSkipped() { ++m_skippedCount; }
     void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
     /// Normalizes and sorts the names and returns the listing.
     /// \param source  Name of the source in error messages.
@@ -87,15 +80,7 @@ public:
     FileListing finish(const std::string& source, bool allowBackslashes = false);
 
 private:
-    struct RawEntry {
-        std::string path;
-        bool folder = false;
-        TreeFile file;
-    };
-    Result<void> add(RawEntry found);
-
-    std::vector<RawEntry> m_entries;
-    std::size_t m_skippedCount = 0;
+    std::vector<TreeFile> m_entries;  ///< With their raw names.
     std::vector<LocalizedText> m_folderErrors;
 };
 

@@ -19,11 +19,11 @@ namespace fs = std::filesystem;
 constexpr std::size_t kMaxFolderDepth = 64;
 constexpr std::size_t kFolderCancelCheckInterval = 1000;  ///< Number of files between checks for cancellation.
 
-std::int64_t nanosecondsSinceEpoch(fs::file_time_type time)
+std::int64_t modificationTimeNs(const fs::path& path)
 {
-    return std::chrono::duration_cast<std::chrono::nanoseconds>(
-               std::chrono::file_clock::to_sys(time).time_since_epoch())
-        .count();
+    std::error_code vanished;
+    const fs::file_time_type time = fs::last_write_time(path, vanished);
+    return vanished ? 0 : std::chrono::nanoseconds(std::chrono::file_clock::to_sys(time).time_since_epoch()).count();
 }
 
 /// Lists a folder recursively. Names are kept as the raw bytes that the system returns.
@@ -65,28 +65,23 @@ private:
 
     Result<void> addEntry(const fs::directory_entry& entry, const fs::path& place)
     {
-        if (++m_seen % kFolderCancelCheckInterval == 0 && m_progress && !m_progress(0.0)) {
+        if (++m_seen > kMaxEntries) {  // Folders count too, because links can multiply them.
+            return error(GOSSIP_TEXT("There are more than %1 files; choose a folder that contains only the images"),
+                         {std::to_string(kMaxEntries)});
+        }
+        if (m_seen % kFolderCancelCheckInterval == 0 && m_progress && !m_progress(0.0)) {
             return loadCancelled();
         }
         std::error_code vanished;
         if (entry.is_directory(vanished)) {
-            if (isJunkFileName(place.filename().string())) {
-                return {};
-            }
-            const Result<void> added = builder.addFolder(place.string());
-            return added ? enter(place) : added;
+            return isJunkFileName(place.filename().string()) ? Result<void>() : enter(place);
         }
-        if (!entry.is_regular_file(vanished)) {
-            builder.countSkipped();
-            return {};
-        }
-        const std::uint64_t bytes = entry.file_size(vanished);
-        const fs::file_time_type modified = entry.last_write_time(vanished);
+        const std::uint64_t bytes = entry.file_size(vanished);  // Fails for special files.
         if (vanished) {
             return {};
         }
         filePaths.push_back(place.string());
-        return builder.addFile(filePaths.back(), bytes, nanosecondsSinceEpoch(modified), filePaths.size() - 1,
+        return builder.addFile(filePaths.back(), bytes, modificationTimeNs(entry.path()), filePaths.size() - 1,
                                changeTimeNs(entry.path().string()));
     }
 
@@ -122,23 +117,13 @@ public:
     }
 
 private:
-    static std::int64_t modificationTimeNs(const fs::path& path)
-    {
-        std::error_code vanished;
-        return nanosecondsSinceEpoch(fs::last_write_time(path, vanished));
-    }
-
     fs::path m_root;
     std::vector<std::string> m_filePaths;  ///< Indexed by TreeFile::entry.
 };
 
-bool isFolder(const std::string& path, std::span<const std::uint8_t>)
-{
-    std::error_code unreadable;
-    return fs::is_directory(path, unreadable);
-}
+}  // namespace
 
-Result<std::unique_ptr<FileTree>> openFolder(const std::string& path, const LoadProgress& progress)
+Result<std::unique_ptr<FileTree>> openFolderTree(const std::string& path, const LoadProgress& progress)
 {
     FolderWalker walk(path, progress);
     GOSSIP_TRY(walk.run());
@@ -146,7 +131,16 @@ Result<std::unique_ptr<FileTree>> openFolder(const std::string& path, const Load
         std::make_unique<FolderTree>(path, std::move(walk.filePaths), walk.builder.finish(path)));
 }
 
-}  // namespace
+std::unique_ptr<FileTree> openSingleFile(const std::string& folder, const std::string& file)
+{
+    const fs::path path = fs::path(folder) / file;
+    std::vector<std::string> name{file};
+    normalizeNames(name, path.string());
+    std::error_code vanished;  // Reading the file reports it.
+    FileListing listing;
+    listing.files.push_back({name.front(), fs::file_size(path, vanished), modificationTimeNs(path)});
+    return std::make_unique<FolderTree>(folder, std::vector{file}, std::move(listing));
+}
 
 Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path)
 {
@@ -171,7 +165,5 @@ Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path)
     bytes.resize(std::size_t(file.gcount()));  // The file may have shrunk in the meantime.
     return bytes;
 }
-
-const ContainerFormat kFolderFormat{isFolder, openFolder};
 
 }  // namespace gossip::datasets

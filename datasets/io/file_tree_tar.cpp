@@ -4,7 +4,6 @@
 #include "datasets/io/tar_reader.h"
 
 #include <algorithm>
-#include <cstring>
 #include <map>
 #include <utility>
 
@@ -68,15 +67,9 @@ private:
     std::string m_path;
 };
 
-bool isTar(const std::string& path, std::span<const std::uint8_t> head)
-{
-    constexpr std::size_t kMagic = 257;
-    const bool gzip = head.size() > 2 && head[0] == 0x1F && head[1] == 0x8B;
-    const bool ustar = head.size() >= kMagic + 5 && std::memcmp(head.data() + kMagic, "ustar", 5) == 0;
-    return gzip || ustar || path.ends_with(".tar");
-}
+}  // namespace
 
-Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadProgress& progress)
+Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const LoadProgress& progress)
 {
     const auto archive = TarReader::open(path, kUserTarLimits);
     GOSSIP_TRY(archive);
@@ -92,17 +85,11 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
         if (!*next) {
             break;
         }
-        const TarEntry& found = **next;
-        const Result<void> added = found.folder
-                                       ? builder.addFolder(found.path)
-                                       : builder.addFile(found.path, found.size, found.modifiedNs, entry, changedNs);
-        GOSSIP_TRY(added);
+        if (const TarEntry& found = **next; !found.folder) {
+            GOSSIP_TRY(builder.addFile(found.path, found.size, found.modifiedNs, entry, changedNs));
+        }
     }
     return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));
 }
-
-}  // namespace
-
-const ContainerFormat kTarFormat{isTar, openTar};
 
 }  // namespace gossip::datasets

@@ -14,14 +14,15 @@ namespace gossip::datasets {
 
 /// The files of a user dataset, and whether they are read as images or as tables.
 struct Source {
-    /// If the source holds no images, FileListing::files has at least one file, and all of them are tables.
+    /// If the source holds no images, FileListing::files has at least one table. Stray images may be
+    /// among its files; see looksLikeImage().
     std::shared_ptr<const FileTree> tree;
     bool holdsImages = false;
     std::string chosenFile = {};  ///< The name in the tree of the single file that the path names; otherwise empty.
 };
 
 /// Lists a source without reading its images or tables.
-/// - A folder or archive holds images if it has more images than tables.
+/// - A folder or archive holds images if it has more images than tables, or more than a hundred.
 /// - A text file whose cells name images is their list if there are images in or below its folder. The tree is that
 ///   folder.
 /// - Any other text file or workbook is a table, and the tree holds it alone.

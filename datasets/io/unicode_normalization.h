@@ -11,7 +11,7 @@ namespace gossip::datasets {
 /// on another system. Text that is not valid UTF-8 is returned unchanged.
 ///
 /// Only the composition step of NFC is applied. Full NFC would also replace characters that occur in Japanese names,
-/// such as the compatibility ideographs and the angstrom sign, and would so rename the files of frozen test sets.
+/// such as the compatibility ideographs and the angstrom sign, and would so change the hashes that decide the split.
 std::string normalizeNfc(std::string_view utf8);
 
 }  // namespace gossip::datasets

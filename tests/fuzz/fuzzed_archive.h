@@ -25,6 +25,27 @@ inline void mustBeSound(const datasets::FileListing& listing)
                         [](const datasets::TreeFile& a, const datasets::TreeFile& b) { return a.name < b.name; }));
 }
 
+/// Makes the manifest of a source, and checks that its samples and questions are as promised.
+inline void readImages(const datasets::Source& source)
+{
+    const auto scan = datasets::scanImages(source, {});
+    const Result<datasets::ImageManifest> found = scan ? datasets::manifestOf(*scan, {}) : scan.error();
+    if (!found) {
+        mustBeOneSentence(found.error().message);
+        return;
+    }
+    const std::vector<datasets::ImageFile>& files = found->files->files();
+    const std::vector<datasets::Sample>& samples = found->manifest.samples;
+    must(samples.size() >= files.size());
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        must(i < files.size() ? samples[i].name == files[i].name : !samples[i].isUsable());
+        must(!samples[i].isUsable() || !samples[i].foundClass.empty());
+    }
+    for (const datasets::Question& question : found->manifest.questions) {
+        must(!question.choices.empty());
+    }
+}
+
 /// Lists an archive, reads every file in it, and looks for images in folders of classes.
 inline void readArchive(const std::string& path)
 {
@@ -49,13 +70,7 @@ inline void readArchive(const std::string& path)
     if (!visited) {
         mustBeOneSentence(visited.error().message);
     }
-    const auto found = datasets::kClassFoldersLayout.open({tree, {}}, {});
-    if (found && *found) {
-        for (const datasets::ImageFile& file : (*found)->files->files()) {
-            must(!file.foundClass.empty());
-        }
-        must((*found)->lots.size() == (*found)->files->files().size());
-    }
+    readImages({tree, true});
 }
 
 }  // namespace gossip::fuzz

@@ -3,6 +3,7 @@
 
 #include "datasets/common/labels.h"
 #include "datasets/folders/name_rules.h"
+#include "datasets/io/unicode_normalization.h"
 
 #include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
@@ -183,12 +184,14 @@ Sample ListColumns::readRow(std::size_t row) const
         const std::optional<std::size_t> column = columnOf(role);
         return column ? m_list.table.cell(row, *column) : std::string_view();
     };
-    Sample sample{std::string(cellOf(Role::file)), cleanName(cellOf(Role::label)), cleanName(cellOf(Role::site)),
-                  cleanName(cellOf(Role::part)), splitFromName(cellOf(Role::split))};
-    if (sample.foundClass.empty()) {
-        sample.reason.text = GOSSIP_TEXT("it has no class");
+    Sample sample{std::string(cellOf(Role::file)), cleanName(normalizeNfc(cellOf(Role::label))),
+                  cleanName(cellOf(Role::site)), cleanName(cellOf(Role::part)), splitFromName(cellOf(Role::split))};
+    if (LocalizedText problem = m_list.table.problemOf(row); !problem.text.empty()) {
+        sample.reason = std::move(problem);
+    } else if (sample.foundClass.empty()) {
+        sample.reason.text = kNoClassReason;
     } else if (columnOf(Role::site) && sample.site.empty()) {
-        sample.reason.text = GOSSIP_TEXT("it has no site");
+        sample.reason.text = kNoSiteReason;
     } else if (columnOf(Role::split) && !sample.givenSplit) {
         sample.reason.text = GOSSIP_TEXT("its split is not train, validation or test");
     }

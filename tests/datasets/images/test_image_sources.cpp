@@ -6,7 +6,6 @@
 #include <QTemporaryDir>
 #include <QtTest>
 #include <sys/fsuid.h>
-#include <sys/resource.h>
 
 #include <filesystem>
 #include <random>
@@ -15,7 +14,7 @@
 namespace test_image_sources {
 
 using namespace gossip;
-using datasets::ImageSource;
+using datasets::ImageManifest;
 using user_files::File;
 using user_files::Files;
 
@@ -29,9 +28,9 @@ private Q_SLOTS:
     void cleanup() { std::filesystem::remove_all(at("data").toStdString()); }  // Qt fails on non-UTF-8 names.
     void namesAreNormalizedToNfc();
     void namesAreNotChangedOtherwise();
-    void aGzippedListNeedsMemoryForItsContentOnly();
-    void everyLayoutIsRecognised_data();
-    void everyLayoutIsRecognised();
+    void tablesAreToldFromImages();
+    void everyContainerGivesTheSameSamples_data();
+    void everyContainerGivesTheSameSamples();
     void listsOfAnyKindNameTheirImages_data();
     void listsOfAnyKindNameTheirImages();
     void contentsComeInTheirOrderFromEveryContainer_data();
@@ -50,11 +49,15 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
-    static Result<ImageSource> open(const QString& path, const DatasetSpec& wanted = {})
+    static Result<ImageManifest> open(const QString& path)
     {
-        DatasetSpec spec = wanted;
+        DatasetSpec spec;
         spec.path = path.toStdString();
-        return datasets::openImageSource(spec, {});
+        const auto source = datasets::openSource(spec.path, {});
+        GOSSIP_TRY(source);
+        const auto scan = datasets::scanImages(*source, spec);
+        GOSSIP_TRY(scan);
+        return datasets::manifestOf(*scan, spec.import);
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -63,23 +66,15 @@ private:
 namespace {
 
 /// Returns one line per image: "name: class, site, split".
-QString listingTextOf(const ImageSource& source)
+QString listingTextOf(const ImageManifest& source)
 {
+    const QStringList splits{", training", ", validation", ", test"};
     QStringList lines;
-    for (const datasets::ImageFile& file : source.files->files()) {
-        QString line = QString::fromStdString(file.name + ": " + file.foundClass);
-        line += file.group.empty() ? QString() : QString::fromStdString(", " + file.group);
-        line += !file.split                                  ? QString()
-                : *file.split == datasets::Split::training   ? QStringLiteral(", training")
-                : *file.split == datasets::Split::validation ? QStringLiteral(", validation")
-                                                             : QStringLiteral(", test");
-        lines << line;
-    }
-    for (const std::string& name : source.emptyClasses) {
-        lines << QString::fromStdString("(" + name + ")");
-    }
-    for (const auto& [name, why] : source.unlabeled) {
-        lines << QString::fromStdString(name + ": - " + why.str());
+    for (const datasets::Sample& sample : source.manifest.samples) {
+        const std::string labels = sample.foundClass + (sample.site.empty() ? "" : ", " + sample.site);
+        lines << QString::fromStdString(sample.name + ": " +
+                                        (sample.isUsable() ? labels : "- " + sample.reason.str())) +
+                     (sample.givenSplit && sample.isUsable() ? splits.at(int(*sample.givenSplit)) : QString());
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -121,7 +116,7 @@ void TestImageSources::namesAreNormalizedToNfc()
     }
 }
 
-/// Frozen test sets hold these names. Full NFC would replace the first three.
+/// The split depends on these names. Full NFC would replace the first three.
 void TestImageSources::namesAreNotChangedOtherwise()
 {
     for (const std::string name : {"\u212B", "\uFA19", "\u0958", "\u0915\u093C", "\u30AB\u3099\xFF", "\xED\xA0\x80"}) {
@@ -129,24 +124,31 @@ void TestImageSources::namesAreNotChangedOtherwise()
     }
 }
 
-void TestImageSources::aGzippedListNeedsMemoryForItsContentOnly()
+void TestImageSources::tablesAreToldFromImages()
 {
-    const auto peakKb = [] {
-        rusage usage{};
-        getrusage(RUSAGE_SELF, &usage);
-        return usage.ru_maxrss;
+    const QByteArray table = "width,result\n1.5,ok\n";
+    user_files::write(at("data"), {{"sites/A.csv", table},
+                                   {"sites/B.csv", table},
+                                   {"sites/readme.txt", "x"},
+                                   {"images/ok/1.png", "x"},
+                                   {"images/ng/1.png", "x"},
+                                   {"images/table.txt", table},
+                                   {"alone/list.csv", "file,width,result\n1.png,1.5,ok\n"}});
+    const auto summaryOf = [this](const char* name) {
+        const auto source = datasets::openSource(at(name).toStdString(), {});
+        return !source
+                   ? QString::fromStdString(source.error().str())
+                   : QString(source->holdsImages ? "%1 images" : "%1 tables").arg(source->tree->listing().files.size());
     };
-    // Zero padding makes the file a megabyte, which could hold a gigabyte.
-    const QByteArray list = idxfiles::gzip("file,label\n1.png,ok\n2.png,ng\n") + QByteArray(1 << 20, '\0');
-    const QString path = idxfiles::write(QDir(m_folder->path()), "list.csv.gz", list);
-    const long before = peakKb();
-    const auto table = datasets::readTableUnlessImageList(path.toStdString(), {}, {});
-    QVERIFY(table);
-    QVERIFY(!*table);
-    QVERIFY(peakKb() - before < 100'000);
+    QCOMPARE(summaryOf("data/sites"), "2 tables");
+    QCOMPARE(summaryOf("data/sites/A.csv"), "1 tables");
+    QCOMPARE(summaryOf("data/images"), "2 images");
+    QCOMPARE(summaryOf("data/images/table.txt"), "1 tables");
+    QCOMPARE(summaryOf("data/alone/list.csv"), "1 tables");
+    QVERIFY(summaryOf("data/images/ok/1.png").contains("is a single image"));
 }
 
-void TestImageSources::everyLayoutIsRecognised_data()
+void TestImageSources::everyContainerGivesTheSameSamples_data()
 {
     QTest::addColumn<Files>("files");
     QTest::addColumn<QString>("expected");
@@ -161,7 +163,7 @@ void TestImageSources::everyLayoutIsRecognised_data()
         "ng/1.png: ng\nok/1.png: ok");
     row("B1.5 a hidden folder is no class", named({".ipynb_checkpoints/1.png", "ok/1.png", "ng/1.png"}),
         "ng/1.png: ng\nok/1.png: ok");
-    row("B1.6 an empty folder", named({"ok/1.png", "ng/1.png", "dent/"}), "ng/1.png: ng\nok/1.png: ok\n(dent)");
+    row("B1.6 an empty folder", named({"ok/1.png", "ng/1.png", "dent/"}), "ng/1.png: ng\nok/1.png: ok");
     row("read-me files", named({"README", "readme.txt", "ok/1.png", "ng/1.png", "ng/notes.docx"}),
         "ng/1.png: ng\nok/1.png: ok");
     row("what telephones write is told later", named({"ok/1.heic", "ng/1.png"}), "ng/1.png: ng\nok/1.heic: ok");
@@ -170,27 +172,6 @@ void TestImageSources::everyLayoutIsRecognised_data()
         "validation");
     row("the same in Japanese", named({"学習/良品/1.png", "評価/良品/1.png", "検証/不良/1.png"}),
         "学習/良品/1.png: 良品, training\n検証/不良/1.png: 不良, validation\n評価/良品/1.png: 良品, test");
-    row("\"test\" as a class", named({"test/1.png", "valid/1.png"}), "test/1.png: test\nvalid/1.png: valid");
-    row("beside training and test",
-        named({"part/train/good/1.png", "part/test/bad/1.png", "part/ground_truth/bad/1.png"}),
-        "part/test/bad/1.png: bad, test\npart/train/good/1.png: good, training\n"
-        "part/ground_truth/bad/1.png: - it is outside the training and test folders");
-    row("plants above classes", named({"A/good/1.png", "A/scratch/1.png", "B/good/1.png", "B/dent/1.png"}),
-        "A/good/1.png: good, A\nA/scratch/1.png: scratch, A\nB/dent/1.png: dent, B\nB/good/1.png: good, B");
-    row("plants, parts and classes",
-        named({"A/train/ok/1.png", "A/test/ok/1.png", "B/train/ok/1.png", "B/train/ng/1.png", "B/test/ng/1.png"}),
-        "A/test/ok/1.png: ok, A, test\nA/train/ok/1.png: ok, A, training\nB/test/ng/1.png: ng, B, test\n"
-        "B/train/ng/1.png: ng, B, training\nB/train/ok/1.png: ok, B, training");
-    row("plants below classes", named({"OK/A/1.png", "OK/B/1.png", "NG/A/1.png", "NG/B/1.png"}),
-        "NG/A/1.png: NG, A\nNG/B/1.png: NG, B\nOK/A/1.png: OK, A\nOK/B/1.png: OK, B");
-    row("days below classes", named({"dent/2024-01-05/1.png", "stain/2024-01-05/1.png", "stain/2024-01-06/1.png"}),
-        "dent/2024-01-05/1.png: dent\nstain/2024-01-05/1.png: stain\nstain/2024-01-06/1.png: stain");
-    row("B1.23 several folders of defects", named({"OK/1.png", "NG/dent/1.png", "NG/scratch/1.png"}),
-        "NG/dent/1.png: NG\nNG/scratch/1.png: NG\nOK/1.png: OK");
-    row("digits in plants", named({"A/0/1.png", "A/1/1.png", "B/0/1.png", "B/1/1.png"}),
-        "A/0/1.png: 0, A\nA/1/1.png: 1, A\nB/0/1.png: 0, B\nB/1/1.png: 1, B");
-    row("beside the folders", named({"ok/1.png", "ng/1.png", "logo.png"}),
-        "ng/1.png: ng\nok/1.png: ok\nlogo.png: - it is not in a class folder");
     row("B1.16 names from a Mac", named({"\xE3\x82\xAB\xE3\x82\x99/1.png", "\xE3\x82\xAC/2.png", "ok/1.png"}),
         "ok/1.png: ok\nガ/1.png: ガ\nガ/2.png: ガ");
     row("names that are not UTF-8", named({"\x95\x5C/1.png", "\x97\xC7\x95\x69/1.png"}),
@@ -198,7 +179,7 @@ void TestImageSources::everyLayoutIsRecognised_data()
     row("names of no encoding", named({"\x81\xFF\xFE/1.png", "ok/1.png"}), "");
 }
 
-void TestImageSources::everyLayoutIsRecognised()
+void TestImageSources::everyContainerGivesTheSameSamples()
 {
     QFETCH(Files, files);
     QFETCH(QString, expected);
@@ -243,6 +224,14 @@ void TestImageSources::listsOfAnyKindNameTheirImages_data()
         << QByteArray("\xEF\xBB\xBF"
                       "file,label\nimg/1.png,dent\nimg/2.png,good\nimg/部品3.png,good\n")
         << plain;
+    QTest::newRow("a missing file, and rows that contradict each other")
+        << QByteArray(
+               "file,label\nimg/1.png,dent\nimg/2.png,good\nimg/部品3.png,good\nimg/2.png,dent\nimg/4.png,dent\n")
+        << QStringLiteral("img/1.png: dent\nimg/2.png: - its rows in the list contradict each other\n"
+                          "img/部品3.png: good\nlabels.csv:6: - no image, or more than one, is named \"img/4.png\"");
+    QTest::newRow("a blank site")
+        << QByteArray("file,label,site\nimg/1.png,dent,A\nimg/2.png,good,\nimg/部品3.png,good,B\n")
+        << QStringLiteral("img/1.png: dent, A\nimg/2.png: - it has no site\nimg/部品3.png: good, B");
     QTest::newRow("B1.16 taken apart in the list")
         << QByteArray("file,label\nimg/1.png,\xE3\x82\xAB\xE3\x82\x99\nimg/2.png,ok\nimg/部品3.png,ok\n")
         << QStringLiteral("img/1.png: ガ\nimg/2.png: ok\nimg/部品3.png: ok");
@@ -266,7 +255,6 @@ void TestImageSources::listsOfAnyKindNameTheirImages()
     for (const QString& path : {at("data"), at("data/labels.csv"), archive}) {
         const auto source = open(path);
         QVERIFY2(source, source ? "" : source.error().str().c_str());
-        QCOMPARE(int(source->kind), int(datasets::SourceKind::list));
         QCOMPARE(listingTextOf(*source), expected);
     }
 }
@@ -338,16 +326,12 @@ void TestImageSources::invalidSourcesGiveOneError_data()
     const QString damaged =
         QStringLiteral("%1 is not a zip archive, or it is damaged or truncated; copy or download it again");
     const QString none = QStringLiteral(
-        "dataset.path: %1 contains no recognizable dataset. Put the images of each class into a folder of its "
-        "own, or add a list (CSV or .xlsx) with a column of file names and one of classes");
+        "%1 holds neither images nor tables (CSV, .xlsx); unpack or convert its files, or choose another folder");
     QTest::newRow("B1.24 an empty folder") << QByteArray() << none;
     QTest::newRow("an empty zip") << user_files::zip({}) << none;
-    QTest::newRow("pictures without folders") << user_files::zip(named({"1.png", "2.png"})) << none;
-    QTest::newRow("a list without a class")
-        << user_files::zip(named({"1.png"}) + Files{File{"list.csv", "file,label\n1.png,\n"}})
-        << "list.csv names images, but none of its columns looks like a class: \"file\", \"label\". If one is, name it "
-           "in "
-           "dataset.import.label_column";
+    QTest::newRow("a document")
+        << user_files::zip(named({"META-INF/manifest.xml", "Thumbnails/thumbnail.png"}))
+        << "%1 is a document in a format that is not read, or it is locked; save its table as CSV";
     QTest::newRow("out of the archive") << user_files::zip(named({"../../a/1.png", "/../b/2.png"})) << none;
     QTest::newRow("links") << user_files::zip(named({"a/1.png", "b/1.png"}), {.attributes = 0xA1FF}) << none;
     QTest::newRow("cut off") << good.chopped(30) << damaged;
@@ -455,9 +439,9 @@ void TestImageSources::permissionErrorsAreReported()
         QSKIP("Root may read everything and cannot be nobody here: what closed folders do was not tested");
     }
     QVERIFY(source);
-    QCOMPARE(listingTextOf(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok\n(dent)"));
-    QVERIFY(source->warnings.back().serious);
-    QCOMPARE(QString::fromStdString(source->warnings.back().text.str()),
+    QCOMPARE(listingTextOf(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok"));
+    QVERIFY(source->manifest.warnings.back().serious);
+    QCOMPARE(QString::fromStdString(source->manifest.warnings.back().text.str()),
              QStringLiteral("The folder dent cannot be read: Permission denied"));
     QCOMPARE(why, QStringLiteral("it cannot be read: Permission denied"));
 }
@@ -490,9 +474,7 @@ void TestImageSources::scanningCanBeCancelled()
     user_files::write(at("data"), files);
     idxfiles::write(QDir(m_folder->path()), "a.tar", user_files::tar(files));
     for (const char* name : {"data", "a.tar"}) {
-        DatasetSpec spec;
-        spec.path = at(name).toStdString();
-        const auto source = datasets::openImageSource(spec, [](double) { return false; });
+        const auto source = datasets::openSource(at(name).toStdString(), [](double) { return false; });
         QVERIFY(!source);
         QCOMPARE(QString::fromStdString(source.error().str()), QStringLiteral("Loading the dataset was canceled"));
     }

@@ -34,7 +34,7 @@ using tiff_files::tiff;
 namespace {
 
 using Values = std::vector<double>;
-using Sample = std::vector<std::uint8_t>;
+using SamplePixels = std::vector<std::uint8_t>;
 /// Makes the file of an image. The dents have the numbers 0 to 29, and the good parts 30 to 59.
 using Encoder = std::function<QByteArray(Values shares, int number)>;
 
@@ -87,13 +87,13 @@ QByteArray withChunks(QByteArray png, const QByteArray& chunks)
     return png.insert(kHeaderEnd, chunks);
 }
 
-Sample sampleOf(const ImportResult& import, const QByteArray& file)
+SamplePixels sampleOf(const ImportResult& import, const QByteArray& file)
 {
     const auto sample = applyPreprocessing(import.data->preprocessing, images::bytesOf(file));
-    return sample ? *sample : Sample();
+    return sample ? *sample : SamplePixels();
 }
 
-int spanOf(const Sample& sample)
+int spanOf(const SamplePixels& sample)
 {
     return sample.empty() ? 0 : std::ranges::max(sample) - std::ranges::min(sample);
 }
@@ -234,7 +234,7 @@ void TestIndustrialImages::tiffPlanes16()
     };
     const ImportResult planar = import(encoder(true));
     QVERIFY(planar.data->train.pixels == import(encoder(false)).data->train.pixels);
-    const Sample sample = sampleOf(planar, encoder(true)(Values(kSide * kSide, 0.8), 0));
+    const SamplePixels sample = sampleOf(planar, encoder(true)(Values(kSide * kSide, 0.8), 0));
     for (std::size_t channel = 0; channel < 3; ++channel) {
         const double value = levelsOf(planar).black + sample.at(channel * 1024) * levelsOf(planar).width() / 255;
         QVERIFY(std::abs(value / 65535 - 0.8 / (1 << channel)) < 0.003);
@@ -328,9 +328,9 @@ void TestIndustrialImages::exifWebpPng()
                                               plain.mid(plain.indexOf("VP8L")) + chunk("EXIF", exif));
     const auto sample = [](const QByteArray& file) {
         const auto pixels = applyPreprocessing(defaultPreprocessing({1, kSide, kSide}), images::bytesOf(file));
-        return pixels ? *pixels : Sample();
+        return pixels ? *pixels : SamplePixels();
     };
-    const Sample wanted(upright.constBits(), upright.constBits() + kSide * kSide);
+    const SamplePixels wanted(upright.constBits(), upright.constBits() + kSide * kSide);
     QVERIFY(sample(withChunks(written(turned, "png"), pngChunk("eXIf", exif))) == wanted);
     QVERIFY(sample(webp) == wanted);
 }

@@ -135,10 +135,11 @@ void TestManyImages::aMillionNames()
     QCOMPARE(QString::fromStdString(oneMore.error().str()),
              QStringLiteral("There are more than 1000000 files; choose a folder that contains only the images"));
     const auto tree = std::make_shared<test::MemoryTree>(builder.finish("folder"));
-    const auto source = datasets::kClassFoldersLayout.open({tree, {}}, {});
-    QVERIFY(source);
-    QVERIFY(*source);
-    QCOMPARE((*source)->files->files().size(), datasets::kMaxEntries);
+    const auto scan = datasets::scanImages({tree, true}, {});
+    QVERIFY(scan);
+    const auto found = datasets::manifestOf(*scan, {});
+    QVERIFY(found);
+    QCOMPARE(found->manifest.samples.size(), datasets::kMaxEntries);
     qInfo("found in %.1f s", double(timer.elapsed()) / 1000.0);
     QVERIFY(platform::processUsage().peakResidentBytes - before < std::size_t{1} << 30U);
 }

@@ -47,7 +47,7 @@ class MemoryFiles final : public datasets::ImageFiles {
 public:
     void add(const std::string& name, const QByteArray& content, std::int64_t changedNs = 1)
     {
-        m_files.push_back({name, {}, {}, {}, std::uint64_t(content.size()), changedNs});
+        m_files.push_back({name, std::uint64_t(content.size()), changedNs});
         m_contents.push_back(content);
     }
     /// Makes a file look as if it had been deleted after it was listed.
