@@ -18,15 +18,15 @@ gossip_datasets_module(tables tables/formats
     MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_datasets_common gossip_datasets_io
     LIBRARIES nlohmann_json::nlohmann_json gossip::utf8proc)
 gossip_datasets_module(folders
-    MODULES gossip_core gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io)
+    MODULES gossip_core gossip_spec gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(images images/lists
     MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
             gossip_datasets_folders
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(import
     MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_backbone gossip_metrics gossip_scenario
-            gossip_datasets_common gossip_datasets_io gossip_datasets_tables gossip_datasets_folders gossip_datasets_images
-    LIBRARIES PNG::PNG ZLIB::ZLIB nlohmann_json::nlohmann_json)
+            gossip_datasets_common gossip_datasets_io gossip_datasets_tables gossip_datasets_images
+    LIBRARIES nlohmann_json::nlohmann_json)
 gossip_datasets_module(catalog
     MODULES gossip_core gossip_spec gossip_data gossip_backbone gossip_metrics gossip_scenario gossip_run gossip_lesson
             gossip_datasets_common gossip_datasets_io gossip_datasets_builtin gossip_datasets_import)

@@ -15,6 +15,8 @@ namespace gossip::datasets {
 /// Values of Sample::reason.
 inline constexpr const char* kNoClassReason = GOSSIP_TEXT("it has no class");
 inline constexpr const char* kNoSiteReason = GOSSIP_TEXT("it has no site");
+/// The user is asked about masks, so there is no warning about them.
+inline constexpr const char* kMaskReason = GOSSIP_TEXT("it is the mask of another image");
 
 /// Removes ASCII, no-break and ideographic whitespace from both ends of UTF-8 text.
 std::string_view trimmed(std::string_view text);

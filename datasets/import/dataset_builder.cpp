@@ -33,6 +33,40 @@ bool hasSamplesIn(const ImportReport& report, Split split)
     return std::ranges::find(report.samples, split, &Sample::split) != report.samples.end();
 }
 
+/// Warns of the samples that cannot be used, except for those that the user has left out. Fails if none can be used.
+Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<std::string>& excluded)
+{
+    std::vector<std::size_t> unusable;
+    std::map<std::string_view, std::vector<std::size_t>> byReason;
+    std::map<std::string_view, std::pair<std::size_t, std::size_t>> byClass;  // The unusable samples and all samples.
+    for (std::size_t i = 0; i < report.samples.size(); ++i) {
+        const Sample& sample = report.samples[i];
+        const std::string& reason = sample.reason.text;
+        ++byClass[sample.foundClass].second;
+        if (!reason.empty() && reason != kMaskReason && !excluded.contains(sample.name)) {
+            ++byClass[sample.foundClass].first;
+            byReason[reason].push_back(i);
+            unusable.push_back(i);
+        }
+    }
+    if (unusable.empty()) {
+        return {};
+    }
+    const auto usual = std::ranges::max_element(byReason, {}, [](const auto& each) { return each.second.size(); });
+    const Sample& example = report.samples[usual->second.front()];
+    const LocalizedText text{
+        GOSSIP_TEXT("Samples that cannot be used: %1 of %2, such as %3 (%4)"),
+        {formatCount(unusable.size()), formatCount(report.samples.size()), example.name, example.reason}};
+    if (std::ranges::none_of(report.samples, &Sample::isUsable)) {
+        return Error{text};
+    }
+    byClass[""] = {unusable.size(), report.samples.size()};  // Samples without a class count against the whole.
+    const bool losesATenth =
+        std::ranges::any_of(byClass, [](const auto& each) { return each.second.first * 10 > each.second.second; });
+    report.warnings.push_back({DataWarning::Kind::unusedSamples, losesATenth, text, std::move(unusable)});
+    return {};
+}
+
 /// Splits by the classes as found, so that merging classes and excluding samples moves no other sample.
 void splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
 {
@@ -178,10 +212,11 @@ LabeledSamples& samplesIn(Dataset& data, Split split)
 
 Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec)
 {
+    const std::unordered_set<std::string> excluded = excludedNames(spec.import);
+    GOSSIP_TRY(checkUsableSamples(report, excluded));
     const Answer keepsSimilar = spec.split.keepSimilarTogether;
     const PartNumbers parts = findParts(report.samples, keepsSimilar == Answer::no ? similar.first(0) : similar);
     splitReport(report, parts, spec.split);
-    const std::unordered_set<std::string> excluded = excludedNames(spec.import);
     for (Sample& sample : report.samples) {
         if (excluded.contains(sample.name)) {
             excludeSample(sample, GOSSIP_TEXT("excluded manually"));

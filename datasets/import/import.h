@@ -55,9 +55,6 @@ std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<con
 /// Returns an open question as a warning for the command line, with the options that answer it.
 LocalizedText describeQuestion(const Question& question);
 
-/// Returns the name of a role as in the JSON report, such as "number".
-std::string nameOf(Column::Role role);
-
 /// Returns the split assignment of every sample as CSV with the columns name, class, site, part, split and reason.
 std::string splitAssignmentCsv(const ImportReport& report);
 

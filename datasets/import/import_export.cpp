@@ -20,7 +20,7 @@ using Json = nlohmann::ordered_json;
 constexpr std::array kSplitNames{"training", "validation", "test", "left out"};
 constexpr std::array kSourceKindNames{"folders", "list", "table", "known"};
 constexpr std::array kLevelRoleNames{"site", "split", "class", "part", "ignore"};
-constexpr std::array kColumnRoleNames{"number", "category", "label", "file", "site", "part", "split", "unused"};
+constexpr std::array kColumnRoleNames{"number", "category", "class", "file", "site", "part", "split", "unused"};
 constexpr std::array kQuestionKindNames{"classes", "sites",          "good_class", "time_order", "part",
                                         "masks",   "similar_images", "leak",       "format"};
 constexpr std::array kWarningKindNames{"leak",           "conflict",        "shortcut",
@@ -43,8 +43,9 @@ void addLayout(Json& json, const Layout& layout)
         json["class_pattern"] = layout.classPattern;
     }
     for (const Column& column : layout.columns) {
-        json["columns"].push_back(
-            {{"name", column.name}, {"role", nameOf(column.role)}, {"reason", column.reason.str()}});
+        json["columns"].push_back({{"name", column.name},
+                                   {"role", kColumnRoleNames.at(std::size_t(column.role))},
+                                   {"reason", column.reason.str()}});
     }
     if (!layout.columns.empty()) {
         json["text"] = {{"encoding", layout.text.encoding},
@@ -94,11 +95,6 @@ Json sampleJson(const Sample& sample, const ImportReport& report)
 }
 
 }  // namespace
-
-std::string nameOf(Column::Role role)
-{
-    return kColumnRoleNames.at(std::size_t(role));
-}
 
 LocalizedText describeQuestion(const Question& question)
 {

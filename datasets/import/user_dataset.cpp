@@ -5,14 +5,10 @@
 #include "datasets/import/dataset_builder.h"
 #include "datasets/import/image_warnings.h"
 #include "datasets/import/near_duplicates.h"
-#include "datasets/io/file_names.h"
 #include "datasets/io/source.h"
-
-#include <gossip/core/format.h>
 
 #include <algorithm>
 #include <map>
-#include <string_view>
 #include <tuple>
 #include <utility>
 
@@ -36,42 +32,14 @@ std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metada
     return sizes;
 }
 
-/// Gives the samples what decoding has found out, and warns of unreadable images. Fails if no image can be read.
-Result<void> applyDecoding(ImportReport& report, const DecodedImages& decoded, const DatasetSpec& spec)
+void applyDecoding(std::span<Sample> samples, const DecodedImages& decoded)
 {
-    const std::unordered_set<std::string> excluded = excludedNames(spec.import);
-    std::size_t wanted = 0;
-    std::vector<std::size_t> unreadable;
-    std::map<std::string_view, std::pair<std::size_t, std::size_t>> classes;  // The unreadable images and all images.
     for (std::size_t i = 0; i < decoded.metadata.size(); ++i) {
-        Sample& sample = report.samples[i];
-        if (!sample.isUsable()) {
-            continue;
-        }
-        sample.contentHash = decoded.metadata[i].contentHash;
-        sample.reason = decoded.metadata[i].rejection;
-        ++wanted;
-        ++classes[sample.foundClass].second;
-        if (!sample.isUsable() && !excluded.contains(sample.name)) {
-            ++classes[sample.foundClass].first;
-            unreadable.push_back(i);
+        if (samples[i].isUsable()) {
+            samples[i].contentHash = decoded.metadata[i].contentHash;
+            samples[i].reason = decoded.metadata[i].rejection;
         }
     }
-    if (unreadable.empty()) {
-        return {};
-    }
-    const Sample& first = report.samples[unreadable.front()];
-    if (unreadable.size() == wanted) {
-        return error(GOSSIP_TEXT("None of the %1 images in %2 could be read; the first one: %3"),
-                     {formatCount(wanted), spec.path, first.reason});
-    }
-    const bool thinsAClass =
-        std::ranges::any_of(classes, [](const auto& each) { return each.second.first * 10 > each.second.second; });
-    const LocalizedText text{GOSSIP_TEXT("Images that could not be read: %1 of %2, such as %3 (%4)"),
-                             {formatCount(unreadable.size()), formatCount(wanted), first.name, first.reason}};
-    report.warnings.insert(report.warnings.begin(),
-                           {DataWarning::Kind::unusedSamples, thinsAClass, text, std::move(unreadable)});
-    return {};
 }
 
 void copyPixels(Dataset& data, const DecodedImages& decoded, std::span<const Sample> samples)
@@ -145,8 +113,8 @@ Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progr
             Result<TableScan> tables = scanTables(*source->tree, spec.import.text);
             GOSSIP_TRY(tables);
             m_tables = std::move(*tables);
+            m_unusedFiles = findUnusedFiles(source->tree->listing());
         }
-        m_unusedFiles = findUnusedFiles(source->tree->listing());
         m_scannedWith = spec;
     }
     m_layout = m_images ? layoutOf(*m_images, spec.import) : layoutOf(*m_tables, spec.import);
@@ -205,7 +173,7 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     GOSSIP_TRY(found);
     ImportReport report = reportOf(std::move(found->manifest), spec);
     GOSSIP_TRY(decode(spec, progress));
-    GOSSIP_TRY(applyDecoding(report, *m_decoded, spec));
+    applyDecoding(report.samples, *m_decoded);
     GOSSIP_TRY(findSimilar(report.samples, progress));
     Result<Dataset> data = buildDataset(report, m_similar, spec);
     GOSSIP_TRY(data);

@@ -177,7 +177,7 @@ private:
     ImportResult import(const Encoder& encode, const std::string& settings = "")
     {
         Result<ImportResult> result = tryImport(encode, settings);
-        if (!result || warningOf(*result, "could not be read") != "none") {
+        if (!result || warningOf(*result, "cannot be used") != "none") {
             qFatal("%s", result ? "some files could not be read" : result.error().str().c_str());
         }
         return *result;
@@ -352,7 +352,7 @@ void TestIndustrialImages::aFewUnsupportedFilesAreNamed()
         return number < 2 ? QByteArray("GIF89a") : tiff16(times(999, shares));
     });
     QVERIFY(result);
-    QCOMPARE(warningOf(*result, "could not be read"), "mild 2");
+    QCOMPARE(warningOf(*result, "cannot be used"), "mild 2");
     QVERIFY(result->report.samples.front().reason.str().starts_with("The format GIF is not supported"));
 }
 

@@ -104,6 +104,7 @@ private Q_SLOTS:
     void aSiteThatOnlyTestsIsNamed();
     void everyChoiceOfTheGoodClassClosesItsQuestion();
     void examplesComeFromTheOriginalFiles();
+    void aBlankSiteCellCostsOnlyItsRow();
 
 private:
     [[nodiscard]] Scenario scenario(const std::vector<std::string>& settings = {}) const
@@ -167,7 +168,7 @@ void TestUserImport::everyImageIsInExactlyOneSplit()
         QCOMPARE(data.classNames[std::size_t(sample.label)], sample.foundClass);
         QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
     }
-    QVERIFY(warningTextOf(report, Kind::unusedSamples).contains("1 of 71, such as A/ok/broken.png"));
+    QVERIFY(warningTextOf(report, Kind::unusedSamples).startsWith("Samples that cannot be used: 2 of 72,"));
     QVERIFY(report.classes[1].bySite == (std::vector<std::size_t>{30, 20}));
 }
 
@@ -278,7 +279,7 @@ void TestUserImport::excludedSamplesAreNotReportedAgain()
 {
     write(user_files::images("ok", 10, 1) + user_files::images("ng", 10, 2) +
           Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
-    QVERIFY(warningTextOf(inspected().report, Kind::unusedSamples).startsWith("Images that could not be read: 2 of"));
+    QVERIFY(warningTextOf(inspected().report, Kind::unusedSamples).startsWith("Samples that cannot be used: 2 of 22,"));
     const ImportReport none = inspected({R"(dataset.import.exclude=["ok/broken.png", "ng/broken.png"])"}).report;
     QVERIFY(warningTextOf(none, Kind::unusedSamples).isEmpty());
     QCOMPARE(splitsByName(none)["ok/broken.png"], std::string("excluded manually"));
@@ -599,6 +600,22 @@ void TestUserImport::examplesComeFromTheOriginalFiles()
     QCOMPARE(examples[1].shape, (ImageShape{1, 46, 113}));
     QCOMPARE(examples[1].pixels.size(), examples[1].shape.size());
     QVERIFY(examples[2].pixels.empty());
+}
+
+void TestUserImport::aBlankSiteCellCostsOnlyItsRow()
+{
+    QByteArray table = "site,x,class\n";
+    for (int row = 0; row < 200; ++row) {
+        table += QByteArray(row == 7    ? ""
+                            : row < 100 ? "Osaka"
+                                        : "Nagoya") +
+                 ',' + QByteArray::number(row * 37 % 211) + (row % 3 == 0 ? ".5,ng\n" : ".5,ok\n");
+    }
+    write({{"rows.csv", table}});
+    const ImportReport report = inspected().report;
+    QVERIFY(report.sites == (std::vector<std::string>{"Nagoya", "Osaka"}));
+    QCOMPARE(warningTextOf(report, Kind::unusedSamples),
+             QString("Samples that cannot be used: 1 of 200, such as row 9 (it has no site)"));
 }
 
 QTEST_GUILESS_MAIN(TestUserImport)
