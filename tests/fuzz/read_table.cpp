@@ -60,7 +60,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     DatasetSpec spec;
     spec.path = fuzz::written("a.csv", {data, size});
-    const auto loaded = datasets::readUserDataset(spec, {});
+    const auto loaded = datasets::UserSource().read(spec, {});
     if (!loaded) {
         fuzz::mustBeOneSentence(loaded.error().message);
         return 0;
