@@ -30,10 +30,9 @@ namespace {
 constexpr const char* kCacheExtension = ".pictures";
 constexpr const char* kPartialCacheExtension = ".part";
 
-/// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
-/// CRC-32 of all preceding bytes.
+/// Header of a cache file. It is followed by `textBytes` of JSON, the pixels, and a CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '6'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '7'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;
@@ -41,15 +40,6 @@ struct CacheHeader {
     std::int32_t height = 0;
     std::int32_t width = 0;
     std::int32_t has16BitImages = 0;  ///< It takes four bytes, so that the header has no indeterminate padding.
-};
-
-/// ImageMetadata without the rejection reason and the PixelProperties, which are rare and stored in the JSON part.
-struct CachedImageRecord {
-    std::uint64_t contentHash = 0;
-    std::int32_t height = 0;
-    std::int32_t width = 0;
-    float brightness = 0.0F;
-    float sharpness = 0.0F;
 };
 
 fs::path cacheFilePath(const std::string& source)
@@ -93,28 +83,18 @@ private:
 
 std::string serializeCacheJson(const DecodedImages& images)
 {
-    nlohmann::json refusals = nlohmann::json::array();
-    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
-        if (const LocalizedText& refusal = images.metadata[i].rejection; !refusal.text.empty()) {
-            nlohmann::json arguments = nlohmann::json::array();
-            for (const TextArgument& argument : refusal.arguments) {
-                arguments.push_back(nlohmann::json::array({argument.str(), argument.isTranslatable}));
-            }
-            refusals.push_back({i, refusal.text, arguments});
+    nlohmann::json files = nlohmann::json::array();
+    for (const auto& [rejection, height, width, contentHash, brightness, sharpness, pixels] : images.metadata) {
+        nlohmann::json arguments = nlohmann::json::array();
+        for (const TextArgument& argument : rejection.arguments) {
+            arguments.push_back(nlohmann::json::array({argument.str(), argument.isTranslatable}));
         }
-    }
-    nlohmann::json pixelProperties = nlohmann::json::array();
-    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
-        if (const PixelProperties& properties = images.metadata[i].pixels; properties != PixelProperties()) {
-            pixelProperties.push_back({i, properties.type, properties.hasUnusedContent, properties.hasMissingPixels,
-                                       properties.isClipped, properties.isFlattened, properties.isDominated});
-        }
+        files.push_back({rejection.text, arguments, height, width, contentHash, brightness, sharpness, pixels.type,
+                         pixels.hasUnusedContent, pixels.hasMissingPixels, pixels.isClipped, pixels.isFlattened,
+                         pixels.isDominated});
     }
     const std::array levels{images.levels.black, images.levels.white, images.fullLevels.black, images.fullLevels.white};
-    return nlohmann::json{{"preprocessing", images.preprocessing},
-                          {"refusals", refusals},
-                          {"pixel_properties", pixelProperties},
-                          {"levels", levels}}
+    return nlohmann::json{{"preprocessing", images.preprocessing}, {"files", std::move(files)}, {"levels", levels}}
         .dump();
 }
 
@@ -123,18 +103,15 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
 {
     const nlohmann::json json = nlohmann::json::parse(text);
     json.at("preprocessing").get_to(images.preprocessing);
-    for (const nlohmann::json& refusal : json.at("refusals")) {
-        ImageMetadata& metadata = images.metadata.at(jsonUnsigned(refusal.at(0)));
-        metadata.rejection = {refusal.at(1).get<std::string>(), {}};
-        for (const nlohmann::json& argument : refusal.at(2)) {
-            metadata.rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable =
-                argument.at(1);
+    for (const nlohmann::json& file : json.at("files")) {
+        LocalizedText rejection{file.at(0).get<std::string>(), {}};
+        for (const nlohmann::json& argument : file.at(1)) {
+            rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable = argument.at(1);
         }
-    }
-    for (const nlohmann::json& entry : json.at("pixel_properties")) {
-        const auto type = PixelType(jsonUnsigned(entry.at(1)) % kPixelTypeNames.size());
-        images.metadata.at(jsonUnsigned(entry.at(0))).pixels = {type,        entry.at(2), entry.at(3),
-                                                                entry.at(4), entry.at(5), entry.at(6)};
+        const auto type = PixelType(jsonUnsigned(file.at(7)) % kPixelTypeNames.size());
+        const PixelProperties pixels{type, file.at(8), file.at(9), file.at(10), file.at(11), file.at(12)};
+        images.metadata.push_back({rejection, int(jsonUnsigned(file.at(2))), int(jsonUnsigned(file.at(3))),
+                                   jsonUnsigned(file.at(4)), file.at(5), file.at(6), pixels});
     }
     const auto levels = json.at("levels").get<std::array<double, 4>>();
     images.levels = {levels[0], levels[1]};
@@ -151,7 +128,7 @@ std::optional<ImageShape> validatedCacheShape(const CacheHeader& head, std::uint
         head.textBytes > fileBytes) {
         return std::nullopt;
     }
-    const std::uint64_t each = sizeof(CachedImageRecord) + shape.size();
+    const std::uint64_t each = shape.size();
     const std::uint64_t others = sizeof(CacheHeader) + head.textBytes + sizeof(std::uint32_t);
     return fileBytes > others && (fileBytes - others) % each == 0 && (fileBytes - others) / each == head.files
                ? std::optional(shape)
@@ -169,14 +146,11 @@ std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fil
         return std::nullopt;
     }
     std::string text(head.textBytes, '\0');
-    std::vector<CachedImageRecord> records(files);
     DecodedImages images;
     images.shape = *shape;
     images.has16BitImages = head.has16BitImages != 0;
-    images.metadata.resize(files);
     images.pixels.resize(files * shape->size());
     pieces.read(std::span(text));
-    pieces.read(std::span(records));
     pieces.read(std::span(images.pixels));
     const std::uint32_t sum = pieces.sum();
     std::uint32_t written = 0;
@@ -184,11 +158,8 @@ std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fil
     if (!file || sum != written) {
         return std::nullopt;
     }
-    std::transform(records.begin(), records.end(), images.metadata.begin(), [](const CachedImageRecord& record) {
-        return ImageMetadata{{}, record.height, record.width, record.contentHash, record.brightness, record.sharpness};
-    });
     parseCacheJson(text, images);
-    return images;
+    return images.metadata.size() == files ? std::optional(std::move(images)) : std::nullopt;
 }
 
 void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& images)
@@ -202,15 +173,9 @@ void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& 
     head.height = images.shape.height;
     head.width = images.shape.width;
     head.has16BitImages = images.has16BitImages ? 1 : 0;
-    std::vector<CachedImageRecord> records(images.metadata.size());
-    std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& metadata) {
-        return CachedImageRecord{metadata.contentHash, metadata.height, metadata.width, metadata.brightness,
-                                 metadata.sharpness};
-    });
     ChecksummedFile pieces(file);
     pieces.write(std::span<const CacheHeader>(&head, 1));
     pieces.write(std::span<const char>(text));
-    pieces.write(std::span<const CachedImageRecord>(records));
     pieces.write(std::span<const std::uint8_t>(images.pixels));
     const std::uint32_t sum = pieces.sum();
     pieces.write(std::span<const std::uint32_t>(&sum, 1));
@@ -277,8 +242,6 @@ std::optional<DecodedImages> readImageCache(const std::string& source, std::uint
         }
         return images;
     } catch (const nlohmann::json::exception&) {
-        return std::nullopt;
-    } catch (const std::out_of_range&) {
         return std::nullopt;
     }
 }

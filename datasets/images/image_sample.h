@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/import_report.h"
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_store.h"
 #include "datasets/images/pixel_levels.h"
 
 #include <gossip/data/dataset.h>
+#include <gossip/spec/dataset_spec.h>
 
 #include <cstdint>
 #include <set>

@@ -35,6 +35,7 @@ private:
     Result<void> readFolders();
     Result<void> readPartPattern();
     [[nodiscard]] Error noClassesError() const;
+    Result<std::vector<std::string>> capture(const std::string& pattern, const char* key) const;
 
     const ImageScan& m_scan;
     const ImportSpec& m_options;
@@ -63,9 +64,6 @@ Result<void> ImageReading::run()
     if (!m_scan.listProblem.text.empty()) {
         manifest.warnings.push_back({DataWarning::Kind::unusedData, false, m_scan.listProblem});
     }
-    if (std::optional<DataWarning> unused = findUnusedFiles(m_scan.tree->listing())) {
-        manifest.warnings.push_back(std::move(*unused));
-    }
     return readPartPattern();
 }
 
@@ -74,7 +72,7 @@ void ImageReading::leaveOutMasks()
     const std::vector<std::size_t> masks =
         m_options.skipMasks == Answer::no ? std::vector<std::size_t>() : findMasks(m_paths);
     for (const std::size_t i : masks) {
-        manifest.samples[i].reason.text = kMaskReason;
+        manifest.samples[i].reason.text = GOSSIP_TEXT("it is the mask of another image");
     }
     if (!masks.empty() && m_options.skipMasks == Answer::unanswered) {
         manifest.questions.push_back(
@@ -130,15 +128,22 @@ void ImageReading::askAboutLists(bool foldersGiveClasses)
     manifest.questions.push_back(std::move(asked));
 }
 
+/// Like captureInFileNames(), but also fails if the pattern matches no name.
+Result<std::vector<std::string>> ImageReading::capture(const std::string& pattern, const char* key) const
+{
+    Result<std::vector<std::string>> captured = captureInFileNames(m_paths, pattern, key);
+    if (captured && !m_paths.empty() && std::ranges::count(*captured, "") == std::ssize(m_paths)) {
+        return error(GOSSIP_TEXT("%1: \"%2\" matches no file name; one of them is %3"),
+                     {key, pattern, std::string(fileNameOf(m_paths.front()))});
+    }
+    return captured;
+}
+
 Result<void> ImageReading::readClassPattern(const std::string& pattern)
 {
     layout.classPattern = pattern;
-    const auto captured = captureInFileNames(m_paths, pattern, "dataset.import.class_pattern");
+    const auto captured = capture(pattern, "dataset.import.class_pattern");
     GOSSIP_TRY(captured);
-    if (std::ranges::count(*captured, "") == std::ssize(m_paths) && !m_paths.empty()) {
-        return error(GOSSIP_TEXT("dataset.import.class_pattern: \"%1\" matches no file name; one of them is %2"),
-                     {pattern, std::string(fileNameOf(m_paths.front()))});
-    }
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         Sample& sample = manifest.samples[i];
         sample.foundClass = sample.isUsable() ? cleanName((*captured)[i]) : "";
@@ -205,13 +210,8 @@ Result<void> ImageReading::readPartPattern()
     if (pattern.empty() || pattern == kNone) {
         return {};
     }
-    const auto captured = captureInFileNames(m_paths, pattern, "dataset.import.part_pattern");
+    const auto captured = capture(pattern, "dataset.import.part_pattern");
     GOSSIP_TRY(captured);
-    const auto example = std::ranges::find_if(*captured, [](const std::string& part) { return !part.empty(); });
-    if (example == captured->end()) {
-        return error(GOSSIP_TEXT("dataset.import.part_pattern: \"%1\" matches no file name; one of them is %2"),
-                     {pattern, std::string(fileNameOf(m_paths.front()))});
-    }
     const std::set<std::string_view> parts(captured->begin(), captured->end());
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         // An original such as 12.png belongs to the part of its copies, such as 12_flip.png.
@@ -224,7 +224,7 @@ Result<void> ImageReading::readPartPattern()
              .text = {GOSSIP_TEXT("Do images whose names begin alike show the same part?"), {}},
              .detail = {GOSSIP_TEXT("Names that begin with \"%1\" look like copies or views of one part. Testing on "
                                     "a copy of a training image makes the results look too good."),
-                        {*example}},
+                        {std::string(*parts.rbegin())}},
              .choices = {{{GOSSIP_TEXT("Keep them together"), {}}, {importTextSetting("part_pattern", pattern)}},
                          {{GOSSIP_TEXT("They are different parts"), {}}, {importTextSetting("part_pattern", kNone)}}},
              .isSafe = true});

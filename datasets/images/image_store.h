@@ -7,6 +7,7 @@
 #include "datasets/io/image_files.h"
 
 #include <gossip/data/dataset.h>
+#include <gossip/spec/dataset_spec.h>
 
 namespace gossip::datasets {
 
