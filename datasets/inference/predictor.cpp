@@ -7,7 +7,6 @@
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
 #include "datasets/io/text_encoding.h"
-#include "datasets/tables/table_values.h"
 
 #include <gossip/core/mutex.h>
 #include <gossip/core/string_utils.h>
@@ -92,6 +91,22 @@ LocalizedText checkNotBlank(const Bytes& pixels, const ImageShape& shape)
         }
     }
     return {GOSSIP_TEXT("The image is blank: all its pixels are the same; check the camera"), {}};
+}
+
+Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
+{
+    const std::string& known = model.preprocessing();
+    LocalizedText warning;
+    Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(model.shape()) : known, content,
+                                              &warning, {model.mean(), model.deviation()});
+    GOSSIP_TRY(pixels);
+    if (warning.text.empty()) {
+        warning = checkBrightness(*pixels, model);
+    }
+    if (warning.text.empty()) {
+        warning = checkNotBlank(*pixels, model.shape());
+    }
+    return PreparedRows{{std::move(*pixels), {0}}, {0}, {LocalizedText()}, {warning}};
 }
 
 /// Buffers predictions from several threads and releases them in file order.
@@ -200,63 +215,42 @@ const std::string& Predictor::fileName(std::size_t file) const
     return m_files[file].name;
 }
 
-Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std::string& name) const
+Result<PreparedRows> Predictor::preprocess(const Bytes& content, const std::string& name) const
 {
-    const std::string& known = m_model->preprocessing();
-    Samples samples;
-    if (m_model->isTabular()) {
-        Result<PreparedRows> rows =
-            applyTablePreprocessing(known, content, name, {m_model->mean(), m_model->deviation()});
-        GOSSIP_TRY(rows);
-        samples = {std::move(rows->samples), std::move(rows->rowNumbers), std::move(rows->rejections),
-                   std::move(rows->warnings), std::move(rows->notes)};
-    } else {
-        samples.warnings.resize(1);
-        Result<Bytes> pixels =
-            applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content,
-                               samples.warnings.data(), {m_model->mean(), m_model->deviation()});
-        GOSSIP_TRY(pixels);
-        if (samples.warnings[0].text.empty()) {
-            samples.warnings[0] = checkBrightness(*pixels, *m_model);
-        }
-        if (samples.warnings[0].text.empty()) {
-            samples.warnings[0] = checkNotBlank(*pixels, m_model->shape());
-        }
-        samples.images.pixels = std::move(*pixels);
-        samples.images.labels = {0};
-        samples.rows = {0};
-    }
-    if (!matchesModelInput(samples.images, *m_model) || samples.rows.size() != samples.images.count()) {
+    Result<PreparedRows> rows = m_model->isTabular() ? applyTablePreprocessing(m_model->preprocessing(), content, name,
+                                                                               {m_model->mean(), m_model->deviation()})
+                                                     : prepareImage(content, *m_model);
+    if (rows && !matchesModelInput(rows->samples, *m_model)) {
         return error(GOSSIP_TEXT("the model's stored preprocessing does not match its input"));
     }
-    return samples;
+    return rows;
 }
 
-std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<Samples>& samples) const
+std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<PreparedRows>& prepared) const
 {
-    if (!samples) {
-        return {{.file = file, .rejection = samples.error().message}};
+    if (!prepared) {
+        return {{.file = file, .rejection = prepared.error().message}};
     }
-    std::vector<SamplePrediction> predictions(samples->images.count());
+    std::vector<SamplePrediction> predictions(prepared->samples.count());
     for (std::size_t number = 0; number < predictions.size(); ++number) {
         SamplePrediction& prediction = predictions[number];
         prediction.file = file;
-        prediction.row = samples->rows[number];
+        prediction.row = prepared->rowNumbers[number];
         if (number == 0) {
-            prediction.fileNotes = samples->notes;
+            prediction.fileNotes = prepared->notes;
         }
-        if (!samples->rejections.empty() && !samples->rejections[number].text.empty()) {
-            prediction.rejection = samples->rejections[number];
+        if (!prepared->rejections[number].text.empty()) {
+            prediction.rejection = prepared->rejections[number];
             continue;
         }
-        Prediction answer = m_model->predict(samples->images, number);
+        Prediction answer = m_model->predict(prepared->samples, number);
         if (!std::ranges::all_of(answer.probabilities, [](float each) { return std::isfinite(each); })) {
             prediction.rejection = {GOSSIP_TEXT("the model's output is not a number; its training may have diverged"),
                                     {}};
             continue;
         }
         prediction.answer = std::move(answer);
-        prediction.warning = samples->warnings.empty() ? LocalizedText() : samples->warnings[number];
+        prediction.warning = prepared->warnings[number];
         if (m_goodClass >= 0) {
             prediction.defectScore = defectScore(prediction.answer.probabilities, m_goodClass);
             prediction.verdict = prediction.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;
@@ -320,8 +314,8 @@ Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
     if (!visited || !content) {
         return visited ? content.error() : visited.error();
     }
-    Result<Samples> samples = preprocess(*content, wanted.name);
-    return samples ? Result<LabeledSamples>(std::move(samples->images)) : samples.error();
+    Result<PreparedRows> prepared = preprocess(*content, wanted.name);
+    return prepared ? Result<LabeledSamples>(std::move(prepared->samples)) : prepared.error();
 }
 
 std::string predictionCsvHeader(const Predictor& predictor)

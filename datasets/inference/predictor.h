@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
+#include "datasets/tables/table_values.h"
 
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
@@ -29,7 +30,7 @@ struct SamplePrediction {
     Prediction answer = {};
     Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
     double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
-    /// Which rows and sheets of the file are skipped. Only the first prediction of a file has them.
+    /// Notes about the whole file, such as which sheet is read. Only its first prediction has them.
     std::vector<LocalizedText> fileNotes = {};
 };
 
@@ -71,16 +72,9 @@ private:
         std::string name;
     };
     using Bytes = std::vector<std::uint8_t>;
-    /// The preprocessed content of one file.
-    struct Samples {
-        LabeledSamples images;
-        std::vector<std::size_t> rows;               ///< SamplePrediction::row of each sample.
-        std::vector<LocalizedText> rejections = {};  ///< One per sample, or none at all, like `warnings`.
-        std::vector<LocalizedText> warnings = {};
-        std::vector<LocalizedText> notes = {};
-    };
-    [[nodiscard]] Result<Samples> preprocess(const Bytes& content, const std::string& name) const;
-    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<Samples>& samples) const;
+    /// An image is returned as one row with the number 0.
+    [[nodiscard]] Result<PreparedRows> preprocess(const Bytes& content, const std::string& name) const;
+    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<PreparedRows>& prepared) const;
 
     ModelFilePtr m_model;
     InspectionRule m_rule;

@@ -43,8 +43,8 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source)
     }
     if (!which.empty()) {
         const std::span bytes(reinterpret_cast<const std::uint8_t*>(unknown.data()), unknown.size());
-        const Result<DecodedText> decoded = decodeText(bytes, "auto", source);
-        std::string_view rest = decoded ? std::string_view(decoded->text) : std::string_view();
+        const Result<std::string> decoded = decodeText(bytes, "auto", source);
+        std::string_view rest = decoded ? std::string_view(*decoded) : std::string_view();
         const bool whole = std::size_t(std::count(rest.begin(), rest.end(), '\n')) == which.size();
         for (const std::size_t i : which) {
             const std::size_t end = rest.find('\n');

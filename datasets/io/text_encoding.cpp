@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/text_encoding.h"
 
-#include "datasets/io/ascii.h"
-
-#include <gossip/core/string_utils.h>
-#include <gossip/core/utf8.h>
-
 #include <iconv.h>
 
 #include <algorithm>
@@ -13,7 +8,6 @@
 #include <cerrno>
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <type_traits>
 #include <utility>
 
@@ -32,20 +26,6 @@ struct CloseConverter {
     void operator()(iconv_t converter) const { iconv_close(converter); }
 };
 using Converter = std::unique_ptr<std::remove_pointer_t<iconv_t>, CloseConverter>;
-
-/// Returns null if the encoding is unknown.
-Converter converterFrom(const std::string& encoding)
-{
-    constexpr std::size_t kMaxEncodingName = 40;
-    // A slash would introduce iconv options such as //IGNORE.
-    const bool isName = !encoding.empty() && encoding.size() <= kMaxEncodingName &&
-                        std::all_of(encoding.begin(), encoding.end(), [](char c) {
-                            return isAsciiDigit(c) || isAsciiUpper(c) || isAsciiLower(c) || c == '-' || c == '_' ||
-                                   c == '.' || c == ':';
-                        });
-    iconv_t const converter = isName ? iconv_open("UTF-8", encoding.c_str()) : iconv_t(-1);
-    return Converter(converter == iconv_t(-1) ? nullptr : converter);
-}
 
 struct ConversionResult {
     std::string text;
@@ -72,24 +52,6 @@ ConversionResult convertToUtf8(Bytes bytes, iconv_t converter)
     }
     converted.isComplete = true;
     return converted;
-}
-
-/// Returns "UTF-16LE" or "UTF-16BE" if zero bytes occur only at odd or only at even offsets, as line breaks cause in
-/// any UTF-16 text. Otherwise returns an empty string.
-std::string detectUtf16(Bytes bytes)
-{
-    constexpr std::size_t kInspectedBytes = 65536;
-    constexpr std::size_t kMaxCharactersPerZero = 32;
-    std::array<std::size_t, 2> zeros{};
-    const std::size_t looked = std::min(bytes.size(), kInspectedBytes);
-    for (std::size_t i = 0; i < looked; ++i) {
-        zeros[i % 2] += bytes[i] == 0 ? 1 : 0;
-    }
-    const std::size_t least = std::max<std::size_t>(2, looked / 2 / kMaxCharactersPerZero);
-    if (zeros[0] == 0 && zeros[1] >= least) {
-        return "UTF-16LE";
-    }
-    return zeros[1] == 0 && zeros[0] >= least ? "UTF-16BE" : "";
 }
 
 /// Statistics of a run of consecutive non-ASCII Shift_JIS characters.
@@ -132,57 +94,18 @@ bool looksJapanese(Bytes bytes)
     return score + run.score() > 0;
 }
 
-/// Detects the encoding. The text of the result is left empty.
-DecodedText detectEncoding(Bytes bytes)
-{
-    const auto startsWith = [&](std::initializer_list<int> mark) {
-        return bytes.size() >= mark.size() && std::equal(mark.begin(), mark.end(), bytes.begin());
-    };
-    if (startsWith({0xFF, 0xFE})) {
-        return {{}, "UTF-16LE"};
-    }
-    if (startsWith({0xFE, 0xFF})) {
-        return {{}, "UTF-16BE"};
-    }
-    if (std::string wide = detectUtf16(bytes); !wide.empty()) {
-        return {{}, std::move(wide)};
-    }
-    if (startsWith({0xEF, 0xBB, 0xBF}) || validUtf8Length(charactersOf(bytes)) == bytes.size()) {
-        return {{}, "UTF-8"};
-    }
-    return {{}, looksJapanese(bytes) ? "CP932" : "CP1252", true};
-}
-
-/// Maps Shift_JIS to Microsoft's superset CP932, which nearly all such files really use.
-std::string resolveEncodingAlias(const std::string& name)
-{
-    std::string plain = toLowerAscii(name);
-    std::erase_if(plain, [](char c) { return c == '-' || c == '_'; });
-    return plain == "shiftjis" || plain == "sjis" ? "CP932" : name;
-}
-
 }  // namespace
 
-std::string lineNumberAfter(std::string_view before)
+Result<std::string> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
 {
-    return std::to_string(1 + std::ranges::count(before, '\n'));
-}
-
-Result<DecodedText> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
-{
-    const bool known = encoding != "auto";
-    DecodedText decoded = known ? DecodedText{{}, resolveEncodingAlias(encoding)} : detectEncoding(bytes);
-    const Converter converter = converterFrom(decoded.encoding);
-    if (!converter) {
-        return error(GOSSIP_TEXT("dataset.import.encoding: \"%1\" is not a known encoding; use auto or a name such as "
-                                 "UTF-8, UTF-16, Shift_JIS, EUC-JP or CP1252"),
-                     {truncateForDisplay(decoded.encoding, 40)});
+    const std::string name = encoding != "auto" ? encoding : looksJapanese(bytes) ? "CP932" : "CP1252";
+    ConversionResult converted;
+    if (iconv_t const opened = iconv_open("UTF-8", name.c_str()); opened != iconv_t(-1)) {
+        converted = convertToUtf8(bytes, Converter(opened).get());
     }
-    ConversionResult converted = convertToUtf8(bytes, converter.get());
     if (!converted.isComplete) {
-        return error(GOSSIP_TEXT("%1, line %2: the text is not valid %3. Save the file as UTF-8, or name its encoding "
-                                 "in dataset.import.encoding"),
-                     {source, lineNumberAfter(converted.text), decoded.encoding});
+        return error(GOSSIP_TEXT("%1, line %2: the text is not valid %3. Save the file as UTF-8"),
+                     {source, std::to_string(1 + std::ranges::count(converted.text, '\n')), name});
     }
     // Some files have several byte order marks, because programs prepend one without checking.
     std::size_t marks = 0;
@@ -190,8 +113,7 @@ Result<DecodedText> decodeText(Bytes bytes, const std::string& encoding, const s
         marks += kByteOrderMark.size();
     }
     converted.text.erase(0, marks);
-    decoded.text = std::move(converted.text);
-    return decoded;
+    return std::move(converted.text);
 }
 
 }  // namespace gossip::datasets

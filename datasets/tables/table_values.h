@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/import_report.h"
-#include "datasets/tables/csv_table.h"
-#include "datasets/tables/row_check.h"
-
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 
@@ -15,16 +11,16 @@
 #include <string_view>
 #include <vector>
 
-/// Converts table cells to network inputs, for both training and prediction.
+/// Converts the rows of a new table to the inputs of a trained model. engine/model_io/predict.py repeats this for
+/// exported models, so the two must be changed together.
 namespace gossip::datasets {
 
-/// Fills in the feature values and `preprocessing` of a dataset that has already been split. Fill values and categories
-/// that \p options does not give are fitted to the training split only. Fails if a training row has a category that is
-/// not among those listed for its column.
-/// \param columns  See TableSamples::features.
-/// \param samples  One report per table row, with its split.
-Result<void> encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<FeatureColumn>& columns,
-                                 const std::vector<SampleReport>& samples, const ImportSpec& options);
+/// The mean and the standard deviation of each model input over the training rows. Every model has them for its
+/// standardization, and they reveal no cell, unlike a minimum or maximum.
+struct InputStatistics {
+    std::span<const float> mean = {};
+    std::span<const float> deviation = {};
+};
 
 /// Table rows encoded for prediction. Each list but the notes has one entry per row.
 struct PreparedRows {
@@ -32,16 +28,16 @@ struct PreparedRows {
     std::vector<std::size_t> rowNumbers;    ///< As in a spreadsheet.
     std::vector<LocalizedText> rejections;  ///< Why the row must get no prediction; empty if it may get one.
     std::vector<LocalizedText> warnings;    ///< Why its prediction may be unreliable; empty if there is no reason.
-    std::vector<LocalizedText> notes;  ///< About the whole file, above all which of its rows and sheets are skipped.
+    std::vector<LocalizedText> notes = {};  ///< About the whole file, such as which of its sheets is read.
 };
 
-/// Encodes the rows of another table exactly like the training data, one sample per row and in order, and checks them
-/// with checkRow().
-/// The text is read in the training table's format unless automatic detection interprets more cells, since another
-/// program may have saved it. Columns are matched by name, or by position if there is no header. Empty cells get the
-/// fill values.
+/// Encodes the rows of another table exactly like the training data, one sample per row and in order. The format is
+/// proposed anew, as by readCsv(), and columns are matched by name. A row is rejected if it has the wrong number of
+/// cells, text in a numeric column or an error code. A missing value, an unknown category or a number far out of range
+/// gives a warning. Fails if the file cannot be read or lacks a column.
 /// \param preprocessing  See Dataset::preprocessing; untrusted.
 /// \param source  Name of the table in error messages.
+/// \param training  Without it, ranges are not checked.
 Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
                                              const std::string& source, const InputStatistics& training = {});
 

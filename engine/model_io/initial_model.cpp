@@ -188,10 +188,9 @@ Result<void> matchColumns(const nlohmann::json& then, const nlohmann::json& now,
             }
             return needsSetting(path, "dataset.import.categories", setting.dump());
         }
-        if (categories.empty() &&
-            (column.contains("categories") || before.value("unit", "") != column.value("unit", ""))) {
-            return error(GOSSIP_TEXT("model.init: %1 was trained on numbers with another unit in the column %2. Write "
-                                     "them as in the earlier table, or remove model.init."),
+        if (categories.empty() && column.contains("categories")) {
+            return error(GOSSIP_TEXT("model.init: %1 was trained on numbers in the column %2. Write them as in the "
+                                     "earlier table, or remove model.init."),
                          {path, shownSetting(name)});
         }
         if (input < mean.size()) {

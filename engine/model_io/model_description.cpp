@@ -11,7 +11,6 @@
 #include <array>
 #include <cmath>
 #include <cstddef>
-#include <map>
 #include <numeric>
 #include <optional>
 #include <utility>
@@ -58,10 +57,7 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
 /// \param input  The index of the column's first model input.
 Description describeColumn(const nlohmann::json& stored, const TrainedModel& model, std::size_t input)
 {
-    Description column{{"name", stored.at("name").get<std::string>()},
-                       {"position", stored.contains("place")
-                                        ? Description(std::lround(stored.at("place").get<double>()))
-                                        : Description()}};
+    Description column{{"name", stored.at("name").get<std::string>()}};
     const auto fill = stored.at("usual").get<double>();
     if (stored.contains("categories")) {
         column["categories"] = stored.at("categories").get<std::vector<std::string>>();
@@ -69,12 +65,7 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
         column["fill"] = std::lround(fill);
     } else {
         column["fill"] = fill;
-        column["units"] = stored.value("units", std::map<std::string, double>());
-        column["overloads"] = stored.value("overloads", std::vector<double>());
         column["offset"] = stored.value("offset", 0.0);
-        if (stored.contains("decimal")) {
-            column["decimal"] = stored.at("decimal").get<std::string>();
-        }
         if (input < std::min(model.mean.size(), model.deviation.size())) {
             column["mean"] = stored.value("offset", 0.0) + double(model.mean[input]);
             column["deviation"] = model.deviation[input];
@@ -85,8 +76,6 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
 
 Description describeTablePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
-    const auto format = [&stored](const char* key) { return stored.at("text").at(key).get<std::string>(); };
-    const std::string separator = format("separator");
     Description columns = Description::array();
     std::size_t input = 0;
     for (const nlohmann::json& column : stored.at("columns")) {
@@ -94,25 +83,21 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
         input +=
             column.contains("categories") ? column["categories"].size() + (column.value("others", false) ? 1 : 0) : 1;
     }
-    return {{"kind", "table"},
-            {"encoding", format("encoding")},
-            {"separator", separator == "tab"     ? "\t"
-                          : separator == "space" ? " "
-                                                 : separator},
-            {"decimal", format("decimal")},
-            {"header", format("header") != "no"},
-            {"columns", std::move(columns)},
-            {"steps",
-             {"Find each column by its name or, without a header, by its position, counted from 0. Trim its cells.",
-              "A column without categories gives one value: its number, or fill if the cell is empty.",
-              "If the number has a unit, multiply it by that unit's factor in units.",
-              "Subtract offset from the number or from fill in double precision, before converting to float32.",
-              "Give no verdict if a cell is not a number, has another unit, is among overloads or reaches 1e30.",
-              "Distrust a number that differs from mean by more than 6 times deviation.",
-              "A column with categories gives one value per category, and one more if other is true.",
-              "The cell's category gets 1 and the rest get 0. For an empty cell, fill is the index of the 1.",
-              "An unlisted category sets the additional value if there is one, and otherwise none.",
-              "Concatenate the values in the order of columns. Do not normalize them: the model does that."}}};
+    return {
+        {"kind", "table"},
+        {"decimal", stored.value("decimal", ".")},
+        {"header_row", std::lround(stored.value("header_row", 1.0))},
+        {"columns", std::move(columns)},
+        {"steps",
+         {"Find each column by its name, in the first row or else in header_row. Trim its cells.",
+          "A column without categories gives one value: its number, or fill if the cell is empty.",
+          "Subtract offset from the number or from fill in double precision, before converting to float32.",
+          "Give no verdict if a cell is not a plain number, without a unit or thousands separator, or reaches 1e30.",
+          "Distrust a number that differs from mean by more than 6 times deviation.",
+          "A column with categories gives one value per category, and one more if other is true.",
+          "The cell's category gets 1 and the rest get 0. For an empty cell, fill is the index of the 1.",
+          "An unlisted category sets the additional value if there is one, and otherwise none.",
+          "Concatenate the values in the order of columns. Do not normalize them: the model does that."}}};
 }
 
 /// Returns null if the model's preprocessing, which may come from an untrusted file, cannot be read.

@@ -8,14 +8,12 @@ Keep NAME.onnx, its description NAME.onnx.json (format gossiplab-model) and this
 Gossip Lab replaces all three whenever it writes the model, so make your changes in a copy and give that --model.
 """
 import argparse
-import contextlib
 import csv
 import io
 import json
 import pathlib
 import re
 import sys
-import unicodedata
 
 import numpy as np
 import onnxruntime
@@ -145,165 +143,93 @@ class RowError(ValueError):
     """A row that must get no verdict."""
 
 
-MISSING = {"", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "None", "-", "--", "?", "—", "―", "ー"}
-MEASUREMENT = (r"(?P<limit>[<>]=?|[≤≥≦≧])?\s*(?P<open>\()?\s*(?P<before>[¥\\$€£φΦØ])?\s*(?P<sign>[-+−–‐▲△])?\s*"
-               r"(?P<after>[¥\\$€£φΦØ])?\s*(?P<number>([1-9]\d{0,2}(?P<mark>[, '’])\d{3}((?P=mark)\d{3})*|\d+)(\.\d*)?|\.\d+)"
-               r"(?P<exponent>[eE][-+]?\d+|[dD][-+]\d+)?\s*(?P<unit>-|([A-Za-z%/$]|[^\0-\x7f]){0,8}?((?<=[ms])[23])?)"
-               r"\s*(?(open)\))\s*(?P<bound>以上|以下|未満|超)?")
-REGISTER_ENDS = "32767 32768 65535 8388607 16777215 2147483647 2147483648 4294967295".split()
+MISSING = {"", "na", "n/a", "#n/a", "nan", "null", "-", "?"}
+ERROR_CODES = {999, 999.9, 999.99, 9999, 9999.9, 99999, 999999, 32767, 32768, 65535}
 
 
-def unwrapped(cell):
-    """Removes padding, full-width forms, and Excel's ="12" and '12."""
-    text = unicodedata.normalize("NFKC", cell).strip()
-    return re.sub("^'", "", re.sub('^="(.*)"$', r"\1", text).strip()).strip()
-
-
-def measurement_in(cell, decimal):
-    """Returns a cell's number, its unit and whether it is a limit such as >64; or None if it holds no number."""
-    text = unwrapped(cell)
-    parts = re.fullmatch(MEASUREMENT, text.translate(str.maketrans(",.", ".,")) if decimal == "," else text) if len(text) <= 100 else None
-    if not parts:
+def plain_number(cell, decimal):
+    """Returns None for anything but a plain number, and from 1e30, which instruments write for an overload."""
+    if not re.fullmatch(rf"[-+]?(\d+[{decimal}]?\d*|[{decimal}]\d+)([eE][-+]?\d+)?", cell, re.ASCII):
         return None
-    exponent = (parts["exponent"] or "").lower()
-    if exponent.startswith("d") and "." not in parts["number"]:  # Fortran writes 1.2D+03, but 12D-03 is a code.
-        return None
-    minus_signs = bool(parts["open"]) + (parts["sign"] not in (None, "+")) + (parts["unit"] == "-")
-    number = float(re.sub("[, '’]", "", parts["number"]) + exponent.replace("d", "e"))
-    unit = ((parts["before"] or "") + (parts["after"] or "")).replace("\\", "¥") + parts["unit"].strip("-")
-    return None if minus_signs > 1 else (-number if minus_signs else number, unit, bool(parts["limit"] or parts["bound"]))
-
-
-def looks_like_overload(number, usual):
-    """True for the ends of displays and registers, such as -9999 and 65535, if they are of another size than usual."""
-    digits = f"{abs(number):.14e}".split("e")[0].replace(".", "").rstrip("0")
-    is_end = digits in REGISTER_ENDS or re.fullmatch("9{2,}" if number < 0 else "9{3,}", digits)
-    return is_end and abs(number) > 9 and abs(number - usual) > abs(number) / 4
+    number = float(cell.replace(",", "."))
+    return number if abs(number) < 1e30 else None
 
 
 def encode(cell, column, decimal):
     """Returns the model's inputs for one cell, a number or a one-hot vector, and a warning, which is usually empty."""
-    about, missing = f'"{column["name"]}" is "{cell}"', f'"{column["name"]}" is missing, so its usual value was used'
+    about, missing = f'"{column["name"]}" is "{cell}"', f'"{column["name"]}" is missing, so a typical value was used'
     if "categories" in column:
         known = column["categories"]
         index = column["fill"] if not cell else known.index(cell) if cell in known else len(known)
         inputs = [i == index for i in range(len(known) + column["other"])]
         return inputs, missing if not cell else "" if any(inputs) else f"{about}, which did not occur in training"
-    if unwrapped(cell) in MISSING:
+    if cell.lower() in MISSING:
         return [column["fill"] - column["offset"]], missing
-    if (found := measurement_in(cell, decimal)) is None:
-        raise RowError(f"{about}, which is not a number")
-    number, unit, is_limit = found
-    if unit and unit not in column["units"]:
-        raise RowError(f"{about}, but the model was not trained with that unit")
-    number *= column["units"].get(unit, 1)
-    deviations = abs(number - column["mean"]) / column["deviation"]
-    is_code = number in column["overloads"] or (deviations > 6 and looks_like_overload(number, column["mean"]))
-    if abs(number) >= 1e30 or (is_code and not is_limit):
+    if (number := plain_number(cell, decimal)) is None:
+        raise RowError(f"{about}, which is not a plain number or is an overload code")
+    is_far = abs(number - column["mean"]) > 6 * column["deviation"]
+    if is_far and abs(number) in ERROR_CODES:
         raise RowError(f"{about}, which is an overload or error code")
-    far = f"{about}, which is far outside the training range"
-    limit = f"{about}, so the limit was used instead of the true value"
-    return [number - column["offset"]], limit if is_limit else far if deviations > 6 else ""
+    return [number - column["offset"]], f"{about}, which is far outside the training range" if is_far else ""
 
 
-def read_text(path, settings):
-    """If the encoding is "auto", picks the one in which the most names of columns and categories appear."""
+def read_text(path):
     data = pathlib.Path(path).read_bytes()
-    if data.startswith(b"PK\3\4"):
-        raise ValueError("workbooks are not supported; save the table as CSV, or use gossiplab-cli predict")
-    if settings["encoding"] != "auto":
-        return data.decode(settings["encoding"])
-    texts = []
-    for encoding in ("utf-16-le", "utf-16-be") if b"\0" in data else ("utf-8", "cp932", "cp1252"):
-        with contextlib.suppress(UnicodeError):
-            texts.append(data.decode(encoding))
-    words = ["\n", *(word for column in settings["columns"] for word in (column["name"], *column.get("categories", [])))]
-    return max(texts, key=lambda text: sum(word in text for word in words))
-
-
-def read_cells(text, separator, settings):
-    """Returns the row number and the cells of the model's columns for each row, or None for the cells if the row has
-    too few or too many. Raises KeyError if a column is missing."""
-    if separator == " ":  # It stands for any run of blanks.
-        text = "\n".join(" ".join(line.split()) for line in text.splitlines())
-    lines = csv.reader(io.StringIO(text.lstrip("\ufeff"), newline=""), delimiter=separator, strict=True)
-    rows = [(number, [cell.strip() for cell in cells]) for number, cells in enumerate(lines, 1)]
-    if empty := [str(number) for number, cells in rows if len(cells) > 1 and not any(cells)]:
-        print(f"Rows in which every cell is empty get no answer: {len(empty)} (row {', '.join(empty[:20])})", file=sys.stderr)
-    rows = [(number, cells) for number, cells in rows if any(cells)]
-    columns = settings["columns"]
-    positions = [column["position"] for column in columns]
-    widths = [len(cells) for _, cells in rows[:200]]
-    width = max(widths, key=lambda each: (widths.count(each), each), default=0)
-    if settings["header"] and rows:
-        names = [re.sub("[ \t\r\n]+", " ", name) or f"column {i}" for i, name in enumerate(rows.pop(0)[1], 1)]
-        while len(names) > 1 and names[-1] == f"column {len(names)}" and all(names[-1] != each["name"] for each in columns):
-            names.pop()  # Spreadsheets leave trailing separators.
-        width = len(names)
-        if twice := [column["name"] for column in columns if names.count(column["name"]) > 1]:
-            raise ValueError(f'several columns are called "{twice[0]}"; rename those that the model is not to use')
-        positions = [names.index(column["name"]) if column["name"] in names else None for column in columns]
-    for column, position in zip(columns, positions):
-        if position is None or position >= width:
-            raise KeyError(column["name"])
-    return [(number, None if len(cells) < width or any(cells[width:]) else [cells[position] for position in positions])
-            for number, cells in rows]
-
-
-def proven_decimal(cells):
-    """Returns the decimal mark that most unambiguous numbers have, such as 12,5 but not 1,234; or None."""
-    balance = sum(bool(measurement_in(cell, ",")) - bool(measurement_in(cell, ".")) for cell in cells)
-    return "," if balance > 0 else "." if balance < 0 else None
-
-
-def choose_decimal(cells, column, settings, others, separator):
-    """Returns the decimal mark for the cells of a column. `others` is the mark that the whole table proves, or None."""
-    if "categories" in column:
-        return "."
-    trained, proven = column.get("decimal", settings["decimal"]), proven_decimal(cells)
-    if trained != "auto":
-        other = "," if trained == "." else "."
-        if not proven and other != separator and column["fill"]:
-            # A cell such as 50,125 has two readings, a factor of 1000 apart. Is the smaller one nearer to the usual value?
-            sizes = [abs(found[0] / column["fill"]) for cell in cells if other in cell and (found := measurement_in(cell, trained))]
-            proven = other if 2 * sum(size > 1000**0.5 for size in sizes) > len(sizes) else None
-        if proven not in (None, trained):
-            raise ValueError(f"{column['name']} does not use the decimal mark {trained!r} of the training table")
-        return trained
-    marks = {mark for mark in ",." for cell in cells if mark in cell and measurement_in(cell, ".")}
-    has_hundreds = any(re.fullmatch(r"[-+]?[1-9]\d\d", cell) for cell in cells)  # As in a column of 985 and 1.152.
-    if not proven and separator != "," and ((others or ".") in marks and has_hundreds or "," in marks and not others):
-        raise ValueError(f"the decimal mark of {column['name']} is ambiguous; save it without thousands separators, with decimal points")
-    return proven or others or "."
-
-
-def encode_row(cells, columns, decimals):
-    """Returns the model's input and the first warning, or None and the reason why the row gets no verdict."""
-    if cells is None:
-        return None, "it does not have one cell for each column"
+    if b"\0" in data:
+        raise ValueError("this is not text in UTF-8 or CP932; save the table as CSV, or use gossiplab-cli predict")
     try:
-        inputs, warnings = zip(*map(encode, cells, columns, decimals))
+        return data.decode("utf-8").lstrip("\ufeff")
+    except UnicodeError:
+        return data.decode("cp932")
+
+
+def read_table(text, header_row):
+    """Returns the separator, the names of the columns, and the number and the cells of each row that is not empty."""
+    header = next(filter(None, re.split("\r\n|\r|\n", re.sub('"[^"]*"', " ", text))[header_row - 1:]), "")
+    separator = max("\t;,", key=header.count) if re.search("[\t;]", header) else ","
+    lines = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True, strict=True)
+    rows = [(number, [re.sub("[\t\n]", " ", cell.strip().replace("\r", "")) for cell in cells])
+            for number, cells in enumerate(lines, 1) if number >= header_row and "".join(cells).strip()]
+    names = rows.pop(0)[1] if rows else []
+    while names and not names[-1] and not any(any(cells[len(names) - 1:]) for _, cells in rows):
+        names.pop()  # Spreadsheets leave trailing separators.
+    return separator, [name or f"column {i}" for i, name in enumerate(names, 1)], rows
+
+
+def choose_decimal(cells, separator, trained):
+    """Returns the decimal separator that more numbers have, or the trained one if it could separate thousands."""
+    commas, points = ([cell for cell in cells if sign in cell and plain_number(cell, sign) is not None] for sign in ",.")
+    decimal, fractions = (",", commas) if len(commas) > len(points) else (".", points)
+    is_in_doubt = fractions and all(re.fullmatch(r"[-+]?[1-9]\d{0,2}[.,]\d{3}", cell) for cell in fractions)
+    return trained if is_in_doubt and (decimal == "," or separator == ";") else decimal
+
+
+def encode_row(cells, names, columns, decimal):
+    """Returns the model's input and the first warning, or None and the reason why the row gets no verdict."""
+    if len(cells) < len(names) or any(cells[len(names):]):
+        return None, f"it has {len(cells)} cells, but the table has {len(names)} columns"
+    try:
+        inputs, warnings = zip(*(encode(cells[names.index(column["name"])], column, decimal) for column in columns))
     except RowError as error:
         return None, str(error)
     return np.concatenate(inputs), next(filter(None, warnings), "")
 
 
 def table_samples(path, settings):
-    """Returns the row number and the result of encode_row() for each row of a CSV file in the training table's format."""
-    text, columns = read_text(path, settings), settings["columns"]
-    separators = "\t;|," if settings["separator"] == "auto" else settings["separator"]
-    separator = max(separators, key=lambda each: sum(each in line for line in text.splitlines()))
-    try:
-        rows = read_cells(text, separator, settings)
-    except KeyError as missing:
-        raise ValueError(f"the column {missing} is missing; the file must have the encoding "
-                         f"{settings['encoding']} and the separator {settings['separator']!r} of the training table") from None
+    """Returns the row number and the result of encode_row() for each row of a CSV file."""
+    text, columns = read_text(path), settings["columns"]
+    separator, names, rows = read_table(text, 1)
+    if any(column["name"] not in names for column in columns):
+        separator, names, rows = read_table(text, settings["header_row"])
+    for name in (column["name"] for column in columns):
+        if name not in names:
+            raise ValueError(f'the column "{name}" is missing; the model was trained with it')
+        if names.count(name) > 1:
+            raise ValueError(f'several columns are called "{name}"; rename those that the model should not use')
     if not rows:
         raise ValueError("there are no rows below the names of the columns")
-    by_column = [[cells[i] for _, cells in rows if cells] for i in range(len(columns))]
-    others = proven_decimal(cell for cells in by_column for cell in cells)
-    decimals = [choose_decimal(cells, column, settings, others, separator) for cells, column in zip(by_column, columns)]
-    return [(number, *encode_row(cells, columns, decimals)) for number, cells in rows]
+    decimal = choose_decimal([cell for _, cells in rows for cell in cells[:len(names)]], separator, settings["decimal"])
+    return [(number, *encode_row(cells, names, columns, decimal)) for number, cells in rows]
 
 
 class Classifier:

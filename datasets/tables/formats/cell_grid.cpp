@@ -1,26 +1,50 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/cell_grid.h"
 
-#include "datasets/tables/csv_table.h"
+#include "datasets/common/labels.h"
+
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
 
 namespace gossip::datasets {
 
-bool CellGrid::add(const CsvRecord& record, std::size_t number)
+namespace {
+
+/// Replaces line breaks and tabs with spaces, and other control characters with a visible mark.
+std::string cellAsOneLine(std::string_view cell)
 {
-    const std::size_t filled = record.filledCount();
+    std::string line(cell);
+    if (std::ranges::all_of(line, [](unsigned char c) { return c >= ' ' && c < 0x7F; })) {
+        return line;
+    }
+    std::erase(line, '\r');
+    std::ranges::replace(line, '\n', ' ');
+    std::ranges::replace(line, '\t', ' ');
+    return truncateForDisplay(line, line.size());
+}
+
+}  // namespace
+
+bool CellGrid::add(std::span<const std::string> cells, std::size_t number)
+{
+    std::size_t filled = cells.size();
+    while (filled > 0 && trimmed(cells[filled - 1]).empty()) {
+        --filled;
+    }
     if (filled == 0) {
-        if (record.size() > 1 && m_emptyRowNumbers.size() < kMaxCsvRows) {
-            m_emptyRowNumbers.push_back(std::uint32_t(number));
-        }
         return true;
     }
-    if (m_rows.size() > kMaxCsvRows || record.size() > kMaxCsvColumns || m_ends.size() + filled > kMaxCsvCells) {
+    if (cells.size() > kMaxCsvColumns || m_rows.size() == kMaxCsvRows || m_ends.size() + filled > kMaxCsvCells) {
         return false;
     }
     m_rows.push_back(
-        {std::uint32_t(m_ends.size()), std::uint32_t(number), std::uint16_t(filled), std::uint16_t(record.size())});
-    for (std::size_t column = 0; column < filled; ++column) {
-        m_text += record[column];
+        {std::uint32_t(m_ends.size() - 1), std::uint32_t(number), std::uint16_t(filled), std::uint16_t(cells.size())});
+    for (const std::string& text : cells.first(filled)) {
+        if (text.size() > kMaxCsvCellBytes || m_text.size() > kMaxCsvBytes) {
+            return false;
+        }
+        m_text += cellAsOneLine(trimmed(text));
         m_ends.push_back(std::uint32_t(m_text.size()));
     }
     return true;
@@ -31,33 +55,14 @@ std::string_view CellGrid::cell(std::size_t row, std::size_t column) const
     if (column >= m_rows[row].filled) {
         return {};
     }
-    const std::size_t place = m_rows[row].firstCell + column;
-    const std::size_t start = place == 0 ? 0 : m_ends[place - 1];
-    return std::string_view(m_text).substr(start, m_ends[place] - start);
-}
-
-std::size_t CellGrid::firstFilled(std::size_t row) const
-{
-    std::size_t column = 0;
-    while (cell(row, column).empty()) {
-        ++column;
-    }
-    return column;
-}
-
-bool CellGrid::areEqual(std::size_t row, std::size_t other) const
-{
-    bool equal = filledCount(row) == filledCount(other);
-    for (std::size_t column = 0; equal && column < filledCount(row); ++column) {
-        equal = cell(row, column) == cell(other, column);
-    }
-    return equal;
+    const std::size_t index = m_rows[row].firstCell + column;
+    return std::string_view(m_text).substr(m_ends[index], m_ends[index + 1] - m_ends[index]);
 }
 
 Error tableTooLargeError(const std::string& source)
 {
-    return error(GOSSIP_TEXT("%1 has more than %2 rows or %3 cells; save a part of the table"),
-                 {source, std::to_string(kMaxCsvRows), std::to_string(kMaxCsvCells)});
+    return error(GOSSIP_TEXT("%1 is too large. Save a part of the table, with at most %2 rows and %3 columns"),
+                 {source, std::to_string(kMaxCsvRows), std::to_string(kMaxCsvColumns)});
 }
 
 }  // namespace gossip::datasets

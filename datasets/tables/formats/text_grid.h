@@ -8,21 +8,15 @@
 #include <string>
 #include <string_view>
 
-/// Splits the text of a table file into cells.
 namespace gossip::datasets {
 
-struct TextGrid {
-    CellGrid cells;
-    char separator = ',';       ///< A space stands for any run of spaces and tabs.
-    std::size_t joinedRow = 0;  ///< The number of the first row in which quotes seem to join several rows, or 0.
-};
+/// Returns whichever of ",", ";" and "tab" the header has most often outside quotes.
+/// \param headerRow  Counted from 1.
+std::string proposeSeparator(std::string_view text, int headerRow);
 
-/// Splits UTF-8 text. Fails on an unclosed quote (with the line number) or if a limit is exceeded.
-/// \param separator  As in TextFormat. With "auto", a first line such as "sep=;" decides, or else the content.
-/// \param source  Name of the table in error messages.
-Result<TextGrid> splitIntoCells(std::string_view text, const std::string& separator, const std::string& source);
-
-/// Returns the name that TextFormat has for a separator.
-std::string separatorName(char separator);
+/// Splits UTF-8 text into cells (RFC 4180). Fails with the row if a quote is not closed or seems to join several rows.
+/// \param separator  ",", ";" or "tab".
+/// \param source  Name of the text in error messages.
+Result<CellGrid> splitIntoCells(std::string_view text, const std::string& separator, const std::string& source);
 
 }  // namespace gossip::datasets

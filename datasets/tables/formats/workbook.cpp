@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/workbook.h"
 
+#include "datasets/common/labels.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
-#include "datasets/tables/csv_table.h"
-#include "datasets/tables/formats/csv_record_reader.h"
 #include "datasets/tables/formats/workbook_numbers.h"
 
 #include <gossip/core/string_utils.h>
@@ -27,7 +26,7 @@ namespace {
 constexpr std::size_t kMaxWorkbookParts = 10000;
 constexpr std::size_t kMaxIndexPartBytes = std::size_t{1} << 26U;  ///< For the list of sheets, and the styles.
 constexpr std::size_t kMaxSheetNameCharacters = 100;
-/// Shared strings, merged cells and far-off columns let a few bytes of XML stand for many of a table.
+/// Shared strings and far-off columns let a few bytes of XML stand for many of a table.
 constexpr std::size_t kCellBytesPerXmlByte = 16;
 constexpr std::size_t kFreeCellBytes = std::size_t{1} << 24U;
 
@@ -43,17 +42,15 @@ bool isXmlTrue(std::string_view text)
     return text == "1" || text == "true";
 }
 
-/// Parses a reference such as "AB12".
-std::optional<Worksheet::Place> parseCellReference(std::string_view text)
+/// Returns the zero-based column of a reference such as "AB12".
+std::optional<std::size_t> columnOfReference(std::string_view text)
 {
     constexpr std::size_t kMaxLetters = 3;
-    std::uint32_t column = 0;
-    std::size_t letters = 0;
-    for (; letters < std::min(text.size(), kMaxLetters) && text[letters] >= 'A' && text[letters] <= 'Z'; ++letters) {
-        column = 26 * column + std::uint32_t(text[letters] - 'A') + 1;
+    std::size_t column = 0;
+    for (std::size_t i = 0; i < std::min(text.size(), kMaxLetters) && text[i] >= 'A' && text[i] <= 'Z'; ++i) {
+        column = 26 * column + std::size_t(text[i] - 'A') + 1;
     }
-    const std::optional<std::uint32_t> row = parseXmlIndex(text.substr(letters));
-    return row && column > 0 ? std::optional(Worksheet::Place{*row, column - 1}) : std::nullopt;
+    return column > 0 ? std::optional(column - 1) : std::nullopt;
 }
 
 /// Collects the text of a shared or inline string from its runs, without the readings (furigana) of Japanese text.
@@ -94,57 +91,33 @@ struct WorkbookContext {
 /// Reads the XML of one sheet. Each object can be used once.
 class SheetReader {
 public:
-    SheetReader(WorkbookContext& context, Worksheet& sheet) : m_context(context), m_sheet(sheet) {}
+    SheetReader(WorkbookContext& context, CellGrid& grid) : m_context(context), m_grid(grid) {}
 
     /// Returns false if the sheet is malformed or too large.
     bool read(std::span<const std::uint8_t> xml)
     {
-        if (!findMergedCells(xml) ||
-            !readXml(xml, {[this](std::string_view name, const XmlAttributes& attributes) { open(name, attributes); },
-                           [this](std::string_view name, std::string_view text) { return close(name, text); }})) {
-            return false;
-        }
-        // Libraries that cannot calculate write 0 as the result of every formula.
-        if (m_context.awaitsCalculation && !m_hasResults && m_sheet.uncomputed.empty()) {
-            m_sheet.uncomputed = std::move(m_zeroResults);
-        }
-        return true;
+        return readXml(xml, {[this](std::string_view name, const XmlAttributes& attributes) { open(name, attributes); },
+                             [this](std::string_view name, std::string_view text) { return close(name, text); }});
     }
 
     [[nodiscard]] bool isTooLarge() const { return m_isTooLarge; }
-
-private:
-    struct MergedCell {
-        std::uint32_t column = 0;
-        std::uint32_t lastRow = 0;
-        std::string text = {};
-    };
-
-    /// Merged ranges are listed after the cells, so they take a pass of their own.
-    bool findMergedCells(std::span<const std::uint8_t> xml)
+    /// Libraries that cannot calculate write no result for a formula, or 0 for every one.
+    [[nodiscard]] bool lacksResults() const
     {
-        const std::string_view text(reinterpret_cast<const char*>(xml.data()), xml.size());
-        const auto open = [this](std::string_view name, const XmlAttributes& attributes) {
-            const std::string_view range = name == "mergeCell" ? attributes["ref"] : std::string_view();
-            const auto first = parseCellReference(range.substr(0, range.find(':')));
-            const auto last = parseCellReference(range.substr(range.find(':') + 1));
-            if (first && last && last->rowNumber > first->rowNumber && m_merges.size() < kMaxCsvRows) {
-                m_merges.emplace(first->rowNumber, MergedCell{first->column, last->rowNumber});
-            }
-        };
-        return text.find("mergeCell") == std::string_view::npos || readXml(xml, {open});
+        return m_hasEmptyResults || (m_context.awaitsCalculation && m_hasZeroResults && !m_hasOtherResults);
     }
 
+private:
     void open(std::string_view name, const XmlAttributes& attributes)
     {
         m_inline.open(name);
         if (name == "row") {
-            const std::uint32_t number = parseXmlIndex(attributes["r"]).value_or(m_place.rowNumber + 1);
-            m_isMalformed = m_isMalformed || number <= m_place.rowNumber;
-            m_place = {number, 0};
-            m_cells.clear();
+            const std::size_t number = parseXmlIndex(attributes["r"]).value_or(std::uint32_t(m_row + 1));
+            m_isMalformed = m_isMalformed || number <= m_row || number > kMaxCsvRows;
+            m_row = number;
+            m_column = 0;
         } else if (name == "c") {
-            m_place.column = parseCellReference(attributes["r"]).value_or(m_place).column;
+            m_column = columnOfReference(attributes["r"]).value_or(m_column);
             m_type = attributes["t"];
             const std::uint32_t style = parseXmlIndex(attributes["s"]).value_or(0);
             m_style = style < m_context.styles.size() ? m_context.styles[style] : NumberStyle::plain;
@@ -161,9 +134,10 @@ private:
         } else if (name == "f") {
             m_isFormula = true;
         } else if (name == "c") {
-            addCell();
-        } else if (name == "row" && !m_cells.empty()) {
-            addRow();
+            addCell(cellText());
+        } else if (name == "row") {
+            m_isTooLarge = m_isTooLarge || !m_grid.add(m_cells, m_row);
+            m_cells.clear();
         }
         return !m_isMalformed && !m_isTooLarge;
     }
@@ -171,17 +145,12 @@ private:
     std::string cellText()
     {
         std::string inlined = m_inline.take();
-        if (m_isFormula && m_value.empty() && m_type != "str" && inlined.empty()) {
-            m_sheet.uncomputed.push_back(m_place);
-            return "#N/A";
-        }
-        if (m_isFormula && m_value == "0") {
-            m_zeroResults.push_back(m_place);
-        } else if (m_isFormula) {
-            m_hasResults = true;
-        }
         if (m_value.empty()) {
+            m_hasEmptyResults = m_hasEmptyResults || (m_isFormula && m_type != "str" && inlined.empty());
             return inlined;
+        }
+        if (m_isFormula) {
+            (m_value == "0" ? m_hasZeroResults : m_hasOtherResults) = true;
         }
         if (m_type == "s") {
             const std::size_t index = parseXmlIndex(m_value).value_or(UINT32_MAX);
@@ -196,68 +165,38 @@ private:
         if (!number || !std::isfinite(*number)) {
             return m_value;  // The text of a formula, an error such as #DIV/0!, or a date that is text already.
         }
-        std::string text = formatWorkbookNumber(*number, m_style, m_context.countsFrom1904);
-        m_sheet.hasFractions = m_sheet.hasFractions || text.find('.') != std::string::npos;
-        return text;
+        return formatWorkbookNumber(*number, m_style, m_context.countsFrom1904);
     }
 
-    void spend(std::size_t bytes)
+    void addCell(std::string text)
     {
-        m_isTooLarge = m_isTooLarge || bytes > m_context.cellBytesLeft;
-        m_context.cellBytesLeft -= m_isTooLarge ? 0 : bytes;
-    }
-
-    void addCell()
-    {
-        if (std::string text = cellText(); !text.empty()) {
-            spend(text.size());
-            m_isTooLarge = m_isTooLarge || m_place.column >= kMaxCsvColumns;
-            m_cells[m_place.column] = std::move(text);
+        const std::size_t column = m_column++;
+        if (text.empty()) {
+            return;
         }
-        ++m_place.column;
-    }
-
-    void addRow()
-    {
-        std::erase_if(m_openMerges, [this](const auto& each) { return each.second.lastRow < m_place.rowNumber; });
-        for (const auto& [column, merged] : m_openMerges) {
-            spend(merged.text.size());
-            m_cells.emplace(column, merged.text);
+        const std::size_t width = std::max(m_cells.size(), column + 1);
+        const std::size_t bytes = text.size() + sizeof(std::uint32_t) * (width - m_cells.size());
+        m_isTooLarge = m_isTooLarge || bytes > m_context.cellBytesLeft || width > kMaxCsvColumns;
+        if (!m_isTooLarge) {
+            m_context.cellBytesLeft -= bytes;
+            m_cells.resize(width);
+            m_cells[column] = std::move(text);
         }
-        for (auto [each, end] = m_merges.equal_range(m_place.rowNumber); each != end; ++each) {
-            if (const auto cell = m_cells.find(each->second.column); cell != m_cells.end()) {
-                spend(cell->second.size());
-                if (!m_isTooLarge) {
-                    m_openMerges[cell->first] = {cell->first, each->second.lastRow, cell->second};
-                }
-            }
-        }
-        m_record.clear();
-        for (const auto& [column, text] : m_cells) {
-            while (m_record.size() < column) {
-                m_record.add({});
-            }
-            m_record.add(text);
-        }
-        m_cells.clear();
-        spend(sizeof(std::uint32_t) * m_record.size());
-        m_isTooLarge = m_isTooLarge || !m_sheet.cells.add(m_record, m_place.rowNumber);
     }
 
     WorkbookContext& m_context;
-    Worksheet& m_sheet;
-    std::multimap<std::uint32_t, MergedCell> m_merges;  ///< By first row.
-    std::map<std::uint32_t, MergedCell> m_openMerges;   ///< By column.
-    std::map<std::uint32_t, std::string> m_cells;       ///< The current row, by column.
-    CsvRecord m_record;
-    Worksheet::Place m_place;
+    CellGrid& m_grid;
+    std::vector<std::string> m_cells;  ///< The current row.
+    std::size_t m_row = 0;             ///< One-based.
+    std::size_t m_column = 0;
     std::string m_type;
     std::string m_value;
     RichText m_inline;
     NumberStyle m_style = NumberStyle::plain;
     bool m_isFormula = false;
-    std::vector<Worksheet::Place> m_zeroResults;
-    bool m_hasResults = false;  ///< True if any formula has a result other than 0.
+    bool m_hasEmptyResults = false;
+    bool m_hasZeroResults = false;
+    bool m_hasOtherResults = false;
     bool m_isMalformed = false;
     bool m_isTooLarge = false;
 };
@@ -272,7 +211,7 @@ public:
         }
     }
 
-    Result<std::vector<Worksheet>> read(const std::string& wanted);
+    Result<Worksheet> read(const std::string& wanted);
 
 private:
     struct Relation {
@@ -315,8 +254,7 @@ Result<std::vector<std::uint8_t>> WorkbookReader::takePart(const std::string& na
     }
     const std::uint64_t size = m_archive.entries()[entry.mapped()].size;
     if (size > std::min(maxBytes, m_xmlBytesLeft)) {
-        return error(GOSSIP_TEXT("%1 is larger than %2 MB; save a part of the table"),
-                     {m_source, std::to_string(maxBytes >> 20U)});
+        return tableTooLargeError(m_source);
     }
     m_xmlBytesLeft -= std::size_t(size);
     const std::size_t granted = std::min(m_ungrantedCellBytes, kCellBytesPerXmlByte * std::size_t(size));
@@ -391,7 +329,7 @@ Result<void> WorkbookReader::readStyles(const std::string& part)
     return parsePart(part, kMaxIndexPartBytes, {open, close});
 }
 
-Result<std::vector<Worksheet>> WorkbookReader::read(const std::string& wanted)
+Result<Worksheet> WorkbookReader::read(const std::string& wanted)
 {
     GOSSIP_TRY(readIndex());
     for (const auto& [id, relation] : m_relations) {
@@ -402,41 +340,40 @@ Result<std::vector<Worksheet>> WorkbookReader::read(const std::string& wanted)
                                                         : Result<void>());
         }
     }
-    if (!wanted.empty() && std::ranges::count(m_sheets, wanted, &ListedSheet::name) == 0) {
-        std::vector<std::string> names(m_sheets.size());
-        std::ranges::transform(m_sheets, names.begin(), &ListedSheet::name);
-        return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; the sheets are %3"),
-                     {wanted, m_source, formatNameList(names)});
-    }
-    std::vector<Worksheet> sheets;
+    Worksheet sheet;
+    std::string part;
     for (const ListedSheet& listed : m_sheets) {
-        const auto relation = m_relations.find(listed.relation);
-        if (relation == m_relations.end() || relation->second.type != "worksheet" ||
-            (!wanted.empty() && listed.name != wanted)) {
-            continue;  // Charts and macros have sheets too.
+        const Relation& relation = m_relations[listed.relation];
+        // Charts and macros have sheets too.
+        if (relation.type != "worksheet" || (listed.isHidden && listed.name != wanted)) {
+            continue;
         }
-        const Result<std::vector<std::uint8_t>> xml = takePart(relation->second.part, kMaxCsvBytes);
-        GOSSIP_TRY(xml);
-        Worksheet sheet{listed.name, listed.isHidden, {}, {}};
-        if (SheetReader reader(m_context, sheet); !reader.read(*xml)) {
-            return reader.isTooLarge()
-                       ? error(
-                             GOSSIP_TEXT("%1: the sheet \"%2\" is too large, or has cells beyond column %3; save only "
-                                         "the table, as CSV or .xlsx"),
-                             {m_source, listed.name, std::to_string(kMaxCsvColumns)})
-                       : malformed();
-        }
-        if (sheet.cells.rowCount() > 0) {
-            sheets.push_back(std::move(sheet));
+        sheet.visibleSheets.push_back(listed.name);
+        if (part.empty() && (wanted.empty() || listed.name == wanted)) {
+            sheet.name = listed.name;
+            part = relation.part;
         }
     }
-    return sheets;
+    if (part.empty() && !wanted.empty()) {
+        return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; the sheets are %3"),
+                     {wanted, m_source, formatNameList(sheet.visibleSheets)});
+    }
+    const Result<std::vector<std::uint8_t>> xml = takePart(part, kMaxCsvBytes);
+    GOSSIP_TRY(xml);
+    SheetReader reader(m_context, sheet.cells);
+    if (!reader.read(*xml)) {
+        return reader.isTooLarge() ? tableTooLargeError(m_source) : malformed();
+    }
+    if (reader.lacksResults()) {
+        return error(GOSSIP_TEXT("%1 has formulas whose results were not saved. Open it in Excel and save it again"),
+                     {m_source});
+    }
+    return sheet;
 }
 
 }  // namespace
 
-Result<std::vector<Worksheet>> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source,
-                                            const std::string& sheet)
+Result<Worksheet> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source, const std::string& sheet)
 {
     const auto archive = ZipArchive::open(bytes, source, kMaxWorkbookParts);
     GOSSIP_TRY(archive);

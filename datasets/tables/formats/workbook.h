@@ -16,21 +16,15 @@
 namespace gossip::datasets {
 
 struct Worksheet {
-    struct Place {
-        std::uint32_t rowNumber = 0;  ///< One-based.
-        std::uint32_t column = 0;     ///< Zero-based.
-    };
     std::string name;
-    bool isHidden = false;
-    CellGrid cells;                 ///< A cell that is merged over several rows has its value in each of them.
-    std::vector<Place> uncomputed;  ///< Formulas whose result was not saved, in the order of the rows.
-    bool hasFractions = false;      ///< True if a number was written with a decimal point.
+    CellGrid cells;                          ///< Of merged cells, only the first has the value.
+    std::vector<std::string> visibleSheets;  ///< The names in the whole workbook. They include `name`.
 };
 
-/// Returns the sheets that are not empty, or only the one called \p sheet if that is given. The input is untrusted:
-/// memory and time are bounded by the limits for tables, whatever sizes the file claims.
-/// \param source  Name of the workbook in error messages.
-Result<std::vector<Worksheet>> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source,
-                                            const std::string& sheet);
+/// Reads the sheet called \p sheet, or the first visible one if that is empty. Fails if the results of its formulas
+/// were not saved. The input is untrusted: memory and time are bounded by the limits for tables, whatever the file
+/// claims. \param source  Name of the workbook in error messages.
+Result<Worksheet> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source,
+                               const std::string& sheet);
 
 }  // namespace gossip::datasets

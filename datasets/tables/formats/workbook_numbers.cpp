@@ -46,8 +46,7 @@ NumberStyle numberStyleOf(std::uint32_t builtInId)
     const auto isIn = [builtInId](std::uint32_t first, std::uint32_t last) {
         return builtInId >= first && builtInId <= last;
     };
-    return isIn(9, 10)                                    ? NumberStyle::percent
-           : isIn(18, 21) || isIn(32, 33) || isIn(45, 47) ? NumberStyle::time
+    return isIn(18, 21) || isIn(32, 33) || isIn(45, 47)   ? NumberStyle::time
            : builtInId == 22                              ? NumberStyle::dateAndTime
            : isIn(14, 17) || isIn(27, 36) || isIn(50, 58) ? NumberStyle::date
                                                           : NumberStyle::plain;
@@ -68,7 +67,7 @@ NumberStyle numberStyleOf(std::string_view code)
     signs = toLowerAscii(signs);
     const auto has = [&signs](const char* any) { return signs.find_first_of(any) != std::string::npos; };
     if (has("0#?") && !has(":")) {  // Some programs do not quote a unit, as in 0.00 mm.
-        return has("%") ? NumberStyle::percent : NumberStyle::plain;
+        return NumberStyle::plain;
     }
     if (has("hs:")) {
         return has("yd") ? NumberStyle::dateAndTime : NumberStyle::time;
@@ -91,9 +90,6 @@ std::string formatWorkbookNumber(double value, NumberStyle style, bool countsFro
     std::array<char, 64> digits{};
     char* const first = digits.data();
     char* const last = first + digits.size();
-    if (style == NumberStyle::percent) {  // Fifteen digits hide the rounding error of the product.
-        return std::string(first, std::to_chars(first, last, 100.0 * value, std::chars_format::general, 15).ptr) + '%';
-    }
     // A serial number or a class such as 100000 must not become 1e+05.
     const bool isModerate = std::abs(value) >= 1e-6 && std::abs(value) < 1e21;
     return {first, isModerate ? std::to_chars(first, last, value, std::chars_format::fixed).ptr

@@ -9,15 +9,14 @@
 namespace gossip::datasets {
 
 /// What a cell's number format says about the meaning of its number.
-enum class NumberStyle : std::uint8_t { plain, percent, date, dateAndTime, time };
+enum class NumberStyle : std::uint8_t { plain, date, dateAndTime, time };
 
 /// Returns the style of a built-in format, including those of the Japanese Excel.
 NumberStyle numberStyleOf(std::uint32_t builtInId);
 /// Returns the style of a format code such as yyyy"年"m"月"d"日" or 0.00" mm".
 NumberStyle numberStyleOf(std::string_view code);
 
-/// Formats a finite number with all its digits, whatever the sheet shows. Dates and times are given as in ISO 8601, and
-/// 0.95 as a percentage is "95%", as in a CSV file that is saved from the same sheet.
+/// Formats a finite number with all its digits, whatever the sheet shows. Dates and times are given as in ISO 8601.
 /// \param countsFrom1904  True if the workbook uses the date system of old Macs.
 std::string formatWorkbookNumber(double value, NumberStyle style, bool countsFrom1904);
 

@@ -144,17 +144,12 @@ nlohmann::json columnField(const nlohmann::json& description, std::size_t column
     return description.contains(path) && description[path].is_primitive() ? description[path] : nlohmann::json();
 }
 
-Result<void> checkSameUnits(const std::string& name, const DatasetProfile& own, const std::string& other,
-                            const DatasetProfile& theirs)
+Result<void> checkSameOffsets(const std::string& name, const DatasetProfile& own, const std::string& other,
+                              const DatasetProfile& theirs)
 {
     const auto first = nlohmann::json::parse(own.preprocessing, nullptr, false);
     const auto second = nlohmann::json::parse(theirs.preprocessing, nullptr, false);
     for (std::size_t column = 0; column < own.columns.size() && first.is_object() && second.is_object(); ++column) {
-        if (columnField(first, column, "unit") != columnField(second, column, "unit")) {
-            return error(GOSSIP_TEXT("%1 and %2 write the column \"%3\" in different units. Use the same unit in the "
-                                     "cells on all PCs."),
-                         {name, other, own.columns[column].name});
-        }
         if (columnField(first, column, "offset") != columnField(second, column, "offset")) {
             return error(GOSSIP_TEXT("At only one of %1 and %2, the column \"%3\" has large numbers with tiny "
                                      "differences. Subtract the nominal value from it on all PCs."),
@@ -362,7 +357,7 @@ Result<void> checkCompatible(const std::string& name, const DatasetProfile& own,
                              const DatasetProfile& theirs, const SharedRun& run)
 {
     GOSSIP_TRY(checkSameClasses(name, own, other, theirs));
-    GOSSIP_TRY(checkSameUnits(name, own, other, theirs));
+    GOSSIP_TRY(checkSameOffsets(name, own, other, theirs));
     if (own.backbone != theirs.backbone) {
         return error(
             GOSSIP_TEXT("%1 and %2 have different versions of the pretrained model %3. Install the same version "

@@ -288,18 +288,17 @@ void TestModelFile::aTablesDescriptionListsItsColumns()
     model.parameters.resize(15);
     model.mean = model.deviation = {1.0F, 1.0F, 1.0F, 1.0F};
     model.preprocessing = R"({"kind": "table",
-        "text": {"encoding": "CP932", "separator": "tab", "decimal": ",", "header": "no"},
-        "columns": [{"name": "Torque", "place": 6, "units": {"%": 1.0}, "usual": 40.1},
-                    {"name": "Type", "place": 2, "categories": ["H", "L"], "others": true, "usual": 1.0}]})";
+        "decimal": ",", "header_row": 3,
+        "columns": [{"name": "Torque", "usual": 40.1},
+                    {"name": "Type", "categories": ["H", "L"], "others": true, "usual": 1.0}]})";
     QVERIFY(bool(io::writeModel(model, file())));
     nlohmann::json json = description();
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"rows","shape":["N",4],"type":"float32"})"));
     json["preprocessing"].erase("steps");
     const auto expected = nlohmann::json::parse(R"({"kind": "table",
-        "encoding": "CP932", "separator": "\t", "decimal": ",", "header": false,
-        "columns": [{"name": "Torque", "position": 6, "fill": 40.1, "units": {"%": 1.0}, "overloads": [],
-                     "offset": 0.0, "mean": 1.0, "deviation": 1.0},
-                    {"name": "Type", "position": 2, "categories": ["H", "L"], "other": true, "fill": 1}]})");
+        "decimal": ",", "header_row": 3,
+        "columns": [{"name": "Torque", "fill": 40.1, "offset": 0.0, "mean": 1.0, "deviation": 1.0},
+                    {"name": "Type", "categories": ["H", "L"], "other": true, "fill": 1}]})");
     QCOMPARE(json["preprocessing"].dump(), expected.dump());
 }
 

@@ -258,7 +258,8 @@ private Q_SLOTS:
                 data.preprocessing = settings.dump();
             });
         };
-        VERIFY_REFUSED(modelAtStart("table", withFirstColumn("unit", "mm")), "another unit in the column x");
+        VERIFY_REFUSED(modelAtStart("table", withFirstColumn("categories", nlohmann::json::array({"a"}))),
+                       "numbers in the column x");
         QCOMPARE((*modelAtStart("table", withFirstColumn("offset", 2.0)))->mean()[0], modelOf("table")->mean()[0] - 2);
     }
 

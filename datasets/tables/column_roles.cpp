@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/column_roles.h"
+
+#include "datasets/common/labels.h"
+#include "datasets/tables/column_summary.h"
+
+#include <gossip/core/string_utils.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace {
+
+struct RoleSetting {
+    const char* key;
+    std::string ImportSpec::*member;
+    Column::Role role;
+};
+
+constexpr auto kRoleSettings =
+    std::to_array<RoleSetting>({{"split_column", &ImportSpec::splitColumn, Column::Role::split},
+                                {"site_column", &ImportSpec::siteColumn, Column::Role::site},
+                                {"part_column", &ImportSpec::partColumn, Column::Role::part},
+                                {"label_column", &ImportSpec::labelColumn, Column::Role::label}});
+
+/// Implements chooseColumnRoles(). Each object can be used once.
+class RoleChooser {
+public:
+    RoleChooser(const TableRows& rows, const ImportSpec& options) : m_rows(rows), m_options(options)
+    {
+        for (std::size_t column = 0; column < rows.columns().size(); ++column) {
+            m_roles.columns.push_back({rows.columns()[column]});
+            m_open.push_back(column);
+        }
+    }
+
+    ColumnRoles choose()
+    {
+        summarize(std::nullopt);
+        applySettings();
+        proposeSplit();
+        proposeSite();
+        proposeLabel();
+        // Rows without a class, such as units and footers, must not decide what a column holds.
+        summarize(m_roles.find(Role::label));
+        proposePart();
+        for (std::size_t column = 0; column < m_cells.size(); ++column) {
+            finish(column);
+        }
+        return std::move(m_roles);
+    }
+
+private:
+    using Role = Column::Role;
+
+    [[nodiscard]] const std::string& nameOf(std::size_t column) const { return m_rows.columns()[column]; }
+    [[nodiscard]] WordMatch match(std::size_t column, ColumnWord word) const
+    {
+        return matchColumnName(nameOf(column), word);
+    }
+    [[nodiscard]] bool isIn(const std::vector<std::string>& names, std::size_t column) const
+    {
+        return std::ranges::count(names, nameOf(column)) > 0;
+    }
+    [[nodiscard]] bool hasListedCategories(std::size_t column) const
+    {
+        return std::ranges::any_of(m_options.categories,
+                                   [&](const auto& each) { return each.first == nameOf(column); });
+    }
+    [[nodiscard]] bool isTime(std::size_t column) const;
+    [[nodiscard]] LocalizedText reasonToSkip(std::size_t column) const;
+
+    void assign(std::size_t column, Role role)
+    {
+        m_roles.columns[column].role = role;
+        std::erase(m_open, column);
+    }
+    /// Gives \p role to the first open column that fits, if \p setting leaves the role open.
+    std::optional<std::size_t> propose(const std::string& setting, Role role,
+                                       const std::function<bool(std::size_t)>& fits);
+    void summarize(std::optional<std::size_t> label);
+    void applySettings();
+    void proposeSplit();
+    void proposeSite();
+    void proposeLabel();
+    void proposePart();
+    void finish(std::size_t column);
+
+    const TableRows& m_rows;
+    const ImportSpec& m_options;
+    std::vector<CellSummary> m_cells;
+    std::vector<std::size_t> m_open;  ///< The columns that the rules may still give a role.
+    ColumnRoles m_roles;
+};
+
+void RoleChooser::summarize(std::optional<std::size_t> label)
+{
+    std::vector<std::size_t> used;
+    for (std::size_t row = 0; row < m_rows.count(); ++row) {
+        if (m_rows.problemOf(row).text.empty() && !(label && isBlank(m_rows.cell(row, *label)))) {
+            used.push_back(row);
+        }
+    }
+    if (m_cells.empty() || used.size() < m_rows.count()) {
+        m_cells.clear();
+        for (std::size_t column = 0; column < m_rows.columns().size(); ++column) {
+            m_cells.push_back(summarizeCells(m_rows, used, column));
+        }
+    }
+}
+
+void RoleChooser::applySettings()
+{
+    for (std::size_t column = 0; column < m_cells.size(); ++column) {
+        if (isIn(m_options.leaveOut, column)) {
+            assign(column, Role::unused);
+        } else if (isIn(m_options.columns, column) || isIn(m_options.confirmed, column) ||
+                   hasListedCategories(column)) {
+            assign(column, Role::number);
+        }
+        for (const RoleSetting& setting : kRoleSettings) {
+            if (m_options.*setting.member == nameOf(column)) {
+                assign(column, setting.role);
+            }
+        }
+    }
+}
+
+std::optional<std::size_t> RoleChooser::propose(const std::string& setting, Role role,
+                                                const std::function<bool(std::size_t)>& fits)
+{
+    const auto found = setting.empty() ? std::ranges::find_if(m_open, fits) : m_open.end();
+    if (found == m_open.end()) {
+        return std::nullopt;
+    }
+    const std::size_t column = *found;
+    assign(column, role);
+    return column;
+}
+
+void RoleChooser::proposeSplit()
+{
+    propose(m_options.splitColumn, Role::split, [this](std::size_t column) {
+        const CellSummary& cells = m_cells[column];
+        return cells.distinct > 1 &&
+               (2 * cells.splitNames > cells.filled || match(column, ColumnWord::split) == WordMatch::whole);
+    });
+}
+
+void RoleChooser::proposeSite()
+{
+    constexpr std::size_t kMaxSites = 64;
+    const auto site = propose(m_options.siteColumn, Role::site, [this](std::size_t column) {
+        const CellSummary& cells = m_cells[column];
+        const WordMatch name = match(column, ColumnWord::site);
+        const bool hasFewValues = cells.distinct <= kMaxSites && !cells.hasFractions;
+        return m_options.filesAreSites != Answer::yes && name != WordMatch::none && cells.distinct > 1 && hasFewValues;
+    });
+    if (site && match(*site, ColumnWord::site) != WordMatch::whole) {
+        m_roles.questions.push_back(
+            {Question::Kind::sites,
+             {GOSSIP_TEXT("Does the column \"%1\" name the site?"), {nameOf(*site)}},
+             {GOSSIP_TEXT("Each site trains on its own rows. Without sites, they are simulated."), {}},
+             {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("site_column", nameOf(*site))}},
+              {{GOSSIP_TEXT("No"), {}}, {tableSetting("site_column", kNone)}}}});
+    }
+}
+
+void RoleChooser::proposeLabel()
+{
+    constexpr std::size_t kMaxChoices = 4;
+    std::vector<std::size_t> candidates(m_open.rbegin(), m_open.rend());
+    std::erase_if(candidates, [this](std::size_t column) {
+        const CellSummary& cells = m_cells[column];
+        const bool hasFewValues =
+            cells.distinct > 1 && cells.distinct <= kMaxCategories && !cells.hasFractions && !cells.isDate();
+        return !hasFewValues && match(column, ColumnWord::label) != WordMatch::whole;
+    });
+    if (!m_options.labelColumn.empty() || candidates.empty()) {
+        return;
+    }
+    const auto evidence = [this](std::size_t column) { return match(column, ColumnWord::label); };
+    std::ranges::stable_sort(candidates, std::greater<>(), evidence);
+    assign(candidates.front(), Role::label);
+    if (std::ranges::count(candidates, WordMatch::whole, evidence) == 1) {
+        return;
+    }
+    Question question{Question::Kind::classes,
+                      {GOSSIP_TEXT("Which column holds the class?"), {}},
+                      {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
+                      {}};
+    candidates.resize(std::min(candidates.size(), kMaxChoices));
+    for (const std::size_t column : candidates) {
+        question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("label_column", nameOf(column))}});
+    }
+    m_roles.questions.insert(m_roles.questions.begin(), std::move(question));
+}
+
+void RoleChooser::proposePart()
+{
+    constexpr std::size_t kMinParts = 10;
+    const auto part = propose(m_options.partColumn, Role::part, [this](std::size_t column) {
+        const CellSummary& cells = m_cells[column];
+        const bool isNamed =
+            std::max(match(column, ColumnWord::part), match(column, ColumnWord::identifier)) >= WordMatch::last;
+        const bool hasManyValues = cells.isFreeText() && cells.distinct > kMaxCategories && !cells.isDate();
+        return (isNamed || hasManyValues) && cells.distinct >= kMinParts && cells.hasRepeats() && !cells.hasFractions;
+    });
+    if (part) {
+        m_roles.questions.push_back(
+            {Question::Kind::part,
+             {GOSSIP_TEXT("Does the column \"%1\" name the part or lot?"), {nameOf(*part)}},
+             {GOSSIP_TEXT(
+                  "Its values repeat. The rows of one part must stay in one split, or the test result is too good."),
+              {}},
+             {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("part_column", nameOf(*part))}},
+              {{GOSSIP_TEXT("No"), {}}, {tableSetting("part_column", kNone)}}}});
+    }
+}
+
+bool RoleChooser::isTime(std::size_t column) const
+{
+    const CellSummary& cells = m_cells[column];
+    // A duration has the same names as a point in time, but it does not keep rising.
+    return cells.isDate() ||
+           (match(column, ColumnWord::time) != WordMatch::none && 10 * cells.rises > 9 * cells.filled);
+}
+
+LocalizedText RoleChooser::reasonToSkip(std::size_t column) const
+{
+    const CellSummary& cells = m_cells[column];
+    const bool isSerial =
+        match(column, ColumnWord::identifier) >= WordMatch::last && !cells.hasRepeats() && !cells.hasFractions;
+    // A column with one value and blanks, such as a check mark, still tells the rows apart.
+    const bool isConstant =
+        cells.distinct == 0 ||
+        (cells.distinct == 1 && cells.filled >= m_cells[m_roles.find(Role::label).value_or(column)].filled);
+    if (isConstant) {
+        return {GOSSIP_TEXT("it is the same in all rows"), {}};
+    }
+    if (isTime(column)) {
+        return {GOSSIP_TEXT("it holds dates or times"), {}};
+    }
+    if (cells.isRowCounter()) {
+        return {GOSSIP_TEXT("it counts the rows"), {}};
+    }
+    if (isSerial || cells.isFreeText()) {
+        return {GOSSIP_TEXT("it holds identifiers or free text"), {}};
+    }
+    return {};
+}
+
+void RoleChooser::finish(std::size_t column)
+{
+    Column& chosen = m_roles.columns[column];
+    const CellSummary& cells = m_cells[column];
+    if (m_roles.timeColumn.empty() && cells.distinct > 1 && isTime(column)) {
+        m_roles.timeColumn = chosen.name;
+    }
+    if (chosen.role != Role::number) {
+        return;
+    }
+    if (!m_options.columns.empty() && !isIn(m_options.columns, column)) {
+        chosen.role = Role::unused;
+        return;
+    }
+    if (std::ranges::count(m_open, column) > 0) {
+        chosen.reason = reasonToSkip(column);
+    }
+    if (!chosen.reason.text.empty()) {
+        chosen.role = Role::unused;
+    } else if (hasListedCategories(column) || (cells.filled > 0 && !cells.isNumeric())) {
+        chosen.role = Role::category;
+    }
+}
+
+/// Returns each column name that the settings have, with its key.
+std::vector<std::pair<const char*, std::string>> columnsNamedIn(const ImportSpec& options)
+{
+    std::vector<std::pair<const char*, std::string>> named;
+    for (const RoleSetting& setting : kRoleSettings) {
+        if (const std::string& name = options.*setting.member; !name.empty() && name != kNone) {
+            named.emplace_back(setting.key, name);
+        }
+    }
+    for (const auto& [key, names] :
+         {std::pair("leave_out", &options.leaveOut), std::pair("columns", &options.columns)}) {
+        for (const std::string& name : *names) {
+            named.emplace_back(key, name);
+        }
+    }
+    for (const auto& each : options.categories) {
+        named.emplace_back("categories", each.first);
+    }
+    for (const auto& each : options.fill) {
+        named.emplace_back("fill", each.first);
+    }
+    return named;
+}
+
+}  // namespace
+
+std::optional<std::size_t> ColumnRoles::find(Column::Role role) const
+{
+    const auto found = std::ranges::find(columns, role, &Column::role);
+    return found == columns.end() ? std::nullopt : std::optional(std::size_t(found - columns.begin()));
+}
+
+std::vector<std::size_t> ColumnRoles::features(const ImportSpec& options) const
+{
+    std::vector<std::size_t> indices;
+    for (std::size_t column = 0; column < columns.size(); ++column) {
+        if (columns[column].role == Column::Role::number || columns[column].role == Column::Role::category) {
+            indices.push_back(column);
+        }
+    }
+    std::ranges::stable_sort(
+        indices, {}, [&](std::size_t column) { return std::ranges::find(options.columns, columns[column].name); });
+    return indices;
+}
+
+ColumnRoles chooseColumnRoles(const TableRows& rows, const ImportSpec& options)
+{
+    return RoleChooser(rows, options).choose();
+}
+
+Result<void> checkColumnRoles(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options)
+{
+    const TableFile& file = rows.firstFile();
+    for (const auto& [key, name] : columnsNamedIn(options)) {
+        if (!file.table.columnNamed(name)) {
+            return error(GOSSIP_TEXT("%1: there is no column \"%2\" in %3; the columns are %4"),
+                         {std::string("dataset.import.") + key, name, file.name, formatNameList(rows.columns())});
+        }
+    }
+    for (const RoleSetting& setting : kRoleSettings) {
+        if (const std::string& name = options.*setting.member;
+            file.table.columnNamed(name) && !roles.find(setting.role)) {
+            return error(GOSSIP_TEXT("The column \"%1\" has two roles. Choose another one for dataset.import.%2"),
+                         {name, setting.key});
+        }
+    }
+    if (!roles.find(Column::Role::label)) {
+        return error(GOSSIP_TEXT("%1: no column seems to hold classes. Choose one of %2 as the class column "
+                                 "(dataset.import.label_column)"),
+                     {file.name, formatNameList(rows.columns())});
+    }
+    if (roles.features(options).empty()) {
+        return error(GOSSIP_TEXT("%1: no feature columns are left; these are excluded or unusable: %2"),
+                     {file.name, formatNameList(rows.columns())});
+    }
+    return {};
+}
+
+std::string tableSetting(const char* key, const std::string& value)
+{
+    return std::string("dataset.import.") + key + '=' + nlohmann::json(value).dump();
+}
+
+std::string tableListSetting(const char* key, const std::vector<std::string>& values)
+{
+    return std::string("dataset.import.") + key + '=' + nlohmann::json(values).dump();
+}
+
+}  // namespace gossip::datasets

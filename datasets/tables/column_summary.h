@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/tables/table_rows.h"
+
+#include <cstddef>
+#include <span>
+#include <string_view>
+
+/// Describes a column by its name and by its cells, for the rules in column_roles.h.
+namespace gossip::datasets {
+
+enum class ColumnWord { label, site, split, part, identifier, time };
+/// How a name contains one of the usual words for a role, from the weakest evidence to the strongest.
+enum class WordMatch { none, inside, last, whole };
+
+/// Compares without regard to case and width, and ignores what follows an opening bracket, such as a unit.
+WordMatch matchColumnName(std::string_view name, ColumnWord word);
+
+/// Counts the cells of a column that are not blank.
+struct CellSummary {
+    std::size_t filled = 0;
+    std::size_t distinct = 0;
+    std::size_t inCategories = 0;  ///< The cells that have one of the kMaxCategories most frequent values.
+    std::size_t numbers = 0;       ///< Plain numbers.
+    /// The distinct values that are plain or nearly plain numbers, such as "49.7 mm", ">64" or "1,152".
+    std::size_t distinctAmounts = 0;
+    std::size_t dates = 0;       ///< Dates and times of day.
+    std::size_t splitNames = 0;  ///< Counted only if the column has few values.
+    std::size_t rises = 0;       ///< The numbers that are greater than the one before.
+    std::size_t risesByOne = 0;
+    bool hasFractions = false;
+
+    /// Returns true if most cells are plain numbers, or if the column has many amounts and little else.
+    [[nodiscard]] bool isNumeric() const;
+    /// Returns true for text whose values hardly repeat, such as serial numbers and comments.
+    [[nodiscard]] bool isFreeText() const;
+    [[nodiscard]] bool isDate() const { return 2 * dates > filled; }
+    [[nodiscard]] bool isRowCounter() const;
+    [[nodiscard]] bool hasRepeats() const { return 10 * distinct < 9 * filled; }
+};
+
+/// \param used  The rows to look at, in ascending order.
+CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column);
+
+}  // namespace gossip::datasets

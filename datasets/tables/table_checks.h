@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/tables/column_roles.h"
+
+/// Checks the rows of a table once the roles are known. The manifest has one sample per row.
+namespace gossip::datasets {
+
+/// Fails with the row and a remedy if no row is usable, if the header is missing, if the class column holds
+/// quantities, or if a numeric column has a cell that is neither blank nor a plain number.
+Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, const Manifest& manifest);
+
+/// Adds the questions about the format, time order and leaks, and the warnings about cells and columns.
+void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec);
+
+}  // namespace gossip::datasets

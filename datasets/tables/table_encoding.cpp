@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/column_roles.h"
+#include "datasets/tables/table_preprocessing.h"
+#include "datasets/tables/table_source.h"
+#include "datasets/tables/target_leakage.h"
+
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace {
+
+/// Returns the rows of a split in the order of Sample::indexInSplit.
+std::vector<std::size_t> rowsInSplit(std::span<const Sample> samples, Split split)
+{
+    std::vector<std::size_t> found;
+    for (std::size_t row = 0; row < samples.size(); ++row) {
+        if (samples[row].split == split) {
+            found.push_back(row);
+        }
+    }
+    std::ranges::stable_sort(found, {}, [samples](std::size_t row) { return samples[row].indexInSplit; });
+    return found;
+}
+
+void fitNumbers(FeatureColumn& feature, std::vector<double> numbers, const ImportSpec& options)
+{
+    constexpr double kMinRelativeSpread = 1e-5;  // About a hundred steps of a float.
+    constexpr std::size_t kMinShared = 11;       // An offset from fewer values would reveal a cell to other sites.
+    std::ranges::sort(numbers);
+    const double median =
+        numbers.empty() ? 0.0 : (numbers[(numbers.size() - 1) / 2] + numbers[numbers.size() / 2]) / 2.0;
+    const auto given = options.fill.find(feature.name);
+    feature.usual = given == options.fill.end() ? median : given->second;
+    double distances = 0.0;
+    for (const double number : numbers) {
+        distances += std::abs(number - median);
+    }
+    if (distances == 0.0 || distances >= kMinRelativeSpread * std::abs(median) * double(numbers.size())) {
+        return;
+    }
+    if (options.columns.empty()) {
+        feature.offset = median;
+    } else if (std::set(numbers.begin(), numbers.end()).size() >= kMinShared) {
+        feature.offset = feature.usual;  // All sites agree on it.
+    }
+}
+
+/// Returns the most frequent values first, in the form of ImportSpec::categories.
+std::vector<std::string> frequentCategories(const std::map<std::string, std::size_t>& counts)
+{
+    std::vector<std::string> names;
+    for (const auto& [name, count] : counts) {
+        names.push_back(name);
+    }
+    std::ranges::stable_sort(names, std::greater<>(), [&counts](const std::string& name) { return counts.at(name); });
+    // A column that is empty in the training rows gets the empty string as its only category.
+    names.resize(std::clamp<std::size_t>(names.size(), 1, kMaxCategories));
+    return names;
+}
+
+Result<void> fitCategories(FeatureColumn& feature, const std::map<std::string, std::size_t>& counts,
+                           const ImportSpec& options)
+{
+    const auto listed =
+        std::ranges::find_if(options.categories, [&](const auto& each) { return each.first == feature.name; });
+    const bool isListed = listed != options.categories.end();
+    std::vector<std::string>& names = feature.categories;
+    names = isListed ? listed->second : frequentCategories(counts);
+    feature.hasOthers = isListed ? std::erase(names, kOtherCategories) > 0 : counts.size() > names.size();
+    const std::string usual = names.front();
+    std::ranges::sort(names);
+    feature.usual = double(std::ranges::find(names, usual) - names.begin());
+    std::vector<std::string> unlisted;
+    for (const auto& [name, count] : counts) {
+        if (!feature.hasOthers && !std::ranges::binary_search(names, name)) {
+            unlisted.push_back(name);
+        }
+    }
+    if (!unlisted.empty()) {
+        return error(GOSSIP_TEXT("dataset.import.categories: the column \"%1\" also has %2. List these too, or add "
+                                 "\"*\" for all other values"),
+                     {feature.name, formatNameList(unlisted)});
+    }
+    return {};
+}
+
+Result<FeatureColumn> fitFeature(const TableRows& rows, std::span<const std::size_t> training, std::size_t column,
+                                 Column::Role role, const ImportSpec& options)
+{
+    FeatureColumn feature{rows.columns()[column]};
+    std::vector<double> numbers;
+    std::map<std::string, std::size_t> counts;
+    for (const std::size_t row : training) {
+        if (role == Column::Role::category) {
+            ++counts[std::string(rows.cell(row, column))];
+        } else if (const std::optional<double> number = rows.number(row, column)) {
+            numbers.push_back(*number);
+        }
+    }
+    if (role == Column::Role::category) {
+        counts.erase("");
+        GOSSIP_TRY(fitCategories(feature, counts, options));
+    } else {
+        fitNumbers(feature, std::move(numbers), options);
+    }
+    return feature;
+}
+
+}  // namespace
+
+Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec, std::span<const Sample> samples)
+{
+    const ImportSpec& options = spec.import;
+    const TableRows rows(scan, options);
+    const ColumnRoles roles = chooseColumnRoles(rows, options);
+    GOSSIP_TRY(checkColumnRoles(rows, roles, options));
+    const std::vector<std::size_t> features = roles.features(options);
+    const std::vector<std::size_t> training = rowsInSplit(samples, Split::training);
+
+    // With listed columns, several sites share the description, so it must hold nothing that is found in one file.
+    const bool isShared = !options.columns.empty();
+    const TextFormat& format = isShared ? options.text : rows.firstFile().table.format;
+    const TargetLeakage leakage = isShared ? TargetLeakage() : findTargetLeakage(rows, roles, options, samples);
+    TablePreprocessing encoding{{}, format.decimal == "," ? "," : ".", format.headerRow};
+    for (const std::size_t column : features) {
+        Result<FeatureColumn> feature = fitFeature(rows, training, column, roles.columns[column].role, options);
+        GOSSIP_TRY(feature);
+        feature->isPartOfLabel = leakage.suspects.size() > 1 && std::ranges::count(leakage.suspects, feature->name) > 0;
+        encoding.columns.push_back(std::move(*feature));
+    }
+
+    for (const auto& [split, set] :
+         {std::pair(Split::training, &data.train), std::pair(Split::validation, &data.validation),
+          std::pair(Split::test, &data.test)}) {
+        for (const std::size_t row : rowsInSplit(samples, split)) {
+            for (std::size_t i = 0; i < features.size(); ++i) {
+                const FeatureColumn& feature = encoding.columns[i];
+                const std::optional<double> value =
+                    feature.read(rows.cell(row, features[i]), rows.tableOf(row).format.decimal);
+                feature.encode(value, set->values);
+                if (split == Split::training) {
+                    data.isImputed.resize(set->values.size(), feature.categories.empty() && !value);
+                }
+            }
+        }
+    }
+    data.shape = {int(encoding.width()), 1, 1};
+    data.preprocessing = toJson(encoding);
+    data.labelColumn = rows.columns()[*roles.find(Column::Role::label)];
+    return {};
+}
+
+}  // namespace gossip::datasets
