@@ -195,6 +195,8 @@ void RoleChooser::proposeLabel()
                       {GOSSIP_TEXT("Which column holds the class?"), {}},
                       {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
                       {}};
+    question.isSafe = evidence(candidates.front()) == WordMatch::last &&
+                      (candidates.size() == 1 || evidence(candidates[1]) == WordMatch::none);
     candidates.resize(std::min(candidates.size(), kMaxChoices));
     for (const std::size_t column : candidates) {
         question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("label_column", nameOf(column))}});

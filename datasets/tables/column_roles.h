@@ -17,6 +17,7 @@
 /// 5. Dates, row numbers, identifiers, free text and constant columns are unused, unless they are confirmed.
 /// 6. A column with mostly numbers is a number, and any other is a category.
 /// The site and the class are asked about unless the whole name says what the column is. The part always is.
+/// The question about the class does not block if only one name, such as "Machine failure", ends in a word for it.
 namespace gossip::datasets {
 
 struct ColumnRoles {

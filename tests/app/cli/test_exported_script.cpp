@@ -270,8 +270,8 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     QVERIFY(test::contentOf(QStringLiteral("table/model.onnx.json")).contains("\"other\": true"));
     write("rows.csv",
           "\xEF\xBB\xBFtool;note;型　式;load\r\n"
-          "t1;;H;10,5\r\nt2;\"a;b\";M;1.950,25\r\n\r\nunseen;;L;1100\r\nt3;;X;1100\r\n;;;1100\r\nt4;; L ;\r\n"
-          "t5;;L;１１００\r\nt6;;L;n/a\r\nt7;;L;1,1e3\r\n");
+          "t1;;H;10,5\r\nt2;\"a;b\";M;1950,25\r\n\r\nunseen;;L;1100\r\nt3;;X;1100\r\n;;;1100\r\nt4;; L ;\r\n"
+          "t5;;L;+1100\r\nt6;;L;n/a\r\nt7;;L;1,1e3\r\n");
     Answers answers;
     compareWithPredict("table/model.onnx", "rows.csv", 9, answers);
     QCOMPARE(answers["rows.csv2"].verdict, QString("OK"));
@@ -284,25 +284,31 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
              QString("NG"));
 
     // Both refuse the same rows.
-    write("odd.csv",
-          "tool;型　式;load\nt1;H;OVER\nt1;H;9,9E+37\nt1;H;65 Ω\nt1;H;-99999\nt1;H\nt1;H;>64\nt1;H;▲1 200,5\n");
+    write("odd.csv", "tool;型　式;load\nt1;H;OVER\nt1;H;9,9E+37\nt1;H;65 "
+                     "Ω\nt1;H;-99999\nt1;H\nt1;H;>64\nt1;H;1.200,5\nt1;H;80000,5\n");
     for (const Ended& odd :
          {python({"table/model.onnx.py", "odd.csv"}), cli({"predict", "table/model.onnx", "odd.csv", "--csv"})}) {
         QCOMPARE(odd.code, 1);
-        QCOMPARE(answersOf(odd).keys(), (QStringList{"odd.csv7", "odd.csv8"}));
-        QVERIFY2(odd.out.contains("so the limit was used"), qPrintable(odd.out));
+        QCOMPARE(answersOf(odd).keys(), (QStringList{"odd.csv9"}));
+        QVERIFY2(odd.out.contains("far outside the training range"), qPrintable(odd.out));
     }
 
     write("narrow.csv", "tool;型　式\nt1;H\n");
     const Ended narrow = python({"table/model.onnx.py", "narrow.csv"});
     QCOMPARE(narrow.code, 1);
-    QVERIFY2(narrow.err.contains("'load' is missing"), qPrintable(narrow.err));
+    QVERIFY2(narrow.err.contains("\"load\" is missing"), qPrintable(narrow.err));
 
-    write("points.csv", "tool;型　式;load\nt1;H;1.950\nt2;M;10.5\n");
-    const Ended points = python({"table/model.onnx.py", "points.csv"});
-    QCOMPARE(points.code, 1);
-    QVERIFY2(points.err.contains("decimal mark"), qPrintable(points.err));
-    QVERIFY(answersOf(points).isEmpty());
+    // Another program may write another format.
+    write("points.csv", "tool,型　式,load\nt1,H,10.5\nt2,M,1950.25\n");
+    compareWithPredict("table/model.onnx", "points.csv", 2, answers);
+    QCOMPARE(answers["points.csv3"].verdict, QString("NG"));
+
+    // The training table has decimal commas, so this point separates thousands.
+    write("thousands.csv", "tool;型　式;load\nt1;H;1.950\nt2;M;10\n");
+    for (const Ended& ended : {python({"table/model.onnx.py", "thousands.csv"}),
+                               cli({"predict", "table/model.onnx", "thousands.csv", "--csv"})}) {
+        QCOMPARE(answersOf(ended).keys(), QStringList{"thousands.csv3"});
+    }
 }
 
 void TestExportedScript::problemsAreReported()

@@ -2,13 +2,14 @@
 #pragma once
 
 #include "datasets/tables/csv_table.h"
-#include "datasets/tables/table_reader.h"
+#include "datasets/tables/table_source.h"
 #include "datasets/tables/table_values.h"
 
 #include <QByteArray>
 
-#include <algorithm>
+#include <iterator>
 #include <random>
+#include <set>
 
 /// Builds CSV tables, and datasets from them, for tests.
 namespace gossip::test {
@@ -23,31 +24,47 @@ inline Result<datasets::CsvTable> readCsv(const QByteArray& text, const TextForm
     return datasets::readCsv(bytesOf(text), "a.csv", how);
 }
 
-/// Converts a table to a dataset in which every usable row is a training sample.
-inline Dataset trainingSetFromTable(const datasets::CsvTable& table, datasets::TableSamples found)
+/// Returns the scan of the given files. Aborts the test if one cannot be read.
+inline datasets::TableScan scanOfTables(const std::vector<std::pair<std::string, QByteArray>>& files,
+                                        const TextFormat& how = {})
 {
-    Dataset data;
-    for (datasets::SampleReport& sample : found.samples) {
-        if (sample.reason.text.empty()) {
-            const auto name = std::find(found.foundClasses.begin(), found.foundClasses.end(), sample.foundClass);
-            data.train.labels.push_back(std::uint16_t(name - found.foundClasses.begin()));
-            sample.part = datasets::Split::training;
+    datasets::TableScan scan;
+    for (const auto& [name, content] : files) {
+        Result<datasets::CsvTable> table = readCsv(content, how);
+        if (!table) {
+            qFatal("%s", table.error().str().c_str());
         }
+        scan.files.push_back({name, std::move(*table)});
     }
-    (void)datasets::encodeTableFeatures(data, table, found.features, found.samples,
-                                        {});  // Only listed categories fail.
-    return data;
+    return scan;
 }
 
-/// Parses \p csv and converts it likewise. Aborts the test if that fails.
+/// Converts a table to a dataset in which every usable row is a training sample, unless the table gives its split.
+/// Only the training samples have labels. Aborts the test if that fails.
 inline Dataset trainingSetFromTable(const QByteArray& csv, const DatasetSpec& spec = {})
 {
-    const auto table = readCsv(csv);
-    auto found = table ? datasets::analyzeTable(*table, "a.csv", spec) : Result<datasets::TableSamples>(table.error());
-    if (!found) {
-        qFatal("%s", found.error().str().c_str());
+    const datasets::TableScan scan = scanOfTables({{"a.csv", csv}}, spec.import.text);
+    Result<datasets::Manifest> manifest = datasets::manifestOf(scan, spec);
+    if (!manifest) {
+        qFatal("%s", manifest.error().str().c_str());
     }
-    return trainingSetFromTable(*table, std::move(*found));
+    std::set<std::string> classes;
+    for (datasets::Sample& sample : manifest->samples) {
+        if (sample.isUsable()) {
+            sample.split = sample.givenSplit.value_or(datasets::Split::training);
+            classes.insert(sample.foundClass);
+        }
+    }
+    Dataset data;
+    for (const datasets::Sample& sample : manifest->samples) {
+        if (sample.split == datasets::Split::training) {
+            data.train.labels.push_back(std::uint16_t(std::distance(classes.begin(), classes.find(sample.foundClass))));
+        }
+    }
+    if (const Result<void> encoded = datasets::encodeTable(data, scan, spec, manifest->samples); !encoded) {
+        qFatal("%s", encoded.error().str().c_str());
+    }
+    return data;
 }
 
 /// Returns a table whose class depends on column x, with a noise column and an irrelevant categorical column.
