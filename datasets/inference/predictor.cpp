@@ -16,7 +16,6 @@
 #include <charconv>
 #include <cmath>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <map>
 #include <numeric>
@@ -49,15 +48,11 @@ bool isContainer(const std::string& path)
     if (fs::is_directory(path, unreadable)) {
         return true;
     }
-    const std::string name = fs::path(path).filename().string();
-    if (looksLikeImage(name) || isTableFile(path) || !fs::is_regular_file(path, unreadable)) {
+    if (looksLikeImage(path) || !fs::is_regular_file(path, unreadable)) {
         return false;
     }
-    std::array<char, 512> head{};
-    std::ifstream(path, std::ios::binary).read(head.data(), head.size());
-    const std::span bytes(reinterpret_cast<const std::uint8_t*>(head.data()), head.size());
-    // openFileTree() names the reason for a format that is not read.
-    return refusalOfFile(path) || kZipFormat.recognize(path, bytes) || kTarFormat.recognize(path, bytes);
+    const Result<FileKind> kind = kindOfFile(path);
+    return !kind || *kind != FileKind::table;  // openFileTree() names the reason for a format that is not read.
 }
 
 /// Returns true if the samples have the model's input size. A model file's preprocessing may contradict its shape.
@@ -199,7 +194,7 @@ void Predictor::add(const std::string& path, const LoadProgress& progress)
         source->wanted.clear();
         for (std::size_t number = 0; number < files.size(); ++number) {
             const std::string& name = files[number].name;
-            if (m_model->isTabular() ? looksLikeTable(name) && !looksLikeJson(name) : looksLikeImage(name)) {
+            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
                 source->wanted.push_back(number);
                 m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
             }

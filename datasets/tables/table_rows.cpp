@@ -100,7 +100,7 @@ TableRows::TableRows(const TableScan& scan, const ImportSpec& options)
         for (std::size_t row = 0; row < file.table.rowCount(); ++row) {
             m_rows.push_back({m_files.size() - 1, row, file.table.problemOf(row)});
             if (excluded.contains(nameOf(count() - 1))) {
-                m_rows.back().problem = {GOSSIP_TEXT("it is excluded"), {}};
+                m_rows.back().problem = {GOSSIP_TEXT("excluded manually"), {}};
             } else if (isSummaryRow(file.table, row)) {
                 m_rows.back().problem = {GOSSIP_TEXT("it is a total or a statistic of other rows"), {}};
             }

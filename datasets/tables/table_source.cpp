@@ -12,7 +12,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <cmath>
 #include <set>
 #include <unordered_set>
 #include <utility>
@@ -150,15 +149,10 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
 Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format)
 {
     const std::vector<TreeFile>& files = tree.listing().files;
-    // Text files beside proper tables are notes and logs.
-    const auto isProperTable = [](const TreeFile& file) {
-        return looksLikeTable(file.name) && !looksLikePlainText(file.name);
-    };
-    const bool hasProperTables = std::ranges::any_of(files, isProperTable);
     TableScan scan;
     for (std::size_t number = 0; number < files.size(); ++number) {
         const std::string& name = files[number].name;
-        if (hasProperTables && !isProperTable(files[number])) {
+        if (files.size() > 1 && !looksLikeTable(name)) {
             continue;
         }
         const Result<std::vector<std::uint8_t>> bytes = readTreeFile(tree, number);

@@ -28,8 +28,8 @@ struct TableScan {
     std::vector<TableFile> files;  ///< At least one, sorted by name.
 };
 
-/// Reads the .csv, .tsv and .xlsx files of \p tree or, if it has none, its other tables. A single file is read whatever
-/// its name. Succeeds wherever there is something to preview.
+/// Reads the .csv, .tsv and .xlsx files of \p tree. A single file is read whatever its name. Succeeds wherever there is
+/// something to preview.
 Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format);
 
 /// Returns the preview of the first file and the roles of the columns. Settings that name no column are ignored.

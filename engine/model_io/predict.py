@@ -23,7 +23,7 @@ IMAGE_FORMATS = ["JPEG", "PNG", "BMP", "PPM", "TIFF", "WEBP"]
 IMAGE_ENDINGS = ".jpg .jpeg .jpe .jfif .png .bmp .dib .pgm .ppm .pbm .pnm .tif .tiff .webp".split()
 # TIFF tags.
 SUBFILE_TYPE, BITS, COMPRESSION, PHOTOMETRIC, PLANAR, EXTRA_SAMPLES, SAMPLE_FORMAT = 254, 258, 259, 262, 284, 338, 339
-TABLE_ENDINGS = ".csv .tsv .tab .txt .dat .log .xlsx .xlsm".split()
+TABLE_ENDINGS = ".csv .tsv .xlsx .xlsm".split()
 
 
 def open_image(path):

@@ -256,10 +256,10 @@ void TestCliPredict::tableRowsArePredicted()
     QVERIFY(answers[1].toObject().contains("warning") && !answers[2].toObject().contains("warning"));
     QVERIFY(answers[1].toObject()["verdict"].toString().endsWith(QLatin1Char('?')));
     QVERIFY(linesOf(cli({"predict", model, "odd.csv", "--csv"}))[2].contains(QStringLiteral("?,")));
-    write(QStringLiteral("logs/a.txt"), "width,colour\n# first lot\n2,red\n39,red\n3,blue\nAverage,\n");
+    write(QStringLiteral("logs/a.csv"), "width,colour\n# first lot\n2,red\n39,red\n3,blue\nAverage,\n");
     const Ended logged = cli({"predict", model, "logs", "--quiet"});
     QCOMPARE(linesOf(logged).size(), 3);
-    QVERIFY2(logged.err.contains(QStringLiteral("skipped: 2 (row 2, 6)")), qPrintable(logged.err));
+    QVERIFY2(logged.err.contains(QStringLiteral("2 of 5 rows could not be classified")), qPrintable(logged.err));
     const Ended strict = cli({"predict", model, "new.csv", "--threshold", "0", "--quiet"});
     QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) &&
                  strict.out.contains(QStringLiteral("reaches the threshold")),

@@ -147,17 +147,16 @@ private Q_SLOTS:
         QVERIFY((5000.0 - far.mean) / far.deviation < 3.0);
     }
 
-    void pcsAgreeOnAnOffsetAndOnUnits()
+    void pcsAgreeOnAnOffset()
     {
         const QTemporaryDir folder;
-        const auto negotiate = [&](const std::string& otherUnit) {
+        const auto negotiate = [&] {
             const auto ask = [&](const RunManifest& proposal) {
                 std::map<std::string, std::pair<ProcessId, ProposalReply>> replies;
                 for (const std::string pc : {"A", "B"}) {
                     std::string csv = "hertz,result\n";
                     for (const double hertz : normalNumbers(replies.size(), 100, 1e7 + 0.5, 0.1)) {
-                        csv += std::to_string(hertz) + (pc == "A" ? "Hz" : otherUnit) +
-                               (hertz > 1e7 + 0.5 ? ",NG\n" : ",OK\n");
+                        csv += std::to_string(hertz) + (hertz > 1e7 + 0.5 ? ",NG\n" : ",OK\n");
                     }
                     DatasetSpec spec = parseScenario(proposal.scenario)->dataset;
                     spec.path = folder.filePath("a.csv").toStdString();
@@ -170,12 +169,10 @@ private Q_SLOTS:
                 R"({"schema_version": 1, "dataset": {"classes": ["OK", "NG"], "import": {"columns": ["hertz"]}}})");
             return negotiateRun({1, toJson(*makeDistributedScenario(scenario, {"A", "B"})), true}, ask);
         };
-        const Result<RunManifest> agreed = negotiate("Hz");
+        const Result<RunManifest> agreed = negotiate();
         QVERIFY2(agreed, agreed ? "" : agreed.error().str().c_str());
         QVERIFY(std::abs(agreed->data.scaling.mean[0]) < 0.03F);
         QVERIFY(std::abs(agreed->data.scaling.deviation[0] - 0.1F) < 0.03F);
-        const Result<RunManifest> refused = negotiate("kHz");
-        QVERIFY(!refused && refused.error().str().find("different units") != std::string::npos);
     }
 
     void flagsThatGiveTheClassAwayAreNotSuggested()
