@@ -72,7 +72,7 @@ void ImageReading::leaveOutMasks()
     const std::vector<std::size_t> masks =
         m_options.skipMasks == Answer::no ? std::vector<std::size_t>() : findMasks(m_paths);
     for (const std::size_t i : masks) {
-        manifest.samples[i].reason.text = GOSSIP_TEXT("it is the mask of another image");
+        manifest.samples[i].reason.text = kMaskReason;
     }
     if (!masks.empty() && m_options.skipMasks == Answer::unanswered) {
         manifest.questions.push_back(

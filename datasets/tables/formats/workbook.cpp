@@ -378,9 +378,7 @@ Result<Worksheet> readWorkbook(std::span<const std::uint8_t> bytes, const std::s
     const auto archive = ZipArchive::open(bytes, source, kMaxWorkbookParts);
     GOSSIP_TRY(archive);
     if (!isWorkbookArchive(**archive)) {
-        return refusalOfZipContent(**archive, source)
-            .value_or(
-                error(GOSSIP_TEXT("%1 is a zip archive, not a table; unpack it and choose the file inside"), {source}));
+        return error(GOSSIP_TEXT("%1 is a zip archive, not a table; unpack it and choose the file inside"), {source});
     }
     return WorkbookReader(**archive, source).read(sheet);
 }

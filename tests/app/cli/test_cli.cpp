@@ -133,7 +133,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
                                                       "pixels; it must be between 0 (no cropping) and 12";
     QTest::newRow("file that is no archive")
         << withSetting("dataset.path=small.json") << "small.json holds data in the format JSON";
-    QTest::newRow("folder without data") << withSetting("dataset.path=.") << "contains no recognizable dataset";
+    QTest::newRow("folder without data") << withSetting("dataset.path=.") << "holds neither images nor tables";
     QTest::newRow("unknown topology") << withSetting("topology.id=web") << "web";
     QTest::newRow("parameter of another topology") << withSetting("topology.degree=4") << "topology.degree";
     QTest::newRow("torus of a prime number")
