@@ -8,10 +8,14 @@ namespace {
 
 DataNote noteOfQuestion(const datasets::Question& question)
 {
-    DataNote note{!question.isSafe, question.text.str() + (question.isSafe ? "" : " " + question.detail.str())};
-    for (const auto& [label, settings] : question.choices) {
-        note.answers.push_back(label.str() + (note.answers.empty() ? " (assumed): " : ": ") +
-                               formatSetOptions(settings));
+    const std::string assumed = " Assumed: " + question.choices.front().label.str() + ".";
+    DataNote note{!question.isSafe,
+                  question.text.str() + (question.isSafe ? "" : " " + question.detail.str()) + assumed};
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        if (!question.isSafe || i == 1) {  // One alternative is enough to show how a safe answer is changed.
+            const auto& [label, settings] = question.choices[i];
+            note.answers.push_back("To answer \"" + label.str() + "\": " + formatSetOptions(settings));
+        }
     }
     return note;
 }

@@ -7,6 +7,7 @@
 #include "cli/common/terminal_format.h"
 #include "cli/data_notes.h"
 #include "cli/user_data.h"
+#include "datasets/folders/folder_levels.h"
 #include "datasets/import/import.h"
 
 #include <gossip/core/atomic_file.h>
@@ -17,6 +18,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <memory>
@@ -74,11 +76,10 @@ std::string classesText(const ImportReport& report)
 
 std::string levelsText(const datasets::Layout& layout)
 {
-    constexpr std::array kRoles{"site", "split", "class", "part", "ignore"};  // In the order of FolderRole.
     std::string text;
     for (std::size_t i = 0; i < layout.levels.size(); ++i) {
         const auto& [role, distinct, examples] = layout.levels[i];
-        text += wrapWithPrefix(padded("Level " + std::to_string(i + 1), 10) + padded(kRoles.at(std::size_t(role)), 8),
+        text += wrapWithPrefix(padded("Level " + std::to_string(i + 1), 10) + padded(datasets::folderRoleName(role), 8),
                                withCommas(examples) +
                                    (distinct > examples.size() ? ", … (" + formatCount(distinct) + ")" : ""));
     }
@@ -155,9 +156,11 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
 std::string importReportText(const UserData& user, const DataArguments& arguments)
 {
     const ImportReport& report = user.import.report;
-    return wrapWithPrefix("", user.import.data->id + ": " + report.summary.str()) + "\n" + notesText(report) +
-           classesText(report) + levelsText(report.layout) + columnsText(report.layout) + sitesText(report) +
-           proposalText(user, arguments);
+    const auto used = std::size_t(std::ranges::count_if(report.samples, &datasets::Sample::isUsable));
+    return user.import.data->id + ": " + formatCount(used) +
+           (report.layout.kind == SourceKind::table ? " rows in " : " images in ") +
+           formatCount(report.classes.size()) + " classes\n\n" + notesText(report) + classesText(report) +
+           levelsText(report.layout) + columnsText(report.layout) + sitesText(report) + proposalText(user, arguments);
 }
 
 std::string importReportJson(const UserData& user)

@@ -53,9 +53,11 @@ void TestCliData::theReportListsWarningsFirst()
     const QString csv = m_folder->filePath(QStringLiteral("where.csv"));
     const test::Ended ended = run({QStringLiteral("data"), m_data, QStringLiteral("--csv"), csv});
     QCOMPARE(ended.code, 0);
-    QVERIFY2(ended.out.startsWith("our pictures: ") && ended.out.contains("200 images"), qPrintable(ended.out));
+    QVERIFY2(ended.out.startsWith("our pictures: 200 images in 2 classes\n"), qPrintable(ended.out));
     const qsizetype warning = ended.out.indexOf("Brightness alone");
     QVERIFY2(warning > 0 && warning < ended.out.indexOf("\nClass "), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains("  ! Are these folders sites?"), qPrintable(ended.out));
+    QVERIFY(ended.out.contains(": --set 'dataset.import.levels=[site,class]'\n"));
     QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));
     QVERIFY(ended.out.contains(QStringLiteral("\nLevel 1   site    A, B\nLevel 2   class   ng, ok\n")));
     QVERIFY(ended.out.contains(QStringLiteral("\nSites     A 100, B 100\n")));
@@ -111,7 +113,7 @@ void TestCliData::smallAndFewDefectsAreReportedBeforeTraining()
 void TestCliData::theOptionsOfAQuestionAnswerItInAShell()
 {
     const QString data = m_folder->filePath("quoted");
-    user_files::write(data, user_files::images("it's $HOME", 40, 1) + user_files::images("pitted face", 40, 2));
+    user_files::write(data, user_files::images("it's $HOME", 50, 1) + user_files::images("pitted face", 40, 2));
     const QString scenario = m_folder->filePath("quoted.json");
     const QString asked = run({"data", data, "--scenario", scenario}).out;
     const QString options = QRegularExpression("--set .*good_class.*HOME.*").match(asked).captured();

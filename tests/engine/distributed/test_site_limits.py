@@ -117,7 +117,7 @@ class Policy(unittest.TestCase):
             configure(c, data="secret.csv", policy={"columns": ["width", "temp"]})
             c.node("A")
             table = {**OWN, "dataset": {"path": "elsewhere.csv", "classes": ["NG", "OK"]}}
-            for trick in "label_column=customer", "site_column=customer", "part_column=customer":
+            for trick in "label_column=customer", 'leave_out=["result"]', "header_row=2", "site_column=customer", "part_column=customer":
                 settings = [f"dataset.import.{trick}"]
                 settings += advice(self.refused(c, "label_columns", table, *settings))
                 settings += advice(self.refused(c, "columns", table, *settings))
