@@ -15,7 +15,7 @@ endif()
 set(test_environment
     OMP_NUM_THREADS=1
     QT_QPA_PLATFORM=offscreen
-    XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data   # Runs on a user's data remember their test sets here.
+    XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data   # Hides the user's own datasets, lessons and backbones.
     XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_cache
     XDG_DATA_DIRS=/usr/share                              # Hides a backbone that is installed in /usr/local/share.
     QTEST_FUNCTION_TIMEOUT=36000000                       # CTest's timeouts apply instead.
@@ -124,7 +124,7 @@ endif()
 # Invariants over random scenarios.
 set_property(TEST
     test_checkpoint_round_trip test_gosgd test_gosgd_round_robin test_lesson_answers test_live_protocols
-    test_mean_preservation test_multi_host_cluster test_pairs test_partition_properties test_protocol_invariants test_comparison_runs
+    test_mean_preservation test_multi_host_cluster test_pairs test_protocol_invariants test_comparison_runs
     test_recent_protocols test_resumed_runs test_robust_aggregation test_rounds test_runs_under_faults
     test_simulated_clock test_simulated_schedule test_experiment_runs test_topology_runs
     PROPERTY LABELS property)
@@ -193,7 +193,7 @@ set(threaded_tests ${command_tests}
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen
-        test_backbone_dialog test_import_model)
+        test_backbone_dialog)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
 endif()

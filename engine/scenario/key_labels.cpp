@@ -74,7 +74,7 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {";", GOSSIP_TEXT("; (semicolon)")},
     {".", GOSSIP_TEXT(". (period)")},
     {"tab", GOSSIP_TEXT("tab")},
-    {"space", GOSSIP_TEXT("spaces")},
+    {"ask", GOSSIP_TEXT("not answered")},
     {"yes", GOSSIP_TEXT("yes")},
     {"no", GOSSIP_TEXT("no")},
     {"grey", GOSSIP_TEXT("grayscale")},
@@ -84,13 +84,7 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"cut", GOSSIP_TEXT("crop")},
     {"fill", GOSSIP_TEXT("impute")},
     {"drop", GOSSIP_TEXT("drop the row")},
-    {"given", GOSSIP_TEXT("as given in the data")},
     {"random", GOSSIP_TEXT("random")},
-    {"group", GOSSIP_TEXT("by part or lot")},
-    {"time", GOSSIP_TEXT("by time")},
-    {"column", GOSSIP_TEXT("column")},
-    {"folder", GOSSIP_TEXT("folder")},
-    {"pattern", GOSSIP_TEXT("file name")},
     {"bf16", GOSSIP_TEXT("16-bit (bf16)")},
     {"int8", GOSSIP_TEXT("8-bit (int8)")},
     {"top-k", GOSSIP_TEXT("top-k sparsification")},
@@ -259,8 +253,7 @@ LocalizedText valueLabel(const std::string& path, const std::string& json)
     if (value && (value->is_string() || value->is_boolean())) {
         const std::string word =
             truncateForDisplay(value->is_string() ? value->get<std::string>() : json, kMaxValueLabelLength);
-        // Free text is the user's own. The encoding is the only text key with a value that has a label ("auto").
-        const bool isFreeText = key.type == FieldInfo::Type::text && key.path != "dataset.import.encoding";
+        const bool isFreeText = key.type == FieldInfo::Type::text;
         return {"%1", {isFreeText ? word : translatable(choiceLabel(key.path, word))}};
     }
     const std::string text = truncateForDisplay(json, kMaxValueLabelLength);
