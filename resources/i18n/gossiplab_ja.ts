@@ -574,80 +574,12 @@
         <translation>%1は不完全か、破損しているブックです。コピーし直すか、Excelで開いて表をCSVまたは.xlsxで保存してください</translation>
     </message>
     <message>
-        <source>%1: the sheet &quot;%2&quot; is too large, or has cells beyond column %3; save only the table, as CSV or .xlsx</source>
-        <translation>%1：シート「%2」が大きすぎるか、%3列目より右にセルがあります。表だけをCSVまたは.xlsxで保存してください</translation>
-    </message>
-    <message>
-        <source>Several sheets hold tables. Only &quot;%1&quot; is read, not %2; choose one with dataset.import.sheet, or copy all rows into one sheet</source>
-        <translation>複数のシートに表があります。「%1」だけを読み、%2は読みません。dataset.import.sheetでシートを選ぶか、すべての行を1つのシートにまとめてください</translation>
-    </message>
-    <message>
-        <source>Only the sheet &quot;%1&quot; is read; dataset.import.sheet can name another</source>
-        <translation>シート「%1」だけを読みます。dataset.import.sheetで別のシートを指定できます</translation>
-    </message>
-    <message>
-        <source>There are several tables. Only the largest is read, rows %1 to %2; another begins in row %3. Give them the same columns, or save the one that you mean in a file of its own</source>
-        <translation>表が複数あります。最大の表（%1～%2行目）だけを読みます。別の表が%3行目から始まっています。列をそろえるか、使う表だけを別のファイルに保存してください</translation>
-    </message>
-    <message>
         <source>Only the sheet &quot;%1&quot; is read</source>
         <translation>シート「%1」だけを読みます</translation>
     </message>
     <message>
-        <source>Column names are repeated: %1. If these are tables side by side, put the blocks below each other under one header; otherwise give each column its own name</source>
-        <translation>列名が重複しています：%1。複数の表が横に並んでいる場合は、見出しを1行にして縦に並べてください。そうでない場合は、列ごとに別の名前を付けてください</translation>
-    </message>
-    <message>
-        <source>Columns with the same name are told apart by their order: %1</source>
-        <translation>同じ名前の列は、並び順で区別します：%1</translation>
-    </message>
-    <message>
-        <source>Rows that are not data, such as comments, units, limits, totals and repeated headers, are skipped: %1 (row %2). The first is &quot;%3&quot;</source>
-        <translation>コメント、単位、規格値、合計、繰り返しの見出しなど、データでない%1行を読み飛ばします（行番号%2）。最初の行は「%3」です</translation>
-    </message>
-    <message>
-        <source>%1: column %2 has formulas whose results were not saved; open the workbook in Excel or LibreOffice, recalculate it and save it again</source>
-        <translation>%1：列%2の数式に計算結果が保存されていません。ExcelかLibreOfficeで開き、再計算して保存し直してください</translation>
-    </message>
-    <message>
-        <source>Formulas whose results were not saved: %1. Open the workbook in Excel or LibreOffice, recalculate it and save it again</source>
-        <translation>計算結果が保存されていない数式が%1個あります。ExcelかLibreOfficeで開き、再計算して保存し直してください</translation>
-    </message>
-    <message>
-        <source>%1, row %2 has %3 words, but the rows below it have %4; put quotes around column names that contain spaces, or save the table as CSV</source>
-        <translation>%1の%2行目は%3語ですが、その下の行は%4語です。スペースを含む列名を引用符で囲むか、表をCSVで保存してください</translation>
-    </message>
-    <message>
-        <source>Rows with too few cells: %1, the first is row %2. With spaces as the separator, their values may be in the wrong columns; write NA into empty cells, or save the table as CSV</source>
-        <translation>セルの足りない行が%1行あります（最初は%2行目）。スペース区切りでは、値が別の列にずれるおそれがあります。空のセルにNAと書くか、表をCSVで保存してください</translation>
-    </message>
-    <message>
-        <source>spaces</source>
-        <translation>スペース</translation>
-    </message>
-    <message>
         <source>Sheet</source>
         <translation>シート</translation>
-    </message>
-    <message>
-        <source>%1 is larger than %2 MB; save a part of the table</source>
-        <translation>%1は%2 MBを超えています。表の一部を保存して使ってください</translation>
-    </message>
-    <message>
-        <source>%1 is empty</source>
-        <translation>%1は空です</translation>
-    </message>
-    <message>
-        <source>%1, row %2 names %3 columns, but most rows below it have %4; name every column</source>
-        <translation>%1、%2行目の列名は%3個ですが、その下の行はほとんどが%4列です。すべての列に名前を付けてください</translation>
-    </message>
-    <message>
-        <source>%1 has more than %2 rows or %3 cells; save a part of the table</source>
-        <translation>%1は%2行または%3セルを超えています。表の一部を保存して使ってください</translation>
-    </message>
-    <message>
-        <source>Wherever the column &quot;%1&quot; says &quot;%2&quot;, the class is &quot;%3&quot; (%4 of %5 rows of that class). If it is filled in after the class is known, leave it out (dataset.import.leave_out)</source>
-        <translation>「%1」の列が「%2」の行は、クラスがすべて「%3」です（このクラスの%5行のうち%4行）。クラスが決まったあとに記入される列なら、除外してください（dataset.import.leave_out）</translation>
     </message>
     <message>
         <source>The column &quot;%1&quot; is missing; the model was trained with it</source>
@@ -658,68 +590,12 @@
         <translation>クラスが書かれていません</translation>
     </message>
     <message>
-        <source>its class is a question mark</source>
-        <translation>クラスが疑問符です</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is missing</source>
         <translation>「%1」がありません</translation>
     </message>
     <message>
         <source>tab</source>
         <translation>タブ</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, cells that are not numbers count as empty: %2, such as %3 (row %4)</source>
-        <translation>列「%1」の数値でないセルは空欄として扱います：%2件、例は%3（%4行目）</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, overload or error codes count as empty: %2, such as %3 (row %4)</source>
-        <translation>列「%1」のオーバーレンジ値やエラーコードは空欄として扱います：%2件、例は%3（%4行目）</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, cells in a unit that cannot be converted count as empty: %2, such as %3 (row %4). Write the whole column in one unit</source>
-        <translation>列「%1」の換算できない単位のセルは空欄として扱います：%2件、例は%3（%4行目）。列の単位を1つにそろえてください</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; names several units (%2), and the numbers in %3 change with them. They are not converted, so they cannot be compared. Convert all rows to one unit</source>
-        <translation>列「%1」に複数の単位（%2）があり、%3の数値が単位によって変わっています。換算は行わないため、値を比較できません。すべての行を1つの単位に換算してください</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, limits count as the number that they name: %2, such as %3 (row %4)</source>
-        <translation>列「%1」の不等号などが付いたセルは、書かれた限界値として扱います：%2件、例は%3（%4行目）</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, cells in other units are converted to %5: %2, such as %3 (row %4)</source>
-        <translation>列「%1」の単位が異なるセルは%5に換算します：%2件、例は%3（%4行目）</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, numbers without a unit are taken to be in %5: %2, such as %3 (row %4). If that is wrong, write the whole column in one unit</source>
-        <translation>列「%1」の単位のない数値は%5とみなします：%2件、例は%3（%4行目）。違う場合は、列の単位を1つにそろえてください</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, extreme outliers are kept, and they hide the differences between the other values: %2, such as %3 (row %4). If they are not real measurements, correct or empty these cells</source>
-        <translation>列「%1」の極端な外れ値はそのまま使うため、ほかの値の違いが埋もれます：%2件、例は%3（%4行目）。実際の測定値でなければ、修正するか空欄にしてください</translation>
-    </message>
-    <message>
-        <source>In the column &quot;%1&quot;, %2 of the %3 cells that count as empty belong to the class &quot;%4&quot;. They carry information that the model does not get: write them as a limit, such as &gt;100, or add a column that marks them</source>
-        <translation>列「%1」で空欄として扱う%3件のうち%2件がクラス「%4」です。この情報はモデルに伝わりません。&gt;100のような限界値で書くか、該当する行を示す列を追加してください</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; is read as numbers in %2</source>
-        <translation>列「%1」は単位%2の数値として読みます</translation>
-    </message>
-    <message>
-        <source>Together, the columns %1 give away the class %2 in %3 of its %4 rows. If they are filled in after the class is known, leave them all out (dataset.import.leave_out)</source>
-        <translation>列%1を合わせると、クラス%2の%4行のうち%3行でクラスが分かってしまいます。クラスが決まった後に記入する列であれば、すべて除外してください（dataset.import.leave_out）</translation>
-    </message>
-    <message>
-        <source>dataset.import.columns: the numbers in the column &quot;%1&quot; have a unit that is not a standard one. Remove it from the cells</source>
-        <translation>dataset.import.columns：列「%1」の数値に標準的でない単位が付いています。セルから単位を取り除いてください</translation>
-    </message>
-    <message>
-        <source>%1 and %2 write the column &quot;%3&quot; in different units. Use the same unit in the cells on all PCs.</source>
-        <translation>%1と%2で列「%3」の単位が異なります。すべてのPCでセルの単位をそろえてください。</translation>
     </message>
     <message>
         <source>At only one of %1 and %2, the column &quot;%3&quot; has large numbers with tiny differences. Subtract the nominal value from it on all PCs.</source>
@@ -738,36 +614,12 @@
         <translation>「%1」の「%2」は学習データになかった値です</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, which is not a number</source>
-        <translation>「%1」の「%2」は数値ではありません</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, but the model was not trained with that unit</source>
-        <translation>「%1」の「%2」は学習時と単位が異なります</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, so the limit was used instead of the true value</source>
-        <translation>「%1」が「%2」のため、実際の値の代わりに限界値を使いました</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is &quot;%2&quot;, which is far outside the training range</source>
         <translation>「%1」の「%2」は学習時の範囲から大きく外れています</translation>
     </message>
     <message>
         <source>the model&apos;s output is not a number; its training may have diverged</source>
         <translation>モデルの出力が数値ではありません。学習が発散した可能性があります</translation>
-    </message>
-    <message>
-        <source>Rows with more cells than the table has columns are left out: %1. Text that holds a separator needs quotes</source>
-        <translation>表の列数よりセルが多い行を除外しました：%1行。区切り文字を含む文字列は引用符（&quot;）で囲んでください</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; seems to name parts with several rows each, such as &quot;%2&quot;, so the test result will be too good. Add a column that names only the part, and set dataset.split.kind to group and dataset.split.pattern to that column</source>
-        <translation>「%1」の列は、「%2」のように複数の行を持つ部品を表しているようです。このままではテストの結果が実際より良くなります。部品名だけの列を追加し、dataset.split.kindをgroupに、dataset.split.patternをその列にしてください</translation>
-    </message>
-    <message>
-        <source>Nearly every row has its own value in the column &quot;%1&quot;; it is left out</source>
-        <translation>列「%1」は、ほとんどの行で値が異なるため除外します</translation>
     </message>
     <message>
         <source>training data</source>
@@ -926,74 +778,6 @@
         <translation>クラスが除外されています</translation>
     </message>
     <message>
-        <source>%1: every training sample is also in the validation or test set; for example, %2 equals %3. If the folders are the folds of a cross-validation, choose the folder of one fold. Otherwise set dataset.split.kind to random</source>
-        <translation>%1：学習用のサンプルがすべて、検証用またはテスト用にも入っています（たとえば%2と%3は同じ内容です）。フォルダーが交差検証のfoldの場合は、1つのfoldのフォルダーを選んでください。そうでなければdataset.split.kindをrandomにしてください</translation>
-    </message>
-    <message>
-        <source>Samples that are exact copies of another: %1. Each stays with its original, so that none is in both training and test</source>
-        <translation>ほかとまったく同じ内容のサンプル：%1件。学習用とテスト用にまたがらないよう、元のサンプルと同じ側に置きます</translation>
-    </message>
-    <message>
-        <source>Near duplicates, such as repeated exposures or flipped copies: %1 images in %2 groups. Each group stays on one side of the split</source>
-        <translation>撮り直しや反転コピーなど、ほぼ同じ画像があります：%1枚、%2グループ。似た画像は、学習用かテスト用の一方にまとめました</translation>
-    </message>
-    <message>
-        <source>Near duplicates: %1 images in %2 groups. The split given with the data divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.kind to random, which keeps each group on one side</source>
-        <translation>ほぼ同じ画像があります：%1枚、%2グループ。データで指定された分割では、%4と%5など%3グループが両側に分かれるため、テストの結果が実際より良くなります。dataset.split.kindをrandomにすると、各グループを片側にそろえます</translation>
-    </message>
-    <message>
-        <source>Near duplicates: %1 images in %2 groups. The split divides %3 of these groups, such as %4 and %5, so the test result will be too good. Set dataset.split.keep_similar_together to true</source>
-        <translation>ほぼ同じ画像があります：%1枚、%2グループ。%4と%5など%3グループが分割の両側に分かれるため、テストの結果が実際より良くなります。dataset.split.keep_similar_togetherをtrueにしてください</translation>
-    </message>
-    <message>
-        <source>Nearly all samples of %1 belong to one part, lot or chain of near duplicates. It was divided between training and testing, so the test result will be too good. Add samples of other parts or lots</source>
-        <translation>%1のサンプルは、ほとんどが1つの部品、ロット、またはほぼ同じ画像のグループです。これを学習用とテスト用に分けたため、テストの結果が実際より良くなります。別の部品やロットのサンプルを追加してください</translation>
-    </message>
-    <message>
-        <source>Parts or lots: %1, such as %2. Each stays on one side of the split</source>
-        <translation>部品またはロット：%1個（%2など）。それぞれ、学習用かテスト用の一方にまとめました</translation>
-    </message>
-    <message>
-        <source>There are too few independent parts or lots for a validation set, so there is none. Add samples of other parts or lots</source>
-        <translation>独立した部品やロットが少なすぎるため、検証データを作れません。別の部品やロットのサンプルを追加してください</translation>
-    </message>
-    <message>
-        <source>Samples that earlier runs were tested on and that are no longer in the test set: %1. The results cannot be compared with those runs</source>
-        <translation>以前の実行でテストに使い、今回はテストデータに入らないサンプル：%1件。以前の実行とは結果を比較できません</translation>
-    </message>
-    <message>
-        <source>The rows are a time series, and are split by the time in &quot;%1&quot;: the earliest are for training, the latest for testing</source>
-        <translation>行は時系列のため、「%1」の時間で分割しました。古い行は学習用、新しい行はテスト用です</translation>
-    </message>
-    <message>
-        <source>Many rows are near duplicates of others, such as rows %1 and %2, so the test result will be too good. If the table was oversampled, use the original. If parts were measured repeatedly, set dataset.split.kind to group and dataset.split.pattern to a column that names them</source>
-        <translation>ほかの行とほぼ同じ行が多いため（例：%1行目と%2行目）、テストの結果が実際より良くなります。オーバーサンプリングした表なら、元の表を使ってください。同じ部品を繰り返し測定した場合は、dataset.split.kindをgroupにし、dataset.split.patternに部品を表す列を指定してください</translation>
-    </message>
-    <message>
-        <source>Some classes occur only early or only late, so the last block of each class is tested instead. Slow drift can then pass for a class and make the test result too good. Record every class at several times</source>
-        <translation>最初か最後にしか現れないクラスがあるため、クラスごとに最後の区間をテスト用にしました。ゆるやかなドリフトがクラスの違いに見え、テストの結果が実際より良くなることがあります。どのクラスも複数の時期に記録してください</translation>
-    </message>
-    <message>
-        <source>The rows are a time series, and test rows lie between neighboring training rows that are alike, so the test result will be too good. Set dataset.split.kind to time</source>
-        <translation>行は時系列で、テスト用の行がよく似た学習用の行にはさまれているため、テストの結果が実際より良くなります。dataset.split.kindをtimeにしてください</translation>
-    </message>
-    <message>
-        <source>dataset.split.kind: only a table can be split by time. For images, put each day into a folder of its own below its class and choose group</source>
-        <translation>dataset.split.kind：時間で分割できるのは表だけです。画像は、クラスの下に日ごとのフォルダーを作り、groupを選んでください</translation>
-    </message>
-    <message>
-        <source>dataset.split.time_column: the column &quot;%1&quot; cannot order the rows; it needs numbers, or times such as 2026-03-01 14:30:00</source>
-        <translation>dataset.split.time_column：列「%1」では行を並べられません。数値か、2026-03-01 14:30:00のような日時が必要です</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; seems to hold durations, which are not read as numbers, so it is not used. To learn from it, write it in seconds, such as 62.5 for 01:02.5; otherwise leave it out (dataset.import.leave_out)</source>
-        <translation>列「%1」は所要時間のようですが、この形式は数値として読めないため使いません。学習に使うには、01:02.5を62.5とするように秒数で書いてください。不要であれば除外してください（dataset.import.leave_out）</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; names parts or lots with several similar rows; it is not used as a feature</source>
-        <translation>列「%1」は、似た行が複数ある部品やロットを表すため、特徴量には使いません</translation>
-    </message>
-    <message>
         <source>Too few defects: %1 for training and %2 for testing. With so few, detection cannot be learned or measured reliably, and calling everything good already scores %3 accuracy. Collect more defects, ideally %4 or more each for training and testing</source>
         <translation>不良品が少なすぎます（学習用%1件、テスト用%2件）。この数では十分な学習も評価もできず、すべて良品と判定するだけで正解率は%3になります。学習用、テスト用それぞれ%4件以上を目安に、不良品を集めてください</translation>
     </message>
@@ -1002,32 +786,8 @@
         <translation>データが少なすぎるクラス（学習用/テスト用）：%1。十分な学習も評価もできず、すべて見逃しても正解率は高く見えることがあります。学習用、テスト用それぞれ%2件以上を目安に集めるか、似たクラスをまとめてください</translation>
     </message>
     <message>
-        <source>Images are shrunk from %1 to %2 pixels, %3-fold, so a defect smaller than about %3 pixels may vanish. If yours are that small, use the image size %4</source>
-        <translation>画像を%1から%2画素へ、約%3分の1に縮小します。約%3画素より小さい欠陥は消えるおそれがあります。欠陥が小さい場合は、画像サイズを%4にしてください</translation>
-    </message>
-    <message>
-        <source>Images are shrunk from %1 to %2 pixels, %3-fold, so a defect smaller than about %3 pixels may vanish. If yours are that small, crop the images to the area that matters; the largest practical image size, %4, still shrinks them %5-fold</source>
-        <translation>画像を%1から%2画素へ、約%3分の1に縮小します。約%3画素より小さい欠陥は消えるおそれがあります。欠陥が小さい場合は、検査する範囲だけを切り出した画像を使ってください。実用上の上限の%4にしても、約%5分の1に縮小されます</translation>
-    </message>
-    <message>
-        <source>Images are shrunk from %1 to %2 pixels, %3-fold, so a defect smaller than about %3 pixels may vanish. If yours are that small, crop the images to the area that matters; a much larger image size is not practical</source>
-        <translation>画像を%1から%2画素へ、約%3分の1に縮小します。約%3画素より小さい欠陥は消えるおそれがあります。欠陥が小さい場合は、検査する範囲だけを切り出した画像を使ってください。画像サイズは、すでに実用上の上限に近い値です</translation>
-    </message>
-    <message>
         <source>it is larger than %1 bytes</source>
         <translation>%1バイトを超えています</translation>
-    </message>
-    <message>
-        <source>%1 is a document in the format %2; save its table as CSV or .xlsx, or its images as files</source>
-        <translation>%1は%2形式の文書です。表はCSVまたは.xlsxで、画像は画像ファイルとして保存してください</translation>
-    </message>
-    <message>
-        <source>%1 is a video; save its frames as images, in one folder for each class</source>
-        <translation>%1は動画です。フレームを画像として保存し、クラスごとのフォルダーに分けてください</translation>
-    </message>
-    <message>
-        <source>%1 is only a shortcut; choose the folder or file that it points to</source>
-        <translation>%1はショートカットです。リンク先のフォルダーかファイルを選んでください</translation>
     </message>
     <message>
         <source>The file</source>
@@ -1038,24 +798,8 @@
         <translation>%1はGit LFSのポインターです。「git lfs pull」でファイル本体を取得してください</translation>
     </message>
     <message>
-        <source>%1 is a web page (HTML). If it is a download, get the file again in a browser; if it shows a table, save the table as CSV or .xlsx</source>
-        <translation>%1はWebページ（HTML）です。ダウンロードしたものなら、ブラウザーで取得し直してください。表が載っている場合は、CSVまたは.xlsxで保存してください</translation>
-    </message>
-    <message>
-        <source>%1 is locked with a password or a sensitivity label; open it and save a copy without that protection</source>
-        <translation>%1はパスワードか秘密度ラベルで保護されています。開いて、保護のないコピーを保存してください</translation>
-    </message>
-    <message>
         <source>%1 is empty; copy, download or save it again</source>
         <translation>%1は空です。コピー、ダウンロード、または保存をやり直してください</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; is named like a split, but is not used as one. To use it, name it &quot;split&quot; and write train, val or test in its cells. If it means something else, rename it</source>
-        <translation>列「%1」は分割を表すような名前ですが、分割には使われません。使うには、列名を「split」にして、セルにtrain、val、testのいずれかを書いてください。別の意味の列であれば、名前を変えてください</translation>
-    </message>
-    <message>
-        <source>%1 is one part of a split archive; unpack all parts together and choose the folder</source>
-        <translation>%1は分割された圧縮ファイルの一部です。すべての部分をまとめて展開し、フォルダーを選んでください</translation>
     </message>
     <message>
         <source>The folder %1 cannot be read: %2</source>
@@ -1078,80 +822,8 @@
         <translation>ほかの画像のマスクです</translation>
     </message>
     <message>
-        <source>Segmentation masks are left out: %1, such as %2</source>
-        <translation>セグメンテーション用のマスク%1枚（%2など）を除外します</translation>
-    </message>
-    <message>
-        <source>it is the thumbnail of another image</source>
-        <translation>ほかの画像のサムネイルです</translation>
-    </message>
-    <message>
-        <source>Thumbnails are left out: %1, such as %2</source>
-        <translation>サムネイル%1枚（%2など）を除外します</translation>
-    </message>
-    <message>
-        <source>it shows the inspection result of another image</source>
-        <translation>ほかの画像の検査結果を示す画像です</translation>
-    </message>
-    <message>
-        <source>Images that are named as the results of other images are left out, because marks drawn into them would give the class away: %1, such as %2</source>
-        <translation>ほかの画像の検査結果を示す名前の画像は、描き込まれた印でクラスが分かってしまうため除外しました：%1枚（%2など）</translation>
-    </message>
-    <message>
-        <source>Both the folders and the file names may give the classes. For now the classes are %1; choose the folders with %2, or the file names with %3</source>
-        <translation>フォルダーとファイル名のどちらもクラスを表している可能性があります。現在のクラスは%1です。フォルダーを使う場合は%2、ファイル名を使う場合は%3を指定してください</translation>
-    </message>
-    <message>
-        <source>the name of its folder is not that of a class</source>
-        <translation>フォルダー名がクラス名ではありません</translation>
-    </message>
-    <message>
-        <source>Images in folders whose names are not those of classes are left out: %1, such as %2. If such a folder is a class, rename it or list it in dataset.import.classes</source>
-        <translation>クラス名ではないフォルダーの画像%1枚（%2など）を除外します。クラスとして使う場合は、フォルダー名を変えるか、dataset.import.classesに指定してください</translation>
-    </message>
-    <message>
         <source>its name does not match the class pattern</source>
         <translation>ファイル名がクラスのパターンに一致しません</translation>
-    </message>
-    <message>
-        <source>Images whose names do not match the class pattern are left out: %1, such as %2</source>
-        <translation>ファイル名がクラスのパターンに一致しない画像%1枚（%2など）を除外します</translation>
-    </message>
-    <message>
-        <source>Images outside the folders of the classes are left out: %1, such as %2. To use them, move them into the folder of their class</source>
-        <translation>クラスのフォルダーの外にある画像%1枚（%2など）を除外します。使う場合は、該当するクラスのフォルダーに移してください</translation>
-    </message>
-    <message>
-        <source>%1 is a dataset for object detection or segmentation: it has annotations such as %2, but no folders of classes. Gossip Lab learns one class for each whole image. Sort the images, or crops of the objects, into one folder for each class, or set dataset.import.class_pattern if the file names hold the classes</source>
-        <translation>%1は物体検出またはセグメンテーション用のデータセットです。%2などのアノテーションがあり、クラスのフォルダーがありません。Gossip Labは画像1枚につき1つのクラスを学習します。画像、または対象を切り出した画像をクラスごとのフォルダーに分けてください。ファイル名にクラスが含まれる場合は、dataset.import.class_patternを指定してください</translation>
-    </message>
-    <message>
-        <source>dataset.import.class_pattern: &quot;%1&quot; matches no file name; one of them is %2</source>
-        <translation>dataset.import.class_pattern：「%1」に一致するファイル名がありません。ファイル名の例は%2です</translation>
-    </message>
-    <message>
-        <source>%1: neither the folders nor the file names give classes (one image is %2). Put the images of each class into a folder of its own, give a folder level the role class (dataset.import.levels), set dataset.import.class_pattern, or add a list (CSV)</source>
-        <translation>%1：フォルダーからもファイル名からもクラスが分かりません（画像の例は%2）。画像をクラスごとのフォルダーに分けるか、いずれかの階層の役割をクラスにするか（dataset.import.levels）、dataset.import.class_patternを指定するか、リスト（CSV）を加えてください</translation>
-    </message>
-    <message>
-        <source>The folders give no classes, so they are taken from the file names with the pattern %1 (dataset.import.class_pattern)</source>
-        <translation>フォルダーからはクラスが分からないため、パターン%1でファイル名から取り出します（dataset.import.class_pattern）</translation>
-    </message>
-    <message>
-        <source>The folders can be read in several ways. For now the classes are %1; confirm that with %2, or choose another reading (with its classes): %3</source>
-        <translation>フォルダー構成には複数の解釈があります。現在は%1をクラスとしています。%2で確定するか、次の解釈とクラスの候補から選んでください：%3</translation>
-    </message>
-    <message>
-        <source>Black-and-white images with the same names as other images are used as samples: %1, such as %2. If they are segmentation masks, rename their folder to &quot;masks&quot; or move it away</source>
-        <translation>ほかの画像と同じ名前の2値画像%1枚（%2など）をデータとして使います。セグメンテーション用のマスクであれば、フォルダー名を「masks」に変えるか、別の場所に移してください</translation>
-    </message>
-    <message>
-        <source>dataset.import.levels: no folder at level %1 is named after a split, such as train, val or test. Give that level another role, or rename its folders</source>
-        <translation>dataset.import.levels：階層%1には、train、val、testのような分割を表す名前のフォルダーがありません。役割を変えるか、フォルダー名を変えてください</translation>
-    </message>
-    <message>
-        <source>dataset.import.levels: the number of roles is %1, but the number of folder levels is %2 (%3). Give each level one role, for example with %4</source>
-        <translation>dataset.import.levels：役割は%1個ですが、フォルダーは%2階層です（%3）。%4のように、階層ごとに役割を1つ指定してください</translation>
     </message>
     <message>
         <source>%1: &quot;%2&quot; is not a regular expression with one group in parentheses; an example is ^([^_]+)_, which finds abc in abc_0012.png</source>
@@ -1162,116 +834,8 @@
         <translation>dataset.import.levelsまたはclass_patternの指定では、%1のデータから想定されるものとは別のクラスになります。%2を指定するか、その拠点に、node.jsonのpolicy.label_columnsへのパターンまたは「dataset.import.levels」の追加を依頼してください。</translation>
     </message>
     <message>
-        <source>it is marked with several classes</source>
-        <translation>複数のクラスに印が付いています</translation>
-    </message>
-    <message>
-        <source>it is listed with different classes</source>
-        <translation>リストに異なるクラスで重複しています</translation>
-    </message>
-    <message>
-        <source>These labels name several classes at once: %1. A sample has one class, so each combination counts as a class of its own; dataset.import.classes can merge them</source>
-        <translation>複数のクラスを同時に表すラベルがあります：%1。1つのサンプルのクラスは1つなので、組み合わせごとに別のクラスとして扱います。dataset.import.classesでまとめられます</translation>
-    </message>
-    <message>
-        <source>Several classes look like the good one: %1. Only one can be, and the others count as defects. To merge them, use %2</source>
-        <translation>良品と思われるクラスが複数あります：%1。良品のクラスは1つだけで、ほかは不良品として扱われます。まとめるには%2を指定してください</translation>
-    </message>
-    <message>
-        <source>Labels that differ only by case, width, spaces or number format are one class: %1. To keep them apart, list them in dataset.classes</source>
-        <translation>大文字と小文字、全角と半角、空白、数値の書式だけが異なるラベルを1つのクラスにしました：%1。区別するには、dataset.classesに両方を書いてください</translation>
-    </message>
-    <message>
-        <source>Samples that have no class are left out: %1 of %2. Their label is blank, or a marker such as NA or -. If that means no defect, use %3</source>
-        <translation>クラスのないサンプルを除外します：%2件中%1件。ラベルが空欄か、NAや-などの記号です。「不良なし」の意味であれば、%3を指定してください</translation>
-    </message>
-    <message>
-        <source>These classes probably hold samples that have no label yet: %1. They are learned like any other class. Label them, or leave them out with %2</source>
-        <translation>次のクラスは、まだラベルのないサンプルと思われます：%1。このままでは通常のクラスとして学習します。ラベルを付けるか、%2で除外してください</translation>
-    </message>
-    <message>
-        <source>Samples whose label is a question mark are left out: %1 of %2. Label them to use them</source>
-        <translation>ラベルが疑問符のサンプルを除外します：%2件中%1件。使うにはラベルを付けてください</translation>
-    </message>
-    <message>
-        <source>Samples that are marked with several classes are left out: %1 of %2. A sample has one class; multi-label data cannot be learned</source>
-        <translation>複数のクラスに印が付いたサンプルを除外します：%2件中%1件。1つのサンプルのクラスは1つで、マルチラベルのデータは学習できません</translation>
-    </message>
-    <message>
-        <source>The classes are taken from the column &quot;%1&quot;, but they could also be in %2. Confirm the column with %3, or choose another, as with %4</source>
-        <translation>クラスは「%1」の列から取りますが、%2の可能性もあります。この列でよければ%3を、別の列にするには%4のように指定してください</translation>
-    </message>
-    <message>
-        <source>%1 is too large for a list in JSON; export it as CSV</source>
-        <translation>%1はJSONのリストとしては大きすぎます。CSVでエクスポートしてください</translation>
-    </message>
-    <message>
-        <source>%1 is not valid JSON in UTF-8; export it again</source>
-        <translation>%1はUTF-8のJSONとして読み込めません。もう一度エクスポートしてください</translation>
-    </message>
-    <message>
-        <source>%1 marks boxes or regions in the images: it is data for object detection. Gossip Lab classifies whole images. Crop the regions into one folder per class, or list one class per image</source>
-        <translation>%1は画像内の枠や領域を示す、物体検出用のデータです。Gossip Labは画像全体を判定します。領域を切り出してクラスごとのフォルダーに入れるか、1枚に1つのクラスを書いたリストにしてください</translation>
-    </message>
-    <message>
-        <source>%1 has bounding boxes, as for object detection. They are not used: each whole image gets the class of its box</source>
-        <translation>%1には物体検出用のバウンディングボックスがあります。位置は使わず、そのクラスを画像全体のクラスとします</translation>
-    </message>
-    <message>
-        <source>%1 names images, but none of its columns looks like a class: %2. If one is, name it in dataset.import.label_column</source>
-        <translation>%1には画像の名前がありますが、クラスと思われる列がありません：%2。クラスの列がある場合は、dataset.import.label_columnで指定してください</translation>
-    </message>
-    <message>
-        <source>%1 names images that are not there, or whose names occur in several folders, such as %2. Choose a folder that holds both the list and the images, and give their paths in the list</source>
-        <translation>%1に書かれた画像が見つからないか、同じ名前が複数のフォルダーにあります（%2など）。リストと画像の両方を含むフォルダーを選び、リストには画像のパスを書いてください</translation>
-    </message>
-    <message>
-        <source>The list %1 is used, and not %2, which labels the images differently. Confirm this with %3, or choose the other with %4</source>
-        <translation>リスト%1を使い、ラベルの異なる%2は使いません。これでよければ%3を、もう一方を使うには%4を指定してください</translation>
-    </message>
-    <message>
-        <source>The list %1 is used, and not %2, which gives the same labels. Confirm this with %3, or choose the other with %4</source>
-        <translation>リスト%1を使い、ラベルが同じ%2は使いません。これでよければ%3を、もう一方を使うには%4を指定してください</translation>
-    </message>
-    <message>
-        <source>No column of %1 names images that are in its folder or below. If one does, name it in dataset.import.file_column</source>
-        <translation>%1には、同じフォルダー以下の画像を指す列がありません。ある場合は、dataset.import.file_columnで指定してください</translation>
-    </message>
-    <message>
-        <source>The list %1 is not used, because it names few of the images. To take the classes from it, use %2; to confirm the folders, use %3</source>
-        <translation>リスト%1は、ごく一部の画像しか挙げていないため使いません。このリストからクラスを取るには%2を、フォルダーのままでよければ%3を指定してください</translation>
-    </message>
-    <message>
-        <source>The list %1 is not used, because none of its columns is named like a label. To take the classes from it, use %2; to confirm the folders, use %3</source>
-        <translation>リスト%1は、ラベルらしい名前の列がないため使いません。このリストからクラスを取るには%2を、フォルダーのままでよければ%3を指定してください</translation>
-    </message>
-    <message>
-        <source>Images that are listed twice with different classes are left out: %1, such as %2</source>
-        <translation>リストに異なるクラスで重複している画像を除外します：%1枚（%2など）</translation>
-    </message>
-    <message>
-        <source>Images that are listed for two splits are kept out of training: %1, such as %2</source>
-        <translation>学習用、検証用、テスト用のうち複数に指定された画像は、学習に使いません：%1枚（%2など）</translation>
-    </message>
-    <message>
-        <source>Images that are not in the list are left out: %1, such as %2. If they are the good ones, add them to the list</source>
-        <translation>リストにない画像を除外します：%1枚（%2など）。これらが良品であれば、リストに追加してください</translation>
-    </message>
-    <message>
-        <source>The list %1 gives no image a class; the first image: %2</source>
-        <translation>リスト%1では、どの画像にもクラスが付きません。最初の画像：%2</translation>
-    </message>
-    <message>
         <source>dataset.import.list names a file, and file names are not sent to other PCs. Remove it, and give each node its list with --data.</source>
         <translation>dataset.import.listはファイル名ですが、ファイル名はほかのPCに送りません。この設定を削除し、各nodeの--dataでリストを指定してください。</translation>
-    </message>
-    <message>
-        <source>Classes are taken from the list %1, column &quot;%2&quot;; its text is read as %3</source>
-        <translation>クラスはリスト%1の「%2」の列から取ります（文字コード%3）</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; is taken to name parts or lots: images with the same value stay in one split. To turn this off, use %2</source>
-        <translation>列「%1」を部品またはロットの番号とみなし、値が同じ画像は学習用とテスト用に分かれないようにします。オフにするには%2を指定してください</translation>
     </message>
     <message>
         <source>it is not in the list</source>
@@ -1282,24 +846,12 @@
         <translation>文字コード</translation>
     </message>
     <message>
-        <source>Pattern or column</source>
-        <translation>パターンまたは列名</translation>
-    </message>
-    <message>
         <source>Keep similar samples together</source>
         <translation>類似データをまとめる</translation>
     </message>
     <message>
-        <source>Time column</source>
-        <translation>日時の列</translation>
-    </message>
-    <message>
         <source>Good class</source>
         <translation>良品クラス</translation>
-    </message>
-    <message>
-        <source>%1 holds several tables: %2. Choose one of them; an archive has to be unpacked first</source>
-        <translation>%1には複数の表があります：%2。どれか1つを選んでください。圧縮ファイルは先に展開してください</translation>
     </message>
     <message>
         <source>On the validation set, the threshold %1 misses none of %2 defects and rejects %3 of %4 good parts; on the test set, it misses %5 of %6 and rejects %7 of %8.</source>
@@ -1842,10 +1394,6 @@
         <translation>引き伸ばし</translation>
     </message>
     <message>
-        <source>by time</source>
-        <translation>時系列順</translation>
-    </message>
-    <message>
         <source>by schedule</source>
         <translation>スケジュール</translation>
     </message>
@@ -1988,14 +1536,6 @@
     <message>
         <source>%1 requires at least %2 steps of each worker (policy.min_steps), and with this schedule and weight decay only a few of them would count. Use %3.</source>
         <translation>%1では各ワーカーに%2ステップ以上の学習が必要ですが（policy.min_steps）、この学習率スケジュールと重み減衰では、ごく一部のステップしかモデルに残りません。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1 has not allowed this label, group or split column. Ask that site to list it as policy.label_columns in its node.json.</source>
-        <translation>%1は、この列をラベル、グループ、分割に使うことを許可していません。その拠点に、node.jsonのpolicy.label_columnsへの追加を依頼してください。</translation>
-    </message>
-    <message>
-        <source>%1 allows only %2 to be chosen as the label, group or split column (policy.label_columns). Use %3.</source>
-        <translation>%1でラベル、グループ、分割の列に指定できるのは%2だけです（policy.label_columns）。%3を指定してください。</translation>
     </message>
     <message>
         <source>%1 allows only the columns %2 as inputs (policy.columns). Use %3.</source>
@@ -2394,26 +1934,6 @@
         <translation>%1すべてのPCのクラスをそのまま学習するには、次を追加してください：--set %2</translation>
     </message>
     <message>
-        <source>These columns of %1 are not used: %2. If one gives the class, the site, the split or the part, name it in dataset.import.label_column, group_column or split_column, or in dataset.split.pattern. Otherwise confirm with %3</source>
-        <translation>%1の次の列は使っていません：%2。クラス、拠点、分割、部品を表す列があれば、dataset.import.label_column、group_column、split_column、またはdataset.split.patternで指定してください。このままでよければ%3で確定してください</translation>
-    </message>
-    <message>
-        <source>Files that are not used: %1, such as %2. If they hold samples, labels or a split, unpack them, or convert them to PNG images or a CSV table. Otherwise move them away, or confirm with %3</source>
-        <translation>使っていないファイルが%1個あります（%2など）。サンプル、ラベル、分割の情報が入っている場合は、展開するか、PNG画像またはCSVの表に変換してください。不要であれば別の場所へ移すか、%3で確定してください</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; may hold measurements, but they cannot be read as numbers, so it is not used. To learn from it, write one plain number in each cell; otherwise leave it out (dataset.import.leave_out)</source>
-        <translation>「%1」の列は測定値の可能性がありますが、数値として読めないため使いません。学習に使うには、各セルに数値を1つだけ書いてください。使わない場合は除外してください（dataset.import.leave_out）</translation>
-    </message>
-    <message>
-        <source>Only some classes have images that were saved again in another format or folder: %1, such as %2. If marks are drawn into these copies, the model will learn the marks, so move the copies away</source>
-        <translation>一部のクラスにだけ、別の形式または別のフォルダーにも保存された画像があります：%1枚（%2など）。コピーに印が描き込まれていると、モデルはその印を学習してしまいます。その場合はコピーを別の場所に移してください</translation>
-    </message>
-    <message>
-        <source>In row %1, quotes join several lines that look like rows into one cell. If they are rows, remove the quotes</source>
-        <translation>%1行目で、データ行に見える複数の行が引用符によって1つのセルにまとめられています。別々の行であれば、引用符を削除してください</translation>
-    </message>
-    <message>
         <source>The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7.</source>
         <translation>各拠点に属するPCを、0から始まる番号で指定します。例：A: 0-3; B: 4-7</translation>
     </message>
@@ -2446,10 +1966,6 @@
         <translation>%1に書き込めません：%2。書き込み可能なフォルダーを選択してください。</translation>
     </message>
     <message>
-        <source>%1 is not a list of class names; it must have at most %2 lines of printable UTF-8, each of up to %3 bytes</source>
-        <translation>%1はクラス名の一覧ではありません。UTF-8のテキストで、%2行以内、1行%3バイト以内にしてください</translation>
-    </message>
-    <message>
         <source>%1 exists twice; remove one of the copies</source>
         <translation>%1が2つあります。どちらかを削除してください</translation>
     </message>
@@ -2458,20 +1974,8 @@
         <translation>%1はCIFAR-10のファイルではありません。1件%3バイトのデータが1～%2件必要です。もう一度コピーするか、ダウンロードしてください</translation>
     </message>
     <message>
-        <source>%1 is the Python version of CIFAR-10; use the binary version, %2</source>
-        <translation>%1はCIFAR-10のPython版です。バイナリ版の%2を使ってください</translation>
-    </message>
-    <message>
-        <source>%1 is CIFAR-100, which is not supported; use the binary version of CIFAR-10, %2</source>
-        <translation>%1はCIFAR-100で、対応していません。CIFAR-10のバイナリ版（%2）を使ってください</translation>
-    </message>
-    <message>
         <source>%1 holds %2 images but %3 holds %4 labels; they do not belong together</source>
         <translation>%1の画像は%2枚、%3のラベルは%4個です。ファイルの組み合わせを確認してください</translation>
-    </message>
-    <message>
-        <source>%1 contains several datasets; specify a file of the one to use: %2</source>
-        <translation>%1には複数のデータがあります。使うデータのファイルを1つ指定してください：%2</translation>
     </message>
     <message>
         <source>%1: training and test images differ in size</source>
@@ -2500,10 +2004,6 @@
     <message>
         <source>%1 is longer than its header says; it is damaged or the wrong file</source>
         <translation>%1のサイズがヘッダーの記載を超えています。破損しているか、別のファイルです</translation>
-    </message>
-    <message>
-        <source>%1: label %2 of image %3 is out of range; it must be between 0 and %4</source>
-        <translation>%1：画像%3のラベル%2は範囲外です。0～%4にしてください</translation>
     </message>
     <message>
         <source>%1: label %2 of image %3 is out of range; the %4 classes have labels 0 to %5</source>
@@ -2606,48 +2106,12 @@
         <translation>この画像を開くメモリが足りません</translation>
     </message>
     <message>
-        <source>dataset.path: %1 contains no recognizable dataset. Put the images of each class into a folder of its own, or add a list (CSV or .xlsx) with a column of file names and one of classes</source>
-        <translation>dataset.path：%1には、使えるデータがありません。画像をクラスごとのフォルダーに分けるか、ファイル名の列とクラスの列があるリスト（CSVまたは.xlsx）を加えてください</translation>
-    </message>
-    <message>
         <source>it is outside the training and test folders</source>
         <translation>学習用とテスト用のフォルダーの外にあります</translation>
     </message>
     <message>
-        <source>Images outside the split folders are left out: %1, such as %2. To use them, move them into a split, or give that folder level another role</source>
-        <translation>学習用・テスト用のフォルダーの外にある画像%1枚（%2など）を除外します。使う場合は、どちらかのフォルダーに移すか、その階層の役割を変えてください</translation>
-    </message>
-    <message>
         <source>it is not in a class folder</source>
         <translation>どのクラスのフォルダーにも入っていません</translation>
-    </message>
-    <message>
-        <source>dataset.import.levels has a class level and dataset.import.class_pattern is set; use only one of them</source>
-        <translation>dataset.import.levelsのクラスの階層とdataset.import.class_patternは、どちらか一方だけを指定してください</translation>
-    </message>
-    <message>
-        <source>The folders %1 are treated as classes, but may be dates, lots, sites, cameras or parts of a dataset for object detection. If they are classes, confirm that with %2; otherwise sort the images into one folder for each class</source>
-        <translation>フォルダー%1をクラスとしていますが、日付、ロット、拠点、カメラ、または物体検出用データセットの一部の可能性があります。クラスであれば%2で確定してください。そうでなければ、画像をクラスごとのフォルダーに分けてください</translation>
-    </message>
-    <message>
-        <source>The folder %1 is treated as a class, but is named like test data. If it is a class, confirm that with %2; otherwise leave it out</source>
-        <translation>フォルダー%1をクラスとしていますが、テストデータのような名前です。クラスであれば%2で確定してください。そうでなければ除外してください</translation>
-    </message>
-    <message>
-        <source>Listed files that were not found: %1, such as %2</source>
-        <translation>リストに名前があるのに見つからないファイル：%1個（%2など）</translation>
-    </message>
-    <message>
-        <source>Rows of the list that match several files are left out: %1, such as %2. Give the folder and the extension in the list</source>
-        <translation>複数のファイルに当てはまるため除外するリストの行：%1行（%2など）。リストにフォルダーと拡張子も書いてください</translation>
-    </message>
-    <message>
-        <source>%1: there is no column &quot;%2&quot;; the columns are %3</source>
-        <translation>%1：「%2」という列はありません。使える列は%3です</translation>
-    </message>
-    <message>
-        <source>dataset.import.list: there is no list &quot;%1&quot; in the data; the lists are %2</source>
-        <translation>dataset.import.list：このデータに「%1」というリストはありません。使えるリストは%2です</translation>
     </message>
     <message>
         <source>16 bits, signed</source>
@@ -2666,28 +2130,8 @@
         <translation>同じデータが2つのクラスに入っています：%1件。どちらかのラベルが誤っています</translation>
     </message>
     <message>
-        <source>Classes with no training samples: %1. The model cannot learn to recognize them</source>
-        <translation>学習データのないクラス：%1。これらのクラスは判定できません</translation>
-    </message>
-    <message>
-        <source>Classes with no test samples: %1. Their recall cannot be measured</source>
-        <translation>テストデータのないクラス：%1。これらのクラスの再現率は測定できません</translation>
-    </message>
-    <message>
         <source>Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable</source>
         <translation>テストデータの少ないクラス：%1。30件未満では、そのクラスの結果の信頼性が低くなります</translation>
-    </message>
-    <message>
-        <source>Classes with no images: %1</source>
-        <translation>画像のないクラス：%1</translation>
-    </message>
-    <message>
-        <source>The site column has %1 distinct values, too many for sites, so it is not used</source>
-        <translation>拠点の列に%1通りの値があります。拠点としては多すぎるため、使用しません</translation>
-    </message>
-    <message>
-        <source>dataset.split: cannot tell which images belong together. Put each part or lot into a folder of its own below its class, name a column of the list, or set group_from to pattern and give a pattern that matches the file names</source>
-        <translation>dataset.split：同じ部品やロットの画像を識別できません。クラスのフォルダーの中に部品やロットごとのフォルダーを作るか、リストの列を指定するか、group_fromをpatternにして、ファイル名に合うパターンを書いてください</translation>
     </message>
     <message>
         <source>a copy of it is in another split</source>
@@ -2702,28 +2146,12 @@
         <translation>テストデータがないため、代わりに検証データを使います</translation>
     </message>
     <message>
-        <source>The training set has only one class, so the training and test data were combined and split again</source>
-        <translation>学習データにクラスが1つしかないため、テストデータと合わせて分割し直しました</translation>
-    </message>
-    <message>
-        <source>The test set keeps the samples that earlier runs were tested on</source>
-        <translation>以前の実行で使ったテストデータを引き継いでいます</translation>
-    </message>
-    <message>
         <source>dataset.import.classes: there is no class &quot;%1&quot; in the data; the classes are %2</source>
         <translation>dataset.import.classes：クラス「%1」はありません。データにあるクラスは%2です</translation>
     </message>
     <message>
-        <source>%1 has %2 classes, but the limit is %3. If the folders are parts or days, put them into class folders</source>
-        <translation>%1にはクラスが%2個あり、上限の%3個を超えています。フォルダーが部品や日付の単位であれば、クラスごとのフォルダーにまとめてください</translation>
-    </message>
-    <message>
         <source>excluded manually</source>
         <translation>手動で除外されました</translation>
-    </message>
-    <message>
-        <source>The class %1 has only one sample and is left out; a class needs at least one for training and one for testing</source>
-        <translation>クラス%1は1件しかないため除外しました。学習用とテスト用に1件ずつ、少なくとも2件必要です</translation>
     </message>
     <message>
         <source>it is the only sample of its class</source>
@@ -2738,52 +2166,8 @@
         <translation>設定した上限を超えています</translation>
     </message>
     <message>
-        <source>%1 has only one class (%2). Training needs at least two; add samples of another class</source>
-        <translation>%1にはクラスが1つ（%2）しかありません。学習には2つ以上必要なため、別のクラスのデータを追加してください</translation>
-    </message>
-    <message>
-        <source>%1: no training or no test samples are left; exclude fewer, or set dataset.split.kind to random</source>
-        <translation>%1：学習用かテスト用のデータが残っていません。除外を減らすか、dataset.split.kindをrandomにしてください</translation>
-    </message>
-    <message>
         <source>dataset.import.good_class: there is no class &quot;%1&quot; in the data; the classes are %2</source>
         <translation>dataset.import.good_class：クラス「%1」はありません。データにあるクラスは%2です</translation>
-    </message>
-    <message>
-        <source>Read from the sheet &quot;%1&quot;; the first row is the header</source>
-        <translation>シート「%1」から読み込みました。1行目は列名です</translation>
-    </message>
-    <message>
-        <source>Read from the sheet &quot;%1&quot;; there is no header row</source>
-        <translation>シート「%1」から読み込みました。見出し行はありません</translation>
-    </message>
-    <message>
-        <source>Read as %1 with delimiter &quot;%2&quot; and decimal separator &quot;%3&quot;; the first row is the header</source>
-        <translation>文字コード%1、区切り文字「%2」、小数点「%3」、見出し行あり</translation>
-    </message>
-    <message>
-        <source>Read as %1 with delimiter &quot;%2&quot; and decimal separator &quot;%3&quot;; there is no header row</source>
-        <translation>文字コード%1、区切り文字「%2」、小数点「%3」、見出し行なし</translation>
-    </message>
-    <message>
-        <source>Parts, lots or days in both the training and the test data: %1, such as %2. Their samples look alike, so the test result will be too good. Split by part or lot</source>
-        <translation>学習用とテスト用の両方に含まれる部品、ロット、撮影日があります：%1件（%2など）。テストの結果が実際より良くなるため、部品・ロット単位で分割してください</translation>
-    </message>
-    <message>
-        <source>The class rarely changes in the test rows (stretches of the same class: %1). Neighboring rows are alike, so the test result can be far off by chance. Record a longer period</source>
-        <translation>テスト用の行には、同じクラスが続く期間が%1個しかありません。隣り合う行は似ているため、テストの結果は偶然で大きく変わります。もっと長い期間を記録してください</translation>
-    </message>
-    <message>
-        <source>The rows are treated as a time series in the order of the file, and are split by time: the first are for training, the last for testing. A random split would put similar neighboring rows on both sides and make the test result too good</source>
-        <translation>行をファイルの順の時系列とみなし、時間で分割しました。前の行は学習用、後ろの行はテスト用です。ランダムに分割すると、よく似た隣の行が両側に入り、テストの結果が実際より良くなります</translation>
-    </message>
-    <message>
-        <source>None of the %1 images in %2 could be read; the first one: %3</source>
-        <translation>%2の画像%1枚は、どれも読み込めませんでした。最初の理由：%3</translation>
-    </message>
-    <message>
-        <source>Images that could not be read: %1 of %2. The other %3 are used</source>
-        <translation>読み込めなかった画像：%2枚のうち%1枚。残りの%3枚を使います</translation>
     </message>
     <message>
         <source>%1 is a single image; choose the folder that contains the class folders</source>
@@ -2804,10 +2188,6 @@
     <message>
         <source>%1 is an archive in the format %2, which is not supported; unpack it and choose the folder or file inside</source>
         <translation>%1は%2形式の圧縮ファイルで、読み込めません。展開して、中のフォルダーかファイルを選んでください</translation>
-    </message>
-    <message>
-        <source>%1 is a spreadsheet in the format %2, which is not supported; open it and save the table as CSV or .xlsx</source>
-        <translation>%1は%2形式の表計算ファイルで、読み込めません。開いて、表をCSVまたは.xlsxで保存してください</translation>
     </message>
     <message>
         <source>%1 holds data in the format %2, which is not supported; export it as a CSV table or as image files</source>
@@ -2834,52 +2214,12 @@
         <translation>%1は、この形式のデータとしては大きすぎます。破損しているか、別のファイルです</translation>
     </message>
     <message>
-        <source>dataset.import.encoding: &quot;%1&quot; is not a known encoding; use auto or a name such as UTF-8, UTF-16, Shift_JIS, EUC-JP or CP1252</source>
-        <translation>dataset.import.encoding：文字コード「%1」には対応していません。auto、UTF-8、UTF-16、Shift_JIS、EUC-JP、CP1252などを指定してください</translation>
-    </message>
-    <message>
-        <source>%1, line %2: the text is not valid %3. Save the file as UTF-8, or name its encoding in dataset.import.encoding</source>
-        <translation>%1、%2行目：文字コード%3として読み込めません。UTF-8で保存し直すか、dataset.import.encodingで文字コードを指定してください</translation>
-    </message>
-    <message>
-        <source>The table begins in row %1; the rows above it are skipped</source>
-        <translation>表は%1行目から始まります。それより上の行は読み飛ばします</translation>
-    </message>
-    <message>
-        <source>Empty rows get no prediction: %1 (row %2)</source>
-        <translation>すべてのセルが空欄の行は判定しません：%1件（%2行目）</translation>
-    </message>
-    <message>
-        <source>%1, line %2 contains a zero byte: the file is not text, or was truncated while it was written</source>
-        <translation>%1、%2行目に値0のバイトがあります。テキストではないか、書き込みの途中で切れたファイルです</translation>
-    </message>
-    <message>
         <source>%1: its gzip data is damaged or truncated, or holds more than %2 MB</source>
         <translation>%1：gzipのデータが破損しているか、途中で切れているか、中身が%2 MBを超えています</translation>
     </message>
     <message>
-        <source>%1, line %2: a quoted cell has no closing quote</source>
-        <translation>%1、%2行目：引用符（&quot;）で始まるセルが閉じられていません</translation>
-    </message>
-    <message>
-        <source>%1, line %2 exceeds the limit of %3 columns or %4 bytes per cell; check that the file is a table</source>
-        <translation>%1、%2行目：上限（%3列、1セル%4バイト）を超えています。表のファイルかどうか確認してください</translation>
-    </message>
-    <message>
-        <source>%1 holds several tables or sheets with data; save each in a file of its own, so that every row gets a prediction</source>
-        <translation>%1には、データのある表またはシートが複数あります。すべての行を判定できるよう、それぞれを別のファイルに保存してください</translation>
-    </message>
-    <message>
         <source>dataset.import.sheet: there is no sheet &quot;%1&quot; in %2; the sheets are %3</source>
         <translation>dataset.import.sheet：%2にシート「%1」はありません。使えるシートは%3です</translation>
-    </message>
-    <message>
-        <source>No class is recognized as the good one, so missed defects and false alarms are not measured. If one class is free of defects, name it, for example with %1</source>
-        <translation>良品のクラスが分からないため、見逃しと過検出は測定されません。良品のクラスがある場合は、%1のように指定してください</translation>
-    </message>
-    <message>
-        <source>The numbers in the column &quot;%1&quot; can be read in two ways, and &quot;%2&quot; is used as the decimal separator. Confirm or change it with dataset.import.decimal</source>
-        <translation>列「%1」の数値は2通りに読めるため、「%2」を小数点とみなしました。dataset.import.decimalで確定または変更してください</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is missing, so a typical value was used</source>
@@ -2888,10 +2228,6 @@
     <message>
         <source>it has %1 cells, but the table has %2 columns</source>
         <translation>セルが%1個あります（表は%2列）</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, in which &quot;%3&quot; was read as the decimal separator</source>
-        <translation>「%1」の「%2」は、「%3」を小数点とみなして読みました</translation>
     </message>
     <message>
         <source>The model has no valid column information; it was not trained on a table, or has been modified</source>
@@ -2904,10 +2240,6 @@
     <message>
         <source>it has no site</source>
         <translation>拠点が書かれていません</translation>
-    </message>
-    <message>
-        <source>If the text looks garbled, set the file&apos;s encoding in dataset.import.encoding</source>
-        <translation>文字化けしている場合は、dataset.import.encodingで文字コードを指定してください</translation>
     </message>
     <message>
         <source>%1: no row can be used. Each lacks its class, its site or, as dataset.import.missing is &quot;drop&quot;, a value</source>
@@ -2926,44 +2258,8 @@
         <translation>%1：%3に「%2」という列はありません。使える列は%4です</translation>
     </message>
     <message>
-        <source>The column &quot;%1&quot; is used as the site of each row</source>
-        <translation>列「%1」を各行の拠点とみなします</translation>
-    </message>
-    <message>
-        <source>dataset.split.pattern: name the column, such as the lot, whose rows must stay in the same split; the columns are %1</source>
-        <translation>dataset.split.pattern：学習用とテスト用に分けてはならない行をまとめる列（ロットなど）を指定してください。使える列は%1です</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; holds the time of each row; it is not used as a feature</source>
-        <translation>列「%1」は行の日時を表すため、特徴量には使いません</translation>
-    </message>
-    <message>
-        <source>%1: no column looks like a class. Name it in dataset.import.label_column; the columns are %2</source>
-        <translation>%1：クラスを示す列が見つかりません。dataset.import.label_columnで指定してください。使える列は%2です</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; is used as the class; dataset.import.label_column can name another</source>
-        <translation>「%1」の列をクラスとみなします。別の列はdataset.import.label_columnで指定できます</translation>
-    </message>
-    <message>
-        <source>The columns &quot;%1&quot; to &quot;%2&quot; are used as the classes, one per column; dataset.import.label_column can name others</source>
-        <translation>「%1」から「%2」までの列を、1列ずつクラスとみなします。別の列はdataset.import.label_columnで指定できます</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; is only a row number; it is left out</source>
-        <translation>列「%1」は行番号のため、除外します</translation>
-    </message>
-    <message>
-        <source>Constant columns are left out: %1</source>
-        <translation>すべての行が同じ値のため除外した列：%1</translation>
-    </message>
-    <message>
         <source>Several columns are called &quot;%1&quot;; rename those that the model should not use</source>
         <translation>「%1」という名前の列が複数あります。モデルに使わせない列の名前を変えてください</translation>
-    </message>
-    <message>
-        <source>The column &quot;%1&quot; alone gives away the class of %2 of %3 rows. If it is filled in after the class is known, leave it out (dataset.import.leave_out)</source>
-        <translation>「%1」の列だけで、%3行のうち%2行のクラスが分かります。クラスが決まったあとに記入される列なら、除外してください（dataset.import.leave_out）</translation>
     </message>
     <message>
         <source>it is not a checkpoint</source>
@@ -5022,28 +4318,8 @@
         <translation>行を除外</translation>
     </message>
     <message>
-        <source>as given in the data</source>
-        <translation>データの指定に従う</translation>
-    </message>
-    <message>
         <source>random</source>
         <translation>ランダム</translation>
-    </message>
-    <message>
-        <source>by part or lot</source>
-        <translation>部品・ロット単位</translation>
-    </message>
-    <message>
-        <source>column</source>
-        <translation>列</translation>
-    </message>
-    <message>
-        <source>folder</source>
-        <translation>フォルダー</translation>
-    </message>
-    <message>
-        <source>file name</source>
-        <translation>ファイル名</translation>
     </message>
     <message>
         <source>16-bit (bf16)</source>
@@ -5302,14 +4578,6 @@
         <translation>%1：カテゴリが%2個あります。指定できるのは1～%3個と、その他の値を表す&quot;*&quot;です</translation>
     </message>
     <message>
-        <source>Data format</source>
-        <translation>データの形式</translation>
-    </message>
-    <message>
-        <source>Layout of your data: images in class folders (folders), images listed in a CSV file (list), or tabular data (table). auto detects the format.</source>
-        <translation>お手持ちのデータの形式です。クラス別フォルダーの画像（folders）、CSVの画像リスト（list）、表データ（table）から選択します。通常は自動で判別します。</translation>
-    </message>
-    <message>
         <source>Color mode</source>
         <translation>カラーモード</translation>
     </message>
@@ -5338,10 +4606,6 @@
         <translation>ファイル名のクラスパターン</translation>
     </message>
     <message>
-        <source>A regular expression with one capture group that extracts the class from a file name, such as ^([^_]+)_. If it is empty and the folders do not define classes, a pattern is suggested.</source>
-        <translation>ファイル名からクラスを取り出す正規表現です。^([^_]+)_のように、キャプチャグループを1つ含めます。空欄で、フォルダーからもクラスを判別できない場合は、パターンの候補を提示します。</translation>
-    </message>
-    <message>
         <source>File column</source>
         <translation>ファイル名の列</translation>
     </message>
@@ -5354,24 +4618,12 @@
         <translation>クラスの列</translation>
     </message>
     <message>
-        <source>The column of a list or table that holds the class to predict. Leave it empty to detect it by its name or its small number of distinct values.</source>
-        <translation>リストや表のうち、判定したいクラスが入っている列です。空欄の場合は、列名や値の種類の少なさから自動で判別します。</translation>
-    </message>
-    <message>
         <source>Site column</source>
         <translation>拠点の列</translation>
     </message>
     <message>
-        <source>The column of a list or table that holds each row&apos;s site, if there is one. Leave it empty to detect it by its name.</source>
-        <translation>リストや表のうち、拠点名が入っている列です。空欄の場合は列名から判別し、該当する列がなければ使用しません。</translation>
-    </message>
-    <message>
         <source>Split column</source>
         <translation>分割の列</translation>
-    </message>
-    <message>
-        <source>The column of a list or table that marks each row as train, validation or test, if there is one. Leave it empty to detect it by its name.</source>
-        <translation>リストや表のうち、train、validation、testの区分が入っている列です。空欄の場合は列名から判別し、該当する列がなければ使用しません。</translation>
     </message>
     <message>
         <source>Missing values</source>
@@ -5382,20 +4634,12 @@
         <translation>表の空のセルの扱いです。その列の代表値で補完する（fill）か、行を除外する（drop）かを選択します。</translation>
     </message>
     <message>
-        <source>Character encoding of a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.</source>
-        <translation>リストや表の文字コードです。auto、またはUTF-8、Shift_JIS、Windows-1252などを指定します。</translation>
-    </message>
-    <message>
         <source>Delimiter</source>
         <translation>区切り文字</translation>
     </message>
     <message>
         <source>The character that separates the cells of a list or table. auto detects it.</source>
         <translation>リストや表のセルを区切る文字です。通常は自動で判別します。</translation>
-    </message>
-    <message>
-        <source>The sheet to read from an Excel workbook. Leave it empty to use the sheet with the largest table.</source>
-        <translation>読み込むExcelのシート名です。空欄の場合は、最も大きい表があるシートを読み込みます。</translation>
     </message>
     <message>
         <source>Decimal separator</source>
@@ -5410,18 +4654,6 @@
         <translation>見出し行</translation>
     </message>
     <message>
-        <source>Whether the first row of a list or table holds column names (yes) or data (no). auto detects it.</source>
-        <translation>リストや表の先頭行が列名かどうかを指定します。通常は自動で判別します。</translation>
-    </message>
-    <message>
-        <source>Train/test split</source>
-        <translation>データの分割方法</translation>
-    </message>
-    <message>
-        <source>How your data is split. given follows the folders or the list; if they define no split, time series are split by time and other data at random. random is stratified by class, group keeps each part or lot together, and time tests on the latest rows of a table.</source>
-        <translation>学習データとテストデータの分け方です。「データの指定に従う」で指定がない場合、時系列データは時系列順、それ以外はランダムに分割します。「ランダム」はクラスごとに抽出し、「部品・ロット単位」は同じ部品やロットをまとめ、「時系列順」は表の新しい行をテストデータにします。</translation>
-    </message>
-    <message>
         <source>Test fraction</source>
         <translation>テストデータの割合</translation>
     </message>
@@ -5434,40 +4666,12 @@
         <translation>検証データの割合</translation>
     </message>
     <message>
-        <source>Fraction of each class that is held out for validation. It is used to check the target accuracy and to select the best model and the decision threshold, which keeps the test result unbiased. 0 means no validation set.</source>
-        <translation>各クラスから検証データとして取り分ける割合です。目標の達成判定、最良モデルと判定しきい値の選択に使用し、テスト結果に偏りが出るのを防ぎます。0の場合は検証データを作成しません。</translation>
-    </message>
-    <message>
         <source>Split seed</source>
         <translation>分割のシード</translation>
     </message>
     <message>
         <source>Random seed of the train/test split. The run&apos;s seed does not affect which samples are held out.</source>
         <translation>データ分割に使うシードです。実行のシードを変更しても、テストデータは変わりません。</translation>
-    </message>
-    <message>
-        <source>Identify parts or lots by</source>
-        <translation>部品・ロットの識別方法</translation>
-    </message>
-    <message>
-        <source>Where a split by part or lot finds the identifier: in a column of the list or table, in the image&apos;s folder, or in its file name.</source>
-        <translation>部品・ロット単位で分割するときの識別方法です。リストや表の列、画像のフォルダー、ファイル名から選択します。</translation>
-    </message>
-    <message>
-        <source>For a split by part or lot: a regular expression with one capture group that extracts the part from a file name, such as ^([^_]+)_, or a column name. An empty column name means the site column.</source>
-        <translation>ファイル名から部品名を取り出す正規表現、または列名です。正規表現には^([^_]+)_のようにキャプチャグループを1つ含めます。列名が空欄の場合は拠点の列を使用します。</translation>
-    </message>
-    <message>
-        <source>Keeps near-duplicates and samples of the same part or lot on the same side of the split, so that data leakage does not inflate the test result.</source>
-        <translation>ほぼ同じ画像や、同じ部品・ロットのデータが、学習データとテストデータに分かれないようにします。データのリークでテスト結果が実際より良くなるのを防ぎます。</translation>
-    </message>
-    <message>
-        <source>The column that orders the rows of a table for a split by time. Leave it empty to detect it; if there is none, the file order is used.</source>
-        <translation>時系列順に分割するときに、行の順序を決める列です。空欄の場合は自動で判別し、該当する列がなければファイル内の順序を使用します。</translation>
-    </message>
-    <message>
-        <source>The class of good parts, used to count missed defects and false alarms. Leave it empty to detect it by a name such as OK.</source>
-        <translation>良品を表すクラスです。見逃しと過検出の集計に使用します。空欄の場合は、OKなどの名前から判別します。</translation>
     </message>
     <message>
         <source>Upload and download bandwidth of each worker. 0 means unlimited.</source>
@@ -5816,14 +5020,6 @@
     <message>
         <source>dataset.label_noise: worker %1 does not exist; the workers are numbered 0 to %2</source>
         <translation>dataset.label_noise：PC %1は存在しません。PC番号は0～%2です</translation>
-    </message>
-    <message>
-        <source>dataset.split: %1 for testing and %2 for validation leave no training data; their sum must be less than 1</source>
-        <translation>dataset.split：テストに%1、検証に%2を割り当てると学習データが残りません。合計を1未満にしてください</translation>
-    </message>
-    <message>
-        <source>dataset.split.pattern: missing; specify a regular expression with one capture group, such as ^([^_]+)_</source>
-        <translation>dataset.split.pattern：指定がありません。^([^_]+)_のように、キャプチャグループを1つ含む正規表現を指定してください</translation>
     </message>
     <message>
         <source>training.nesterov: Nesterov momentum requires training.momentum to be above 0</source>
@@ -6434,10 +5630,6 @@
         <translation>model.init：%1 は、バックボーン %2 で学習されています。model.backbone に同じ重みを指定するか、model.init を削除してください。</translation>
     </message>
     <message>
-        <source>model.init: %1 was trained on numbers with another unit in the column %2. Write them as in the earlier table, or remove model.init.</source>
-        <translation>model.init：列「%2」の単位や形式が、%1 の学習に使った表と異なります。元の表と同じ書き方にするか、model.init を削除してください。</translation>
-    </message>
-    <message>
         <source>model.init: %1 was trained on another kind or size of input. Choose a model that was trained on data like this, or remove model.init.</source>
         <translation>model.init：%1 は、入力の形式やサイズが異なるデータで学習されています。同じ形式のデータで学習したモデルを選ぶか、model.init を削除してください。</translation>
     </message>
@@ -6544,38 +5736,6 @@
     <message>
         <source>Use the file names</source>
         <translation>ファイル名を使う</translation>
-    </message>
-    <message>
-        <source>It is a class</source>
-        <translation>クラスとして使う</translation>
-    </message>
-    <message>
-        <source>Images whose folder contradicts the list: %1, such as %2. The list takes precedence; to take the classes from the folders, use %3</source>
-        <translation>フォルダーとリストでクラスが食い違う画像：%1枚（%2など）。リストを優先します。フォルダーからクラスを取るには、%3を指定してください</translation>
-    </message>
-    <message>
-        <source>Do not group</source>
-        <translation>まとめない</translation>
-    </message>
-    <message>
-        <source>Ignore the files</source>
-        <translation>ファイルを無視</translation>
-    </message>
-    <message>
-        <source>Merge into %1</source>
-        <translation>%1にまとめる</translation>
-    </message>
-    <message>
-        <source>%1 is good</source>
-        <translation>%1を良品にする</translation>
-    </message>
-    <message>
-        <source>Leave out</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>No class is recognized as the good one, so missed defects and false alarms are not measured. If one class is free of defects, rename it to OK or name it in dataset.import.good_class</source>
-        <translation>良品のクラスが分からないため、見逃しと過検出は測定されません。良品のクラスがある場合は、名前をOKに変えるか、dataset.import.good_classで指定してください</translation>
     </message>
     <message>
         <source>Every method started from an already trained model (model.init), which makes their differences smaller. If that model has seen any of the test samples, all results are too good.</source>
@@ -6985,6 +6145,582 @@
         <source>%1: only accuracies can be predicted as a number; add limits between the answers, such as [0.1, 0.5]</source>
         <translation>%1：数値で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
+    <message>
+        <source>A standard dataset with %1 classes.</source>
+        <translation>%1クラスの標準データセットです。</translation>
+    </message>
+    <message>
+        <source>Names that differ only by case, width, spaces or number format count as one: %1</source>
+        <translation>大文字と小文字、全角と半角、空白、数値の書き方だけが異なる名前は、同じものとして扱います：%1</translation>
+    </message>
+    <message>
+        <source>it is not in a site folder</source>
+        <translation>拠点のフォルダーに入っていません</translation>
+    </message>
+    <message>
+        <source>Are these folders the classes?</source>
+        <translation>これらのフォルダーはクラスですか？</translation>
+    </message>
+    <message>
+        <source>The folders %1 may also be sites, lots or test data. If they are, the classes must come from other folders, the file names or a list.</source>
+        <translation>フォルダー%1は、拠点、ロット、テストデータの可能性もあります。その場合は、別のフォルダー、ファイル名、リストのいずれかでクラスを指定してください。</translation>
+    </message>
+    <message>
+        <source>They are the classes</source>
+        <translation>クラスです</translation>
+    </message>
+    <message>
+        <source>Are these folders sites?</source>
+        <translation>これらのフォルダーは拠点ですか？</translation>
+    </message>
+    <message>
+        <source>The folders are %1. Each site trains on its own images. The images of one part or lot are never divided between training and test.</source>
+        <translation>対象のフォルダーは%1です。各拠点は自拠点の画像で学習します。同じ部品やロットの画像は、学習用とテスト用に分かれません。</translation>
+    </message>
+    <message>
+        <source>They are sites</source>
+        <translation>拠点です</translation>
+    </message>
+    <message>
+        <source>They are parts or lots</source>
+        <translation>部品またはロットです</translation>
+    </message>
+    <message>
+        <source>Ignore these folders</source>
+        <translation>このフォルダー分けを無視</translation>
+    </message>
+    <message>
+        <source>They are the split</source>
+        <translation>学習とテストの分割です</translation>
+    </message>
+    <message>
+        <source>Swap classes and sites</source>
+        <translation>クラスと拠点を入れ替え</translation>
+    </message>
+    <message>
+        <source>%1 is not used as a list, because no column names the images. Write their file names into one column, or choose the file to read it as a table</source>
+        <translation>%1には画像名の列がないため、リストとして使用しません。1つの列にファイル名を記入するか、表として読み込む場合はこのファイルを選択してください</translation>
+    </message>
+    <message>
+        <source>%1 has no list %2; choose a CSV file in it (dataset.import.list)</source>
+        <translation>%1にリスト%2がありません。その中のCSVファイルを選択してください（dataset.import.list）</translation>
+    </message>
+    <message>
+        <source>The classes come from a folder level, a pattern or a list; use only one of dataset.import.levels, class_pattern and list for them</source>
+        <translation>クラスはフォルダー階層、パターン、リストのいずれかで決まります。dataset.import.levels、class_pattern、listのうち1つだけで指定してください</translation>
+    </message>
+    <message>
+        <source>Are these images masks?</source>
+        <translation>これらの画像はマスクですか？</translation>
+    </message>
+    <message>
+        <source>Images that are named like masks: %1, such as %2. A mask marks the defect in another image, so it would give the class away.</source>
+        <translation>マスクのような名前の画像が%1枚あります（例：%2）。マスクは別の画像の欠陥位置を示すため、使用するとクラスが分かってしまいます。</translation>
+    </message>
+    <message>
+        <source>Leave the masks out</source>
+        <translation>マスクを除外</translation>
+    </message>
+    <message>
+        <source>They are ordinary images</source>
+        <translation>通常の画像です</translation>
+    </message>
+    <message>
+        <source>Where do the classes come from?</source>
+        <translation>クラスは何で決まりますか？</translation>
+    </message>
+    <message>
+        <source>%1 is a list of the images. Only one list is read; to use several, join them and add a column for the split or the site.</source>
+        <translation>%1は画像のリストです。読み込むリストは1つだけです。複数を使う場合は1つにまとめ、分割または拠点の列を追加してください。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; matches no file name; one of them is %3</source>
+        <translation>%1：「%2」に一致するファイル名がありません（ファイル名の例：%3）</translation>
+    </message>
+    <message>
+        <source>dataset.import.levels gives level %1 a role, but no image lies that deep in %2; remove the role</source>
+        <translation>dataset.import.levelsで第%1階層に役割が指定されていますが、%2にはその深さの画像がありません。この役割を削除してください</translation>
+    </message>
+    <message>
+        <source>Do the file names give the classes?</source>
+        <translation>クラスはファイル名で決まりますか？</translation>
+    </message>
+    <message>
+        <source>No folders give classes, so they are taken from names such as %1. If that is wrong, put the images of each class into a folder of its own.</source>
+        <translation>クラスを表すフォルダーがないため、%1などのファイル名からクラスを取得します。違う場合は、画像をクラスごとのフォルダーに分けてください。</translation>
+    </message>
+    <message>
+        <source>With these roles no image can be used, so change them. The first is %1: %2</source>
+        <translation>この役割では使用できる画像がありません。役割を変更してください。最初の画像は%1です（%2）</translation>
+    </message>
+    <message>
+        <source>Neither the folders, the file names nor a CSV list in %1 give classes; annotations for object detection are not read. Put the images of each class into a folder of its own</source>
+        <translation>%1のフォルダー、ファイル名、CSVリストのいずれからもクラスが分かりません。物体検出用のアノテーションは読み込みません。画像をクラスごとのフォルダーに分けてください</translation>
+    </message>
+    <message>
+        <source>Do images whose names begin alike show the same part?</source>
+        <translation>名前の先頭が同じ画像は、同じ部品のものですか？</translation>
+    </message>
+    <message>
+        <source>Names that begin with &quot;%1&quot; look like copies or views of one part. Testing on a copy of a training image makes the results look too good.</source>
+        <translation>「%1」で始まる名前は、同じ部品のコピーまたは別方向の画像のようです。学習画像のコピーでテストすると、結果が実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>Keep them together</source>
+        <translation>まとめて扱う</translation>
+    </message>
+    <message>
+        <source>They are different parts</source>
+        <translation>別々の部品です</translation>
+    </message>
+    <message>
+        <source>%1 has no column &quot;%2&quot;, or it has two roles; choose among %3</source>
+        <translation>%1に列「%2」がないか、この列に2つの役割が指定されています。%3から選択してください</translation>
+    </message>
+    <message>
+        <source>Does a column of the list name the sites?</source>
+        <translation>リストに拠点を表す列はありますか？</translation>
+    </message>
+    <message>
+        <source>Does a column of the list name the part or lot?</source>
+        <translation>リストに部品またはロットを表す列はありますか？</translation>
+    </message>
+    <message>
+        <source>Which column of the list is the class?</source>
+        <translation>リストのどの列がクラスですか？</translation>
+    </message>
+    <message>
+        <source>One column must hold the name of the class. If each class has a column of its own, add such a column to %1.</source>
+        <translation>クラス名を記入した列が1つ必要です。クラスごとに列が分かれている場合は、%1にクラス名の列を追加してください。</translation>
+    </message>
+    <message>
+        <source>%1 has further columns whose values repeat. They are not used so far.</source>
+        <translation>%1には、同じ値が繰り返される列がほかにもあります。現在は使用していません。</translation>
+    </message>
+    <message>
+        <source>No such column</source>
+        <translation>該当する列はありません</translation>
+    </message>
+    <message>
+        <source>Column &quot;%1&quot;</source>
+        <translation>列「%1」</translation>
+    </message>
+    <message>
+        <source>its split is not train, validation or test</source>
+        <translation>分割が学習、検証、テストのいずれでもありません</translation>
+    </message>
+    <message>
+        <source>%1 needs a column that names the images in or below its folder, and one of classes. Choose them among %2 (dataset.import.file_column and label_column)</source>
+        <translation>%1には、同じフォルダー以下にある画像名の列と、クラスの列が必要です。%2から選択してください（dataset.import.file_columnとlabel_column）</translation>
+    </message>
+    <message>
+        <source>no image, or more than one, is named &quot;%1&quot;</source>
+        <translation>「%1」という名前の画像がないか、複数あります</translation>
+    </message>
+    <message>
+        <source>its rows in the list contradict each other</source>
+        <translation>リスト内の該当する行の内容が矛盾しています</translation>
+    </message>
+    <message>
+        <source>Classes that are left out because they have only one sample: %1</source>
+        <translation>サンプルが1件しかないため除外したクラス：%1</translation>
+    </message>
+    <message>
+        <source>Which class holds the good parts?</source>
+        <translation>良品はどのクラスですか？</translation>
+    </message>
+    <message>
+        <source>With a good class, the result also counts missed defects and false alarms.</source>
+        <translation>良品のクラスを指定すると、見逃しと過検出も集計します。</translation>
+    </message>
+    <message>
+        <source>None of them</source>
+        <translation>該当なし</translation>
+    </message>
+    <message>
+        <source>%1 has %2 classes, but the limit is %3. Choose other folders or another column as the classes</source>
+        <translation>%1にはクラスが%2個ありますが、上限は%3個です。別のフォルダーまたは列をクラスに指定してください</translation>
+    </message>
+    <message>
+        <source>Sites that do not train, because none of their samples is training data: %1</source>
+        <translation>学習データがないため学習しない拠点：%1</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>%1 classes</source>
+        <translation>%1クラス</translation>
+    </message>
+    <message>
+        <source>%1 kinds of defects</source>
+        <translation>不良%1種類</translation>
+    </message>
+    <message>
+        <source>good and defective parts</source>
+        <translation>良品と不良品</translation>
+    </message>
+    <message>
+        <source>%1 samples, %2. The data are not divided into sites, so sites are simulated.</source>
+        <translation>サンプル%1件、%2です。データが拠点に分かれていないため、仮想の拠点に分けます。</translation>
+    </message>
+    <message>
+        <source>%1 sites, %2.</source>
+        <translation>%1拠点、%2です。</translation>
+    </message>
+    <message>
+        <source>%1 sites, %2. No site has seen all of them.</source>
+        <translation>%1拠点、%2です。すべてがそろっている拠点はありません。</translation>
+    </message>
+    <message>
+        <source>%1 sites, %2. Not every site has seen all of them.</source>
+        <translation>%1拠点、%2です。すべてはそろっていない拠点があります。</translation>
+    </message>
+    <message>
+        <source>%1 sites, %2. Every site has seen all of them.</source>
+        <translation>%1拠点、%2です。どの拠点にもすべてそろっています。</translation>
+    </message>
+    <message>
+        <source>Samples that cannot be used: %1 of %2, such as %3 (%4)</source>
+        <translation>%2件中%1件のサンプルは使用できません。例：%3（%4）</translation>
+    </message>
+    <message>
+        <source>%1 has %2 sites, but the limit is %3. If they are parts or lots, give them that role</source>
+        <translation>%1には拠点が%2か所ありますが、上限は%3か所です。部品やロットであれば、役割を部品に変更してください</translation>
+    </message>
+    <message>
+        <source>%1 has fewer than two classes with at least two samples each. Add samples of another class, or choose other folders or another column as the classes</source>
+        <translation>%1には、サンプルが2件以上あるクラスが2つ未満しかありません。別のクラスのサンプルを追加するか、別のフォルダーまたは列をクラスに指定してください</translation>
+    </message>
+    <message>
+        <source>%1: no training or no test samples are left, because copies and the samples of one part stay on one side of the split. Add samples of other parts</source>
+        <translation>%1：重複や同じ部品のサンプルは同じ側に振り分けるため、学習用またはテスト用のサンプルが残りません。別の部品のサンプルを追加してください</translation>
+    </message>
+    <message>
+        <source>Images are shrunk from %1 to %2 pixels, so a defect smaller than about %3 pixels may vanish. If yours are that small, choose a larger image size or crop the images to the area that matters</source>
+        <translation>画像を%1から%2ピクセルに縮小するため、約%3ピクセルより小さい欠陥は消えるおそれがあります。欠陥がそれほど小さい場合は、画像サイズを大きくするか、必要な範囲に切り抜いてください</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; with %2</source>
+        <translation>「%1」は%2</translation>
+    </message>
+    <message>
+        <source>%1, or %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>%1 %2 Answer %3. Until then, the first answer is assumed</source>
+        <translation>%1%2回答するには、%3を指定します。回答するまでは最初の選択肢を使います</translation>
+    </message>
+    <message>
+        <source>Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test result will be too good. Test with other parts than those that are trained on</source>
+        <translation>学習用とテスト用に分かれている部品や類似画像のグループが%1件あります（例：%2と%3）。テスト結果が実際より良く出ます。学習に使っていない部品でテストしてください</translation>
+    </message>
+    <message>
+        <source>Are these several photos of one part?</source>
+        <translation>同じ部品を複数回撮影した画像ですか？</translation>
+    </message>
+    <message>
+        <source>Very similar images: %1. Groups that they form: %2. A part that is in both training and test makes the result look too good.</source>
+        <translation>よく似た画像が%1枚（%2グループ）あります。同じ部品が学習とテストの両方に入ると、結果が実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>Yes, keep them together</source>
+        <translation>はい、まとめて扱う</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>いいえ</translation>
+    </message>
+    <message>
+        <source>The given training data have fewer than two classes, so all samples were combined and split again</source>
+        <translation>指定された学習データのクラスが2つ未満のため、すべてのサンプルを合わせて分割し直しました</translation>
+    </message>
+    <message>
+        <source>%1 is a document in a format that is not read, or it is locked; save its table as CSV</source>
+        <translation>%1は読み込めない形式の文書か、保護されています。表をCSVで保存してください</translation>
+    </message>
+    <message>
+        <source>%1 holds neither images nor tables (CSV, .xlsx); unpack or convert its files, or choose another folder</source>
+        <translation>%1には画像も表（CSV、.xlsx）もありません。ファイルを展開または変換するか、別のフォルダーを選択してください</translation>
+    </message>
+    <message>
+        <source>Files such as %1 are not used. If they hold samples or classes, unpack them, or convert them to PNG images or CSV tables</source>
+        <translation>%1などのファイルは使用しません。サンプルやクラスを含む場合は、展開するか、PNG画像またはCSVの表に変換してください</translation>
+    </message>
+    <message>
+        <source>%1, line %2: the text is not valid %3. Save the file as UTF-8</source>
+        <translation>%1の%2行目：%3のテキストとして読めません。UTF-8で保存してください</translation>
+    </message>
+    <message>
+        <source>Does the column &quot;%1&quot; name the site?</source>
+        <translation>列「%1」は拠点を表しますか？</translation>
+    </message>
+    <message>
+        <source>Each site trains on its own rows. Without sites, they are simulated.</source>
+        <translation>各拠点は自分の行で学習します。拠点がない場合は、仮想の拠点に分けます。</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>はい</translation>
+    </message>
+    <message>
+        <source>Which column holds the class?</source>
+        <translation>クラスはどの列にありますか？</translation>
+    </message>
+    <message>
+        <source>The model learns to predict this column from the others.</source>
+        <translation>モデルは、この列をほかの列から予測するように学習します。</translation>
+    </message>
+    <message>
+        <source>Does the column &quot;%1&quot; name the part or lot?</source>
+        <translation>列「%1」は個体またはロットを表しますか？</translation>
+    </message>
+    <message>
+        <source>Its values repeat. The rows of one part must stay in one split, or the test result is too good.</source>
+        <translation>同じ値が繰り返し現れます。同じ個体の行が学習データとテストデータに分かれると、テスト結果が実際より良くなります。</translation>
+    </message>
+    <message>
+        <source>it is the same in all rows</source>
+        <translation>すべての行で同じ値です</translation>
+    </message>
+    <message>
+        <source>it holds dates or times</source>
+        <translation>日付または時刻です</translation>
+    </message>
+    <message>
+        <source>it counts the rows</source>
+        <translation>行の連番です</translation>
+    </message>
+    <message>
+        <source>it holds identifiers or free text</source>
+        <translation>識別番号または自由記述です</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; has two roles. Choose another one for dataset.import.%2</source>
+        <translation>列「%1」に2つの役割があります。dataset.import.%2には別の列を選んでください</translation>
+    </message>
+    <message>
+        <source>%1: no column seems to hold classes. Choose one of %2 as the class column (dataset.import.label_column)</source>
+        <translation>%1：クラスの列が見つかりません。%2からクラスの列（dataset.import.label_column）を選んでください</translation>
+    </message>
+    <message>
+        <source>%1 is not text in UTF-8 or CP932. Save the table as &quot;CSV UTF-8&quot;</source>
+        <translation>%1はUTF-8またはCP932のテキストではありません。表を「CSV UTF-8」形式で保存してください</translation>
+    </message>
+    <message>
+        <source>%1 is too large. Save a part of the table, with at most %2 rows and %3 columns</source>
+        <translation>%1は大きすぎます。%2行、%3列以内になるように表の一部を保存してください</translation>
+    </message>
+    <message>
+        <source>%1, row %2: a quote is not closed in its row. Remove the quote</source>
+        <translation>%1の%2行目：引用符が行内で閉じられていません。引用符を削除してください</translation>
+    </message>
+    <message>
+        <source>%1 has formulas whose results were not saved. Open it in Excel and save it again</source>
+        <translation>%1には計算結果が保存されていない数式があります。Excelで開いて保存し直してください</translation>
+    </message>
+    <message>
+        <source>%1, row %2 holds data rather than names. Insert a row above it that names the columns</source>
+        <translation>%1の%2行目は列名ではなくデータです。その上に列名の行を挿入してください</translation>
+    </message>
+    <message>
+        <source>%1, row %2 has no numbers. If the table begins there, make it the header row (dataset.import.header_row); otherwise delete it</source>
+        <translation>%1の%2行目には数値がありません。表がこの行から始まる場合は見出し行（dataset.import.header_row）に指定し、そうでなければ削除してください</translation>
+    </message>
+    <message>
+        <source>%1, row %2: &quot;%3&quot; in the column &quot;%4&quot; is not a plain number or is an overload code. Write numbers without units or thousands separators, and leave a cell empty if it has no value</source>
+        <translation>%1の%2行目：列「%4」の「%3」は通常の数値ではないか、オーバーレンジを示す値です。数値は単位や桁区切りなしで書き、値がないセルは空欄にしてください</translation>
+    </message>
+    <message>
+        <source>Which sheet holds the table?</source>
+        <translation>表はどのシートにありますか？</translation>
+    </message>
+    <message>
+        <source>Only one sheet is read. For one table per site, save each sheet as a file of its own.</source>
+        <translation>読み込むシートは1つだけです。拠点ごとに表がある場合は、各シートを別々のファイルに保存してください。</translation>
+    </message>
+    <message>
+        <source>Is &quot;%1&quot; the decimal separator in %2?</source>
+        <translation>%2の「%1」は小数点ですか？</translation>
+    </message>
+    <message>
+        <source>It is always followed by three digits, so it could also separate thousands.</source>
+        <translation>後ろの数字が常に3桁なので、桁区切りの可能性もあります。</translation>
+    </message>
+    <message>
+        <source>Are the rows in time order?</source>
+        <translation>行は時間順に並んでいますか？</translation>
+    </message>
+    <message>
+        <source>Neighboring rows of a time series are alike, so a random split gives too good a test result. With &quot;Yes&quot;, the last rows are tested; sort the rows by time first.</source>
+        <translation>時系列では隣り合う行が似ているため、ランダムに分割するとテスト結果が実際より良くなります。「はい」を選ぶと最後の行をテストに使います。先に行を時間順に並べてください。</translation>
+    </message>
+    <message>
+        <source>Are these columns known before the class is: %1?</source>
+        <translation>次の列の値は、クラスが決まる前に分かりますか：%1？</translation>
+    </message>
+    <message>
+        <source>They give the class away. If they are filled in afterward, the model is useless in production.</source>
+        <translation>これらの列からクラスが分かってしまいます。判定の後に記入される列であれば、モデルは現場で役に立ちません。</translation>
+    </message>
+    <message>
+        <source>Yes, use them</source>
+        <translation>はい、使います</translation>
+    </message>
+    <message>
+        <source>No, leave them out</source>
+        <translation>いいえ、除外します</translation>
+    </message>
+    <message>
+        <source>Each of these columns alone nearly decides the class: %1. Leave out any that is filled in after the class is known</source>
+        <translation>次の列は、それぞれ単独でクラスをほぼ決定します：%1。クラスが決まった後に記入される列は除外してください</translation>
+    </message>
+    <message>
+        <source>The column &quot;%1&quot; has %2, which looks like an error code but is used as a number. Leave such cells empty</source>
+        <translation>列「%1」の%2はエラーコードのようですが、数値として使われます。このようなセルは空欄にしてください</translation>
+    </message>
+    <message>
+        <source>Empty cells are filled with a typical value: %1 in %2</source>
+        <translation>空欄のセルを代表的な値で補完します：%2の%1個</translation>
+    </message>
+    <message>
+        <source>These columns are not used, because they hold identifiers, times, free text or a constant: %1</source>
+        <translation>次の列は、識別番号、時刻、自由記述、または一定の値のため使いません：%1</translation>
+    </message>
+    <message>
+        <source>%1: most rows do not have as many cells as row %2. Set the header row (dataset.import.header_row) to the row that names all columns</source>
+        <translation>%1：大半の行でセルの数が%2行目と異なります。すべての列名がある行を見出し行（dataset.import.header_row）に指定してください</translation>
+    </message>
+    <message>
+        <source>%1 has only one column. Save it with commas, semicolons or tabs between the cells</source>
+        <translation>%1には列が1つしかありません。セルをカンマ、セミコロン、またはタブで区切って保存してください</translation>
+    </message>
+    <message>
+        <source>%1 lacks the column &quot;%2&quot;, which %3 has. Keep only tables with the same columns in the folder</source>
+        <translation>%1には、%3にある列「%2」がありません。フォルダーには同じ列を持つ表だけを置いてください</translation>
+    </message>
+    <message>
+        <source>it is a total or a statistic of other rows</source>
+        <translation>ほかの行の合計または統計値です</translation>
+    </message>
+    <message>
+        <source>Is each file one site?</source>
+        <translation>1つのファイルが1つの拠点ですか？</translation>
+    </message>
+    <message>
+        <source>The sites would be %1. Otherwise the rows are combined, and sites are simulated.</source>
+        <translation>拠点は%1になります。そうでない場合は、行をまとめてから仮想の拠点に分けます。</translation>
+    </message>
+    <message>
+        <source>%1, row %2: the column &quot;%3&quot; names no split. Write train, validation or test in all its cells</source>
+        <translation>%1の%2行目：列「%3」に分割の名前がありません。すべてのセルにtrain、validation、testのいずれかを書いてください</translation>
+    </message>
+    <message>
+        <source>There is no table. Choose a CSV or .xlsx file</source>
+        <translation>表がありません。CSVまたは.xlsxファイルを選んでください</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is not a plain number or is an overload code</source>
+        <translation>「%1」の値「%2」は通常の数値ではないか、オーバーレンジを示す値です</translation>
+    </message>
+    <message>
+        <source>%1 has not allowed this label, site, part or split column. Ask that site to list it as policy.label_columns in its node.json.</source>
+        <translation>%1は、この列をラベル、拠点、部品、分割に使うことを許可していません。その拠点に、node.jsonのpolicy.label_columnsへの追加を依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 allows only %2 to be chosen as the label, site, part or split column (policy.label_columns). Use %3.</source>
+        <translation>%1でラベル、拠点、部品、分割の列に指定できるのは%2だけです（policy.label_columns）。%3を指定してください。</translation>
+    </message>
+    <message>
+        <source>model.init: %1 was trained on numbers in the column %2. Write them as in the earlier table, or remove model.init.</source>
+        <translation>model.init：%1は列%2を数値として学習しています。以前の表と同じ書き方にするか、model.initを削除してください。</translation>
+    </message>
+    <message>
+        <source>not answered</source>
+        <translation>未回答</translation>
+    </message>
+    <message>
+        <source>A regular expression whose one capture group finds the class in a file name, such as ^([^_]+)_.</source>
+        <translation>ファイル名からクラスを取り出す正規表現です。キャプチャーグループを1つ含めます。例：^([^_]+)_</translation>
+    </message>
+    <message>
+        <source>Part pattern in file names</source>
+        <translation>ファイル名の部品のパターン</translation>
+    </message>
+    <message>
+        <source>A regular expression whose one capture group finds the part in a file name, such as ^([^_]+)_.</source>
+        <translation>ファイル名から部品を取り出す正規表現です。キャプチャーグループを1つ含めます。例：^([^_]+)_</translation>
+    </message>
+    <message>
+        <source>The column that holds the class to predict. If it is empty, one is proposed.</source>
+        <translation>判定するクラスが入っている列です。空欄の場合は候補を提案します。</translation>
+    </message>
+    <message>
+        <source>The column that names the site, or (none). If it is empty, one may be proposed.</source>
+        <translation>拠点を示す列です。ない場合は(none)を指定します。空欄の場合は、候補があれば提案します。</translation>
+    </message>
+    <message>
+        <source>Part column</source>
+        <translation>部品の列</translation>
+    </message>
+    <message>
+        <source>The column that names the part or lot, or (none). The samples of one part stay in one split.</source>
+        <translation>部品やロットを示す列です。ない場合は(none)を指定します。同じ部品のサンプルは、学習用とテスト用に分かれません。</translation>
+    </message>
+    <message>
+        <source>The column that marks each row as train, validation or test, or (none).</source>
+        <translation>各行が学習用、検証用、テスト用のどれかを示す列です。ない場合は(none)を指定します。</translation>
+    </message>
+    <message>
+        <source>The class of good parts, or (none). It is used to count missed defects and false alarms. If it is empty, a name such as OK is proposed.</source>
+        <translation>良品のクラスです。ない場合は(none)を指定します。見逃しと過検出の集計に使います。空欄の場合は、OKなどの名前のクラスを提案します。</translation>
+    </message>
+    <message>
+        <source>Skip masks</source>
+        <translation>マスク画像を除外</translation>
+    </message>
+    <message>
+        <source>Whether the files that are named like masks are left out.</source>
+        <translation>名前からマスク画像と思われるファイルを除外するかどうかを指定します。</translation>
+    </message>
+    <message>
+        <source>One file per site</source>
+        <translation>1拠点に1ファイル</translation>
+    </message>
+    <message>
+        <source>Whether each of several tables holds the rows of one site.</source>
+        <translation>複数の表が、それぞれ1つの拠点のデータかどうかを指定します。</translation>
+    </message>
+    <message>
+        <source>The character encoding of a list or table. CP932 is Shift_JIS.</source>
+        <translation>リストや表の文字コードです。CP932はShift_JISのことです。</translation>
+    </message>
+    <message>
+        <source>The row that names the columns. The rows above it are skipped.</source>
+        <translation>列名が書かれている行です。それより上の行は読み飛ばします。</translation>
+    </message>
+    <message>
+        <source>The sheet of an Excel workbook. If it is empty, the first one is read.</source>
+        <translation>Excelブックのシートです。空欄の場合は最初のシートを読み込みます。</translation>
+    </message>
+    <message>
+        <source>Fraction of the training data that is held out for validation. It is used to check the target accuracy and to select the best model and the decision threshold, which keeps the test result unbiased. 0 means no validation set.</source>
+        <translation>学習データから検証データとして取り分ける割合です。目標の達成判定、最良モデルと判定しきい値の選択に使用し、テスト結果に偏りが出るのを防ぎます。0の場合は検証データを作成しません。</translation>
+    </message>
+    <message>
+        <source>Whether near duplicates stay in one split, so that they do not inflate the test result.</source>
+        <translation>テスト結果が実際より良く出ないように、類似画像を同じ振り分け先にまとめるかどうかを指定します。</translation>
+    </message>
+    <message>
+        <source>Rows in time order</source>
+        <translation>行は時間順</translation>
+    </message>
+    <message>
+        <source>Whether the rows of a table are in time order. If so, the last rows of each site are tested.</source>
+        <translation>表の行が時間順かどうかを指定します。時間順の場合は、各拠点の末尾の行をテストに使います。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7007,17 +6743,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Close</source>
         <translation>閉じる</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::AugmentationPreview</name>
-    <message>
-        <source>Augmentation examples</source>
-        <translation>データ拡張の例</translation>
-    </message>
-    <message>
-        <source>One image with the random augmentation used in training. Test images are not augmented.</source>
-        <translation>学習時にランダムに加える変化の例です。テストには元の画像を使います。</translation>
     </message>
 </context>
 <context>
@@ -7112,6 +6837,57 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Confusion matrix</source>
         <translation>判定の内訳（混同行列）</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ClassTable</name>
+    <message>
+        <source>Classes</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Examples of %1</source>
+        <translation>「%1」の画像の例</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>例</translation>
+    </message>
+    <message>
+        <source>Training</source>
+        <translation>学習</translation>
+    </message>
+    <message>
+        <source>Validation</source>
+        <translation>検証データ</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>テスト</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>good parts</source>
+        <translation>良品</translation>
+    </message>
+    <message>
+        <source>mark as good</source>
+        <translation>良品に指定</translation>
+    </message>
+    <message>
+        <source>%1 is the good class</source>
+        <translation>「%1」を良品クラスにする</translation>
+    </message>
+    <message>
+        <source>Missed defects and false alarms are counted against the good class.</source>
+        <translation>見逃しと過検出は、良品クラスを基準に数えます。</translation>
     </message>
 </context>
 <context>
@@ -7489,20 +7265,48 @@ gossiplab-cli cluster node --join %1.member</translation>
 <context>
     <name>gossip::ui::DataPage</name>
     <message>
-        <source>Check the data</source>
-        <translation>データの確認</translation>
-    </message>
-    <message>
-        <source>The result</source>
-        <translation>結果</translation>
-    </message>
-    <message>
-        <source>Step of the study</source>
-        <translation>導入評価の段階</translation>
-    </message>
-    <message>
         <source>A study is running. Wait for it to finish, or cancel it.</source>
         <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
+    </message>
+    <message>
+        <source>Other data…</source>
+        <translation>別のデータ…</translation>
+    </message>
+    <message>
+        <source>1 Check the data</source>
+        <translation>1 データの確認</translation>
+    </message>
+    <message>
+        <source>2 Result</source>
+        <translation>2 結果</translation>
+    </message>
+    <message>
+        <source>Choose a folder…</source>
+        <translation>フォルダーを選択…</translation>
+    </message>
+    <message>
+        <source>Choose a file…</source>
+        <translation>ファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Rescan</source>
+        <translation>再読み込み</translation>
+    </message>
+    <message>
+        <source>%1 sites</source>
+        <translation>%1拠点</translation>
+    </message>
+    <message>
+        <source>%1 rows</source>
+        <translation>%1行</translation>
+    </message>
+    <message>
+        <source>%1 images</source>
+        <translation>%1枚</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
     </message>
 </context>
 <context>
@@ -7851,14 +7655,6 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>「%1」は%2の範囲で入力してください（入力値：%3）。</translation>
     </message>
     <message>
-        <source>Reset to default</source>
-        <translation>既定値に戻す</translation>
-    </message>
-    <message>
-        <source>%1: reset to default</source>
-        <translation>%1：既定値に戻す</translation>
-    </message>
-    <message>
         <source>Choose the weights of a ResNet-18</source>
         <translation>ResNet-18の重みファイルを選択</translation>
     </message>
@@ -7939,6 +7735,49 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
 </context>
 <context>
+    <name>gossip::ui::FolderRoles</name>
+    <message>
+        <source>Folders</source>
+        <translation>フォルダー</translation>
+    </message>
+    <message>
+        <source>Class pattern in file names</source>
+        <translation>ファイル名のクラスパターン</translation>
+    </message>
+    <message>
+        <source>A regular expression whose part in parentheses is the class. For example, ^([^_]+)_ finds “scratch” in scratch_01.png.</source>
+        <translation>かっこ内の部分をクラス名とする正規表現です。たとえば ^([^_]+)_ は、scratch_01.png から「scratch」を取り出します。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Role of folder level %1</source>
+        <translation>フォルダーの第%1階層の役割</translation>
+    </message>
+    <message>
+        <source>sites</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>classes</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>training or test</source>
+        <translation>学習・テストの区分</translation>
+    </message>
+    <message>
+        <source>parts or lots</source>
+        <translation>個体・ロット</translation>
+    </message>
+    <message>
+        <source>no meaning</source>
+        <translation>区別しない</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::FormatTr</name>
     <message>
         <source>running</source>
@@ -8006,507 +7845,101 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportAssignmentModel</name>
+    <name>gossip::ui::ImportFindings</name>
     <message>
-        <source>Name</source>
-        <translation>名前</translation>
+        <source>Questions still to come: %1</source>
+        <translation>残りの質問：%1件</translation>
     </message>
     <message>
-        <source>Class</source>
-        <translation>クラス</translation>
+        <source>Other answer</source>
+        <translation>その他の回答</translation>
     </message>
     <message>
-        <source>Site</source>
-        <translation>拠点</translation>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
     </message>
     <message>
-        <source>Assigned to</source>
-        <translation>振り分け先</translation>
+        <source>Which ones?</source>
+        <translation>対象を表示</translation>
     </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportAssignments</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Tables (*.csv)</source>
-        <translation>表 (*.csv)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>戻る</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
-    </message>
-    <message>
-        <source>Find</source>
-        <translation>検索</translation>
-    </message>
-    <message>
-        <source>Save as CSV…</source>
-        <translation>CSVで保存…</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2.</source>
-        <translation>%1に書き込めません：%2。</translation>
-    </message>
-    <message>
-        <source>sample assignment.csv</source>
-        <translation>データの振り分け.csv</translation>
-    </message>
-    <message>
-        <source>Sample assignment</source>
-        <translation>データの振り分け</translation>
-    </message>
-    <message>
-        <source>Search by file, class or reason</source>
-        <translation>ファイル名、クラス、理由で検索</translation>
-    </message>
-    <message>
-        <source>Assignment of each sample</source>
-        <translation>データの振り分け一覧</translation>
-    </message>
-    <message>
-        <source>Exclude</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Include again</source>
-        <translation>除外を解除</translation>
-    </message>
-    <message>
-        <source>Includes the samples that you excluded manually.</source>
-        <translation>手動で除外したデータを再び使用します。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportClassModel</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Class</source>
-        <translation>クラス</translation>
+        <source>Samples concerned</source>
+        <translation>対象のデータ</translation>
     </message>
     <message>
-        <source>Rows</source>
-        <translation>行</translation>
-    </message>
-    <message>
-        <source>Examples</source>
-        <translation>例</translation>
-    </message>
-    <message>
-        <source>Excluded: %1</source>
-        <translation>除外：%1</translation>
-    </message>
-    <message>
-        <source>%1 for training, %2 for testing</source>
-        <translation>学習用%1件、テスト用%2件</translation>
-    </message>
-    <message>
-        <source>%1 excluded</source>
-        <translation>除外%1</translation>
-    </message>
-    <message>
-        <source>Images</source>
-        <translation>画像</translation>
+        <source>Close</source>
+        <translation>閉じる</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportClasses</name>
+    <name>gossip::ui::ImportFooter</name>
     <message>
-        <source>Merge classes</source>
-        <translation>クラスの統合</translation>
-    </message>
-    <message>
-        <source>Rename a class</source>
-        <translation>クラス名の変更</translation>
-    </message>
-    <message>
-        <source>OK or not OK</source>
-        <translation>OK／NGの2クラスにする</translation>
-    </message>
-    <message>
-        <source>OK: %1. Not OK: all others.</source>
-        <translation>OK：%1、NG：その他すべて</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n class(es)</source>
-        <translation>
-            <numerusform>%nクラス</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Merge</source>
-        <translation>統合</translation>
-    </message>
-    <message>
-        <source>Unmerge classes</source>
-        <translation>クラスの統合を解除</translation>
-    </message>
-    <message>
-        <source>Include a class</source>
-        <translation>クラスの除外を解除</translation>
-    </message>
-    <message>
-        <source>Exclude a class</source>
-        <translation>クラスを除外</translation>
-    </message>
-    <message>
-        <source>Select the good classes first.</source>
-        <translation>先に良品のクラスを選択してください。</translation>
-    </message>
-    <message>
-        <source>solid: training, hatched: test</source>
-        <translation>塗りつぶし：学習用、斜線：テスト用</translation>
-    </message>
-    <message>
-        <source>Merges the selected classes into one. You can also drag one class onto another.</source>
-        <translation>選択したクラスを1つに統合します。クラスを別のクラスにドラッグしても統合できます。</translation>
-    </message>
-    <message>
-        <source>Unmerge</source>
-        <translation>統合を解除</translation>
-    </message>
-    <message>
-        <source>View images</source>
-        <translation>画像を表示</translation>
-    </message>
-    <message>
-        <source>Classes in this dataset</source>
-        <translation>クラスの一覧</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportColumnModel</name>
-    <message>
-        <source>number</source>
-        <translation>数値</translation>
-    </message>
-    <message>
-        <source>file name</source>
-        <translation>ファイル名</translation>
-    </message>
-    <message>
-        <source>%1 empty, %2</source>
-        <translation>空欄%1、%2</translation>
-    </message>
-    <message>
-        <source>Values</source>
-        <translation>値</translation>
-    </message>
-    <message>
-        <source>First rows</source>
-        <translation>先頭の行</translation>
-    </message>
-    <message>
-        <source>%1 distinct</source>
-        <translation>%1通り</translation>
-    </message>
-    <message>
-        <source>category</source>
-        <translation>カテゴリ</translation>
-    </message>
-    <message>
-        <source>class label</source>
-        <translation>クラス（正解ラベル）</translation>
-    </message>
-    <message>
-        <source>site or lot</source>
-        <translation>拠点・ロット</translation>
-    </message>
-    <message>
-        <source>train/test split</source>
-        <translation>学習・テストの区分</translation>
-    </message>
-    <message>
-        <source>excluded</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>役割</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportColumns</name>
-    <message numerus="yes">
-        <source>%n column(s)</source>
-        <translation>
-            <numerusform>%n列</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Columns of this table</source>
-        <translation>列の一覧</translation>
-    </message>
-    <message>
-        <source>Class: %1</source>
-        <translation>クラス：%1</translation>
-    </message>
-    <message>
-        <source> · </source>
-        <translation>・</translation>
-    </message>
-    <message>
-        <source>Use as class</source>
-        <translation>クラスに指定</translation>
-    </message>
-    <message>
-        <source>Use as site or lot</source>
-        <translation>拠点・ロットに指定</translation>
-    </message>
-    <message>
-        <source>Exclude</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Use as feature</source>
-        <translation>特徴量に指定</translation>
-    </message>
-    <message>
-        <source>File format options</source>
-        <translation>読み込み設定</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportImages</name>
-    <message>
-        <source> · </source>
-        <translation>・</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>戻る</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n image(s) selected</source>
-        <translation>
-            <numerusform>%n枚を選択中</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Exclude</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Excludes the selected images (Del). The files are not changed.</source>
-        <translation>選択した画像を除外します（Deleteキー）。ファイルは変更しません。</translation>
-    </message>
-    <message>
-        <source>Images</source>
-        <translation>画像</translation>
-    </message>
-    <message>
-        <source>Maximum difference between two images</source>
-        <translation>2枚の画像の差の上限</translation>
-    </message>
-    <message>
-        <source>Maximum difference</source>
-        <translation>差の上限</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pair(s) of similar images</source>
-        <translation>
-            <numerusform>類似画像：%n組</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The most similar pairs come first. Different images of the same part also look alike, so exclude an image only if it is a duplicate.</source>
-        <translation>類似度の高い順に表示しています。同じ部品を撮った別の画像も含まれるため、重複している場合だけ片方を除外してください。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n image(s)</source>
-        <translation>
-            <numerusform>%1：%n枚</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportLevels</name>
-    <message>
-        <source>Site</source>
-        <translation>拠点</translation>
-    </message>
-    <message>
-        <source>Split</source>
-        <translation>学習／テスト</translation>
-    </message>
-    <message>
-        <source>Class</source>
-        <translation>クラス</translation>
-    </message>
-    <message>
-        <source>Part</source>
-        <translation>部品</translation>
-    </message>
-    <message>
-        <source>Ignore</source>
-        <translation>無視</translation>
-    </message>
-    <message>
-        <source>Each of these folders is a site, such as a factory. Each site becomes one worker.</source>
-        <translation>この階層のフォルダーは、工場などの拠点です。拠点ごとにPCを1台割り当てます。</translation>
-    </message>
-    <message>
-        <source>These folders divide the images into training, validation and test data. Their names say which.</source>
-        <translation>この階層のフォルダーは、画像を学習データ、検証データ、テストデータに分けます。どれに当たるかはフォルダー名で決まります。</translation>
-    </message>
-    <message>
-        <source>Each of these folders is a class. The model learns to tell them apart.</source>
-        <translation>この階層のフォルダーはクラスです。モデルはその見分け方を学習します。</translation>
-    </message>
-    <message>
-        <source>Each of these folders is one part, lot or day. Its images stay together in one split.</source>
-        <translation>この階層のフォルダーは、1つの部品、ロット、または日付です。その中の画像は、学習用とテスト用に分かれないようにします。</translation>
-    </message>
-    <message>
-        <source>The names of these folders mean nothing. The images in them are still used.</source>
-        <translation>この階層のフォルダー名は使いません。中の画像は使います。</translation>
-    </message>
-    <message>
-        <source>Level %1: %2</source>
-        <translation>階層%1：%2</translation>
-    </message>
-    <message>
-        <source>Are these folders really classes? They may be dates, lots, sites, cameras or parts of a dataset for object detection.</source>
-        <translation>これらのフォルダーはクラスですか。日付、ロット、拠点、カメラ、または物体検出用データセットの一部の可能性があります。</translation>
-    </message>
-    <message>
-        <source>These folders can be read in several ways. Which is right?</source>
-        <translation>このフォルダー構成には複数の解釈があります。正しいものを選んでください。</translation>
-    </message>
-    <message>
-        <source>%1: the classes are %2</source>
-        <translation>%1：クラスは%2</translation>
-    </message>
-    <message>
-        <source>Gives the folder levels these roles. You can still change each of them.</source>
-        <translation>各階層にこの役割を設定します。あとから個別に変更できます。</translation>
-    </message>
-    <message>
-        <source>What the folders stand for</source>
-        <translation>フォルダーの役割</translation>
-    </message>
-    <message>
-        <source>Class in the file name</source>
-        <translation>ファイル名の中のクラス</translation>
-    </message>
-    <message>
-        <source>A regular expression whose one group is the class. For example, ^([^_]+)_ finds dent in dent_0012.png.</source>
-        <translation>クラスを取り出すグループを1つ含む正規表現です。たとえば^([^_]+)_は、dent_0012.pngからdentを取り出します。</translation>
-    </message>
-    <message>
-        <source>Folder roles</source>
-        <translation>フォルダーの役割</translation>
-    </message>
-    <message>
-        <source>Use the suggested roles</source>
-        <translation>推奨の役割に戻す</translation>
-    </message>
-    <message>
-        <source>Discards your roles and pattern. The roles are detected again from the names.</source>
-        <translation>指定した役割とパターンを取り消します。役割は名前から自動判別します。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportModelChoice</name>
-    <message>
-        <source>Progress of the model comparison</source>
-        <translation>モデル比較の進捗</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>スキップ</translation>
+        <source>Change…</source>
+        <translation>変更…</translation>
     </message>
     <message>
         <source>Get the pretrained model…</source>
         <translation>事前学習済みモデルを入手…</translation>
     </message>
     <message>
-        <source>Checking whether the pretrained model does better…</source>
-        <translation>事前学習済みモデルのほうが良いか確認しています…</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportNotice</name>
-    <message>
-        <source>Everything stays on this PC.</source>
-        <translation>データはこのPCの外に出ません。</translation>
-    </message>
-    <message>
-        <source>About %1 left. Everything stays on this PC.</source>
-        <translation>残り約%1。データはこのPCの外に出ません。</translation>
-    </message>
-    <message>
-        <source>Choose a folder…</source>
-        <translation>フォルダーを選択…</translation>
-    </message>
-    <message>
-        <source>Choose a file…</source>
-        <translation>ファイルを選択…</translation>
+        <source>Undo</source>
+        <translation>元に戻す</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>中断</translation>
     </message>
     <message>
-        <source>Almost done. Everything stays on this PC.</source>
-        <translation>まもなく完了します。データはこのPCの外に出ません。</translation>
+        <source>Start the study</source>
+        <translation>導入評価を開始</translation>
     </message>
     <message>
-        <source>Scanning %1</source>
-        <translation>%1を読み込んでいます</translation>
+        <source>With this few images, a pretrained model is usually much more accurate.</source>
+        <translation>画像が少ないため、事前学習済みモデルを使うと正解率が大きく上がる見込みです。</translation>
     </message>
     <message>
-        <source>%1 was not found.</source>
-        <translation>%1が見つかりません。</translation>
+        <source>Takes back the latest answer or change.</source>
+        <translation>直前の回答または変更を取り消します。</translation>
     </message>
     <message>
-        <source>It may have been moved, or its drive may be disconnected. Locate it to keep your import settings.</source>
-        <translation>移動されたか、ドライブが接続されていない可能性があります。場所を指定すると、これまでの設定を引き継げます。</translation>
+        <source>Progress of reading the data</source>
+        <translation>データの読み込みの進捗</translation>
     </message>
     <message>
-        <source>%1 cannot be used for training yet.</source>
-        <translation>%1は、このままでは学習に使えません。</translation>
+        <source>pretrained %1</source>
+        <translation>事前学習済み%1</translation>
     </message>
     <message>
-        <source>Drop a folder of your images here.</source>
-        <translation>お手持ちの画像のフォルダーをここにドロップしてください。</translation>
+        <source>Model: %1</source>
+        <translation>モデル：%1</translation>
     </message>
     <message>
-        <source>Use one folder per class, such as OK, scratch and dent. Site or date folders above them, image lists, tables (CSV, Excel) and archives also work. Your files are never changed and stay on this PC. A model that you share can reveal information about the data; there is no differential privacy.</source>
-        <translation>「OK」「傷」「へこみ」のように、クラスごとにフォルダーを分けてください。拠点別・日付別のフォルダー、画像リスト、表（CSV、Excel）、圧縮ファイルにも対応しています。ファイルを変更したり、このPCの外に送信したりすることはありません。ただし、モデルを共有すると、データの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
+        <source>%1 held out for testing</source>
+        <translation>テストデータ%1</translation>
     </message>
     <message>
-        <source>Scan progress</source>
-        <translation>読み込みの進捗</translation>
+        <source>%1 simulated sites</source>
+        <translation>仮想拠点%1か所</translation>
     </message>
     <message>
-        <source>Locate…</source>
-        <translation>場所を指定…</translation>
+        <source> · </source>
+        <translation>・</translation>
     </message>
     <message>
-        <source>Rescan</source>
-        <translation>再読み込み</translation>
+        <source>Answer the question first</source>
+        <translation>先に質問に回答してください</translation>
+    </message>
+    <message>
+        <source>About a minute</source>
+        <translation>約1分</translation>
+    </message>
+    <message>
+        <source>About %1 minutes</source>
+        <translation>約%1分</translation>
     </message>
 </context>
 <context>
@@ -8516,54 +7949,6 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>圧縮ファイル、リスト、表の選択</translation>
     </message>
     <message>
-        <source>Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv *.txt *.dat *.log *.xlsx *.xlsm);;All files (*)</source>
-        <translation>圧縮ファイル、リスト、表 (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv *.txt *.dat *.log *.xlsx *.xlsm);;すべてのファイル (*)</translation>
-    </message>
-    <message>
-        <source>%1 rows</source>
-        <translation>%1行</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n class(es)</source>
-        <translation>
-            <numerusform>%nクラス</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 × %2 pixels</source>
-        <translation>%1×%2画素</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n other size(s)</source>
-        <translation>
-            <numerusform>ほか%n通りのサイズ</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source> · </source>
-        <translation>・</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Larger image size</source>
-        <translation>画像サイズを大きくする</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>中断</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>元に戻す</translation>
-    </message>
-    <message>
-        <source>Other data</source>
-        <translation>別のデータ</translation>
-    </message>
-    <message>
         <source>Choose a folder…</source>
         <translation>フォルダーを選択…</translation>
     </message>
@@ -8572,277 +7957,28 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>ファイルを選択…</translation>
     </message>
     <message>
-        <source>Your data is still being scanned. Training can start when the scan is complete.</source>
-        <translation>データを読み込んでいます。完了すると学習を開始できます。</translation>
-    </message>
-    <message>
-        <source>Exclude</source>
-        <translation>除外</translation>
-    </message>
-    <message>
-        <source>Include again</source>
-        <translation>除外を解除</translation>
-    </message>
-    <message>
-        <source>Choose a folder of images</source>
-        <translation>画像フォルダーの選択</translation>
-    </message>
-    <message>
-        <source>Locate the data</source>
-        <translation>データの場所の指定</translation>
-    </message>
-    <message>
-        <source>%1 images</source>
-        <translation>%1枚</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n site(s)</source>
-        <translation>
-            <numerusform>%n拠点</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Your files are never changed and stay on this PC.</source>
         <translation>ファイルを変更したり、このPCの外に送信したりすることはありません。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n other file(s) skipped</source>
-        <translation>
-            <numerusform>対象外のファイル%n個</numerusform>
-        </translation>
+    <message>
+        <source>Choose a folder of images or tables</source>
+        <translation>画像または表のフォルダーの選択</translation>
     </message>
     <message>
-        <source>Applying the new settings</source>
-        <translation>新しい設定を適用しています</translation>
+        <source>Archives, lists and tables (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv *.txt *.xlsx);;All files (*)</source>
+        <translation>圧縮ファイル、リスト、表 (*.zip *.tar *.tar.gz *.tgz *.csv *.tsv *.txt *.xlsx);;すべてのファイル (*)</translation>
     </message>
     <message>
-        <source>Scan progress</source>
-        <translation>読み込みの進捗</translation>
+        <source>Drop a folder of images or a table here.</source>
+        <translation>画像のフォルダーまたは表を、ここにドロップしてください。</translation>
     </message>
     <message>
-        <source>Sample assignment</source>
-        <translation>データの振り分け</translation>
+        <source>These data cannot be used yet.</source>
+        <translation>このデータは、このままでは使用できません。</translation>
     </message>
     <message>
-        <source>Rescan</source>
-        <translation>再読み込み</translation>
-    </message>
-    <message>
-        <source>The models are still being compared. Wait for the result or click Skip.</source>
-        <translation>モデルを比較しています。結果を待つか、「スキップ」を押してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportProposal</name>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>Is gossip worth it? Run the study</source>
-        <translation>導入評価を開始</translation>
-    </message>
-    <message>
-        <source>Training setup</source>
-        <translation>学習の設定</translation>
-    </message>
-    <message>
-        <source>Data augmentation</source>
-        <translation>データ拡張</translation>
-    </message>
-    <message>
-        <source>Another image</source>
-        <translation>別の画像</translation>
-    </message>
-    <message>
-        <source>Image size</source>
-        <translation>画像サイズ</translation>
-    </message>
-    <message>
-        <source>Each site has one worker, which trains only on that site&apos;s data.</source>
-        <translation>PCは各拠点に1台で、その拠点のデータだけで学習します。</translation>
-    </message>
-    <message>
-        <source>%1 has %2</source>
-        <translation>%1に%2台</translation>
-    </message>
-    <message>
-        <source>Workers per site: %1. They train only on their own site&apos;s data.</source>
-        <translation>PCは%1です。それぞれ、その拠点のデータだけで学習します。</translation>
-    </message>
-    <message>
-        <source>%1 (auto)</source>
-        <translation>%1（自動）</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>自動</translation>
-    </message>
-    <message>
-        <source>Train once</source>
-        <translation>1回だけ学習</translation>
-    </message>
-    <message>
-        <source>Open in the Lab</source>
-        <translation>ラボで開く</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportSampleTr</name>
-    <message>
-        <source>for validation</source>
-        <translation>検証用</translation>
-    </message>
-    <message>
-        <source>for testing</source>
-        <translation>テスト用</translation>
-    </message>
-    <message>
-        <source>for training</source>
-        <translation>学習用</translation>
-    </message>
-    <message>
-        <source>excluded</source>
-        <translation>除外</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportSession</name>
-    <message>
-        <source>Rescan</source>
-        <translation>再読み込み</translation>
-    </message>
-    <message>
-        <source>Pretrained backbone</source>
-        <translation>事前学習済みバックボーン</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportSplit</name>
-    <message numerus="yes">
-        <source>%n part(s) found: %1</source>
-        <translation>
-            <numerusform>部品・ロット%n個：%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The rows are split by time: the earliest are for training and the latest for testing.</source>
-        <translation>行を時系列順に分割します。古い行は学習用、新しい行はテスト用です。</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>Change…</source>
-        <translation>変更…</translation>
-    </message>
-    <message numerus="yes">
-        <source>(%n name(s) without a match)</source>
-        <translation>
-            <numerusform>（一致しないファイル名%n個）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Images of the same part or lot stay in the same split, so the test measures the model on parts that it has never seen.</source>
-        <translation>同じ部品やロットの画像は、学習用とテスト用に分かれないようにします。未知の部品に対する性能を評価できます。</translation>
-    </message>
-    <message>
-        <source>If images of the same part are in both the training and the test data, the test result will be too good. In that case, split by part or lot.</source>
-        <translation>同じ部品の画像が学習用とテスト用の両方に入ると、テストの結果が実際より良くなります。その場合は「部品・ロット単位」で分割してください。</translation>
-    </message>
-    <message>
-        <source>A regular expression with one group extracts the part from the file name: with %1, &quot;LOT12_0007.jpg&quot; belongs to part LOT12.</source>
-        <translation>グループを1つ含む正規表現で、ファイル名から部品を識別します。%1の場合、「LOT12_0007.jpg」は部品LOT12の画像です。</translation>
-    </message>
-    <message>
-        <source>%1 for training, %2 for testing</source>
-        <translation>学習用%1件、テスト用%2件</translation>
-    </message>
-    <message>
-        <source>%1 for training, %2 for validation, %3 for testing</source>
-        <translation>学習用%1件、検証用%2件、テスト用%3件</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ImportWarnings</name>
-    <message>
-        <source>Serious: %1</source>
-        <translation>重要：%1</translation>
-    </message>
-    <message>
-        <source>Original (%1)</source>
-        <translation>元の画像（%1）</translation>
-    </message>
-    <message>
-        <source>Model input (%1 × %2)</source>
-        <translation>モデルへの入力（%1×%2）</translation>
-    </message>
-    <message>
-        <source>The square magnifies the place where shrinking loses the most detail.</source>
-        <translation>四角い枠は、縮小で細部が最も失われる場所の拡大です。</translation>
-    </message>
-    <message>
-        <source>Use %1 × %2 pixels</source>
-        <translation>%1×%2画素にする</translation>
-    </message>
-    <message>
-        <source>Reads the images again at this size, so that smaller defects stay visible. Training takes longer and needs more memory.</source>
-        <translation>小さい欠陥も残るように、このサイズで画像を読み込み直します。学習時間とメモリ使用量は増えます。</translation>
-    </message>
-    <message>
-        <source>Training takes about %1 times as long.</source>
-        <translation>学習時間は約%1倍になります。</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>表示</translation>
-    </message>
-    <message>
-        <source>Show: %1</source>
-        <translation>表示：%1</translation>
-    </message>
-    <message>
-        <source>Find near duplicates…</source>
-        <translation>類似画像を検索…</translation>
-    </message>
-    <message>
-        <source>No problems found: no unreadable files, duplicates or very small classes.</source>
-        <translation>問題は見つかりませんでした。読み込めないファイル、重複、データの少なすぎるクラスはありません。</translation>
-    </message>
-    <message>
-        <source>Check before training</source>
-        <translation>学習の前に確認してください</translation>
-    </message>
-    <message>
-        <source>Exclude these files</source>
-        <translation>これらを除外</translation>
-    </message>
-    <message>
-        <source>Excludes these files from the dataset. The files are not changed.</source>
-        <translation>これらのファイルをデータセットから除外します。ファイルは変更しません。</translation>
-    </message>
-    <message>
-        <source>Shows the affected samples without changing anything.</source>
-        <translation>該当するデータを表示します。設定は変更しません。</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <comment>ends a sentence</comment>
-        <translation>%1。</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <comment>names a button</comment>
-        <translation>「%1」</translation>
-    </message>
-    <message>
-        <source>Changes how the data is read, as the warning describes. You can undo it.</source>
-        <translation>警告の説明のとおりに、データの読み方を変更します。元に戻すこともできます。</translation>
+        <source>Reading the data…</source>
+        <translation>データを読み込んでいます…</translation>
     </message>
 </context>
 <context>
@@ -9079,6 +8215,57 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>There is nothing to export yet. Start a run, or select one in the list.</source>
         <translation>エクスポートできる結果がありません。実行を開始するか、一覧から選んでください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::LayoutDiagram</name>
+    <message>
+        <source>Expected layouts</source>
+        <translation>読み込めるデータの構成</translation>
+    </message>
+    <message>
+        <source>Images lie in one folder per class, optionally inside one folder per site. A table has a header row and one row per sample.</source>
+        <translation>画像はクラスごとのフォルダーに入れます。拠点ごとのフォルダーにまとめることもできます。表は見出し行の下に、1件を1行で記入します。</translation>
+    </message>
+    <message>
+        <source>Images from several sites</source>
+        <translation>複数拠点の画像</translation>
+    </message>
+    <message>
+        <source>Osaka</source>
+        <translation>大阪</translation>
+    </message>
+    <message>
+        <source>site</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>good</source>
+        <translation>良品</translation>
+    </message>
+    <message>
+        <source>class</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>scratch</source>
+        <translation>傷</translation>
+    </message>
+    <message>
+        <source>Nagoya</source>
+        <translation>名古屋</translation>
+    </message>
+    <message>
+        <source>Images from one place</source>
+        <translation>1か所の画像</translation>
+    </message>
+    <message>
+        <source>A table (CSV or Excel)</source>
+        <translation>表（CSV、Excel）</translation>
+    </message>
+    <message>
+        <source>width</source>
+        <translation>幅</translation>
     </message>
 </context>
 <context>
@@ -10143,6 +9330,93 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::TablePreview</name>
+    <message>
+        <source>Sheet</source>
+        <translation>シート</translation>
+    </message>
+    <message>
+        <source>Header row</source>
+        <translation>見出し行</translation>
+    </message>
+    <message>
+        <source>Delimiter</source>
+        <translation>区切り文字</translation>
+    </message>
+    <message>
+        <source>comma</source>
+        <translation>カンマ</translation>
+    </message>
+    <message>
+        <source>semicolon</source>
+        <translation>セミコロン</translation>
+    </message>
+    <message>
+        <source>tab</source>
+        <translation>タブ</translation>
+    </message>
+    <message>
+        <source>Decimal sign</source>
+        <translation>小数点</translation>
+    </message>
+    <message>
+        <source>point (1.5)</source>
+        <translation>ピリオド（1.5）</translation>
+    </message>
+    <message>
+        <source>comma (1,5)</source>
+        <translation>カンマ（1,5）</translation>
+    </message>
+    <message>
+        <source>Encoding</source>
+        <translation>文字コード</translation>
+    </message>
+    <message>
+        <source>Preview of the table</source>
+        <translation>表のプレビュー</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>役割</translation>
+    </message>
+    <message>
+        <source>image file</source>
+        <translation>画像ファイル</translation>
+    </message>
+    <message>
+        <source>input (category)</source>
+        <translation>入力（カテゴリ）</translation>
+    </message>
+    <message>
+        <source>input</source>
+        <translation>入力</translation>
+    </message>
+    <message>
+        <source>class</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>site</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>part or lot</source>
+        <translation>個体・ロット</translation>
+    </message>
+    <message>
+        <source>training or test</source>
+        <translation>学習・テストの区分</translation>
+    </message>
+    <message>
+        <source>not used</source>
+        <translation>使用しない</translation>
+    </message>
+    <message>
+        <source>Role of %1</source>
+        <translation>「%1」の役割</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::TableRow</name>
     <message>
         <source>Row %1</source>
@@ -10178,6 +9452,53 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Guided demo</source>
         <translation>ガイド付きデモ</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::TrainingDialog</name>
+    <message>
+        <source>Training settings</source>
+        <translation>学習の設定</translation>
+    </message>
+    <message>
+        <source>Merge classes</source>
+        <translation>クラスの統合</translation>
+    </message>
+    <message>
+        <source>Class in the data</source>
+        <translation>データ内のクラス</translation>
+    </message>
+    <message>
+        <source>Counts as</source>
+        <translation>統合後のクラス</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Give classes the same name to merge them. Clear a name to leave the class out.</source>
+        <translation>同じ名前を付けたクラスは統合されます。名前を空にしたクラスは使用しません。</translation>
+    </message>
+    <message>
+        <source>Number of simulated sites</source>
+        <translation>仮想拠点の数</translation>
+    </message>
+    <message>
+        <source>Your data name no sites, so they are divided at random.</source>
+        <translation>データに拠点の情報がないため、ランダムに振り分けます。</translation>
+    </message>
+    <message>
+        <source>Image size</source>
+        <translation>画像サイズ</translation>
+    </message>
+    <message>
+        <source>%1 (auto)</source>
+        <translation>%1（自動）</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自動</translation>
     </message>
 </context>
 <context>
