@@ -17,93 +17,106 @@
 
 /// A study answers one question: on these data, is training together by gossip worth it? It is an experiment that
 /// trains each site alone, by gossip and centralized. engine/docs/comparisons.md defines every number. Rates and scores
-/// range from 0 to 1.
+/// range from 0 to 1, and a higher score is better.
 namespace gossip {
 
 enum class StudyArm { local, gossip, centralized };
 inline constexpr std::array kStudyArms = {StudyArm::local, StudyArm::gossip, StudyArm::centralized};
 
+/// What the import has to say about the data of a study.
+struct DataDoubts {
+    std::vector<LocalizedText> toFix = {};     ///< Suspected leaks, and open questions that have no safe answer.
+    std::vector<LocalizedText> warnings = {};  ///< The most harmful first.
+    bool isSynthetic = false;
+};
+
 /// The data of a study. It is stored in the study's folder, which can therefore be read without the data.
 struct StudyData {
     bool isTable = false;
-    bool hasSimulatedSites = false;  ///< True if the data name no sites and were divided among the workers.
+    bool hasSimulatedSites = false;     ///< True if the data name no sites and were divided among the workers.
+    bool hasUnsitedTestSamples = false;  ///< True if test samples count as a site's own because of their class.
     std::vector<std::string> sites;
     std::vector<std::string> classes;
     std::optional<int> goodClass;                      ///< Index into `classes`.
     std::vector<std::vector<std::uint64_t>> training;  ///< Numbers of samples, by site and then class.
     std::vector<std::uint64_t> validation;             ///< Numbers of samples by class.
     std::vector<std::uint64_t> test;
-    std::vector<LocalizedText> warnings;  ///< Doubts about the data that the import raised.
+    std::uint64_t testParts = 0;
+    DataDoubts doubts;
 };
 
 /// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, with a validation set,
 /// and to the end of its budget. Load the data for planStudy() with the result.
 Scenario studyScenario(Scenario scenario);
 
+inline constexpr std::size_t kStudySeeds = 5;
+
 /// Plans a study for Experiment::start(). Fails if the scenario does not train or does not fit the data.
 /// \param scenario  A result of studyScenario().
-/// \param seeds  If empty, three seeds are used.
-Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& data,
-                                 const std::vector<LocalizedText>& dataWarnings, std::vector<std::uint64_t> seeds = {});
+/// \param seeds  If empty, kStudySeeds seeds are used.
+Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& data, const DataDoubts& doubts,
+                                 std::vector<std::uint64_t> seeds = {});
 
-/// The results of one arm on the common test set, as means over the seeds. For StudyArm::local they are also means over
-/// the sites.
-struct StudyArmResult {
-    enum class Status { learned, notLearned, diverged };
-    Status status = Status::learned;   ///< A diverged arm has no other results than its settings and folder.
-    Estimate score;                    ///< In the study's metric.
-    std::vector<double> scoreBySite;   ///< Of the model that each site ends up with.
-    std::optional<Estimate> missRate;  ///< Set if Study::hasMissRates, like the next two.
-    Estimate falseAlarmRate;           ///< It has no interval where it is the same for all arms by construction.
-    std::vector<double> missRateBySite;
-    /// The miss rate or, without one, the score on only those classes that a site has in its training data, averaged
-    /// over the sites. Unset if every site has every class.
-    std::optional<double> onKnownClasses;
-    std::optional<Estimate> yearlyCost;  ///< Set if the prices suffice.
-    double seconds = 0.0;                ///< Simulated, including the final averaging or the upload.
-    double bytesSent = 0.0;              ///< Likewise.
-    Scenario scenario;                   ///< The effective settings, with the first seed.
-    std::string runFolder;               ///< The run with the first seed.
-    std::vector<std::string> runNames;   ///< The folders below runs/ that the results come from, one per seed.
-    /// The rule for the model in `runFolder` at the study's operating point. Unset for StudyArm::local.
-    std::optional<InspectionRule> rule;
+/// The result of one arm in one test: means over the seeds, with 95 % intervals over the seeds and the test parts.
+struct TestResult {
+    /// With a good class, 1 minus the weighted mean of the two rates below; otherwise the balanced accuracy.
+    Estimate score;
+    std::optional<Estimate> missed = {};  ///< Set if there is a good class, like the next one.
+    std::optional<Estimate> falseAlarms = {};
+    std::optional<Estimate> yearlyCost = {};  ///< Set if the prices suffice.
 };
 
-enum class StudyRecommendation { gossip, local, centralized, inconclusive, notLearned };
+/// The result of a site's model on that site's own test samples, with the first seed.
+struct SiteResult {
+    Proportion errors;       ///< Missed defects or, without a good class, misclassified samples. The total may be 0.
+    Proportion falseAlarms;  ///< The total is 0 without a good class.
+};
 
-/// A study as far as it has run.
+struct StudyArmResult {
+    bool hasDiverged = false;  ///< If so, the arm has no results.
+    TestResult own;
+    std::optional<TestResult> other;  ///< Unset if the sites are simulated or the test could not be made.
+    std::vector<SiteResult> bySite;
+    double bytesSent = 0.0;             ///< Including the final averaging or the upload.
+    std::vector<double> learningRates;  ///< As tuned: one per site for StudyArm::local, and otherwise one.
+};
+
+enum class StudyVerdict { checkData, notUsable, together, togetherIfDefectsSpread, alone, open };
+
+/// A study as far as it has run. It is a plain value, which study.json holds completely.
 struct Study {
     Scenario scenario;  ///< As it was before the tuning, so that the study can be repeated from it.
     StudyData data;
     ProductionAssumptions prices;
-    bool isComplete = false;
-    bool isTuned = false;               ///< False until every learning rate has been tried, or without validation data.
-    std::vector<double> learningRates;  ///< The grid that every arm is tuned on.
-    std::vector<std::uint64_t> seeds;   ///< The seeds that all arms have finished. If empty, there are no results yet.
+    std::vector<std::uint64_t> seeds;  ///< The seeds that all arms have finished. If empty, there are no results yet.
     std::size_t plannedSeeds = 0;
+    bool isComplete = false;
+    bool hasTunedThresholds = false;  ///< False if some model uses 50 % because its validation data are too few.
     std::array<StudyArmResult, kStudyArms.size()> arms;
-    /// Differences in the score. Holm's correction covers the three.
-    Difference gossipOverLocal;
-    Difference centralizedOverGossip;
-    Difference centralizedOverLocal;
-    bool hasMissRates = false;  ///< True if the test set has good pieces and defects.
-    /// The miss rate of gossip minus that of the sites alone.
-    std::optional<Difference> missRateChange;
-    bool usesCheapestThreshold = false;               ///< If false, miss rates are compared at equal false alarm rates.
-    std::vector<LocalizedText> initialModelWarnings;  ///< What the runs found out about `model.init`.
-    StudyRecommendation recommendation = StudyRecommendation::inconclusive;
+
+    // The rest are differences of scores and what follows from them.
+    Estimate ownGain;  ///< Together minus alone.
+    std::optional<Estimate> otherGain;
+    Estimate centralizedLead;  ///< Centralized minus together, on own parts.
+    double margin = 0.0;       ///< The smallest gain that matters.
+    double chanceScore = 0.0;  ///< The score of the best answer that ignores the sample.
+    StudyVerdict verdict = StudyVerdict::open;
+    bool isCentralizedUsable = false;
+    /// For an open verdict: about how many more test defects (or samples, without a good class) would decide it. It is
+    /// unset if more of them would not help.
+    std::optional<std::uint64_t> samplesToDecide;
+    std::optional<std::size_t> disagreeingSite;  ///< A site whose labels seem to contradict those of the others.
+    /// Indices of a few test samples (defects, if there is a good class), with the first seed: those that a site gets
+    /// wrong alone and right together, in the test that decides the verdict, and those that are still wrong together.
+    std::vector<std::size_t> foundOnlyTogether;
+    std::vector<std::size_t> stillMissed;
 
     [[nodiscard]] const StudyArmResult& arm(StudyArm which) const { return arms[std::size_t(which)]; }
+    [[nodiscard]] bool isProvisional() const { return seeds.size() < kStudySeeds; }
 };
 
-/// Returns true if the first of two methods is significantly better than the second.
-inline bool isClearGain(const Difference& difference)
-{
-    return difference.isSignificant && difference.mean > 0.0;
-}
-
-/// Applies the rule that engine/docs/comparisons.md describes to the arms and differences of \p study.
-StudyRecommendation recommend(const Study& study);
+/// Returns the arm whose models the verdict says to use, or nullopt if it names none.
+std::optional<StudyArm> recommendedArm(const Study& study);
 
 /// Reads a study folder, which may be incomplete or being written, and computes the results. Blocks for up to a few
 /// seconds.
@@ -115,5 +128,23 @@ Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumpti
 
 /// Returns the contents of study.json.
 std::string studyJson(const Study& study);
+Result<Study> parseStudyJson(const std::string& text);
+
+/// A test image: C × H × W pixels, planar.
+struct StudyPicture {
+    ImageShape shape;
+    std::vector<std::uint8_t> pixels;
+};
+
+/// The images of Study::foundOnlyTogether and Study::stillMissed. There are none for a table.
+struct StudyPictures {
+    std::vector<StudyPicture> foundOnlyTogether;
+    std::vector<StudyPicture> stillMissed;
+};
+
+/// Returns the pictures of \p study from its \p data, which must be the data that it was made with.
+StudyPictures studyPictures(const Study& study, const Dataset& data);
+/// Returns them from the small copies in the study's folder. There are none if these cannot be read.
+StudyPictures readStudyPictures(const Study& study, const std::string& folder);
 
 }  // namespace gossip

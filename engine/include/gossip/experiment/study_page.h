@@ -4,45 +4,52 @@
 #include <gossip/core/result.h>
 #include <gossip/experiment/study.h>
 
-#include <array>
 #include <optional>
 #include <vector>
 
 namespace gossip {
 
-/// The one page that presents a study. The window, presenter mode, the command line, the report and the workbook all
-/// show this value and add no result of their own.
+/// The one page that presents a study. The window, the demo, the command line, the report and the workbook all show
+/// this value and add no result of their own. A text that is empty is not shown.
 struct StudyPage {
-    enum class Unit { none, share, seconds, bytes, money };
-    struct Cell {
-        LocalizedText text;                ///< Such as "9 %" or "61 MB of models".
-        LocalizedText interval = {};       ///< Such as "(6–13)", shown less prominently after the text. May be empty.
-        std::optional<double> value = {};  ///< The unrounded number in the row's unit, for spreadsheets.
-        std::optional<ConfidenceInterval> bounds = {};
+    struct Bar {
+        StudyArm arm = StudyArm::local;
+        LocalizedText label;  ///< Such as "Together".
+        LocalizedText text;   ///< The rounded value, such as "7 %" or "¥11 million".
+        Estimate value;
     };
-    struct Row {
-        LocalizedText label;
-        LocalizedText help;  ///< Explains the row to a reader who does not know the term.
-        Unit unit = Unit::none;
-        bool isDetail = false;  ///< True for a row about one site, which is indented below the row that it details.
-        std::array<Cell, kStudyArms.size()> cells = {};
+    struct Chart {
+        LocalizedText title;
+        LocalizedText caption;
+        std::vector<Bar> bars;
+        double axisMax = 1.0;  ///< The value at the full width. Charts of the same unit share it.
+        bool isCost = false;
+    };
+    struct SiteRow {
+        std::string site;
+        LocalizedText alone;  ///< Such as "8 of 20".
+        LocalizedText together;
+        bool gainsMost = false;
     };
 
-    LocalizedText headline;  ///< The answer in one sentence.
-    std::array<LocalizedText, kStudyArms.size()> columns;
-    std::optional<StudyArm> recommended;        ///< The column to emphasize.
-    std::vector<Row> rows;                      ///< At most 14. Empty while there are no results.
-    std::vector<LocalizedText> recommendation;  ///< At most two sentences: what to do, and the next step.
-    std::vector<LocalizedText> warnings;        ///< Facts that a reader must not miss, shown with the recommendation.
-    std::vector<LocalizedText> notes;           ///< Small print: how the numbers were obtained.
+    LocalizedText headline;     ///< The answer in one sentence.
+    LocalizedText explanation;  ///< The second sentence.
+    LocalizedText status;       ///< Says that the result is provisional, or that the data are synthetic.
+    std::optional<StudyArm> recommended;  ///< The bar to emphasize.
+    std::vector<Chart> charts;            ///< Own parts, other sites' parts and cost, as far as they exist.
+    LocalizedText foundTitle;             ///< The titles of the two rows of StudyPictures.
+    LocalizedText missedTitle;
+    LocalizedText sitesTitle;
+    std::array<LocalizedText, 3> siteColumns;
+    std::vector<SiteRow> sites;  ///< Empty if the sites are simulated.
+    LocalizedText nextStep;
+    LocalizedText license;                ///< The caveat of a pretrained model.
+    std::vector<LocalizedText> evidence;  ///< "Evidence and assumptions", one short paragraph each.
 };
 
 StudyPage studyPage(const Study& study);
 
-/// Returns sentences on what the study does not show, for the report and the details.
-std::vector<LocalizedText> studyLimitations(const Study& study);
-
-/// Returns one sentence per paired difference with its interval and number of seeds, and one on the tuning.
-std::vector<LocalizedText> studyEvidence(const Study& study);
+/// Returns an amount as people say it, such as "¥11 million" or, in Japanese, 約1,100万円.
+LocalizedText roundedAmount(double amount, const std::string& currency);
 
 }  // namespace gossip
