@@ -67,7 +67,7 @@ struct TestResult {
 };
 
 /// The result of a site's model on that site's own test samples, with the first seed.
-struct SiteResult {
+struct StudySiteResult {
     Proportion errors;       ///< Missed defects or, without a good class, misclassified samples. The total may be 0.
     Proportion falseAlarms;  ///< The total is 0 without a good class.
 };
@@ -76,7 +76,7 @@ struct StudyArmResult {
     bool hasDiverged = false;  ///< If so, the arm has no results.
     TestResult own;
     std::optional<TestResult> other;  ///< Unset if the sites are simulated or the test could not be made.
-    std::vector<SiteResult> bySite;
+    std::vector<StudySiteResult> bySite;
     double bytesSent = 0.0;             ///< Including the final averaging or the upload.
     std::vector<double> learningRates;  ///< As tuned: one per site for StudyArm::local, and otherwise one.
 };
