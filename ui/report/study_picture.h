@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/report/report_language.h"
+
+#include <gossip/experiment/study_page.h>
+
+#include <QRectF>
+
+#include <optional>
+#include <vector>
+
+class QPainter;
+
+/// Paints the graphics of a study's page, for both the window and the report. The caller sets the titles, captions and
+/// sentences around them. Lengths are in the painter's coordinates, and the painter's state is kept.
+namespace gossip::ui {
+
+struct StudyPaintStyle {
+    TextOf text;
+    double textSize = 13.0;
+    bool isDark = false;
+};
+
+/// The height that suits the bars of a chart, in multiples of the text size.
+inline constexpr double kStudyChartHeight = 8.0;
+
+/// Paints the bars of \p chart with their labels, intervals and values, but not its title or caption. Charts with the
+/// same unit and the same width have the same scale.
+void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart,
+                     std::optional<StudyArm> recommended, const StudyPaintStyle& style);
+
+/// Paints up to three \p pictures side by side, each with a check mark if \p areFound, and otherwise with a cross.
+/// They fill \p rect if it is about three times as wide as high.
+void paintStudyPictures(QPainter& painter, const QRectF& rect, const std::vector<StudyPicture>& pictures, bool areFound,
+                        bool isDark = false);
+
+}  // namespace gossip::ui
