@@ -29,7 +29,7 @@ gossip_datasets_module(import
     LIBRARIES nlohmann_json::nlohmann_json)
 gossip_datasets_module(catalog
     MODULES gossip_core gossip_spec gossip_data gossip_backbone gossip_metrics gossip_scenario gossip_run gossip_lesson
-            gossip_datasets_common gossip_datasets_io gossip_datasets_builtin gossip_datasets_import)
+            gossip_experiment gossip_datasets_common gossip_datasets_io gossip_datasets_builtin gossip_datasets_import)
 gossip_datasets_module(inference
     MODULES gossip_core gossip_data gossip_metrics gossip_model_io gossip_datasets_common gossip_datasets_io
             gossip_datasets_tables gossip_datasets_images

@@ -180,7 +180,7 @@ set(command_tests
 set_property(TEST ${command_tests} test_many_comparison_kills test_node_agent test_site_policy test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.
-set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
+set_property(TEST test_demo_story test_demo_study test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
     PROPERTY COST 100)
 
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.

@@ -31,7 +31,30 @@ void addPricesReader(CLI::App& command, const std::function<void(const Productio
         ->type_name("FILE");
 }
 
+/// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
+double parseThresholdOption(const std::string& text)
+{
+    const bool isPercent = text.ends_with('%');
+    const double whole = isPercent ? 100.0 : 1.0;
+    const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
+    const Result<double> number = readNumber(digits, {0.0, whole, false});
+    if (!number) {
+        throw CLI::ValidationError("--threshold", text + " is not allowed; expected 0% to 100%, or 0 to 1");
+    }
+    return *number / whole;
+}
+
 }  // namespace
+
+void addThresholdOption(CLI::App& command, std::optional<double>& threshold, const std::string& byDefault)
+{
+    command
+        .add_option_function<std::string>(
+            "--threshold", [&threshold](const std::string& text) { threshold = parseThresholdOption(text); },
+            "Decision threshold: the defect probability at which a part is NG, e.g. 35% or 0.35 (default: " +
+                byDefault + ")")
+        ->type_name("T");
+}
 
 void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise)
 {

@@ -7,6 +7,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,8 @@ void addSetOption(CLI::App& command, std::vector<std::string>& settings, const s
 void addOutOption(CLI::App& command, std::string& folder, const std::string& help);
 /// Adds -q and --quiet.
 void addQuietFlag(CLI::App& command, bool& quiet);
+/// Adds --threshold T. \p byDefault says in its help where the threshold comes from otherwise.
+void addThresholdOption(CLI::App& command, std::optional<double>& threshold, const std::string& byDefault);
 /// Adds --prices FILE, which reads \p line from a prices file.
 void addPricesFileOption(CLI::App& command, ProductionAssumptions& line);
 /// Adds --prices and the options for single prices of machines, traffic and inspection errors, which take precedence

@@ -96,12 +96,6 @@ Result<datasets::ImportResult> inspectWithProgress(const Scenario& scenario, dat
     return datasets::inspectDataset(scenario, std::ref(progress), policy);
 }
 
-Result<datasets::ModelDecision> decideWithProgress(const datasets::ImportResult& import, bool quiet)
-{
-    ImportProgressPrinter progress("Checking whether the pretrained model does better", quiet);
-    return datasets::decideModel(import, kDefaultBackbone, std::ref(progress));
-}
-
 }  // namespace
 
 bool isModelSetting(const std::string& setting)
@@ -127,10 +121,9 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
     GOSSIP_TRY(import);
     std::vector<std::string> ofModel;
     std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);
-    const Result<datasets::ModelDecision> decision =
-        ofModel.empty() ? decideWithProgress(*import, quiet) : datasets::ModelDecision();
-    GOSSIP_TRY(decision);
-    if (const std::string backbone = ofModel.empty() ? decision->backbone : scenario->model.backbone;
+    const datasets::ModelDecision decision =
+        ofModel.empty() ? datasets::decideModel(import->report, kDefaultBackbone) : datasets::ModelDecision();
+    if (const std::string backbone = ofModel.empty() ? decision.backbone : scenario->model.backbone;
         !backbone.empty()) {
         import = inspectWithProgress(datasets::requestModel(import->report.proposal, import->report, backbone),
                                      datasets::ValidationPolicy::fromScenario, quiet);
@@ -141,10 +134,8 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
         const Result<Scenario> changed = parseScenario(toJson(proposal), ofModel, ".");
         GOSSIP_TRY(changed);
         proposal = *changed;
-    } else if (decision->pretrainedScore || !decision->backbone.empty()) {
-        proposal.description["en"] = decision->reason.str();
     }
-    return UserData{std::move(*import), *decision};
+    return UserData{std::move(*import), decision};
 }
 
 }  // namespace gossip::cli

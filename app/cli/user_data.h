@@ -17,7 +17,7 @@ struct UserData {
     datasets::ModelDecision decision = {};  ///< Empty if the user has set the model.
 };
 
-/// Returns true for an override that chooses the model, so that the proposal does not compare models. Augmentation
+/// Returns true for an override that chooses the model, so that the backbone is not proposed. Augmentation
 /// counts, because it rules out a backbone.
 bool isModelSetting(const std::string& setting);
 

@@ -220,6 +220,20 @@ DatasetInfo describeSurface(const DatasetSpec& spec)
     return info;
 }
 
+DatasetInfo describeSurfaceNextMonth(const DatasetSpec& spec)
+{
+    DatasetInfo info = describeSurface(spec);
+    info.label = GOSSIP_TEXT("Surface inspection, next month (synthetic, 5 classes)");
+    info.help = GOSSIP_TEXT("The same synthetic surfaces, but each factory has seen only its own kinds of defects. Its "
+                            "test images are next month's production, with every kind.");
+    return info;
+}
+
+Result<Dataset> loadSurfaceNextMonth(const DatasetSpec& spec, const LoadProgress&)
+{
+    return makeSurface(spec.surface, {.training = 1.0, .test = 0.0});
+}
+
 Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const fs::path folder = findFashionMnist();
@@ -271,6 +285,7 @@ constexpr std::array kBuiltInDatasets{
         "surface", describeSurface,
         [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
         true},
+    BuiltInDataset{"surface-next-month", describeSurfaceNextMonth, loadSurfaceNextMonth, true},
     BuiltInDataset{"stripes", describeStripes,
                    [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
 

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/demo.h"
 
+#include <gossip/core/process.h>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <utility>
+
 namespace gossip::datasets {
 
 Scenario demoScenario(Scenario threeFactories)
@@ -9,6 +16,31 @@ Scenario demoScenario(Scenario threeFactories)
     threeFactories.protocol.parameters["probability"] = 0.0;
     threeFactories.stop = {.seconds = kOneHourS};
     return threeFactories;
+}
+
+Scenario demoStudyScenario(Scenario threeFactories)
+{
+    constexpr double kTrainingS = 30.0;  // The factories have learned from each other by then.
+    threeFactories.dataset = {};
+    threeFactories.dataset.id = "surface-next-month";
+    threeFactories.dataset.partition.kind = PartitionKind::sites;
+    threeFactories.stop = {.seconds = kTrainingS};
+    threeFactories.evaluation.everyS = kTrainingS;
+    threeFactories.workers.stepJitter = 0.1;  // Real PCs are never in lockstep.
+    return studyScenario(std::move(threeFactories));
+}
+
+ProductionAssumptions demoPrices()
+{
+    return {.defectsPerThousand = 10.0, .missPrice = 10'000.0, .falseAlarmPrice = 100.0, .partsPerMonth = 100'000.0};
+}
+
+Result<Study> shippedDemoStudy()
+{
+    const std::ifstream file(std::filesystem::path(resourceFolder()) / "demo" / "study.json");
+    std::ostringstream text;
+    text << file.rdbuf();
+    return parseStudyJson(text.str());
 }
 
 }  // namespace gossip::datasets

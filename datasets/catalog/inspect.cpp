@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/inspect.h"
 
+#include "datasets/catalog/catalog.h"
 #include "datasets/catalog/load_with_report.h"
+#include "datasets/catalog/model_decision.h"
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
 
+#include <gossip/core/string_utils.h>
 #include <gossip/scenario/parser.h>
 
 #include <memory>
@@ -61,14 +64,21 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
         next.dataset.split.validationShare = share;
         return inspect(next, progress);
     }
-    ImportReport& report = loaded->report;
+    ImportResult result = resultOf(std::move(*loaded));
+    ImportReport& report = result.report;
     if (report.samples.empty()) {
-        describeStandardDataset(loaded->data, report);
+        describeStandardDataset(*result.data, report);
         report.source = scenario.dataset.path;
         m_layout = report.layout;
     }
-    Scenario recipe = proposeScenario(scenario, report, loaded->data);
-    if (!scenario.model.backbone.empty() && report.layout.kind != SourceKind::table) {
+    Scenario recipe = proposeScenario(scenario, report, *result.data);
+    if (report.layout.kind == SourceKind::table) {
+        if (validationPrefersMlp(recipe, result.data, progress)) {
+            recipe.model.id = "mlp";
+        } else if (progress && !progress(1.0)) {
+            return loadCancelled();
+        }
+    } else if (!scenario.model.backbone.empty()) {
         recipe = proposeWithBackbone(std::move(recipe), report);
         recipe.model.backbone = scenario.model.backbone;
         recipe.dataset.import = scenario.dataset.import;  // The report describes the images as they were read.
@@ -76,7 +86,7 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
     const Result<Scenario> proposal = checkScenario(recipe);
     GOSSIP_TRY(proposal);
     report.proposal = *proposal;
-    return resultOf(std::move(*loaded));
+    return result;
 }
 
 Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
@@ -92,20 +102,24 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
     return resultOf(std::move(*loaded));
 }
 
-std::vector<LocalizedText> warningsAboutResults(const ImportReport& report)
+DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
 {
-    std::vector<LocalizedText> texts;
+    DataDoubts doubts{.isSynthetic = isSynthetic(spec)};
     for (const Question& question : report.questions) {
         if (!question.isSafe) {
-            texts.push_back(describeQuestion(question));
+            doubts.toFix.push_back(describeQuestion(question));
         }
     }
     for (const DataWarning& warning : report.warnings) {
         if (warning.serious || warning.kind == DataWarning::Kind::shortcut) {
-            texts.push_back(warning.text);
+            doubts.warnings.push_back(warning.text);
         }
     }
-    return texts;
+    if (!spec.import.confirmed.empty()) {
+        doubts.warnings.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
+                                   {formatNameList(spec.import.confirmed)}});
+    }
+    return doubts;
 }
 
 }  // namespace gossip::datasets

@@ -5,10 +5,10 @@
 #include "datasets/import/import.h"
 
 #include <gossip/core/result.h>
+#include <gossip/experiment/study.h>
 #include <gossip/spec/scenario.h>
 
 #include <memory>
-#include <vector>
 
 namespace gossip::datasets {
 
@@ -44,8 +44,9 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
 
-/// Returns the texts of the warnings in \p report that cast doubt on results: the open questions that are not safe,
-/// the serious warnings, and any sign that a model could score well without looking at the defects.
-std::vector<LocalizedText> warningsAboutResults(const ImportReport& report);
+/// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
+/// are the serious ones, any sign that a model could score well without looking at the defects, and the confirmed
+/// columns.
+DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

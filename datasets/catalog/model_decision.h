@@ -7,21 +7,17 @@
 #include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
-#include <optional>
 #include <string>
 
-/// Decides whether the proposal for a user's images uses a pretrained backbone or trains from scratch. A backbone is
-/// named as in `model.backbone`, and an empty name stands for training from scratch.
+/// Decides which model is proposed for a user's data. A backbone is named as in `model.backbone`, and an empty name
+/// stands for training from scratch.
 namespace gossip::datasets {
 
 /// The outcome of decideModel().
 struct ModelDecision {
     std::string backbone = {};    ///< The backbone to propose.
-    LocalizedText reason = {};    ///< One or two sentences for the user. Empty if there was nothing to decide.
+    LocalizedText reason = {};    ///< A sentence for the user. Empty if there was nothing to decide.
     bool offersBackbone = false;  ///< True if the images are few and the backbone is not installed.
-    /// The validation scores in the proposal's metric, from 0 to 1. Unset for a model that was not trained.
-    std::optional<double> pretrainedScore = {};
-    std::optional<double> fromScratchScore = {};
 };
 
 /// Returns the image size of the proposal with \p backbone, in `height` and `width`. They are 0 without a backbone.
@@ -32,15 +28,12 @@ ImportSpec suggestedImageSize(const ImportReport& report, const std::string& bac
 /// \param report  The result of inspecting \p asked.
 Scenario requestModel(Scenario asked, const ImportReport& report, const std::string& backbone);
 
-/// Returns true if the data are a user's images and \p backbone is installed. Otherwise decideModel() returns at once.
-bool canTryBackbone(const ImportReport& report, const std::string& backbone);
+/// Chooses \p backbone if it is installed and the data are a user's images. It trains nothing and returns at once.
+ModelDecision decideModel(const ImportReport& report, const std::string& backbone);
 
-/// Trains the proposal with \p backbone and the one from scratch, and chooses the one that scores higher on validation
-/// data. Without validation data it chooses the backbone. Test data play no part, and the same data always give the
-/// same decision. If anything goes wrong, it chooses training from scratch and says why, so it fails only if it is
-/// canceled. Threading: blocks, so do not call it on the GUI thread if canTryBackbone(). \param found  A result of
-/// inspectDataset(), with either recipe.
-Result<ModelDecision> decideModel(const ImportResult& found, const std::string& backbone,
-                                  const LoadProgress& progress = {});
+/// Returns true if, after a short training on a table, an MLP scores above the whole 95 % interval of softmax
+/// regression on the validation data. Test data play no part. It returns false if the trial cannot be made or is
+/// canceled. Threading: blocks for about a second, so do not call it on the GUI thread.
+bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data, const LoadProgress& progress = {});
 
 }  // namespace gossip::datasets

@@ -158,7 +158,7 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
 
     scenario.training = proposedTraining();
     if (report.layout.kind == SourceKind::table) {
-        scenario.model.id = "mlp";
+        scenario.model.id = "softmax";
     } else {
         scenario.model.id = "compact-cnn";
         scenario.training.augment = proposedAugmentation(data.shape);
@@ -178,7 +178,7 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
 Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
 {
     constexpr std::size_t kStepsPerWorker = 500;
-    constexpr std::size_t kPushesPerWorker = 250;
+    constexpr std::size_t kPushesPerWorker = 50;
     Scenario scenario = std::move(fromScratch);
     if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
         proposeBackboneImageSize(scenario.dataset.import, report);

@@ -18,14 +18,15 @@ namespace {
 constexpr std::size_t kMaxWeightsBytes = std::size_t{256} << 20U;
 
 /// Builds a ResNet-18 (He et al., arXiv 1512.03385, table 1) from the tensors that timm and torchvision save. The
-/// numbers of filters are read from the tensors.
+/// numbers of filters are read from the tensors. The fourth stage is left out: it holds three quarters of the weights,
+/// and its features, which are specific to ImageNet's objects, did not help on inspection images.
 class ResNet18Builder {
 public:
     explicit ResNet18Builder(nn::StoredWeights stored) : m_stored(std::move(stored)) {}
 
     Result<Backbone> build(const std::string& source)
     {
-        constexpr int kStages = 4;
+        constexpr int kStages = 3;
         add({.kind = LayerKind::convolution, .filters = filtersOf("conv1"), .kernel = 7, .stride = 2, .padding = 3},
             "conv1");
         add({.kind = LayerKind::frozenBatchNorm}, "bn1");
@@ -40,7 +41,9 @@ public:
                 m_backbone.stageEnds.push_back(m_backbone.layers.size());
             }
         }
-        std::erase_if(m_stored.tensors, [](const auto& tensor) { return tensor.first.starts_with("fc."); });
+        std::erase_if(m_stored.tensors, [](const auto& tensor) {
+            return tensor.first.starts_with("layer4.") || tensor.first.starts_with("fc.");
+        });
 
         const auto shapes = nn::extractorShapes(m_backbone.layers, {3, 224, 224});
         auto parameters = shapes ? nn::importWeights(m_renamed, m_backbone.layers, *shapes, source) : shapes.error();

@@ -119,7 +119,7 @@ struct FeatureExtractor::Impl {
 
 int backboneEnlargement(const ImageShape& images)
 {
-    // The layers shrink an image 32-fold, so they would see almost nothing of a much smaller one.
+    // The layers shrink an image 16-fold, so they would see almost nothing of a much smaller one.
     constexpr double kSufficientSide = 96.0;
     return std::max(1, int(std::lround(kSufficientSide / std::max({images.height, images.width, 1}))));
 }

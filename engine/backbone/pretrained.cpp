@@ -291,7 +291,7 @@ const std::vector<PretrainedBackbone>& pretrainedBackbones()
          GOSSIP_TEXT("The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow "
                      "only non-commercial research and education. Those terms may apply to the weights too, so check "
                      "before commercial use."),
-         2 * (128 + 256 + 512)}};
+         2 * (128 + 256)}};
     return backbones;
 }
 

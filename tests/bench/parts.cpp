@@ -74,7 +74,7 @@ void resnet18(benchmark::State& state)
         {.kind = LayerKind::frozenBatchNorm},
         {.kind = LayerKind::relu},
         {.kind = LayerKind::maxPool, .kernel = 3, .stride = 2, .padding = 1}};
-    for (const int filters : {64, 128, 256, 512}) {
+    for (const int filters : {64, 128, 256}) {
         layers.push_back({.kind = LayerKind::residual, .filters = filters, .stride = filters == 64 ? 1 : 2});
         layers.push_back({.kind = LayerKind::residual, .filters = filters});
     }

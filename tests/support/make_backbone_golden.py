@@ -20,7 +20,7 @@ for channels, height, width, enlargement in [(3, 224, 224, 1), (1, 200, 150, 1),
     image = (x * y // 7 + 3 * x + 80 * c) % 256  # The same as patternImage() in test_backbone.cpp.
     scaled = torch.nn.functional.interpolate((image[None] / 255 - mean) / deviation, scale_factor=enlargement, mode="bilinear")
     with torch.no_grad():
-        stages = model.forward_intermediates(scaled, indices=3, intermediates_only=True)
+        stages = model.forward_intermediates(scaled, indices=[2, 3], intermediates_only=True)
     features = torch.cat([pooled for stage in stages for pooled in (stage.mean((2, 3)), stage.amax((2, 3)))], 1)[0]
     cases.append({"shape": [channels, height, width], "features": [round(value, 6) for value in features[::7].tolist()]})
 print(json.dumps(cases))

@@ -14,7 +14,7 @@
 namespace gossip::test {
 
 /// The number of features of the backbone that writeRandomBackbone() writes.
-inline constexpr int kRandomBackboneFeatures = 2 * (8 + 12 + 16);
+inline constexpr int kRandomBackboneFeatures = 2 * (8 + 12);
 
 /// Writes a narrow ResNet-18 with random weights as timm would save it, and returns \p path.
 inline std::string writeRandomBackbone(const std::string& path, std::uint64_t seed = 1, const std::string& prefix = "")

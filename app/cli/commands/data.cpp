@@ -163,14 +163,11 @@ std::string importReportText(const UserData& user, const DataArguments& argument
 std::string importReportJson(const UserData& user)
 {
     using ReportJson = nlohmann::ordered_json;
-    const auto orNull = [](const std::optional<double>& score) { return score ? ReportJson(*score) : ReportJson(); };
     const datasets::ModelDecision& decision = user.decision;
     ReportJson json = ReportJson::parse(toJson(user.import.report));
     json["model"] = {{"name", modelLabel(user.import.report.proposal.model).str()},
                      {"reason", decision.reason.str()},
-                     {"offers_backbone", decision.offersBackbone},
-                     {"validation_score_pretrained", orNull(decision.pretrainedScore)},
-                     {"validation_score_from_scratch", orNull(decision.fromScratchScore)}};
+                     {"offers_backbone", decision.offersBackbone}};
     return json.dump(2, ' ', false, ReportJson::error_handler_t::replace) + "\n";
 }
 
@@ -216,8 +213,7 @@ void addDataCommand(CLI::App& app, int& exitCode)
     data->add_flag("--json", arguments->json, "Print JSON that lists every sample");
     addQuietFlag(*data, arguments->quiet);
     data->footer("Your data stays on this PC. If the pretrained backbone is installed (see help models), the proposal "
-                 "for images uses it where it does better on validation data. Setting model.backbone or model.id skips "
-                 "that comparison.\n"
+                 "for images uses it, unless you set model.id.\n"
                  "\n"
                  "Examples:\n"
                  "  gossiplab-cli data our-images --scenario ours.json\n"

@@ -12,6 +12,8 @@
 
 #include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/experiment/experiment.h>
+#include <gossip/experiment/study_model.h>
 #include <gossip/export/run_export.h>
 #include <gossip/run/run.h>
 #include <gossip/run_store/run_files.h>
@@ -19,7 +21,9 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace gossip::cli {
@@ -31,7 +35,8 @@ struct ExportArguments {
     std::string folder;  ///< The folder of a run, comparison or study.
     std::string file;
     std::string language;  ///< "ja" or "en". If empty, the system language is used.
-    ModelChoice model;
+    std::string model;     ///< If empty, the model that the run or the study names is used.
+    std::optional<double> threshold;
     PdfOptions pdf;
     bool quiet = false;
 };
@@ -42,7 +47,7 @@ constexpr OptionRange kWorkerIndexRange{0, 1e6};
 /// Parses "mean", "best" or a worker's index.
 Result<ModelChoice> readModelChoice(const std::string& text)
 {
-    if (text == "mean") {
+    if (text.empty() || text == "mean") {
         return ModelChoice{};
     }
     if (text == "best") {
@@ -50,11 +55,49 @@ Result<ModelChoice> readModelChoice(const std::string& text)
     }
     const Result<double> worker = readNumber(text, kWorkerIndexRange);
     return worker ? Result<ModelChoice>(ModelChoice{int(*worker)})
-                  : error("\"%1\" is not a model; expected mean, best or a worker index", {text});
+                  : error("--model: \"%1\" is not a model; expected mean, best or a worker index", {text});
+}
+
+/// Returns the arm that \p name chooses or, if it is empty, the one that the verdict names.
+Result<StudyArm> armToExport(const Study& study, const std::string& name)
+{
+    const std::map<std::string, StudyArm> arms{
+        {"alone", StudyArm::local}, {"together", StudyArm::gossip}, {"centralized", StudyArm::centralized}};
+    if (arms.contains(name)) {
+        return arms.at(name);
+    }
+    if (!name.empty()) {
+        return error("--model: \"%1\" is not a model of a study; expected alone, together or centralized", {name});
+    }
+    if (const std::optional<StudyArm> recommended = recommendedArm(study)) {
+        return *recommended;
+    }
+    return error("The study recommends no model. Choose one with --model alone, together or centralized");
+}
+
+/// Exports the models of one arm of a study, and returns their paths, one per line.
+Result<std::string> exportFromStudy(const ExportArguments& arguments)
+{
+    const Result<Study> study = readStudy(arguments.folder);
+    GOSSIP_TRY(study);
+    if (arguments.threshold && !study->data.goodClass) {
+        return error("--threshold needs a model with a good class, and this model has none");
+    }
+    const Result<StudyArm> arm = armToExport(*study, arguments.model);
+    GOSSIP_TRY(arm);
+    const Result<std::vector<StudyModel>> models = readStudyModels(*study, arguments.folder, *arm);
+    GOSSIP_TRY(models);
+    std::string paths;
+    for (const StudyModel& model : *models) {
+        const Result<std::string> path = exportStudyModel(*study, model, arguments.file, arguments.threshold);
+        GOSSIP_TRY(path);
+        paths += *path + "\n";
+    }
+    return paths;
 }
 
 /// Exports a model from the run's newest checkpoint. This needs the dataset that the run was trained on.
-int exportFromCheckpoint(const ExportArguments& arguments)
+int exportFromCheckpoint(const ExportArguments& arguments, ModelChoice model)
 {
     const Result<Scenario> scenario = readFolderScenario(arguments.folder);
     if (!scenario) {
@@ -65,7 +108,7 @@ int exportFromCheckpoint(const ExportArguments& arguments)
         return printDiagnostic(data.error().str(), kExitBadInput);
     }
     const Result<double> savedS =
-        Run::exportSavedModel(arguments.folder, *scenario, std::move(*data), arguments.file, arguments.model);
+        Run::exportSavedModel(arguments.folder, *scenario, std::move(*data), arguments.file, model);
     if (!savedS) {
         return printDiagnostic(savedS.error().str(), kExitBadInput);
     }
@@ -77,6 +120,11 @@ int exportFromCheckpoint(const ExportArguments& arguments)
 /// Exports a folder to a file for another program. Returns the exit code.
 int exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
+    const bool isStudyModel =
+        isModelFormat(arguments.file) && experimentKindOf(arguments.folder) == ExperimentKind::study;
+    if (arguments.threshold && !isStudyModel) {
+        return printDiagnostic("--threshold applies only to the model of a study", kExitBadInput);
+    }
     if (toLowerAscii(arguments.file).ends_with(".pdf")) {
         return exportPdf(arguments.folder, arguments.file, arguments.language, arguments.pdf);
     }
@@ -84,6 +132,10 @@ int exportCommand(const CLI::App& command, const ExportArguments& arguments)
         if (option->get_group() == kPdfOptionGroup && option->count() > 0) {
             return printDiagnostic(option->get_name() + " applies only to a .pdf file", kExitBadInput);
         }
+    }
+    if (isStudyModel) {
+        const Result<std::string> paths = exportFromStudy(arguments);
+        return paths ? printOutput(*paths) : printDiagnostic(paths.error().str(), kExitBadInput);
     }
     if (arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
         const Result<report::Document> document = report::buildReport(arguments.folder);
@@ -100,16 +152,20 @@ int exportCommand(const CLI::App& command, const ExportArguments& arguments)
         return printDiagnostic("\"" + arguments.file + "\" must end in " + extensions + ".pdf, .svg or .png",
                                kExitBadInput);
     }
-    if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, arguments.model) &&
-        modelFileIn(arguments.folder, arguments.model).empty()) {
-        return exportFromCheckpoint(arguments);
+    const Result<ModelChoice> model = readModelChoice(arguments.model);
+    if (!model) {
+        return printDiagnostic(model.error().str(), kExitBadInput);
+    }
+    if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, *model) &&
+        modelFileIn(arguments.folder, *model).empty()) {
+        return exportFromCheckpoint(arguments, *model);
     }
     const Result<TextTranslator> translate = exportTranslator(arguments.language);
     if (!translate) {
         return printDiagnostic(translate.error().str(), kExitFailed);
     }
     const Result<std::vector<LocalizedText>> written =
-        exportFolder(arguments.folder, arguments.file, arguments.model, {.translate = *translate});
+        exportFolder(arguments.folder, arguments.file, *model, {.translate = *translate});
     if (!written) {
         return printDiagnostic(written.error().str(), kExitBadInput);
     }
@@ -128,18 +184,13 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->add_option("FOLDER", arguments->folder, "The folder of a run, comparison or study")->required();
     command->add_option("FILE", arguments->file, "Output file; its extension selects the format (see below)")
         ->required();
-    const auto setModel = [arguments](const std::string& text) {
-        const Result<ModelChoice> model = readModelChoice(text);
-        if (!model) {
-            throw CLI::ValidationError("--model", model.error().str());
-        }
-        arguments->model = *model;
-    };
     command
-        ->add_option_function<std::string>("--model", setModel,
-                                           "For .onnx and .safetensors: mean (the averaged model; default), best (on "
-                                           "validation data) or a worker index from 0")
+        ->add_option("--model", arguments->model,
+                     "For .onnx and .safetensors. Of a study: alone (one file per site), together or centralized "
+                     "(default: the recommended one). Of a run: mean (the averaged model; default), best (on "
+                     "validation data) or a worker index from 0")
         ->type_name("WHICH");
+    addThresholdOption(*command, arguments->threshold, "as in the study");
     addLanguageOption(*command, arguments->language);
     addQuietFlag(*command, arguments->quiet);
     command->option_defaults()->group(kPdfOptionGroup);
@@ -153,6 +204,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->footer(formats + "All but text files embed their scenario; drop one on the window to open it.\n\n"
                               "Examples:\n"
                               "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
+                              "  gossiplab-cli export results/study model.onnx\n"
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
                               "  gossiplab-cli export results/loss curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"

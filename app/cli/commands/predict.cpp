@@ -2,7 +2,6 @@
 #include "cli/commands.h"
 #include "cli/shared_options.h"
 
-#include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
@@ -303,19 +302,6 @@ int predictCommand(const PredictArguments& arguments)
     return !progress.printTotals() || stopRequested() ? kExitFailed : printed;
 }
 
-/// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
-double parseThresholdOption(const std::string& text)
-{
-    const bool isPercent = text.ends_with('%');
-    const double whole = isPercent ? 100.0 : 1.0;
-    const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
-    const Result<double> number = readNumber(digits, {0.0, whole, false});
-    if (!number) {
-        throw CLI::ValidationError("--threshold", text + " is not allowed; expected 0% to 100%, or 0 to 1");
-    }
-    return *number / whole;
-}
-
 }  // namespace
 
 void addPredictCommand(CLI::App& app, int& exitCode)
@@ -324,12 +310,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     CLI::App* predict = app.add_subcommand("predict", "Classify images or table rows with a trained model");
     predict->add_option("MODEL", arguments->model, "The model.onnx in a run folder, or an exported model")->required();
     predict->add_option("FILES", arguments->files, "Images, folders of images, or tables (CSV or .xlsx)")->required();
-    predict
-        ->add_option_function<std::string>(
-            "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
-            "Decision threshold: the defect probability at which a part is NG, e.g. 35% or 0.35 (default: stored in "
-            "the model)")
-        ->type_name("T");
+    addThresholdOption(*predict, arguments->threshold, "stored in the model");
     CLI::Option* json = predict->add_flag_callback(
         "--json", [arguments] { arguments->format = PredictionFormat::json; },
         "Print JSON with the probability of every class");

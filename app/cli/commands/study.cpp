@@ -13,6 +13,7 @@
 
 #include <gossip/experiment/experiment.h>
 #include <gossip/experiment/study.h>
+#include <gossip/scenario/command_line.h>
 #include <gossip/scenario/parser.h>
 
 #include <CLI/CLI.hpp>
@@ -39,11 +40,17 @@ struct StudyArguments {
     ExperimentArguments common;
 };
 
+/// Returns true if \p path is the user's data, and neither a scenario nor a study.
+bool namesUserData(const std::string& path)
+{
+    std::error_code unreadable;
+    return !path.ends_with(".json") && std::filesystem::exists(path, unreadable) && !experimentKindOf(path);
+}
+
 /// Returns the scenario that the argument names, or the one that is proposed for the data that it names.
 Result<Scenario> scenarioToStudy(const StudyArguments& arguments)
 {
-    std::error_code unreadable;
-    if (arguments.path.ends_with(".json") || !std::filesystem::exists(arguments.path, unreadable)) {
+    if (!namesUserData(arguments.path)) {
         return readScenario(arguments.path, arguments.settings);
     }
     installSignalHandlers();
@@ -71,7 +78,17 @@ Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)
     GOSSIP_TRY(loaded);
     const Result<DatasetPtr> data = datasets::withFeatures(loaded->data, scenario.model, isWanted);
     GOSSIP_TRY(data);
-    return planStudy(scenario, *data, datasets::warningsAboutResults(loaded->report), arguments.seeds);
+    return planStudy(scenario, *data, datasets::doubtsAbout(loaded->report, scenario.dataset), arguments.seeds);
+}
+
+/// Returns the command that repeats the study without the backbone.
+std::string fromScratchCommand(const StudyArguments& arguments)
+{
+    std::string command = "gossiplab-cli study " + shellQuoted(arguments.path);
+    for (const std::string& setting : arguments.settings) {
+        command += isModelSetting(setting) ? "" : " --set " + shellQuoted(setting);
+    }
+    return command + " --set model.id=compact-cnn";
 }
 
 int printStudy(const std::string& folder, const StudyArguments& arguments)
@@ -81,7 +98,12 @@ int printStudy(const std::string& folder, const StudyArguments& arguments)
     if (!study) {
         return printDiagnostic(study.error().str(), kExitFailed);
     }
-    return printOutput(arguments.common.json ? studyJson(*study) : studyText(*study, folder));
+    const int printed = printOutput(arguments.common.json ? studyJson(*study) : studyText(*study, folder));
+    if (!study->scenario.model.backbone.empty() && namesUserData(arguments.path) && !arguments.common.quiet) {
+        printDiagnostic("Training from scratch takes longer, but is sometimes better: " + fromScratchCommand(arguments),
+                        kExitDone);
+    }
+    return printed;
 }
 
 int studyCommand(StudyArguments arguments)
@@ -105,9 +127,8 @@ int studyCommand(StudyArguments arguments)
 }
 
 constexpr const char* kStudyHelp =
-    "The study compares local-only, gossip and centralized training. Each tries the same three learning rates and "
-    "keeps the best on validation data. With three seeds, that makes 15 runs. Data without sites is split into three "
-    "sites.\n\n"
+    "The study trains the sites alone, together by gossip, and centralized, with five seeds. All are tuned alike on "
+    "validation data. Data without sites is split into three simulated sites.\n\n"
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
     "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
     "128+N stopped by signal N.\n"
@@ -116,7 +137,8 @@ Examples:
   gossiplab-cli study our-images -o results/study
   gossiplab-cli study results/study --prices prices.json
   gossiplab-cli export results/study report.pdf
-  gossiplab-cli study three-plants --seeds 1-5)";
+  gossiplab-cli export results/study model.onnx
+  gossiplab-cli study three-plants)";
 
 }  // namespace
 
@@ -130,7 +152,7 @@ void addStudyCommand(CLI::App& app, int& exitCode)
                      "folder of a study to print its results")
         ->required();
     addSetOption(*study, arguments->settings, "dataset.import.good_class=OK");
-    addSeedsOption(*study, arguments->seeds, "three");
+    addSeedsOption(*study, arguments->seeds, "five");
     addPricesFileOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);
     addShardOption(*study, arguments->common.options);

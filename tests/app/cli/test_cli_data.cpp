@@ -27,7 +27,7 @@ private Q_SLOTS:
     void unusedColumnsAreShown();
     void twoProgramsMayOpenOneFolderAtOnce();
     void theBackboneIsOfferedUnlessTheModelIsSet();
-    void theInstalledBackboneIsTriedAndNamed();
+    void theInstalledBackboneIsUsedAndNamed();
     void aMissingPathGivesOneError();
 
 private:
@@ -185,6 +185,7 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     const test::Ended study =
         run({"study", m_data, "-o", folder, "--seeds", "1", "--set", own, "--set", "stop.steps=40"});
     QVERIFY2(study.out.simplified().contains("Model: " + name), qPrintable(study.out + study.err));
+    QVERIFY2(study.err.contains("--set stop.steps=40 --set model.id=compact-cnn"), qPrintable(study.err));
 
     const QString earlier = m_folder->filePath("earlier");
     const QString scenario = m_folder->filePath("earlier.json");
@@ -209,7 +210,7 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
              (200 - test::contentOf(csv).count(",test,")) * QFileInfo(m_data + "/A/ok/0.pgm").size());
 }
 
-void TestCliData::theInstalledBackboneIsTriedAndNamed()
+void TestCliData::theInstalledBackboneIsUsedAndNamed()
 {
     const QString weights = QString::fromStdString(test::pretrainedWeights());
     if (weights.isEmpty()) {
@@ -221,7 +222,6 @@ void TestCliData::theInstalledBackboneIsTriedAndNamed()
     QVERIFY2(ended.out.contains("\nModel     Pretrained ResNet-18 is proposed"), qPrintable(ended.out + ended.err));
     const QJsonObject scenario = test::jsonFile(file);
     QCOMPARE(scenario["model"]["backbone"].toString(), QString("resnet18"));
-    QVERIFY(scenario["description"]["en"].toString().startsWith("Pretrained ResNet-18 is proposed"));
 }
 
 void TestCliData::aMissingPathGivesOneError()

@@ -3,6 +3,7 @@
 
 #include <QFileInfo>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -17,9 +18,11 @@ class TestCliStudy : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void theAnswerNamesTheSitesAndTheCheaperUpload();
+    void theAnswerNamesTheSitesAndCountsTheTraffic();
     void theFolderIsPrintedAgainAndEqualsItsJson();
     void itsRunsAreExportedAsCsv();
+    void theRecommendedModelIsExported();
+    void withoutARecommendationTheUserChoosesTheModel();
     void pricesAreStoredWithTheStudy();
     void aFinishedStudyCannotBeChanged();
 
@@ -53,13 +56,10 @@ void TestCliStudy::initTestCase()
     m_answer = ended.out;
 }
 
-void TestCliStudy::theAnswerNamesTheSitesAndTheCheaperUpload()
+void TestCliStudy::theAnswerNamesTheSitesAndCountsTheTraffic()
 {
-    const QString answer = m_answer.simplified();
-    for (const char* words : {"Training together", "plant C", "Gossip is recommended", "Uploading the records"}) {
-        QVERIFY2(answer.contains(words), qPrintable(m_answer));
-    }
-    QVERIFY2(!answer.contains("target") && !answer.contains("simulated sites"), qPrintable(m_answer));
+    QVERIFY2(m_answer.simplified().contains("plant C"), qPrintable(m_answer));
+    QCOMPARE(jsonFile(m_study + "/study.json")["recommendation"].toString(), "together-if-defects-spread");
 
     const QJsonObject arms = jsonFile(m_study + "/study.json")["arms"].toObject();
     const auto bytesOf = [&arms](const char* arm) { return arms[arm]["bytes_sent"].toDouble(); };
@@ -75,7 +75,7 @@ void TestCliStudy::theFolderIsPrintedAgainAndEqualsItsJson()
     QCOMPARE(cli({"study", m_study}).out, m_answer);
     QCOMPARE(cli({"study", m_study, "--resume", "--quiet"}).out, m_answer);
     QCOMPARE(cli({"study", m_study, "--json"}).out.toUtf8(), contentOf(m_study + "/study.json"));
-    QCOMPARE(jsonFile(m_study + "/study.json")["seeds"].toArray(), (QJsonArray{1, 2, 3}));
+    QCOMPARE(jsonFile(m_study + "/study.json")["seeds"].toArray(), (QJsonArray{1, 2, 3, 4, 5}));
 }
 
 void TestCliStudy::itsRunsAreExportedAsCsv()
@@ -84,6 +84,35 @@ void TestCliStudy::itsRunsAreExportedAsCsv()
     QCOMPARE(cli({"export", m_study, table}).code, 0);
     QVERIFY(contentOf(table).count('\n') > 3);
     QCOMPARE(contentOf(table), contentOf(m_study + "/study.csv"));
+}
+
+void TestCliStudy::theRecommendedModelIsExported()
+{
+    const QString model = m_folder.filePath("model.onnx");
+    QCOMPARE(cli({"export", m_study, model}).out, model + '\n');
+    const QByteArray recommended = contentOf(model);
+    QCOMPARE(cli({"export", m_study, model, "--model", "together"}).code, 0);
+    QCOMPARE(contentOf(model), recommended);
+
+    QCOMPARE(cli({"export", m_study, model, "--threshold", "25%"}).code, 0);
+    const Ended predicted = cli({"predict", model, m_table, "--json"});
+    QCOMPARE(QJsonDocument::fromJson(predicted.out.toUtf8())["threshold"].toDouble(), 0.25);
+    QCOMPARE(cli({"export", m_study, model, "--model", "best"}).code, 2);
+    QCOMPARE(cli({"export", m_study, m_folder.filePath("runs.csv"), "--threshold", "25%"}).code, 2);
+}
+
+void TestCliStudy::withoutARecommendationTheUserChoosesTheModel()
+{
+    const QString folder = m_folder.filePath("unusable");
+    const QString model = m_folder.filePath("unusable.onnx");
+    // Without these columns, most defects look like good parts.
+    QCOMPARE(cli({"study", m_table, "--set", "stop.steps=90", "--set", "dataset.import.leave_out=[width,height]",
+                  "--out", folder, "--quiet"})
+                 .code,
+             0);
+    const Ended refused = cli({"export", folder, model});
+    QVERIFY2(refused.code == 2 && refused.err.contains("--model"), qPrintable(refused.err));
+    QCOMPARE(cli({"export", folder, model, "--model", "centralized"}).code, 0);
 }
 
 void TestCliStudy::pricesAreStoredWithTheStudy()
@@ -95,7 +124,7 @@ void TestCliStudy::pricesAreStoredWithTheStudy()
     prices.close();
     const Ended priced = cli({"study", m_study, "--prices", prices.fileName()});
     QVERIFY2(priced.code == 0, qPrintable(priced.err));
-    QVERIFY2(priced.out.contains(" yen") && !m_answer.contains(" yen"), qPrintable(priced.out));
+    QVERIFY2(priced.out.contains("¥") && !m_answer.contains("¥"), qPrintable(priced.out));
     QCOMPARE(cli({"study", m_study}).out, priced.out);
 }
 

@@ -126,10 +126,15 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
         kinds.push_back(warning.kind);
     }
     QVERIFY(kinds == (std::vector{Kind::unusedSamples, Kind::shortcut, Kind::changedData}));
-    QCOMPARE(warningsAboutResults(report).size(), std::size_t(2));
+    QCOMPARE(doubtsAbout(report, {}).warnings.size(), std::size_t(2));
+    QVERIFY(doubtsAbout(report, {}).toFix.empty());
     report.questions.resize(2);
     report.questions.back().isSafe = true;
-    QCOMPARE(warningsAboutResults(report).size(), std::size_t(3));
+    DatasetSpec spec;
+    spec.import.confirmed = {"torque"};
+    const DataDoubts doubts = doubtsAbout(report, spec);
+    QCOMPARE(doubts.toFix.size(), std::size_t(1));
+    QVERIFY(doubts.warnings.back().str().find("torque") != std::string::npos);
 }
 
 QTEST_GUILESS_MAIN(TestDataWarnings)

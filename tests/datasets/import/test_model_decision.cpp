@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the choice between a pretrained backbone and training from scratch.
+// Tests the choice of the proposed model.
 #include "datasets/catalog/catalog.h"
 #include "datasets/catalog/inspect.h"
 #include "datasets/catalog/model_decision.h"
@@ -12,30 +12,14 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <algorithm>
-#include <filesystem>
 #include <fstream>
 #include <memory>
+#include <random>
 
 namespace test_model_decision {
 
 using namespace gossip;
 using namespace gossip::datasets;
-
-namespace {
-
-/// Writes a backbone whose weights are all zero, so that every image has the same features, and returns \p path.
-std::string writeBlindBackbone(const std::string& path)
-{
-    std::uint64_t headerBytes = 0;
-    std::ifstream(test::writeRandomBackbone(path), std::ios::binary).read(reinterpret_cast<char*>(&headerBytes), 8);
-    const std::uintmax_t bytes = std::filesystem::file_size(path);
-    std::filesystem::resize_file(path, 8 + headerBytes);
-    std::filesystem::resize_file(path, bytes);
-    return path;
-}
-
-}  // namespace
 
 class TestModelDecision : public QObject {
     Q_OBJECT
@@ -47,74 +31,34 @@ private Q_SLOTS:
         qputenv("XDG_DATA_HOME", m_folder->filePath("share").toUtf8());
     }
 
-    void aNearlyPerfectBackboneNeedsNoRival()
+    void anInstalledBackboneIsUsed()
     {
         const std::string backbone = test::writeRandomBackbone(path("random.safetensors"));
-        const Result<ModelDecision> decision = decideModel(inspect(80), backbone);
-        QCOMPARE(decision->backbone, backbone);
-        QVERIFY(!decision->fromScratchScore);
-        QCOMPARE(decision->reason.str(),
-                 std::string("Pretrained random.safetensors is proposed: its accuracy on validation data is 100.0 %."));
-    }
-
-    void aUselessBackboneLoses()
-    {
-        std::vector<double> shares;
-        const Result<ModelDecision> decision =
-            decideModel(inspect(80), writeBlindBackbone(path("blind.safetensors")), [&shares](double share) {
-                shares.push_back(share);
-                return true;
-            });
-        QVERIFY(decision->backbone.empty());
-        QVERIFY2(decision->pretrainedScore == 0.5, decision->reason.str().c_str());  // It gives one answer for all.
-        QVERIFY(decision->fromScratchScore > 0.9);
-        QVERIFY(decision->reason.str().starts_with("Training from scratch is proposed: its accuracy"));
-        QVERIFY(std::ranges::is_sorted(shares) && shares.back() == 1.0);
-    }
-
-    void testImagesPlayNoPart()
-    {
-        // The labels of the test images are swapped, so a good model gets all of them wrong.
-        user_files::write(m_folder->filePath("data"),
-                          user_files::images("train/ok", 100, 1) + user_files::images("train/ng", 100, 2, 140) +
-                              user_files::images("test/ng", 10, 3) + user_files::images("test/ok", 10, 4, 140));
-        const Result<ModelDecision> decision = decideModel(inspect(0), test::writeRandomBackbone(path("random")));
-        QVERIFY2(decision->pretrainedScore == 1.0, decision->reason.str().c_str());
-    }
-
-    void withoutValidationDataTheBackboneIsUsed()
-    {
-        const std::string backbone = writeBlindBackbone(path("blind"));
-        const Result<ModelDecision> decision = decideModel(inspect(10), backbone);
-        QCOMPARE(decision->backbone, backbone);
-        QVERIFY(!decision->pretrainedScore);
-        QVERIFY(decision->reason.str().find("Without validation data") != std::string::npos);
-    }
-
-    void aDamagedBackboneIsReportedAndNotUsed()
-    {
-        std::filesystem::resize_file(test::writeRandomBackbone(path("cut")), 1000);
-        for (const int count : {10, 80}) {
-            const Result<ModelDecision> decision = decideModel(inspect(count), path("cut"));
-            QVERIFY(decision && decision->backbone.empty());
-            QVERIFY(decision->reason.str().find("because cut could not be tried") != std::string::npos);
-        }
+        const ModelDecision decision = decideModel(inspect(10).report, backbone);
+        QCOMPARE(decision.backbone, backbone);
+        QVERIFY(!decision.offersBackbone);
     }
 
     void aMissingBackboneIsOfferedOnlyForFewImages()
     {
-        QVERIFY(decideModel(inspect(10), kDefaultBackbone)->offersBackbone);
-        const Result<ModelDecision> many = decideModel(inspect(320), kDefaultBackbone);
-        QVERIFY(!many->offersBackbone && many->reason.text.empty());
+        QVERIFY(decideModel(inspect(10).report, kDefaultBackbone).offersBackbone);
+        const ModelDecision many = decideModel(inspect(320).report, kDefaultBackbone);
+        QVERIFY(!many.offersBackbone && many.reason.text.empty());
     }
 
-    void everyPhaseCanBeCanceled()
+    void withTheBackboneEachWorkerPushesFiftyTimes()
     {
-        const ImportResult found = inspect(80);
-        const std::string backbone = writeBlindBackbone(path("blind"));
-        for (const double limit : {0.0, 0.2, 0.65, 0.7}) {
-            QVERIFY(!decideModel(found, backbone, [limit](double share) { return share < limit; }));
-        }
+        const ImportReport report = inspect(10).report;
+        const Scenario proposal =
+            inspectDataset(requestModel(report.proposal, report, kDefaultBackbone))->report.proposal;
+        QCOMPARE(proposal.protocol.parameters.at("probability") * double(proposal.stop.steps),
+                 50.0 * proposal.workers.count);
+    }
+
+    void aTableGetsTheMlpOnlyIfItIsClearlyBetter()
+    {
+        QCOMPARE(modelForTable("sum.csv", [](double x, double y) { return x + y > 0.0; }), std::string("softmax"));
+        QCOMPARE(modelForTable("product.csv", [](double x, double y) { return x * y > 0.0; }), std::string("mlp"));
     }
 
     void bothRecipesSplitAlikeAndKeepTheUsersSize()
@@ -152,6 +96,24 @@ private:
         Scenario asked;
         asked.dataset.path = path("data");
         return *inspectDataset(asked, {}, ValidationPolicy::proposed);
+    }
+
+    /// Returns the model that is proposed for a table whose two columns decide the class through \p isDefect.
+    [[nodiscard]] std::string modelForTable(const char* name, bool (*isDefect)(double, double)) const
+    {
+        std::ofstream table(path(name));
+        table << "x,y,class\n";
+        std::mt19937 random(1);
+        std::normal_distribution noise;
+        for (int row = 0; row < 1000; ++row) {
+            const double x = noise(random);
+            const double y = noise(random);
+            table << x << ',' << y << (isDefect(x, y) ? ",bad\n" : ",good\n");
+        }
+        table.close();
+        Scenario asked;
+        asked.dataset.path = path(name);
+        return inspectDataset(asked, {}, ValidationPolicy::proposed)->report.proposal.model.id;
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

@@ -108,8 +108,8 @@ private Q_SLOTS:
             const ImageShape shape{golden["shape"][0], golden["shape"][1], golden["shape"][2]};
             const auto extractor = FeatureExtractor::compile(**backbone, shape);
             QVERIFY(extractor);
-            QCOMPARE((*extractor)->featureCount(), 1792);
-            std::vector<float> features(1792);
+            QCOMPARE((*extractor)->featureCount(), 768);
+            std::vector<float> features(768);
             (*extractor)->extract(patternImage(shape), features);
             double worst = 0.0;
             for (std::size_t i = 0; i < features.size(); i += 7) {
@@ -132,7 +132,7 @@ private Q_SLOTS:
 
         // A deeper network must not be cut down to a ResNet-18 silently.
         std::ofstream(path("other"), std::ios::binary)
-            << contentOf(path("random.safetensors")).replace("\"fc.weight\"", "\"layer4.2.\"").toStdString();
+            << contentOf(path("random.safetensors")).replace("\"fc.weight\"", "\"layer3.2.\"").toStdString();
         QVERIFY(failsWith(loadBackbone(path("other")), "does not hold a ResNet-18"));
     }
 

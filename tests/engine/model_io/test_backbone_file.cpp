@@ -159,11 +159,11 @@ private Q_SLOTS:
         row("backbone_source", "", "\x1b[2J", "backbone_source");
         row("backbone_layers", "", "[]", "backbone_layers");
         row("backbone_layers", "", QString(99999, '['), "backbone_layers");
-        row("backbone_layers", "\"filters\":16", "\"filters\":4000", "parameters");
+        row("backbone_layers", "\"filters\":12", "\"filters\":4000", "parameters");
         row("backbone_layers", "\"kernel\":7", "\"kernel\":5", "parameters");
         row("backbone_stages", "", "{}", "backbone_stages");
         row("backbone_stages", "", "[8,10,-1]", "backbone_stages");
-        for (const char* stages : {"[]", "[0,8,10,12]", "[8,10,13]", "[10,8,12]", "[8,10]", "[12]"}) {
+        for (const char* stages : {"[]", "[0,8,10]", "[8,11]", "[10,8,10]", "[8]", "[10]"}) {
             row("backbone_stages", "", stages, "parameters");
         }
         row("pixel_statistics", "", R"({"mean": [1], "deviation": [1]})", "pixel_statistics");

@@ -62,12 +62,8 @@ bool ImportSession::canStart() const
 
 bool ImportSession::offersBackbone() const
 {
-    if (!m_found || !requested().model.backbone.empty() || datasets::canTryBackbone(m_found->report, m_backbone)) {
-        return false;
-    }
-    // Without an installed backbone, the decision trains nothing and returns at once.
-    const Result<datasets::ModelDecision> decision = datasets::decideModel(*m_found, m_backbone);
-    return decision && decision->offersBackbone;
+    return m_found && requested().model.backbone.empty() &&
+           datasets::decideModel(m_found->report, m_backbone).offersBackbone;
 }
 
 Scenario ImportSession::scenario() const
@@ -196,7 +192,8 @@ void ImportSession::finish(Result<datasets::ImportResult> outcome, const dataset
     }
     Q_EMIT inspected();
     // The image size for a backbone depends on the report, so the images are scaled again while the user reads it.
-    if (isReady() && !m_settings.isModelChosen && datasets::canTryBackbone(m_found->report, m_backbone)) {
+    if (isReady() && !m_settings.isModelChosen &&
+        !datasets::decideModel(m_found->report, m_backbone).backbone.empty()) {
         m_settings.requested = datasets::requestModel(requested(), m_found->report, m_backbone);
         m_settings.isModelChosen = true;
         requestInspection();

@@ -13,11 +13,11 @@ namespace {
 
 // Work is counted in multiply-adds.
 constexpr double kWorkPerCoreSecond = 2e10;
-constexpr double kBackboneWorkPerPixel = 36e3;  // ResNet-18 needs 1.8 billion for 224 × 224 pixels.
+constexpr double kBackboneWorkPerPixel = 28e3;  // The backbone needs 1.4 billion for 224 × 224 pixels.
 constexpr double kCnnTrainingWorkPerPixel = 5e3;
 constexpr double kDenseTrainingWorkPerSample = 3e5;  // For a head or a table, including the overhead of a step.
-constexpr double kRunsPerStudy = 9.0;                // Three approaches with three seeds each.
-constexpr double kLearningRateSearchFactor = 2.0;
+constexpr double kRunsPerStudy = 15.0;               // Three approaches with five seeds each.
+constexpr double kLearningRateSearchFactor = 1.6;
 
 }  // namespace
 
