@@ -58,18 +58,14 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
 /// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
 class ImportProgressPrinter {
 public:
-    ImportProgressPrinter(std::string activity, bool quiet)
-        : m_activity(std::move(activity)),
-          m_status(isStderrTerminal()),
-          m_quiet(quiet)
-    {}
+    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
     ~ImportProgressPrinter() { m_status.clear(); }
 
     bool operator()(double share)
     {
         constexpr double kMinShareForEstimate = 0.05;
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
-        std::string line = m_activity;
+        std::string line = "Checking the data";
         if (share > 0.0) {
             line += ": " + formatPercent(share);
         }
@@ -83,7 +79,6 @@ public:
     }
 
 private:
-    std::string m_activity;
     StatusLine m_status;
     bool m_quiet;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
@@ -92,7 +87,7 @@ private:
 Result<datasets::ImportResult> inspectWithProgress(const Scenario& scenario, datasets::ValidationPolicy policy,
                                                    bool quiet)
 {
-    ImportProgressPrinter progress("Checking the data", quiet);
+    ImportProgressPrinter progress(quiet);
     return datasets::inspectDataset(scenario, std::ref(progress), policy);
 }
 

@@ -284,15 +284,15 @@ std::vector<std::string> surfaceClassNames()
             GOSSIP_TEXT("pits")};
 }
 
-Dataset makeSurface(const SurfaceSpec& spec, const OwnDefectShares& own)
+Dataset makeSurface(const SurfaceSpec& spec, double trainingOwn, double testOwn)
 {
     const int training = surfaceTrainCount(spec);
     Dataset surface;
     surface.id = "surface";
     surface.shape = kSurfaceShape;
     surface.classNames = surfaceClassNames();
-    surface.train = makeSurfaceImages(training, spec, own.training, 1);
-    surface.test = makeSurfaceImages(spec.count - training, spec, own.test, 2);
+    surface.train = makeSurfaceImages(training, spec, trainingOwn, 1);
+    surface.test = makeSurfaceImages(spec.count - training, spec, testOwn, 2);
     for (int site = 0; site < spec.sites; ++site) {
         surface.groupNames.emplace_back(1, char('A' + site));
     }

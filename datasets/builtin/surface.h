@@ -21,16 +21,11 @@ inline int surfaceTrainCount(const SurfaceSpec& spec)
     return spec.count - spec.count / 5;
 }
 
-/// The shares of the defects that are drawn from a site's own types. The rest are drawn from all types.
-struct OwnDefectShares {
-    double training = 0.9;
-    double test = 0.9;
-};
-
 /// Generates the synthetic surface inspection dataset: brushed metal as seen by the cameras of up to three sites,
 /// either good or with a scratch, a dent, a stain or pits.
 /// The sites differ in lighting, and each mostly sees its own defect types, so the data is non-IID. Only sums, products
 /// and square roots are used, which makes the images identical on every platform.
-Dataset makeSurface(const SurfaceSpec& spec, const OwnDefectShares& own = {});
+/// \param trainingOwn, testOwn  The shares of the defects that are drawn from a site's own types instead of from all.
+Dataset makeSurface(const SurfaceSpec& spec, double trainingOwn = 0.9, double testOwn = 0.9);
 
 }  // namespace gossip::datasets

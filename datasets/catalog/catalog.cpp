@@ -229,11 +229,6 @@ DatasetInfo describeSurfaceNextMonth(const DatasetSpec& spec)
     return info;
 }
 
-Result<Dataset> loadSurfaceNextMonth(const DatasetSpec& spec, const LoadProgress&)
-{
-    return makeSurface(spec.surface, {.training = 1.0, .test = 0.0});
-}
-
 Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const fs::path folder = findFashionMnist();
@@ -285,7 +280,11 @@ constexpr std::array kBuiltInDatasets{
         "surface", describeSurface,
         [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
         true},
-    BuiltInDataset{"surface-next-month", describeSurfaceNextMonth, loadSurfaceNextMonth, true},
+    BuiltInDataset{"surface-next-month", describeSurfaceNextMonth,
+                   [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> {
+                       return makeSurface(spec.surface, 1.0, 0.0);
+                   },
+                   true},
     BuiltInDataset{"stripes", describeStripes,
                    [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
 

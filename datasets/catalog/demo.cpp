@@ -3,7 +3,6 @@
 
 #include <gossip/core/process.h>
 
-#include <filesystem>
 #include <fstream>
 #include <sstream>
 #include <utility>
@@ -37,7 +36,7 @@ ProductionAssumptions demoPrices()
 
 Result<Study> shippedDemoStudy()
 {
-    const std::ifstream file(std::filesystem::path(resourceFolder()) / "demo" / "study.json");
+    const std::ifstream file(resourceFolder() + "/demo/study.json");
     std::ostringstream text;
     text << file.rdbuf();
     return parseStudyJson(text.str());

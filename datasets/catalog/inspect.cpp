@@ -72,13 +72,11 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
         m_layout = report.layout;
     }
     Scenario recipe = proposeScenario(scenario, report, *result.data);
-    if (report.layout.kind == SourceKind::table) {
-        if (validationPrefersMlp(recipe, result.data, progress)) {
-            recipe.model.id = "mlp";
-        } else if (progress && !progress(1.0)) {
-            return loadCancelled();
-        }
-    } else if (!scenario.model.backbone.empty()) {
+    const bool holdsTable = report.layout.kind == SourceKind::table;
+    if (holdsTable && validationPrefersMlp(recipe, result.data)) {
+        recipe.model.id = "mlp";
+    }
+    if (!holdsTable && !scenario.model.backbone.empty()) {
         recipe = proposeWithBackbone(std::move(recipe), report);
         recipe.model.backbone = scenario.model.backbone;
         recipe.dataset.import = scenario.dataset.import;  // The report describes the images as they were read.

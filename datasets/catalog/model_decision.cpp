@@ -6,16 +6,13 @@
 #include <gossip/backbone/pretrained.h>
 #include <gossip/metrics/primary_metric.h>
 #include <gossip/run/run.h>
-#include <gossip/scenario/model_label.h>
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <filesystem>
 #include <memory>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 namespace gossip::datasets {
@@ -30,12 +27,10 @@ bool holdsUserImages(const ImportReport& report)
 }
 
 /// Trains \p model briefly on the data of all sites, and evaluates it on the validation data.
-Result<Evaluation> tryTableModel(Scenario scenario, const char* model, const DatasetPtr& data,
-                                 const LoadProgress& progress)
+Result<Evaluation> tryTableModel(Scenario scenario, const char* model, const DatasetPtr& data)
 {
     constexpr std::size_t kTrialSteps = 2000;
     constexpr double kRareEvaluationsS = 3600.0;  // Only the final model counts.
-    constexpr std::chrono::milliseconds kPollInterval(5);
     scenario.model.id = model;
     scenario.protocol = {};
     scenario.protocol.id = "pooled";
@@ -45,14 +40,7 @@ Result<Evaluation> tryTableModel(Scenario scenario, const char* model, const Dat
     GOSSIP_TRY(trial);
     const Result<std::unique_ptr<Run>> run = Run::start(*trial, data, {});
     GOSSIP_TRY(run);
-    for (; !(*run)->hasEnded(); std::this_thread::sleep_for(kPollInterval)) {
-        if (progress && !progress(1.0)) {
-            return loadCancelled();
-        }
-    }
-    if (const Summary& summary = (*run)->wait(); summary.outcome != RunState::finished) {
-        return Error{summary.reason};
-    }
+    (*run)->wait();
     return (*run)->evaluate({}, {.onValidation = true});
 }
 
@@ -89,9 +77,7 @@ ModelDecision decideModel(const ImportReport& report, const std::string& backbon
     const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
     if (std::error_code unreadable;
         std::filesystem::exists(pretrained != nullptr ? installedPath(*pretrained) : backbone, unreadable)) {
-        return {backbone,
-                {GOSSIP_TEXT("Pretrained %1 is proposed, because it usually needs far fewer images."),
-                 {backboneLabel(backbone)}}};
+        return {.backbone = backbone};
     }
     if (std::ranges::none_of(report.classes,
                              [](const ClassReport& each) { return each.training < kFewImagesPerClass; })) {
@@ -101,13 +87,13 @@ ModelDecision decideModel(const ImportReport& report, const std::string& backbon
             .offersBackbone = true};
 }
 
-bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data, const LoadProgress& progress)
+bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data)
 {
     if (data->validation.count() == 0) {
         return false;
     }
-    const Result<Evaluation> linear = tryTableModel(proposal, "softmax", data, progress);
-    const Result<Evaluation> mlp = tryTableModel(proposal, "mlp", data, progress);
+    const Result<Evaluation> linear = tryTableModel(proposal, "softmax", data);
+    const Result<Evaluation> mlp = tryTableModel(proposal, "mlp", data);
     return linear && mlp && mlp->balancedAccuracy > scoreInterval(linear->confusion, Metric::balancedAccuracy).high;
 }
 

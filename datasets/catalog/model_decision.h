@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/common/load_progress.h"
 #include "datasets/import/import.h"
 
-#include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
 #include <string>
@@ -16,7 +14,7 @@ namespace gossip::datasets {
 /// The outcome of decideModel().
 struct ModelDecision {
     std::string backbone = {};    ///< The backbone to propose.
-    LocalizedText reason = {};    ///< A sentence for the user. Empty if there was nothing to decide.
+    LocalizedText reason = {};    ///< Why the backbone is offered. Empty if it is not.
     bool offersBackbone = false;  ///< True if the images are few and the backbone is not installed.
 };
 
@@ -32,8 +30,8 @@ Scenario requestModel(Scenario asked, const ImportReport& report, const std::str
 ModelDecision decideModel(const ImportReport& report, const std::string& backbone);
 
 /// Returns true if, after a short training on a table, an MLP scores above the whole 95 % interval of softmax
-/// regression on the validation data. Test data play no part. It returns false if the trial cannot be made or is
-/// canceled. Threading: blocks for about a second, so do not call it on the GUI thread.
-bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data, const LoadProgress& progress = {});
+/// regression on the validation data. Test data play no part. It returns false if the trial cannot be made.
+/// Threading: blocks for about a second, so do not call it on the GUI thread.
+bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data);
 
 }  // namespace gossip::datasets

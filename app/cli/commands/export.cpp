@@ -66,13 +66,11 @@ Result<StudyArm> armToExport(const Study& study, const std::string& name)
     if (arms.contains(name)) {
         return arms.at(name);
     }
-    if (!name.empty()) {
-        return error("--model: \"%1\" is not a model of a study; expected alone, together or centralized", {name});
-    }
-    if (const std::optional<StudyArm> recommended = recommendedArm(study)) {
+    if (const std::optional<StudyArm> recommended = recommendedArm(study); recommended && name.empty()) {
         return *recommended;
     }
-    return error("The study recommends no model. Choose one with --model alone, together or centralized");
+    return error("%1. Choose --model alone, together or centralized",
+                 {name.empty() ? "The study recommends no model" : "A study has no model " + name});
 }
 
 /// Exports the models of one arm of a study, and returns their paths, one per line.

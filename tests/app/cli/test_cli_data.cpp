@@ -219,7 +219,7 @@ void TestCliData::theInstalledBackboneIsUsedAndNamed()
     QCOMPARE(run({"models", "install", "resnet18", weights}).code, 0);
     const QString file = m_folder->filePath("ours.json");
     const test::Ended ended = run({"data", m_data, "--scenario", file});
-    QVERIFY2(ended.out.contains("\nModel     Pretrained ResNet-18 is proposed"), qPrintable(ended.out + ended.err));
+    QVERIFY2(ended.out.simplified().contains("ResNet-18 (pretrained)"), qPrintable(ended.out + ended.err));
     const QJsonObject scenario = test::jsonFile(file);
     QCOMPARE(scenario["model"]["backbone"].toString(), QString("resnet18"));
 }
