@@ -25,7 +25,8 @@ function(gossip_ui_module folder)
 endfunction()
 
 # Shared by the pages.
-gossip_ui_module(common common/cluster common/forms common/model common/plot common/prices common/session common/theme
+gossip_ui_module(common common/cluster common/forms common/model common/plot common/prices common/session common/study
+    common/theme
     MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report)
 set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report gossip_ui_common)
 

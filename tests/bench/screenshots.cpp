@@ -4,24 +4,34 @@
 //   screenshots FOLDER VIEW-LANGUAGE-THEME-WIDTH [--frames]      For example: screenshots . lab-ja-dark-1366
 //
 // The view "lab" takes three minutes. The view "demo" takes one; it saves scene 3 under the given name and the other
-// scenes as demo1-..., demo2-... and demo4-.... With --frames, it also saves scene 3 as frame-000.png and so on.
+// scenes as demo1-..., demo2-..., demo4-... and demo5-.... With --frames, it also saves scene 3 as frame-000.png and so
+// on. The views "data", "result" and "use" are the steps of one study of generated images, and each saves all three.
+#include "datasets/catalog/demo.h"
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/format.h"
+#include "ui/common/model/prediction_panel.h"
+#include "ui/common/sample_image.h"
+#include "ui/data/import/import_footer.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/lab/lab_controls.h"
 #include "ui/lab/run_bar.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/window_sessions.h"
 
 #include <QDir>
+#include <QDropEvent>
 #include <QElapsedTimer>
+#include <QMimeData>
 #include <QRegularExpression>
 #include <QSignalSpy>
 #include <QSlider>
 #include <QTemporaryFile>
 
+#include <algorithm>
 #include <cstdio>
 #include <vector>
 
@@ -116,7 +126,70 @@ std::vector<QPixmap> captureDemo(MainWindow& window, const QString& look)
     user::click(window, DemoPage::tr("Cut the link to %1").arg(RunTexts::nodeTitle(demo.lab().shownScenario(), 1)));
     waitForRunTime(demo.lab(), demo.lab().selected()->latest().status.timeS + 8.0);
     capture(window, QStringLiteral("demo4") + look);
+    user::click(window, next);
+    waitUntil([&] { return !demo.pictures().foundOnlyTogether.empty(); });
+    capture(window, QStringLiteral("demo5") + look);
     return frames;
+}
+
+/// Writes the demo's training images as site/class/number.png, and a few test images into \p newImages. Each site has
+/// good parts and every third kind of defect.
+void writeImages(const QDir& sites, const QDir& newImages)
+{
+    constexpr std::size_t kMaxImages = 900;
+    constexpr std::size_t kNewImages = 20;
+    const QStringList siteNames = {QStringLiteral("Osaka"), QStringLiteral("Nagoya"), QStringLiteral("Bangkok")};
+    const gossip::DatasetPtr dataset = *gossip::datasets::load(labExamples().front().scenario.dataset);
+    const auto write = [&](const gossip::LabeledSamples& split, std::size_t index, const QDir& folder) {
+        folder.mkpath(QStringLiteral("."));
+        sampleImage(split, dataset->shape, index).save(folder.filePath(QStringLiteral("%1.png").arg(index)));
+    };
+    for (std::size_t i = 0; i < std::min(kMaxImages, dataset->train.count()); ++i) {
+        const auto label = std::size_t(dataset->train.labels[i]);
+        const QString site = siteNames[qsizetype((label == 0 ? i / 7 : label) % 3)];
+        write(dataset->train, i,
+              QDir(sites.filePath(site + u'/' + QString::fromStdString(dataset->classNames[label]))));
+    }
+    for (std::size_t i = 0; i < kNewImages; ++i) {
+        write(dataset->test, i, newImages);
+    }
+}
+
+void dropOn(QWidget& target, const QString& path)
+{
+    QMimeData files;
+    files.setUrls({QUrl::fromLocalFile(path)});
+    QDragEnterEvent enter(target.rect().center(), Qt::CopyAction, &files, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&target, &enter);
+    QDropEvent drop(target.rect().center(), Qt::CopyAction, &files, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&target, &drop);
+}
+
+void captureYourData(MainWindow& window, const QString& look)
+{
+    const QString parts = QDir::home().filePath(QStringLiteral("steel-parts"));
+    const QString newImages = QDir::home().filePath(QStringLiteral("new"));
+    writeImages(QDir(parts), QDir(newImages));
+    DataSession& yourData = window.sessions().yourData;
+    StudySession& study = yourData.study();
+    window.open(parts);
+    waitUntil([&] { return yourData.importSession().isReady(); });
+    capture(window, QStringLiteral("data") + look);
+
+    user::click(window, ImportFooter::tr("Start the study"));
+    while (study.isActive()) {  // The study may take longer than waitUntil() allows.
+        QTest::qWait(kSettleMs);
+    }
+    study.setPrices(gossip::datasets::demoPrices());
+    waitUntil([&] { return !study.isReading() && !study.models().empty(); });
+    capture(window, QStringLiteral("result") + look);
+
+    yourData.setStep(DataSession::Step::use);
+    yourData.modelChoice().choose(study.models().front());
+    auto* trial = window.findChild<PredictionPanel*>();
+    dropOn(*trial, newImages);
+    waitUntil([&] { return user::visibleText(*trial).contains(u"NG"); });
+    capture(window, QStringLiteral("use") + look);
 }
 
 /// The demo fills the screen, so the screen itself must have the size of the picture.
@@ -135,11 +208,12 @@ void useOffscreenDisplay(QTemporaryFile& configuration, const QSize& size)
 
 int main(int argc, char** argv)
 {
-    const QRegularExpression pattern(
-        QStringLiteral("^(?<view>lab|demo)(?<look>-(?<language>en|ja)-(?<theme>light|dark)-(?<width>\\d+))$"));
+    const QRegularExpression pattern(QStringLiteral(
+        "^(?<view>lab|demo|data|result|use)(?<look>-(?<language>en|ja)-(?<theme>light|dark)-(?<width>\\d+))$"));
     const QRegularExpressionMatch name = pattern.match(QString::fromLocal8Bit(argc > 2 ? argv[2] : ""));
     if (!name.hasMatch()) {
-        std::fprintf(stderr, "usage: screenshots FOLDER {lab,demo}-{en,ja}-{light,dark}-WIDTH [--frames]\n");
+        std::fprintf(stderr,
+                     "usage: screenshots FOLDER {lab,demo,data,result,use}-{en,ja}-{light,dark}-WIDTH [--frames]\n");
         return 2;
     }
     const int width = name.captured(u"width").toInt();
@@ -158,6 +232,10 @@ int main(int argc, char** argv)
     window.show();
     if (name.captured(u"view") == QLatin1String("lab")) {
         captureLab(window, name.captured(u"look"));
+        return 0;
+    }
+    if (name.captured(u"view") != QLatin1String("demo")) {
+        captureYourData(window, name.captured(u"look"));
         return 0;
     }
     const std::vector<QPixmap> frames = captureDemo(window, name.captured(u"look"));

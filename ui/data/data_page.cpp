@@ -5,6 +5,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/data/data_session.h"
 #include "ui/data/import/import_page.h"
+#include "ui/data/study/model_screen.h"
 #include "ui/data/study/study_screen.h"
 
 #include <QBoxLayout>
@@ -16,11 +17,24 @@
 #include <QPushButton>
 #include <QStackedWidget>
 
+#include <numeric>
+
 namespace gossip::ui {
 
 namespace {
 
 constexpr Px kMaxSourceNameWidth(320);
+
+/// Returns the scenario with which the first seed of \p study has trained together.
+Scenario gossipScenarioOf(const Study& study)
+{
+    Scenario scenario = study.scenario;
+    scenario.seed = study.seeds.front();
+    if (const std::vector<double>& rates = study.arm(StudyArm::gossip).learningRates; !rates.empty()) {
+        scenario.training.learningRate = rates.front();
+    }
+    return scenario;
+}
 
 }  // namespace
 
@@ -32,10 +46,13 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
       m_otherData(new QPushButton(tr("Other data…"), this)),
       m_screens(new QStackedWidget(this)),
       m_check(new ImportPage(session.importSession(), m_screens)),
-      m_study(new StudyScreen(session.study(), m_screens))
+      m_study(new StudyScreen(session, m_screens)),
+      m_model(new ModelScreen(session.study(), session.modelChoice(), m_screens))
 {
+    setRole(this, "sheet");
     m_screens->addWidget(m_check);
     m_screens->addWidget(m_study);
+    m_screens->addWidget(m_model);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
@@ -44,13 +61,13 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     refresh();
 
     connect(m_check, &ImportPage::failed, this, &DataPage::failed);
-    connect(m_check, &ImportPage::studyRequested, this, [this] {
-        if (!m_session.startStudy()) {
-            Q_EMIT failed(tr("A study is running. Wait for it to finish, or cancel it."));
-        }
-    });
-    connect(m_study, &StudyScreen::trainingRequested, this, &DataPage::trainingRequested);
-    connect(m_study, &StudyScreen::dataRequested, this, [this] { m_session.setStep(DataSession::Step::check); });
+    connect(m_check, &ImportPage::studyRequested, &session, &DataSession::startStudy);
+    connect(m_study, &StudyScreen::trainingRequested, this,
+            [this] { Q_EMIT trainingRequested(gossipScenarioOf(*m_session.study().study())); });
+    connect(m_model, &ModelScreen::clusterRequested, this,
+            [this] { Q_EMIT clusterRequested(gossipScenarioOf(*m_session.study().study())); });
+    connect(m_model, &ModelScreen::exported, this, &DataPage::exported);
+    connect(m_model, &ModelScreen::failed, this, &DataPage::failed);
     connect(m_steps, &QButtonGroup::idClicked, this, [this](int step) { m_session.setStep(DataSession::Step(step)); });
     connect(&session, &DataSession::stepChanged, this, &DataPage::refresh);
     connect(&session.importSession(), &ImportSession::changed, this, &DataPage::refresh);
@@ -63,7 +80,7 @@ QLayout* DataPage::makeStepRow()
     auto* row = new QHBoxLayout;
     row->setContentsMargins(40, 10, 40, 6);
     row->setSpacing(6);
-    for (const QString& title : {tr("1 Check the data"), tr("2 Result")}) {
+    for (const QString& title : {tr("1 Check the data"), tr("2 Result"), tr("3 Use the model")}) {
         auto* step = new QPushButton(title);
         setRole(step, "step");
         step->setCheckable(true);
@@ -77,7 +94,7 @@ QLayout* DataPage::makeStepRow()
     auto* menu = new QMenu(m_otherData);
     menu->addAction(tr("Choose a folder…"), m_check, &ImportPage::chooseFolder);
     menu->addAction(tr("Choose a file…"), m_check, &ImportPage::chooseFile);
-    menu->addAction(tr("Rescan"), &m_session.importSession(), &ImportSession::rescan);
+    m_rescan = menu->addAction(tr("Rescan"), &m_session.importSession(), &ImportSession::rescan);
     m_otherData->setMenu(menu);
     row->addStretch();
     row->addWidget(m_source);
@@ -87,45 +104,66 @@ QLayout* DataPage::makeStepRow()
 
 QList<QPushButton*> DataPage::exportButtons() const
 {
-    const bool showsResult = m_session.step() == DataSession::Step::result && m_session.study().hasResults();
-    return showsResult ? m_study->exportButtons() : QList<QPushButton*>();
+    if (m_session.step() == DataSession::Step::check || !m_session.study().hasResults()) {
+        return {};
+    }
+    return {m_study->reportButton(), m_model->exportButton()};
 }
 
 void DataPage::refresh()
 {
-    const StudySession& study = m_session.study();
-    const ImportSession& import = m_session.importSession();
-    const bool isChecking = m_session.step() == DataSession::Step::check;
-    setRole(this, isChecking ? "sheet" : "");
-    m_steps->button(int(DataSession::Step::result))->setEnabled(!isChecking || study.isActive() || study.study());
+    const bool isStudying = m_session.study().isActive();
+    const bool hasSource = !sourcePath().isEmpty();
     m_steps->button(int(m_session.step()))->setChecked(true);
     for (QAbstractButton* step : m_steps->buttons()) {
+        step->setEnabled(m_steps->id(step) <= int(m_session.lastStep()));
         step->setFont(uiFont(13, step->isChecked()));
     }
     m_screens->setCurrentIndex(int(m_session.step()));
-    // The result may be that of other data, so it never stands under the name of the data that are being checked.
-    m_source->setVisible(isChecking && !import.isEmpty());
-    m_otherData->setVisible(isChecking && !import.isEmpty());
-    m_source->setText(sourceText());
-    m_source->setToolTip(QDir::toNativeSeparators(import.path()).toHtmlEscaped());
+    m_check->setEnabled(!isStudying);
+    m_otherData->setVisible(hasSource);
+    m_otherData->setEnabled(!isStudying);
+    m_rescan->setVisible(!m_session.importSession().isEmpty());
+    m_source->setText(hasSource ? sourceText() : QString());
+    m_source->setToolTip(QDir::toNativeSeparators(sourcePath()).toHtmlEscaped());
+}
+
+/// A study that was opened from its folder names its data itself.
+QString DataPage::sourcePath() const
+{
+    const std::optional<Study>& study = m_session.study().study();
+    if (!study || !m_session.importSession().isEmpty() || m_session.step() == DataSession::Step::check) {
+        return m_session.importSession().path();
+    }
+    const DatasetSpec& dataset = study->scenario.dataset;
+    return QString::fromStdString(dataset.path.empty() ? dataset.id : dataset.path);
 }
 
 QString DataPage::sourceText() const
 {
     const ImportSession& import = m_session.importSession();
-    const QString name = QFileInfo(QDir::cleanPath(import.path())).fileName();
+    const QString name = QFileInfo(QDir::cleanPath(sourcePath())).fileName();
     QStringList parts(fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxSourceNameWidth.rounded()));
+    const auto addCounts = [&parts](std::size_t sites, qulonglong samples, bool isTable) {
+        if (sites > 1) {
+            parts << tr("%1 sites").arg(sites);
+        }
+        parts << (isTable ? tr("%1 rows") : tr("%1 images")).arg(QLocale().toString(samples));
+    };
+    qulonglong used = 0;
     if (import.found() && import.failure().isEmpty()) {
         const datasets::ImportReport& report = import.found()->report;
-        if (report.sites.size() > 1) {
-            parts << tr("%1 sites").arg(report.sites.size());
-        }
-        qulonglong used = 0;
         for (const datasets::ClassReport& each : report.classes) {
             used += each.training + each.validation + each.test;
         }
-        const bool hasRows = report.layout.kind == datasets::SourceKind::table;
-        parts << (hasRows ? tr("%1 rows") : tr("%1 images")).arg(QLocale().toString(used));
+        addCounts(report.sites.size(), used, report.layout.kind == datasets::SourceKind::table);
+    } else if (const std::optional<Study>& study = m_session.study().study()) {
+        std::vector<std::vector<std::uint64_t>> splits = study->data.training;
+        splits.insert(splits.end(), {study->data.validation, study->data.test});
+        for (const std::vector<std::uint64_t>& byClass : splits) {
+            used = std::accumulate(byClass.begin(), byClass.end(), used);
+        }
+        addCounts(study->data.hasSimulatedSites ? 0 : study->data.sites.size(), used, study->data.isTable);
     }
     return parts.join(tr(" · "));
 }

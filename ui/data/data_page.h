@@ -6,6 +6,7 @@
 #include <QFrame>
 #include <QList>
 
+class QAction;
 class QButtonGroup;
 class QLabel;
 class QPushButton;
@@ -15,9 +16,11 @@ namespace gossip::ui {
 
 class DataSession;
 class ImportPage;
+class ModelScreen;
 class StudyScreen;
 
-/// The page "Your data". Below a row of steps, it shows the check of the data or the result of a study.
+/// The page "Your data". Below a row of steps, it shows the check of the data, the result of their study, or
+/// the model.
 class DataPage : public QFrame {
     Q_OBJECT
 public:
@@ -29,20 +32,25 @@ public:
 
 Q_SIGNALS:
     void trainingRequested(const gossip::Scenario& scenario);  ///< Asks to start the scenario in the Lab.
+    void clusterRequested(const gossip::Scenario& scenario);   ///< Asks to train the scenario on several PCs.
+    void exported(const QString& path);
     void failed(const QString& message);
 
 private:
     QLayout* makeStepRow();
     void refresh();
+    [[nodiscard]] QString sourcePath() const;
     [[nodiscard]] QString sourceText() const;
 
     DataSession& m_session;
     QButtonGroup* m_steps;
     QLabel* m_source;
     QPushButton* m_otherData;
+    QAction* m_rescan = nullptr;
     QStackedWidget* m_screens;
     ImportPage* m_check;
     StudyScreen* m_study;
+    ModelScreen* m_model;
 };
 
 }  // namespace gossip::ui

@@ -6,6 +6,11 @@
 
 #include <gossip/backbone/pretrained.h>
 
+#include <QFileInfo>
+
+#include <algorithm>
+#include <utility>
+
 namespace gossip::ui {
 
 DataSession::DataSession(DatasetLoader& loader, QObject* parent)
@@ -14,6 +19,7 @@ DataSession::DataSession(DatasetLoader& loader, QObject* parent)
       m_import(kDefaultBackbone),
       m_study(loader)
 {
+    connect(&m_import, &ImportSession::changed, this, &DataSession::onDataChanged);
     connect(&m_study.experiment(), &ExperimentController::phaseChanged, this,
             [this](ExperimentController::Phase phase) {
                 if (phase == ExperimentController::Phase::running) {
@@ -22,32 +28,74 @@ DataSession::DataSession(DatasetLoader& loader, QObject* parent)
             });
 }
 
+DataSession::Step DataSession::step() const
+{
+    return std::min(m_step, lastStep());
+}
+
+DataSession::Step DataSession::lastStep() const
+{
+    return m_study.isEmpty() ? Step::check : m_study.models().empty() ? Step::result : Step::use;
+}
+
 void DataSession::setStep(Step next)
 {
     m_step = next;
     Q_EMIT stepChanged();
 }
 
-void DataSession::openData(const QString& path, const QStringList& folders)
+bool DataSession::openData(const QString& path, const QStringList& folders)
 {
+    if (m_study.isActive()) {
+        return false;
+    }
+    m_startsFromScratchWhenReady = false;
     m_import.openPath(path, folders);
-    setStep(Step::check);
+    return true;
 }
 
 bool DataSession::openStudy(const QString& folder)
 {
-    const bool isOpen = m_study.open(folder);
+    const bool isShown = !m_study.folder().isEmpty() && QFileInfo(folder) == QFileInfo(m_study.folder());
+    if (!isShown && m_study.isActive()) {
+        return false;
+    }
+    if (!isShown) {
+        m_import.close();
+        m_study.open(folder);
+    }
     setStep(Step::result);
-    return isOpen;
+    return true;
 }
 
-bool DataSession::startStudy()
+void DataSession::startStudy()
 {
     m_loader.store(m_import.found()->report.proposal.dataset, m_import.found()->data);
     addRecentFile(RecentKind::data, m_import.path());
-    const bool hasStarted = m_study.start(m_import.scenario());
+    m_study.start(m_import.scenario());
     setStep(Step::result);
-    return hasStarted;
+}
+
+bool DataSession::canRepeatFromScratch() const
+{
+    return m_study.hasResults() && !m_study.isActive() && m_import.isReady() &&
+           !m_study.study()->scenario.model.backbone.empty();
+}
+
+void DataSession::repeatFromScratch()
+{
+    m_startsFromScratchWhenReady = true;
+    m_import.setBackbone({});
+}
+
+void DataSession::onDataChanged()
+{
+    m_study.close();
+    // The backbone is back if the user has canceled the reading of the images.
+    if (!m_import.isInspecting() && std::exchange(m_startsFromScratchWhenReady, false) && m_import.canStart() &&
+        m_import.requested().model.backbone.empty()) {
+        startStudy();
+    }
 }
 
 }  // namespace gossip::ui

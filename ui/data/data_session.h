@@ -2,19 +2,22 @@
 #pragma once
 
 #include "ui/data/import/import_session.h"
+#include "ui/data/study/model_choice.h"
 #include "ui/data/study/study_session.h"
 
 #include <QObject>
 
 namespace gossip::ui {
 
-/// The state of the page "Your data": the data being checked, the study, and which of the two is shown.
+/// The state of the page "Your data": the data being checked, their study, the model in use, and the step that is
+/// shown. All of them belong to the same data: changing the data closes the study, and opening a study closes the data.
+/// The data must therefore not be changed while a study is active.
 ///
 /// Threading: GUI thread only.
 class DataSession : public QObject {
     Q_OBJECT
 public:
-    enum class Step { check, result };
+    enum class Step { check, result, use };
 
     /// \param loader  Must outlive the session.
     explicit DataSession(DatasetLoader& loader, QObject* parent = nullptr);
@@ -22,23 +25,32 @@ public:
     [[nodiscard]] ImportSession& importSession() { return m_import; }
     [[nodiscard]] StudySession& study() { return m_study; }
     [[nodiscard]] const StudySession& study() const { return m_study; }
-    [[nodiscard]] Step step() const { return m_step; }
+    [[nodiscard]] ModelChoice& modelChoice() { return m_model; }
+    [[nodiscard]] Step step() const;
+    [[nodiscard]] Step lastStep() const;  ///< The last step that has something to show.
     void setStep(Step next);
 
-    /// Starts checking the data at \p path; see ImportSession::openPath().
-    void openData(const QString& path, const QStringList& folders = {});
-    /// These show the result step, and return false if another study is still running.
+    /// These two change nothing and return false while another study is active.
+    bool openData(const QString& path, const QStringList& folders = {});  ///< See ImportSession::openPath().
     bool openStudy(const QString& folder);
-    bool startStudy();  ///< The checked data must be ready.
+
+    void startStudy();  ///< The checked data must be ready, and no study may be active.
+    /// Returns true if the study has used a backbone and its data are still open.
+    [[nodiscard]] bool canRepeatFromScratch() const;
+    void repeatFromScratch();
 
 Q_SIGNALS:
     void stepChanged();
 
 private:
+    void onDataChanged();
+
     DatasetLoader& m_loader;
     ImportSession m_import;
     StudySession m_study;
+    ModelChoice m_model{m_study};
     Step m_step = Step::check;
+    bool m_startsFromScratchWhenReady = false;
 };
 
 }  // namespace gossip::ui

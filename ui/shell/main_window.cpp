@@ -135,8 +135,14 @@ void MainWindow::startDemo()
         leaveDemo();
         m_content->messageBar().showError(message);
     };
+    const auto showYourData = [this] {
+        leaveDemo();
+        m_sessions->yourData.setStep(DataSession::Step::check);
+        setPage(Page::data);
+    };
     // The connections are queued because they delete the sender.
     connect(m_demo, &DemoPage::left, this, &MainWindow::leaveDemo, Qt::QueuedConnection);
+    connect(m_demo, &DemoPage::ownDataRequested, this, showYourData, Qt::QueuedConnection);
     connect(m_demo, &DemoPage::failed, this, showFailure, Qt::QueuedConnection);
     m_root->setCurrentIndex(m_root->addWidget(m_demo));
     m_demo->setFocus();

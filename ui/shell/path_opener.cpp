@@ -33,6 +33,12 @@ bool isRunFolder(const QString& folder)
     return QFileInfo::exists(folder + QLatin1String("/scenario.json"));
 }
 
+PathOpener::Outcome dataOutcome(bool isOpen)
+{
+    return {MainWindow::Page::data,
+            isOpen ? QString() : PathOpener::tr("A study is running. Wait for it to finish, or cancel it.")};
+}
+
 }  // namespace
 
 PathOpener::Outcome PathOpener::open(const QStringList& paths)
@@ -71,8 +77,7 @@ PathOpener::Outcome PathOpener::openPath(const QString& path)
         }
     }
     if (info.isDir() || isOneOf(info.suffix(), kDataSuffixes)) {
-        m_sessions.yourData.openData(path);
-        return {MainWindow::Page::data};
+        return dataOutcome(m_sessions.yourData.openData(path));
     }
     return {
         std::nullopt,
@@ -92,8 +97,7 @@ PathOpener::Outcome PathOpener::openClassFolders(const QStringList& paths)
         }
         names << info.fileName();
     }
-    m_sessions.yourData.openData(parent, names);
-    return {MainWindow::Page::data};
+    return dataOutcome(m_sessions.yourData.openData(parent, names));
 }
 
 std::optional<PathOpener::Outcome> PathOpener::openExperiment(const QString& path)
@@ -109,9 +113,7 @@ std::optional<PathOpener::Outcome> PathOpener::openExperiment(const QString& pat
         m_sessions.compare.open(folder);
         return Outcome{MainWindow::Page::compare};
     }
-    const bool isOpen = m_sessions.yourData.openStudy(folder);
-    return Outcome{MainWindow::Page::data,
-                   isOpen ? QString() : tr("A study is running. Wait for it to finish, or cancel it.")};
+    return dataOutcome(m_sessions.yourData.openStudy(folder));
 }
 
 std::optional<PathOpener::Outcome> PathOpener::openEmbeddedScenario(const QString& path)

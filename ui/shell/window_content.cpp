@@ -62,6 +62,11 @@ void WindowContent::makePages()
         showInLab(scenario);
         m_sessions.lab.start();
     });
+    connect(m_dataPage, &DataPage::clusterRequested, this, [this](const Scenario& scenario) {
+        showInLab(scenario);
+        showCluster();
+    });
+    connect(m_dataPage, &DataPage::exported, this, &WindowContent::confirmSaved);
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {
         m_messageBar->hide();

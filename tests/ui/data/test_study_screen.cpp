@@ -1,27 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the study in the window, from dropping a folder to the report, on a tiny dataset.
+// Tests the steps "Result" and "Use the model" in the window, on a tiny dataset.
+#include "datasets/inference/predictor.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/prices/price_store.h"
+#include "ui/common/model/prediction_panel.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/report_dialog.h"
-#include "ui/data/import/import_session.h"
-#include "ui/data/study/study_details.h"
-#include "ui/data/study/study_screen.h"
-#include "ui/data/study/study_sheet.h"
+#include "ui/common/study/study_view.h"
 
 #include <gossip/experiment/study_page.h>
-#include <gossip/model_io/model_file.h>
 
 #include <QDir>
 #include <QFileDialog>
 #include <QImage>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QScopeGuard>
-#include <QTextBrowser>
-#include <QTextDocumentFragment>
+#include <QSlider>
 #include <QTimer>
 
 #include <filesystem>
@@ -31,6 +28,7 @@
 
 namespace test_study_screen {
 
+using namespace gossip;
 using namespace gossip::ui;
 
 namespace {
@@ -39,22 +37,27 @@ constexpr int kPatienceMs = 240000;
 constexpr int kImages = 60;  // Per site and class.
 constexpr int kSide = 8;     // px
 
-/// Returns the visible texts of the sheet in \p parent, in the order of its widgets.
-QStringList sheetTexts(const QWidget* parent)
-{
-    QStringList texts;
-    for (const QLabel* label : parent->findChild<StudySheet*>()->findChildren<QLabel*>()) {
-        if (label->isVisible()) {
-            texts << (label->textFormat() == Qt::RichText ? QTextDocumentFragment::fromHtml(label->text()).toPlainText()
-                                                          : label->text());
-        }
-    }
-    return texts;
-}
-
 bool isEntirelyVisible(const QWidget* widget)
 {
     return widget->isVisible() && widget->visibleRegion().boundingRect() == widget->rect();
+}
+
+/// Returns "OK" or "NG" for each of \p files, as `gossiplab-cli predict` decides with the model at \p path.
+QStringList decisionsOf(const QString& path, const QStringList& files)
+{
+    const ModelFilePtr model = *ModelFile::read(path.toStdString());
+    datasets::Predictor predictor(model, model->inspection());
+    for (const QString& file : files) {
+        predictor.add(file.toStdString());
+    }
+    QStringList decisions;
+    predictor.run([&decisions](const std::vector<datasets::SamplePrediction>& newest, std::size_t) {
+        for (const datasets::SamplePrediction& prediction : newest) {
+            decisions << (prediction.verdict == datasets::Verdict::defect ? "NG" : "OK");
+        }
+        return true;
+    });
+    return decisions;
 }
 
 }  // namespace
@@ -67,36 +70,38 @@ private Q_SLOTS:
     void cleanupTestCase() { m_rig.close(); }
 
     // The first test runs the study that the later ones reopen.
-    void aDroppedFolderBecomesAReportInFourClicks();
+    void aDroppedFolderBecomesAResult();
     void theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight();
     void aCanceledStudyIsResumedAfterARestart();
     void aStudyReopensFromRecentWithoutItsData();
-    void pricesGiveCostsAndAreAdoptedFromAStudy();
-    void aStudyThatCannotBeWrittenStillOpens();
-    void theExportedModelCarriesTheThreshold();
+    void theResultFitsTheWindowInJapanese();
+    void pricesBelongToTheStudyThatIsShown();
+    void pricesThatCannotBeSavedAreNotShown();
+    void nothingBelongsToOtherData();
+    void thePageTheTrialAndTheExportDecideAlike();
     void watchingTrainsTheGossipArm();
 
 private:
-    template <typename Widget = QPushButton>
-    Widget* find(const char* name)
-    {
-        return m_rig.window->findChild<Widget*>(QLatin1String(name));
-    }
-    [[nodiscard]] QPushButton* startButton() { return &user::control<QPushButton>(*m_rig.window, "Start the study"); }
-    [[nodiscard]] StudyScreen* screen() { return m_rig.window->findChild<StudyScreen*>(); }
-    [[nodiscard]] StudySession& session() { return m_rig.window->sessions().yourData.study(); }
-    [[nodiscard]] bool isAtRest() { return !session().isActive() && !session().isOutdated() && session().study(); }
+    [[nodiscard]] MainWindow& window() { return *m_rig.window; }
+    [[nodiscard]] DataSession& yourData() { return window().sessions().yourData; }
+    [[nodiscard]] StudySession& session() { return yourData().study(); }
+    [[nodiscard]] bool isAtRest() { return !session().isActive() && !session().isReading() && session().study(); }
     [[nodiscard]] QString images() const { return m_folder.filePath(QStringLiteral("parts")); }
-    void click(QPushButton* button);
+    [[nodiscard]] QString resultText() { return user::visibleText(*window().findChild<StudyView*>()); }
+    [[nodiscard]] bool shows(const QString& text) { return user::visibleText(window()).contains(text); }
+    void click(const QString& name) { user::click(window(), name); }
     void dropImages();
     void openStudy(const QString& folder);
     [[nodiscard]] QString copyOfStudy(const QString& name) const;
+    void enterPrices();
+    void useTheModel();
+    void dropOnTrial(const QStringList& files);
+    [[nodiscard]] QString exportTo(const QString& folder);
 
     WindowRig m_rig;
     QTemporaryDir m_folder;
     QString m_study;  ///< The folder of a complete study.
-    QStringList m_texts;
-    int m_clicks = 0;
+    QString m_text;   ///< What its result says.
 };
 
 /// Each of three sites has its defects in another row, so that it can learn from the others.
@@ -123,14 +128,6 @@ void TestStudyScreen::initTestCase()
     }
 }
 
-void TestStudyScreen::click(QPushButton* button)
-{
-    processPendingEvents();
-    QVERIFY2(isEntirelyVisible(button) && button->isEnabled(), qPrintable(button->text()));
-    ++m_clicks;
-    QTest::mouseClick(button, Qt::LeftButton);
-}
-
 /// Drops the images and shortens the proposed training, which a user would not need to do.
 void TestStudyScreen::dropImages()
 {
@@ -142,14 +139,14 @@ void TestStudyScreen::dropImages()
         QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
     }
     const std::map<std::string, std::string> shorter = {{"model.id", "\"softmax\""},
-                                                        {"stop.steps", "3000"},
+                                                        {"stop.steps", "600"},
                                                         {"training.augment.flip", "false"},
                                                         {"training.augment.flip_vertical", "false"},
                                                         {"training.augment.shift", "0"}};
     for (const auto& [key, json] : shorter) {
         QVERIFY(import->setOverride(key, json));
     }
-    QCOMPARE(import->scenario().stop.steps, std::uint64_t(3000));
+    QCOMPARE(import->scenario().stop.steps, std::uint64_t(600));
 }
 
 void TestStudyScreen::openStudy(const QString& folder)
@@ -167,77 +164,112 @@ QString TestStudyScreen::copyOfStudy(const QString& name) const
     return copy;
 }
 
-void TestStudyScreen::aDroppedFolderBecomesAReportInFourClicks()
+void TestStudyScreen::enterPrices()
 {
-    dropImages();
-    const auto* headline = screen()->findChild<QLabel*>(QStringLiteral("studyHeadline"));
-    QString firstHeadline;
-    const QObject receiver;
-    connect(&session(), &StudySession::changed, &receiver, [&] {
-        if (firstHeadline.isEmpty() && session().hasResults() && !session().study()->isComplete &&
-            headline->isVisible() && find("studyCancel")->isVisible()) {
-            firstHeadline = headline->text();
-        }
-    });
-    click(startButton());
-    QCOMPARE(m_rig.window->page(), MainWindow::Page::data);
+    click("Prices…");
+    const std::map<QString, QString> typed = {{"Parts per month", "10000"},
+                                              {"Defect rate", "1"},
+                                              {"Cost of a missed defect", "5000"},
+                                              {"Cost of a false alarm", "50"}};
+    for (const auto& [name, text] : typed) {
+        user::control<QLineEdit>(window(), name).setText(text);
+    }
+    click("Apply");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    m_study = session().folder();
     processPendingEvents();
-    m_texts = sheetTexts(screen());
-    QVERIFY(session().study()->isComplete);
-    QVERIFY2(!firstHeadline.isEmpty(), "A first result must be shown while the study is still running.");
-    QVERIFY(!find("studyCancel")->isVisible() && !find("studyResume")->isVisible());
+}
 
-    const gossip::StudyPage page = gossip::studyPage(*gossip::readStudy(m_study.toStdString()));
-    QCOMPARE(m_texts.front(), engineText(page.headline));
-    QVERIFY(m_texts.front() != firstHeadline);
-    for (const gossip::StudyPage::Row& row : page.rows) {
-        QStringList expected(engineText(row.label));
-        for (const gossip::StudyPage::Cell& cell : row.cells) {
-            expected << (engineText(cell.text) + u' ' + engineText(cell.interval)).simplified();
-        }
-        QCOMPARE(m_texts.mid(m_texts.indexOf(expected.front()), expected.size()).join(u'|').simplified(),
-                 expected.join(u'|').simplified());
+void TestStudyScreen::useTheModel()
+{
+    click("Use the model");
+    const bool isNamed = recommendedArm(*session().study()).has_value();
+    QCOMPARE(user::control<QPushButton>(window(), "Export the model").isEnabled(), isNamed);
+    if (!isNamed) {
+        user::choose(window(), "Model", "The model trained together");
     }
-    for (const auto* sentences : {&page.recommendation, &page.warnings, &page.notes}) {
-        for (const gossip::LocalizedText& sentence : *sentences) {
-            QVERIFY(m_texts.join(u' ').contains(engineText(sentence)));
-        }
-    }
-    QCOMPARE(clippedTexts(m_rig.window.get()), QStringList());
+}
 
-    click(find("studyReport"));
-    const QString report = m_folder.filePath(QStringLiteral("report.pdf"));
+void TestStudyScreen::dropOnTrial(const QStringList& files)
+{
+    QList<QUrl> urls;
+    for (const QString& file : files) {
+        urls << QUrl::fromLocalFile(file);
+    }
+    QMimeData dropped;
+    dropped.setUrls(urls);
+    auto* panel = window().findChild<PredictionPanel*>();
+    QDragEnterEvent enter(panel->rect().center(), Qt::CopyAction, &dropped, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(panel, &enter);
+    QDropEvent drop(panel->rect().center(), Qt::CopyAction, &dropped, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(panel, &drop);
+    QTRY_VERIFY_WITH_TIMEOUT(shows("NG: "), kPatienceMs);
+}
+
+/// Exports through the File menu into a new \p folder, and returns the path of the model.
+QString TestStudyScreen::exportTo(const QString& folder)
+{
+    const QDir target(m_folder.filePath(folder));
+    target.mkpath(".");
     QTimer save;
     connect(&save, &QTimer::timeout, [&] {
         if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
             save.stop();
-            dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(report);
-            ++m_clicks;
+            dialog->findChild<QLineEdit*>("fileNameEdit")->setText(target.filePath("model.onnx"));
             static_cast<QDialog*>(dialog)->accept();
         }
     });
     save.start(10);
-    click(find("reportMake"));
-    const auto* dialog = m_rig.window->findChild<ReportDialog*>();
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog->isBusy(), kPatienceMs);
-    QCOMPARE(m_clicks, 4);
-    QVERIFY2(QFile::exists(report), qPrintable(dialog->statusText()));
+    chooseMenuItem(window(), {"File", "Export", "Export the model"});
+    if (!QTest::qWaitFor([&] { return shows(target.path()); }, kPatienceMs)) {
+        qFatal("The export was not confirmed.");
+    }
+    return target.filePath(target.entryList({"*.onnx"}).value(0));
+}
+
+void TestStudyScreen::aDroppedFolderBecomesAResult()
+{
+    dropImages();
+    click("Start the study");
+    QVERIFY(user::findIn<QPushButton>(window(), "Cancel") != nullptr);
+    dropFiles(window(), {images() + "/A"});
+    QVERIFY(shows("A study is running."));
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    processPendingEvents();
+    m_study = session().folder();
+    m_text = resultText();
+    QVERIFY(session().study()->isComplete);
+    for (const char* name : {"Cancel", "Resume", "Repeat with training from scratch"}) {
+        QVERIFY2(user::findIn<QPushButton>(window(), name) == nullptr, name);
+    }
+
+    const StudyPage page = studyPage(*readStudy(m_study.toStdString()));
+    for (const LocalizedText& sentence : {page.headline, page.explanation, page.nextStep, page.sitesTitle}) {
+        QVERIFY2(m_text.contains(engineText(sentence)), sentence.text.c_str());
+    }
+    for (const StudyPage::Chart& chart : page.charts) {
+        QVERIFY(m_text.contains(engineText(chart.title)) && m_text.contains(engineText(chart.caption)));
+    }
+    QVERIFY(shows("parts · 3 sites"));
+    QVERIFY(!shows(engineText(page.evidence.front())));
+    click("Evidence and assumptions");
+    QVERIFY(shows(engineText(page.evidence.front())));
+    click("Make a report");
+    QVERIFY(window().findChild<ReportDialog*>()->isVisible());
 }
 
 void TestStudyScreen::theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight()
 {
     dropImages();
+    const QPushButton* start = &user::control<QPushButton>(window(), "Start the study");
     m_rig.window->setMinimumSize(1, 1);
     for (const QSize size : {QSize(1280, 800), kScreen1366At125, kScreen1920At200}) {
         m_rig.window->resize(size);
         processPendingEvents();
         for (const QPushButton* button : m_rig.window->findChildren<QPushButton*>()) {
             const bool isPrimary = button->isVisible() && button->property("role") == QStringLiteral("primary");
-            QCOMPARE(isPrimary, button == startButton());
+            QCOMPARE(isPrimary, button == start);
         }
-        QVERIFY(isEntirelyVisible(startButton()));
+        QVERIFY(isEntirelyVisible(start));
     }
 }
 
@@ -252,8 +284,9 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
                            }
                        });
     };
-    const QMetaObject::Connection canceling = whenRunning([this] { find("studyCancel")->click(); });
-    click(startButton());
+    const QMetaObject::Connection canceling =
+        whenRunning([this] { user::control<QPushButton>(window(), "Cancel").click(); });
+    click("Start the study");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     disconnect(canceling);
     QVERIFY(!session().study()->isComplete);
@@ -275,102 +308,150 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     });
     answer.start(1);
     whenRunning([this] { m_rig.window->close(); });
-    click(find("studyResume"));
+    click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
     QVERIFY2(question.contains(QStringLiteral("is running. Stop it?")), qPrintable(question));
 
     m_rig.restart();
     chooseMenuItem(*m_rig.window, {"File", "Recent", QFileInfo(folder).fileName()});
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    click(find("studyResume"));
+    click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->isComplete, kPatienceMs);
     processPendingEvents();
-    QCOMPARE(sheetTexts(screen()), m_texts);
+    QCOMPARE(resultText(), m_text);
 }
 
 void TestStudyScreen::aStudyReopensFromRecentWithoutItsData()
 {
-    const QString hidden = images() + QStringLiteral("-gone");
+    const QString hidden = images() + "-gone";
     QVERIFY(QDir().rename(images(), hidden));
     const auto restore = qScopeGuard([&] { QDir().rename(hidden, images()); });
     addRecentFile(RecentKind::experiments, m_study);
-    chooseMenuItem(*m_rig.window, {"File", "Recent", QFileInfo(m_study).fileName()});
-    QCOMPARE(m_rig.window->page(), MainWindow::Page::data);
+    chooseMenuItem(window(), {"File", "Recent", QFileInfo(m_study).fileName()});
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    QCOMPARE(resultText(), m_text);
+    QVERIFY(shows("parts · 3 sites"));
+    useTheModel();
+    QVERIFY(shows("Missed defects"));
+}
+
+void TestStudyScreen::theResultFitsTheWindowInJapanese()
+{
+    openStudy(copyOfStudy("japanese"));
+    enterPrices();
+    m_rig.language().setChoice("ja");
     processPendingEvents();
-    QCOMPARE(sheetTexts(screen()), m_texts);
-
-    click(find("studyDetails"));
-    auto* details = m_rig.window->findChild<StudyDetails*>();
-    const QString text = details->findChild<QTextBrowser*>()->toPlainText();
-    QVERIFY(text.contains(engineText(gossip::studyEvidence(*session().study()).front())));
-    QVERIFY(text.contains(engineText(gossip::studyLimitations(*session().study()).front())));
-    QVERIFY(text.contains(QStringLiteral("scratch")) && text.contains(QStringLiteral("Learning rate")));
-    details->close();
+    QVERIFY(isEntirelyVisible(window().findChild<StudyView*>()));
+    QCOMPARE(clippedTexts(&window()), QStringList());
 }
 
-void TestStudyScreen::pricesGiveCostsAndAreAdoptedFromAStudy()
+void TestStudyScreen::pricesBelongToTheStudyThatIsShown()
 {
-    const QString copy = copyOfStudy(QStringLiteral("priced"));
-    openStudy(copy);
-    QVERIFY(isEntirelyVisible(find("studyPrices")));
-    const gossip::ProductionAssumptions prices{
-        .defectsPerThousand = 10.0, .missPrice = 5000.0, .falseAlarmPrice = 50.0, .partsPerMonth = 10000.0};
-    PriceStore::setAssumptions(prices);
-    QTRY_VERIFY_WITH_TIMEOUT(session().study()->arm(gossip::StudyArm::gossip).yearlyCost.has_value(), kPatienceMs);
-    QCOMPARE(sheetTexts(screen()).filter(QStringLiteral(" yen")).size(), 3);
+    const QString priced = copyOfStudy("priced");
+    openStudy(priced);
+    enterPrices();
+    const QString withCosts = resultText();
+    QVERIFY(withCosts != m_text);
+    QCOMPARE(readStudy(priced.toStdString())->prices.missPrice, 5000.0);
+    useTheModel();
+    QVERIFY(shows("Cost of errors per year"));
 
-    m_rig.open();
-    QVERIFY(!PriceStore::assumptions().hasPrices());
-    openStudy(copy);
-    QVERIFY(PriceStore::assumptions() == prices);
-
-    // Looking at a study with other prices leaves those in its folder alone.
-    m_rig.open();
-    PriceStore::setAssumptions({.partsPerMonth = 1.0});
-    openStudy(copy);
-    QCOMPARE(session().study()->prices.partsPerMonth, 1.0);
-    QVERIFY(gossip::readStudy(copy.toStdString())->prices == prices);
+    openStudy(m_study);
+    QCOMPARE(resultText(), m_text);
+    openStudy(priced);
+    QCOMPARE(resultText(), withCosts);
 }
 
-/// Permissions do not stop the root user, so a folder stands where study.json would be written.
-void TestStudyScreen::aStudyThatCannotBeWrittenStillOpens()
+/// The report reads the folder, so it would contradict the window. Permissions do not stop the root user, so a folder
+/// stands where the prices would be written.
+void TestStudyScreen::pricesThatCannotBeSavedAreNotShown()
 {
-    const QString copy = copyOfStudy(QStringLiteral("read-only"));
-    QFile::remove(copy + QStringLiteral("/study.json"));
-    QVERIFY(QDir(copy).mkpath(QStringLiteral("study.json/occupied")));
+    const QString copy = copyOfStudy("read-only");
     openStudy(copy);
-    PriceStore::setAssumptions({.partsPerMonth = 1.0});
-    QTRY_COMPARE_WITH_TIMEOUT(session().study()->prices.partsPerMonth, 1.0, kPatienceMs);
-    QCOMPARE(sheetTexts(screen()).front(), m_texts.front());
+    QFile::remove(copy + "/prices.json");
+    QVERIFY(QDir(copy).mkpath("prices.json/occupied"));
+    enterPrices();
+    QCOMPARE(resultText(), m_text);
+    QVERIFY(shows("prices.json"));
 }
 
-void TestStudyScreen::theExportedModelCarriesTheThreshold()
+void TestStudyScreen::nothingBelongsToOtherData()
 {
     openStudy(m_study);
-    QVERIFY(session().study()->recommendation != gossip::StudyRecommendation::centralized);
-    QVERIFY(findMenuItem(*m_rig.window, {"File", "Export", "Export the model"})->isEnabled());
-    const QString path = m_folder.filePath(QStringLiteral("model.onnx"));
-    screen()->exportModel(path);
-    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("studyMessage")->isVisible(), kPatienceMs);
-    const auto model = gossip::ModelFile::read(path.toStdString());
-    QVERIFY2(model, qPrintable(find<QLabel>("studyMessage")->text()));
-    QCOMPARE((*model)->inspection().goodClass, std::string("good"));
-    QCOMPARE((*model)->inspection().threshold, session().study()->arm(gossip::StudyArm::gossip).rule->threshold);
-    QVERIFY(QFile::exists(path + QStringLiteral(".json")) && QFile::exists(path + QStringLiteral(".py")));
+    useTheModel();
+    dropOnTrial({images() + "/A/good/0.png"});
+    auto& slider = user::control<QSlider>(window(), "Threshold");
+    slider.setValue(slider.value() == 0 ? slider.maximum() : 0);
+    QVERIFY(shows("Set by hand"));
+    openStudy(copyOfStudy("another"));
+    useTheModel();
+    QVERIFY(!shows("Set by hand") && !shows("NG: "));
+
+    dropFiles(window(), {images() + "/A"});
+    for (const char* step : {"2 Result", "3 Use the model"}) {
+        QVERIFY2(!user::control<QPushButton>(window(), step).isEnabled(), step);
+    }
+    openStudy(m_study);
+    click("1 Check the data");
+    QVERIFY(shows("Drop a folder of images or a table here."));
+}
+
+void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
+{
+    openStudy(m_study);
+    useTheModel();
+    const std::optional<std::size_t> site = yourData().modelChoice().model()->site;
+    const QString prefix = site ? QString::fromStdString(session().study()->data.sites[*site]) + u'/' : QString();
+    const DatasetPtr dataset = *datasets::load(session().study()->scenario.dataset);
+    QStringList files;
+    for (const std::string& name : dataset->test.names) {
+        if (QString::fromStdString(name).startsWith(prefix)) {
+            files << QDir(images()).filePath(QString::fromStdString(name));
+        }
+    }
+    dropOnTrial(files);
+
+    const auto compareDecisions = [&](const QString& folder) {
+        const QStringList decisions = decisionsOf(exportTo(folder), files);
+        const auto& tiles = user::control<QListWidget>(window(), "Predictions");
+        QVERIFY(tiles.count() > 0);
+        for (int i = 0; i < tiles.count(); ++i) {
+            QCOMPARE(tiles.item(i)->text().left(2), decisions[i]);
+        }
+        QVERIFY(shows(QString("OK: %1 · NG: %2").arg(decisions.count("OK")).arg(decisions.count("NG"))));
+        int missed = 0;
+        int falseAlarms = 0;
+        for (qsizetype i = 0; i < files.size(); ++i) {
+            missed += files[i].contains("/scratch/") && decisions[i] == "OK" ? 1 : 0;
+            falseAlarms += files[i].contains("/good/") && decisions[i] == "NG" ? 1 : 0;
+        }
+        QVERIFY(shows(QString("Missed defects\n%1 of %2 ").arg(missed).arg(files.filter("/scratch/").size())));
+        QVERIFY(shows(QString("False alarms\n%1 of %2 ").arg(falseAlarms).arg(files.filter("/good/").size())));
+    };
+    compareDecisions("as-studied");
+    QVERIFY(!shows("Set by hand"));
+
+    auto& slider = user::control<QSlider>(window(), "Threshold");
+    const int studied = slider.value();
+    slider.setValue(studied == 0 ? slider.maximum() : 0);
+    QVERIFY(shows("Set by hand"));
+    compareDecisions("by-hand");
+    QCOMPARE(resultText(), m_text);
+    click("Reset");
+    QCOMPARE(slider.value(), studied);
+    QVERIFY(!shows("Set by hand"));
 }
 
 void TestStudyScreen::watchingTrainsTheGossipArm()
 {
     openStudy(m_study);
-    QVERIFY(m_rig.lab().runs().empty());
-    click(find("studyWatch"));
-    QCOMPARE(m_rig.window->page(), MainWindow::Page::lab);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().control().phase(), RunSession::Phase::ended, kPatienceMs);
-    const gossip::Scenario& arm = session().study()->arm(gossip::StudyArm::gossip).scenario;
-    QCOMPARE(m_rig.lab().control().scenario().protocol.id, arm.protocol.id);
-    QCOMPARE(m_rig.lab().control().scenario().training.learningRate, arm.training.learningRate);
-    QCOMPARE(m_rig.lab().control().summary()->outcome, gossip::RunState::finished);
+    click("Watch it train");
+    QCOMPARE(window().page(), MainWindow::Page::lab);
+    const RunSession& run = m_rig.lab().control();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
+    QCOMPARE(run.scenario().protocol.id, session().study()->scenario.protocol.id);
+    QCOMPARE(run.scenario().training.learningRate, session().study()->arm(StudyArm::gossip).learningRates.front());
+    QCOMPARE(run.summary()->outcome, RunState::finished);
 }
 
 QTEST_MAIN(TestStudyScreen)

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/demo.h"
 #include "tests/ui/support/user.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/lab/session/examples.h"
+
+#include <gossip/experiment/study_page.h>
 
 #include <QSettings>
 #include <QTemporaryDir>
@@ -68,9 +71,18 @@ private Q_SLOTS:
         user::click(page, "Restart the PC of Factory C");
         QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0, kPatienceMs);
 
-        const QSignalSpy left(&page, &DemoPage::left);
-        user::click(page, "Finish (Space)");
-        QCOMPARE(left.size(), 1);
+        user::click(page, "Next (Space)");
+        const QString result = user::visibleText(page);
+        QVERIFY(result.contains(engineText(studyPage(*datasets::shippedDemoStudy()).headline)));
+        for (const char* caveat :
+             {"synthetic", "computed in advance", "prices are examples", "next month’s production"}) {
+            QVERIFY2(result.contains(caveat), caveat);
+        }
+        QVERIFY(user::findIn<QAbstractButton>(page, "Prices…") == nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(!page.session().pictures().foundOnlyTogether.empty(), kPatienceMs);
+        const QSignalSpy ownData(&page, &DemoPage::ownDataRequested);
+        user::click(page, "Try your own images");
+        QCOMPARE(ownData.size(), 1);
     }
 };
 

@@ -7,6 +7,8 @@
 
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace gossip::ui {
 
 namespace {
@@ -22,8 +24,9 @@ void addPrediction(const datasets::SamplePrediction& prediction, const std::stri
     } else {
         ++result.unreadable;
     }
-    result.good += prediction.verdict == datasets::Verdict::good ? 1U : 0U;
-    result.defective += prediction.verdict == datasets::Verdict::defect ? 1U : 0U;
+    if (prediction.verdict != datasets::Verdict::none) {
+        result.defectScores.push_back(prediction.defectScore);
+    }
     result.doubtful += prediction.warning.text.empty() ? 0U : 1U;
     if (result.notes.size() < kMaxFileNotes) {
         result.notes.insert(result.notes.end(), prediction.fileNotes.begin(), prediction.fileNotes.end());
@@ -35,6 +38,23 @@ void addPrediction(const datasets::SamplePrediction& prediction, const std::stri
 
 }  // namespace
 
+void Classification::setThreshold(double threshold)
+{
+    rule.threshold = threshold;
+    for (Sample& sample : firstSamples) {
+        datasets::SamplePrediction& prediction = sample.prediction;
+        if (prediction.verdict != datasets::Verdict::none) {
+            prediction.verdict =
+                prediction.defectScore >= threshold ? datasets::Verdict::defect : datasets::Verdict::good;
+        }
+    }
+}
+
+std::size_t Classification::defectCount() const
+{
+    return std::size_t(std::ranges::count_if(defectScores, [this](double score) { return score >= rule.threshold; }));
+}
+
 Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths,
                              const std::function<bool(double share)>& progress)
 {
@@ -43,6 +63,7 @@ Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths
         predictor.add(path.toStdString(), [&progress](double) { return progress(0.0); });
     }
     Classification result;
+    result.rule = predictor.rule();
     result.classNames = model->classNames();
     result.countByClass.resize(result.classNames.size());
     if (const std::optional<LocalizedText> warning = partialModelWarning(model->missingSites())) {

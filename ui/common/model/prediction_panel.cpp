@@ -3,7 +3,6 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
-#include "ui/common/model/classification.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/sample_grid.h"
 #include "ui/common/theme/role.h"
@@ -35,7 +34,7 @@ QStringList droppedLocalPaths(const QMimeData& dropped)
     return paths;
 }
 
-SampleTile predictionTile(const Classification::Sample& sample, const std::vector<std::string>& classNames)
+SampleTile predictionTile(const Classification::Sample& sample, const Classification& result)
 {
     const datasets::SamplePrediction& prediction = sample.prediction;
     const QString source = prediction.row == 0
@@ -50,11 +49,16 @@ SampleTile predictionTile(const Classification::Sample& sample, const std::vecto
         return tile;
     }
     const auto label = std::size_t(prediction.answer.label);
-    tile.caption << classText(classNames[label], classNames) << percentText(prediction.answer.probabilities[label], 0);
-    if (prediction.verdict != datasets::Verdict::none) {
-        tile.caption.prepend(QString::fromStdString(datasets::verdictText(prediction)));
-    } else if (!prediction.warning.text.empty()) {
-        tile.caption.front() += u'?';
+    const QString name = classText(result.classNames[label], result.classNames);
+    if (prediction.verdict == datasets::Verdict::none) {
+        tile.caption << (prediction.warning.text.empty() ? name : name + u'?')
+                     << percentText(prediction.answer.probabilities[label], 0);
+        return tile;
+    }
+    // The most probable class is named only where it does not contradict the decision.
+    tile.caption << QString::fromStdString(datasets::verdictText(prediction)) << percentText(prediction.defectScore, 0);
+    if (prediction.verdict == datasets::Verdict::defect && result.classNames[label] != result.rule.goodClass) {
+        tile.caption << name;
     }
     return tile;
 }
@@ -64,7 +68,7 @@ QString predictionCountText(const QString& name, std::size_t count)
     return PredictionPanel::tr("%1: %2").arg(name, QLocale().toString(qulonglong(count)));
 }
 
-QString classCountsText(const Classification& result)
+QString predictionCountsText(const Classification& result)
 {
     QStringList counts;
     const auto add = [&counts](const QString& name, std::size_t count) {
@@ -72,8 +76,13 @@ QString classCountsText(const Classification& result)
             counts << predictionCountText(name, count);
         }
     };
-    for (std::size_t label = 0; label < result.classNames.size(); ++label) {
-        add(classText(result.classNames[label], result.classNames), result.countByClass[label]);
+    if (result.defectScores.empty()) {
+        for (std::size_t label = 0; label < result.classNames.size(); ++label) {
+            add(classText(result.classNames[label], result.classNames), result.countByClass[label]);
+        }
+    } else {
+        counts << predictionCountText(QStringLiteral("OK"), result.defectScores.size() - result.defectCount())
+               << predictionCountText(QStringLiteral("NG"), result.defectCount());
     }
     add(PredictionPanel::tr("unreadable"), result.unreadable);
     add(PredictionPanel::tr("with a warning"), result.doubtful);
@@ -119,6 +128,31 @@ PredictionPanel::PredictionPanel(ModelLoader loadModel, QWidget* parent)
     connect(&m_job, &BackgroundJob::busyChanged, m_cancel, &QWidget::setVisible);
 }
 
+void PredictionPanel::setModel(ModelLoader loadModel)
+{
+    m_loadModel = std::move(loadModel);
+    classify(m_paths);
+}
+
+void PredictionPanel::setThreshold(double threshold)
+{
+    const std::size_t before = m_result.defectCount();
+    m_threshold = threshold;
+    m_result.setThreshold(threshold);
+    if (m_result.defectCount() != before) {
+        showClassification();
+    }
+}
+
+void PredictionPanel::clear()
+{
+    m_job.requestStop();
+    m_paths.clear();
+    m_result = {};
+    m_grid->setTiles({});
+    showStatus({}, "");
+}
+
 void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)
 {
     event->setAccepted(!droppedLocalPaths(*event->mimeData()).isEmpty());
@@ -136,6 +170,8 @@ void PredictionPanel::classify(const QStringList& paths)
     if (paths.isEmpty()) {
         return;
     }
+    m_paths = paths;
+    m_result = {};
     m_grid->setTiles({});
     m_progress->setValue(0);
     const QString failure = m_job.startCancelable(
@@ -148,35 +184,33 @@ void PredictionPanel::classify(const QStringList& paths)
                 m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); });
                 return !stop.stop_requested();
             });
-            if (stop.stop_requested()) {
-                return {};
-            }
-            return [this, result] { showClassification(result); };
+            return [this, result, stop] {
+                if (!stop.stop_requested()) {
+                    m_result = result;
+                    m_result.setThreshold(m_threshold.value_or(result.rule.threshold));
+                    showClassification();
+                }
+            };
         });
     showStatus(failure, "error");
 }
 
-void PredictionPanel::showClassification(const Classification& result)
+void PredictionPanel::showClassification()
 {
-    if (result.total == 0) {
+    if (m_result.total == 0) {
         return showStatus(tr("No files were found that this model can classify."), "error");
     }
-    QStringList lines;
-    if (result.good + result.defective > 0) {
-        lines << predictionCountText(QStringLiteral("OK"), result.good) + tr(" · ") +
-                     predictionCountText(QStringLiteral("NG"), result.defective);
-    }
-    lines << classCountsText(result);
-    for (const LocalizedText& note : result.notes) {
+    QStringList lines(predictionCountsText(m_result));
+    for (const LocalizedText& note : m_result.notes) {
         lines << engineText(note);
     }
-    if (result.firstSamples.size() < result.total) {
-        lines << tr("Only the first %1 are shown.").arg(result.firstSamples.size());
+    if (m_result.firstSamples.size() < m_result.total) {
+        lines << tr("Only the first %1 are shown.").arg(m_result.firstSamples.size());
     }
     showStatus(lines.join(u'\n'), "");
     std::vector<SampleTile> tiles;
-    for (const Classification::Sample& sample : result.firstSamples) {
-        tiles.push_back(predictionTile(sample, result.classNames));
+    for (const Classification::Sample& sample : m_result.firstSamples) {
+        tiles.push_back(predictionTile(sample, m_result));
     }
     m_grid->setTiles(tiles);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/common/background_job.h"
+#include "ui/common/model/classification.h"
 
 #include <gossip/model_io/model_file.h>
 
@@ -9,6 +10,7 @@
 #include <QStringList>
 
 #include <functional>
+#include <optional>
 
 class QLabel;
 class QProgressBar;
@@ -17,7 +19,6 @@ class QPushButton;
 namespace gossip::ui {
 
 class SampleGrid;
-struct Classification;
 
 /// A place to drop new images or tables. It shows the class that a model predicts for each, and the counts.
 class PredictionPanel : public QFrame {
@@ -28,16 +29,25 @@ public:
 
     explicit PredictionPanel(ModelLoader loadModel, QWidget* parent = nullptr);
 
+    /// Classifies the files of the latest drop again with another model.
+    void setModel(ModelLoader loadModel);
+    /// Decides between OK and NG at \p threshold instead of the model's own. The files are not read again.
+    void setThreshold(double threshold);
+    void clear();  ///< Forgets the dropped files.
+
 protected:
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
 
 private:
     void classify(const QStringList& paths);
-    void showClassification(const Classification& result);
+    void showClassification();
     void showStatus(const QString& text, const char* role);
 
     ModelLoader m_loadModel;
+    QStringList m_paths;
+    std::optional<double> m_threshold;
+    Classification m_result;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
     QLabel* m_status;

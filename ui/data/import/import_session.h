@@ -30,6 +30,7 @@ public:
     /// Starts importing the data at \p path with proposed settings.
     /// \param folders  The subfolders to use as classes; empty for all.
     void openPath(const QString& path, const QStringList& folders = {});
+    void close() { reset({}); }
     void rescan();  ///< Reads the files again and keeps the settings.
     void cancel();  ///< Takes back the latest change or, if there is none, closes the data.
     void undo();    ///< Takes back the latest change, if there is one.

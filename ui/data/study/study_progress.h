@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QFrame>
+#include <QWidget>
 
 class QLabel;
 class QProgressBar;
@@ -11,24 +11,20 @@ namespace gossip::ui {
 
 class StudySession;
 
-/// A strip that says what a study is training and how long it will take, with Cancel, or that offers to resume an
-/// unfinished study. It hides itself otherwise.
-class StudyProgress : public QFrame {
+/// A row that says how far a study is and how long it will take, with Cancel, or that offers to resume an unfinished
+/// study. It is empty otherwise.
+class StudyProgress : public QWidget {
     Q_OBJECT
 public:
-    StudyProgress(StudySession* session, QWidget* parent);
-
-Q_SIGNALS:
-    void resumeRequested();
+    /// \param session  Must outlive the row.
+    explicit StudyProgress(StudySession& session);
 
 private:
     void refresh();
-    [[nodiscard]] QString trainingText() const;
-    [[nodiscard]] QString timeLeftText() const;
+    [[nodiscard]] QString activityText() const;
 
-    StudySession* m_session;
+    StudySession& m_session;
     QLabel* m_activity;
-    QLabel* m_timeLeft;
     QProgressBar* m_bar;
     QPushButton* m_cancel;
     QPushButton* m_resume;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/background_job.h"
-#include "ui/data/study/study_session.h"
-
 #include <QWidget>
 
 class QLabel;
@@ -11,51 +8,33 @@ class QPushButton;
 
 namespace gossip::ui {
 
-class StudyIntro;
-class StudySheet;
+class DataSession;
+class StudyView;
 
-/// The screen of a study: the progress, the StudyPage and what can be done with it.
+/// The step "Result": the study's page, its progress, and what can be done with it.
 class StudyScreen : public QWidget {
     Q_OBJECT
 public:
-    /// \param session  Must outlive the page.
-    explicit StudyScreen(StudySession& session, QWidget* parent = nullptr);
+    /// \param session  Must outlive the screen.
+    explicit StudyScreen(DataSession& session, QWidget* parent = nullptr);
 
-    [[nodiscard]] QList<QPushButton*> exportButtons() const { return {m_report, m_export}; }
-    /// Starts writing the model of centralized training if that is recommended, and otherwise the model of gossip. The
-    /// study must have results.
-    /// \param path  An ONNX file. Its companion files are written beside it.
-    void exportModel(const QString& path);
+    [[nodiscard]] QPushButton* reportButton() const { return m_report; }
 
 Q_SIGNALS:
-    void dataRequested();
-    void trainingRequested(const gossip::Scenario& scenario);
-
-protected:
-    void resizeEvent(QResizeEvent* event) override;
+    void trainingRequested();
 
 private:
-    void makeLayout();
     void refresh();
-    void refreshButtons();
-    void refreshMargins();
-    void showMessage(const QString& text, bool isError);
-    void showPrices();
-    void askForPathAndExport();
+    void askForPrices();
+    void askForReport();
 
-    StudySession& m_session;
-    QLabel* m_title;
-    StudyIntro* m_intro = nullptr;
-    StudySheet* m_sheet = nullptr;
-    QLabel* m_message;
-    QWidget* m_buttons;
-    QPushButton* m_data;
-    QPushButton* m_report;
-    QPushButton* m_export;
+    DataSession& m_session;
+    QLabel* m_failure;
+    StudyView* m_view;
     QPushButton* m_watch;
-    QPushButton* m_details;
-    QPushButton* m_prices;
-    BackgroundJob m_exporting;  // Declared last, so that its task ends before the other members are destroyed.
+    QPushButton* m_repeat;
+    QPushButton* m_use;
+    QPushButton* m_report;
 };
 
 }  // namespace gossip::ui

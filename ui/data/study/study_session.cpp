@@ -3,8 +3,6 @@
 
 #include "datasets/catalog/inspect.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
-#include "ui/common/prices/price_store.h"
 #include "ui/common/session/dataset_loader.h"
 
 #include <QDir>
@@ -17,18 +15,15 @@ namespace gossip::ui {
 namespace {
 
 /// Loads the data, leaves it in \p loader for the runs, and plans the study. Blocks.
-gossip::Result<gossip::ExperimentPlan> loadAndPlanStudy(const gossip::Scenario& scenario, DatasetLoader& loader,
-                                                        const gossip::datasets::LoadProgress& progress)
+Result<ExperimentPlan> loadAndPlanStudy(const Scenario& scenario, DatasetLoader& loader,
+                                        const datasets::LoadProgress& progress)
 {
-    if (scenario.workload != gossip::Workload::training) {
-        return gossip::planStudy(scenario, nullptr, {});  // It explains why there is nothing to study.
-    }
-    const auto loaded = gossip::datasets::loadWithWarnings(scenario.dataset, progress);
+    const auto loaded = datasets::loadWithWarnings(scenario.dataset, progress);
     GOSSIP_TRY(loaded);
     loader.store(scenario.dataset, loaded->data);
-    const gossip::Result<gossip::DatasetPtr> data = loader.load(scenario, progress);
-    GOSSIP_TRY(data);
-    return gossip::planStudy(scenario, *data, gossip::datasets::warningsAboutResults(loaded->report));
+    const Result<DatasetPtr> withFeatures = loader.load(scenario, progress);
+    GOSSIP_TRY(withFeatures);
+    return planStudy(scenario, *withFeatures, datasets::doubtsAbout(loaded->report, scenario.dataset));
 }
 
 }  // namespace
@@ -42,44 +37,42 @@ StudySession::StudySession(DatasetLoader& loader, QObject* parent)
     connect(&m_experiment, &ExperimentController::updated, this, &StudySession::onUpdated);
     connect(&m_experiment, &ExperimentController::failed, this, [this](const QString& message) {
         m_resumesAfterOpening = false;
-        Q_EMIT failed(message);
-    });
-    connect(&PriceStore::instance(), &PriceStore::changed, this, [this] {
-        if (hasOtherPrices()) {
-            m_savesPrices = true;
-            requestRead();
-        }
+        m_failure = message;
+        Q_EMIT changed();
     });
 }
 
-QString StudySession::title() const
+void StudySession::start(const Scenario& scenario)
 {
-    return m_study ? titleWithDataNote(m_study->scenario) : m_started ? titleWithDataNote(*m_started) : QString();
-}
-
-void StudySession::reset(const QString& folder)
-{
-    m_folder = folder;
-    m_started.reset();
-    m_study.reset();
-    m_finishedRuns = 0;
-    m_isReadRequested = false;
-    m_isOutdated = false;
-    m_savesPrices = folder.isEmpty();
-    Q_EMIT replaced();
-}
-
-bool StudySession::start(const gossip::Scenario& scenario)
-{
-    if (isActive()) {
-        return false;
+    close();
+    m_dataPath = scenario.dataset.path;
+    if (const auto earlier = m_pricesByDataPath.find(m_dataPath); earlier != m_pricesByDataPath.end()) {
+        m_unsavedPrices = earlier->second;
     }
-    reset({});
-    m_started = gossip::studyScenario(scenario);
-    m_experiment.planAndStart([studied = *m_started, &loader = m_loader](const auto& progress) {
+    m_experiment.planAndStart([studied = studyScenario(scenario), &loader = m_loader](const auto& progress) {
         return loadAndPlanStudy(studied, loader, progress);
     });
-    return true;
+}
+
+void StudySession::open(const QString& folder)
+{
+    close();
+    m_folder = QDir::cleanPath(QFileInfo(folder).absoluteFilePath());
+    requestRead();
+    Q_EMIT changed();
+}
+
+void StudySession::close()
+{
+    m_folder.clear();
+    m_failure.clear();
+    m_contents = {};
+    m_dataPath.clear();
+    m_unsavedPrices.reset();
+    m_finishedRuns = 0;
+    m_isReadRequested = false;
+    Q_EMIT replaced();
+    Q_EMIT changed();
 }
 
 void StudySession::cancel()
@@ -91,22 +84,21 @@ void StudySession::cancel()
 void StudySession::resume()
 {
     if (canResume()) {
+        m_failure.clear();
         m_resumesAfterOpening = true;
         m_experiment.open(m_folder);
     }
 }
 
-bool StudySession::open(const QString& folder)
+void StudySession::setPrices(const ProductionAssumptions& prices)
 {
-    const QString absolute = QDir::cleanPath(QFileInfo(folder).absoluteFilePath());
-    if (isActive()) {
-        return absolute == QDir::cleanPath(m_folder);
+    if (!m_dataPath.empty()) {
+        m_pricesByDataPath[m_dataPath] = prices;
     }
-    reset(absolute);
-    m_isOutdated = true;
+    m_failure.clear();
+    m_unsavedPrices = prices;
     requestRead();
     Q_EMIT changed();
-    return true;
 }
 
 void StudySession::onPhaseChanged()
@@ -115,8 +107,7 @@ void StudySession::onPhaseChanged()
         m_folder = m_experiment.folder();
     }
     // The last runs may have ended since the latest update.
-    if (!m_folder.isEmpty() && m_experiment.phase() != ExperimentController::Phase::preparing) {
-        m_isOutdated = true;
+    if (m_experiment.phase() != ExperimentController::Phase::preparing) {
         requestRead();
     }
     Q_EMIT changed();
@@ -132,14 +123,6 @@ void StudySession::onUpdated()
     }
 }
 
-/// Prices matter only to data with a good class.
-bool StudySession::hasOtherPrices() const
-{
-    const gossip::ProductionAssumptions prices = PriceStore::assumptions();
-    return m_study && m_study->data.goodClass && m_study->prices != prices &&
-           !(prices.isBlank() && m_study->prices.isBlank());
-}
-
 void StudySession::requestRead()
 {
     m_isReadRequested = !m_folder.isEmpty();
@@ -152,37 +135,42 @@ void StudySession::readIfRequested()
     if (m_reading.isBusy() || !std::exchange(m_isReadRequested, false)) {
         return;
     }
-    const gossip::ProductionAssumptions own = PriceStore::assumptions();
-    const auto prices = m_savesPrices || !own.isBlank() ? std::optional(own) : std::nullopt;
-    const bool saves = m_savesPrices && (m_study ? hasOtherPrices() : !own.isBlank());
-    m_reading.start([this, folder = m_folder, prices, saves]() -> BackgroundJob::Completion {
-        const std::string path = QDir::toNativeSeparators(folder).toStdString();
-        auto study = saves ? gossip::setStudyPrices(path, *prices) : gossip::readStudy(path, prices);
-        if (saves && !study) {  // The folder may be read-only.
-            study = gossip::readStudy(path, prices);
-        }
-        return [this, folder, study] {
-            if (folder == m_folder) {
-                onRead(study);
-            }
-            readIfRequested();
-        };
-    });
+    m_reading.start(
+        [this, read = m_folder, prices = std::exchange(m_unsavedPrices, std::nullopt)]() -> BackgroundJob::Completion {
+            Contents contents;
+            const Result<void> outcome = readFolder(QDir::toNativeSeparators(read).toStdString(), prices, contents);
+            return [this, read, contents, outcome] {
+                if (read == m_folder && contents.study) {
+                    m_contents = contents;
+                }
+                if (read == m_folder && !outcome) {
+                    m_failure = engineText(outcome.error());
+                }
+                readIfRequested();
+                Q_EMIT changed();
+            };
+        });
 }
 
-void StudySession::onRead(const gossip::Result<gossip::Study>& study)
+/// Blocks. After an error, \p contents has what could be read.
+Result<void> StudySession::readFolder(const std::string& folder, const std::optional<ProductionAssumptions>& newPrices,
+                                      Contents& contents)
 {
-    m_isOutdated = m_isOutdated && m_isReadRequested;
-    if (!study) {
-        Q_EMIT failed(engineText(study.error()));
-        return Q_EMIT changed();
+    const Result<Study> read = newPrices ? setStudyPrices(folder, *newPrices) : readStudy(folder);
+    GOSSIP_TRY(read);
+    contents.study = *read;
+    if (read->seeds.empty()) {
+        return {};
     }
-    const bool isFirst = !m_study;
-    m_study = *study;
-    if (isFirst && hasOtherPrices() && PriceStore::assumptions().isBlank()) {
-        PriceStore::setAssumptions(m_study->prices);
+    contents.pictures = readStudyPictures(*read, folder);
+    for (const StudyArm arm : kStudyArms) {
+        if (recommendedArm(*read).value_or(arm) == arm && !read->arm(arm).hasDiverged) {
+            const Result<std::vector<StudyModel>> ofArm = readStudyModels(*read, folder, arm);
+            GOSSIP_TRY(ofArm);
+            contents.models.insert(contents.models.end(), ofArm->begin(), ofArm->end());
+        }
     }
-    Q_EMIT changed();
+    return {};
 }
 
 }  // namespace gossip::ui

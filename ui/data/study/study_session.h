@@ -5,11 +5,13 @@
 #include "ui/common/session/experiment_controller.h"
 
 #include <gossip/experiment/study.h>
+#include <gossip/experiment/study_model.h>
 
 #include <QObject>
 #include <QString>
 
 #include <cstddef>
+#include <map>
 #include <optional>
 
 namespace gossip::ui {
@@ -17,7 +19,7 @@ namespace gossip::ui {
 class DatasetLoader;
 
 /// The study that the window shows. It starts, cancels, resumes and opens studies, and keeps study() up to date with
-/// the study's folder and with the user's prices.
+/// the study's folder.
 ///
 /// Threading: lives on the GUI thread. Data and results are read on background threads.
 class StudySession : public QObject {
@@ -28,50 +30,58 @@ public:
 
     [[nodiscard]] ExperimentController& experiment() { return m_experiment; }
     /// Returns the results so far. Unset until the folder has been read for the first time.
-    [[nodiscard]] const std::optional<gossip::Study>& study() const { return m_study; }
-    [[nodiscard]] bool hasResults() const { return m_study && !m_study->seeds.empty(); }
-    [[nodiscard]] const QString& folder() const { return m_folder; }  ///< Empty until the folder exists.
-    /// Returns the title of the study's scenario, or an empty string if there is no study.
-    [[nodiscard]] QString title() const;
+    [[nodiscard]] const std::optional<Study>& study() const { return m_contents.study; }
+    [[nodiscard]] const StudyPictures& pictures() const { return m_contents.pictures; }
+    /// Returns the models that the verdict names, or those of all arms if it names none.
+    [[nodiscard]] const std::vector<StudyModel>& models() const { return m_contents.models; }
+    [[nodiscard]] bool hasResults() const { return study() && !study()->seeds.empty(); }
+    [[nodiscard]] const QString& folder() const { return m_folder; }    ///< Empty until the folder exists.
+    [[nodiscard]] const QString& failure() const { return m_failure; }  ///< Empty unless something went wrong.
+    [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
     [[nodiscard]] bool isActive() const { return m_experiment.isActive(); }
-    /// True while study() is older than the folder's results.
-    [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
-    [[nodiscard]] bool canResume() const { return !isActive() && !m_isOutdated && m_study && !m_study->isComplete; }
+    /// True while study() may be older than the folder.
+    [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
+    [[nodiscard]] bool canResume() const { return !isActive() && !isReading() && study() && !study()->isComplete; }
 
-    /// Starts a study of \p scenario.
-    /// \return False if another study is active.
-    bool start(const gossip::Scenario& scenario);
+    /// The next three replace the study, which must not be active.
+    /// A study starts with the prices that were entered for the previous study of the same data.
+    void start(const Scenario& scenario);
+    void open(const QString& folder);  ///< Needs neither the data nor permission to write.
+    void close();
+
     void cancel();  ///< Keeps the finished runs, so that the study can be resumed.
     void resume();
-    /// Shows the study in \p folder. This needs neither the data nor permission to write.
-    /// \return False if another study is active.
-    bool open(const QString& folder);
+    /// Stores \p prices in the study's folder, and computes the results again.
+    void setPrices(const ProductionAssumptions& prices);
 
 Q_SIGNALS:
-    void replaced();  ///< Another study has been started or opened.
+    void replaced();  ///< The study has been closed, or another one started or opened. It is followed by changed().
     void changed();   ///< Anything but the progress may have changed.
-    void failed(const QString& message);
 
 private:
-    void reset(const QString& folder);
+    struct Contents {
+        std::optional<Study> study;
+        StudyPictures pictures;
+        std::vector<StudyModel> models;
+    };
+    static Result<void> readFolder(const std::string& folder, const std::optional<ProductionAssumptions>& newPrices,
+                                   Contents& contents);
     void onPhaseChanged();
     void onUpdated();
     void requestRead();
     void readIfRequested();
-    void onRead(const gossip::Result<gossip::Study>& study);
-    [[nodiscard]] bool hasOtherPrices() const;
 
     DatasetLoader& m_loader;
     ExperimentController m_experiment;
     QString m_folder;
-    std::optional<gossip::Scenario> m_started;  ///< The scenario of a study that was started here.
-    std::optional<gossip::Study> m_study;
+    QString m_failure;
+    Contents m_contents;
+    std::string m_dataPath;  ///< Empty unless the study was started here.
+    std::map<std::string, ProductionAssumptions> m_pricesByDataPath;
+    std::optional<ProductionAssumptions> m_unsavedPrices;
     std::size_t m_finishedRuns = 0;  ///< As of the latest request to read the results.
     bool m_isReadRequested = false;
-    bool m_isOutdated = false;
     bool m_resumesAfterOpening = false;
-    /// Merely looking at a study leaves the prices in its folder alone. They are replaced once the user edits prices.
-    bool m_savesPrices = false;
     BackgroundJob m_reading;  // Declared last, so that its task ends before the other members are destroyed.
 };
 

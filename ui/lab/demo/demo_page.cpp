@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/demo/demo_page.h"
 
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/common/study/study_view.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
@@ -11,6 +14,7 @@
 #include "ui/lab/session/lab_faults.h"
 
 #include <QBoxLayout>
+#include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
@@ -38,6 +42,7 @@ DemoPage::DemoPage(DatasetLoader& loader, QWidget* parent) : DemoPage(loader, la
 DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* parent)
     : QFrame(parent),
       m_demo(loader, scenario),
+      m_heading(new QWidget),
       m_headline(new QLabel),
       m_explanation(new QLabel),
       m_chartTitle(new QLabel(tr("Test images classified correctly [%]"))),
@@ -53,17 +58,20 @@ DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* par
     for (QLabel* text : {m_headline, m_explanation}) {
         text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     }
-    auto* heading = new QHBoxLayout;
-    heading->addWidget(m_headline, 1);
-    heading->addWidget(synthetic, 0, Qt::AlignVCenter);
+    auto* heading = new QGridLayout(m_heading);
+    heading->setContentsMargins(0, 0, 0, 14);
+    heading->setSpacing(0);
+    heading->setColumnStretch(0, 1);
+    heading->addWidget(m_headline, 0, 0);
+    heading->addWidget(synthetic, 0, 1, Qt::AlignVCenter);
+    heading->addWidget(m_explanation, 1, 0, 1, 2);
     m_views->addWidget(new ProblemView(m_demo.lab()));
     m_views->addWidget(makeRunView());
+    m_views->addWidget(makeResultView());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(44, 22, 44, 14);
     column->setSpacing(0);
-    column->addLayout(heading);
-    column->addWidget(m_explanation);
-    column->addSpacing(14);
+    column->addWidget(m_heading);
     column->addWidget(m_views, 1);
     column->addSpacing(14);
     column->addLayout(makeFooter());
@@ -80,7 +88,8 @@ DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* par
         });
     }
     connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &DemoPage::left);
-    connect(&m_demo, &DemoSession::finished, this, &DemoPage::left);
+    connect(&m_demo, &DemoSession::finished, this, &DemoPage::ownDataRequested);
+    connect(&m_demo, &DemoSession::changed, this, &DemoPage::refreshResult);
     connect(&m_demo, &DemoSession::changed, this, &DemoPage::refresh);
     connect(&m_demo.lab().control(), &RunSession::failed, this, &DemoPage::failed);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &DemoPage::refresh);
@@ -115,6 +124,18 @@ QWidget* DemoPage::makeRunView()
     row->addWidget(m_map, 1);
     row->addLayout(right, 1);
     return view;
+}
+
+QWidget* DemoPage::makeResultView()
+{
+    m_result = new StudyView;
+    auto* sheet = new QFrame;
+    setRole(sheet, "sheet");
+    auto* column = new QVBoxLayout(sheet);
+    column->setContentsMargins({});
+    column->addWidget(m_result);
+    column->addStretch(1);
+    return scrollable(sheet);
 }
 
 QPushButton* DemoPage::makeFaultButton(LabFault fault, int worker)
@@ -157,7 +178,8 @@ QLayout* DemoPage::makeFooter()
 void DemoPage::refresh()
 {
     const DemoScene scene = m_demo.scene();
-    m_views->setCurrentIndex(scene == DemoScene::problem ? 0 : 1);
+    m_heading->setVisible(scene != DemoScene::result);  // The result has its own headline.
+    m_views->setCurrentIndex(scene == DemoScene::problem ? 0 : scene == DemoScene::result ? 2 : 1);
     refreshTexts();
     refreshChart();
     m_map->refresh();
@@ -191,7 +213,8 @@ void DemoPage::refreshTexts()
         {tr("Together"), tr("Together, each factory recognizes defects that it has never seen."),
          tr("Only models travel between the factories. There is no server.")},
         {tr("Break it"), tr("If a link or a PC fails, the others go on."),
-         tr("Models in training forget an absent factory’s defects, and relearn them when it returns.")}};
+         tr("Models in training forget an absent factory’s defects, and relearn them when it returns.")},
+        {tr("The result"), {}, {}}};
     const auto current = std::size_t(m_demo.scene());
     m_headline->setText(all[current].headline);
     m_explanation->setText(all[current].explanation);
@@ -205,9 +228,22 @@ void DemoPage::refreshTexts()
         names << QStringLiteral("<span style='%1'>%2 %3</span>").arg(style, QString::number(i + 1), all[i].name);
     }
     m_scenes->setText(names.join(QStringLiteral("&nbsp;").repeated(7)));
-    m_next->setText(m_demo.isWaitingToAdvance()            ? tr("Finishing training alone…")
-                    : m_demo.scene() == DemoScene::breakIt ? tr("Finish (Space)")
-                                                           : tr("Next (Space)"));
+    m_next->setText(m_demo.isWaitingToAdvance()           ? tr("Finishing training alone…")
+                    : m_demo.scene() == DemoScene::result ? tr("Try your own images")
+                                                          : tr("Next (Space)"));
+}
+
+void DemoPage::refreshResult()
+{
+    if (m_demo.scene() != DemoScene::result) {
+        return;
+    }
+    if (!m_demo.study()) {
+        return Q_EMIT failed(engineText(m_demo.study().error()));
+    }
+    m_result->setPage(studyPage(*m_demo.study()), m_demo.pictures(),
+                      tr("The images are synthetic, the prices are examples, and this result was computed in advance. "
+                         "Each factory’s test parts are next month’s production, with every kind of defect."));
 }
 
 void DemoPage::refreshChart()

@@ -14,6 +14,7 @@ class QStackedWidget;
 namespace gossip::ui {
 
 class ClusterMap;
+class StudyView;
 class TimeChart;
 enum class LabFault;
 
@@ -31,18 +32,22 @@ public:
     [[nodiscard]] DemoSession& session() { return m_demo; }
 
 Q_SIGNALS:
-    void left();  ///< The demo is over, and the page should be removed.
+    void left();              ///< The demo is over, and the page should be removed.
+    void ownDataRequested();  ///< Like left(), but the page "Your data" should follow.
     void failed(const QString& message);
 
 private:
     QWidget* makeRunView();
+    QWidget* makeResultView();
     QLayout* makeFooter();
     QPushButton* makeFaultButton(LabFault fault, int worker);
     void refresh();
     void refreshTexts();
     void refreshChart();
+    void refreshResult();
 
     DemoSession m_demo;
+    QWidget* m_heading;
     QLabel* m_headline;
     QLabel* m_explanation;
     QLabel* m_chartTitle;
@@ -50,6 +55,7 @@ private:
     QStackedWidget* m_views;
     ClusterMap* m_map;
     TimeChart* m_chart;
+    StudyView* m_result = nullptr;
     QPushButton* m_disconnect = nullptr;
     QPushButton* m_crash = nullptr;
     QPushButton* m_next = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/demo/demo_session.h"
 
+#include "datasets/catalog/catalog.h"
 #include "datasets/catalog/demo.h"
 
 #include <gossip/scenario/fields.h>
@@ -19,16 +20,33 @@ constexpr std::size_t kEvaluationsPerLevel = 5;
 DemoSession::DemoSession(DatasetLoader& loader, const Scenario& together, QObject* parent)
     : QObject(parent),
       m_lab(loader),
-      m_probability(fieldValue(together, kProbabilityKey))
+      m_probability(fieldValue(together, kProbabilityKey)),
+      m_study(datasets::shippedDemoStudy())
 {
     m_lab.load(datasets::demoScenario(together));
     connect(&m_lab, &LabSession::updated, this, &DemoSession::watchTrainingAlone);
+    if (m_study) {
+        loadPictures();
+    }
+}
+
+/// The shared loader is not used, because it holds one dataset, which the run needs.
+void DemoSession::loadPictures()
+{
+    m_loading.startCancelable([this, shipped = *m_study](const std::stop_token& stop) -> BackgroundJob::Completion {
+        const Result<DatasetPtr> images =
+            datasets::load(shipped.scenario.dataset, [&stop](double) { return !stop.stop_requested(); });
+        return [this, made = images ? studyPictures(shipped, **images) : StudyPictures()] {
+            m_pictures = made;
+            Q_EMIT changed();
+        };
+    });
 }
 
 void DemoSession::advance()
 {
     m_isWaiting = m_scene == Scene::alone && !m_levelAlone;
-    if (m_scene == Scene::breakIt) {
+    if (m_scene == Scene::result) {
         Q_EMIT finished();
         return;
     }
@@ -37,6 +55,8 @@ void DemoSession::advance()
     } else if (m_scene == Scene::alone && !m_isWaiting) {
         m_lab.setField(kProbabilityKey, m_probability);
         m_lab.control().resume();
+    } else if (m_scene == Scene::breakIt) {
+        m_lab.control().pause();
     }
     m_scene = m_isWaiting ? m_scene : Scene(int(m_scene) + 1);
     Q_EMIT changed();

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/background_job.h"
 #include "ui/lab/session/lab_session.h"
+
+#include <gossip/experiment/study.h>
 
 namespace gossip::ui {
 
-/// The course of the guided demo. Its scenes are phases of one real run, and nothing in it is staged: the factories
-/// train with a gossip probability of 0 until the presenter lets them exchange models.
+/// The course of the guided demo. Its first scenes are phases of one real run, and nothing in it is staged: the
+/// factories train with a gossip probability of 0 until the presenter lets them exchange models. The last scene shows a
+/// study that was computed in advance.
 ///
 /// Threading: GUI thread only.
 class DemoSession : public QObject {
     Q_OBJECT
 public:
-    enum class Scene { problem, alone, together, breakIt };
+    enum class Scene { problem, alone, together, breakIt, result };
 
     /// \param together  The scenario with the gossip probability of the later scenes.
     DemoSession(DatasetLoader& loader, const Scenario& together, QObject* parent = nullptr);
@@ -25,12 +29,16 @@ public:
     [[nodiscard]] bool isWaitingToAdvance() const { return m_isWaiting; }
     /// Returns the time and the score, from 0 to 100, at which the factories ended training alone.
     [[nodiscard]] std::optional<QPointF> levelAlone() const { return m_levelAlone; }
+    [[nodiscard]] const Result<Study>& study() const { return m_study; }
+    /// Returns the pictures of study(). They are made in the background, and changed() announces them.
+    [[nodiscard]] const StudyPictures& pictures() const { return m_pictures; }
 
 Q_SIGNALS:
     void changed();
     void finished();  ///< The presenter has advanced past the last scene.
 
 private:
+    void loadPictures();
     void watchTrainingAlone();
 
     LabSession m_lab;
@@ -38,6 +46,9 @@ private:
     Scene m_scene = Scene::problem;
     bool m_isWaiting = false;
     std::optional<QPointF> m_levelAlone;
+    Result<Study> m_study;
+    StudyPictures m_pictures;
+    BackgroundJob m_loading;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui
