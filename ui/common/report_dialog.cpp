@@ -3,7 +3,6 @@
 
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/prices/price_store.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
@@ -86,8 +85,6 @@ gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip
 gossip::report::Options windowReportOptions()
 {
     gossip::report::Options options;
-    options.line = PriceStore::assumptions();
-    options.prices.currency = options.line.currency;
     options.isSynthetic = gossip::datasets::isSynthetic;
     options.datasetLabel = gossip::datasets::labelOf;
     options.areBuiltInClasses = gossip::datasets::areBuiltInClasses;

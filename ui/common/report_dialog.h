@@ -22,7 +22,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// Returns the options that all reports of the window share: the user's prices and the names of the built-in data.
+/// Returns the options that all reports of the window share: the names of the built-in data.
 gossip::report::Options windowReportOptions();
 
 /// The inputs of a report.
@@ -34,7 +34,7 @@ struct ReportSource {
 
 /// A dialog that asks for the report's language, format and content, writes the report in the background, and offers to
 /// open it. For a study, it also asks for a title and the author and company, which it remembers, offers the workbook,
-/// and proposes a new file so that one click saves. The report uses the prices in the PriceStore.
+/// and proposes a new file so that one click saves. A study's report uses the prices in its folder.
 class ReportDialog : public QDialog {
     Q_OBJECT
 public:

@@ -11,6 +11,7 @@
 #include <gossip/experiment/study_page.h>
 
 #include <QGridLayout>
+#include <QLocale>
 #include <QPushButton>
 #include <QSlider>
 
