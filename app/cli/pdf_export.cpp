@@ -6,6 +6,8 @@
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
 
+#include <gossip/experiment/experiment.h>
+
 #include <CLI/CLI.hpp>
 
 #include <string>
@@ -30,7 +32,9 @@ int exportPdf(const std::string& folder, const std::string& file, const std::str
               const PdfOptions& options)
 {
     return writeDocument(file, language, [&]() -> Result<report::Document> {
-        Result<report::ImageGrid> images = options.images ? imagesOf(folder) : report::ImageGrid();
+        const bool isStudy = experimentKindOf(folder) == ExperimentKind::study;
+        Result<report::ImageGrid> images =
+            options.study.hasPictures && !isStudy ? imagesOf(folder) : report::ImageGrid();
         GOSSIP_TRY(images);
         return report::buildReport(folder, {.prices = options.prices,
                                             .line = options.line,
@@ -44,13 +48,11 @@ int exportPdf(const std::string& folder, const std::string& file, const std::str
 
 void addPdfOptions(CLI::App& command, PdfOptions& options)
 {
-    command.add_flag("--images", options.images,
-                     "For a PDF: include misclassified test images; anyone who gets the report can see them");
+    command.add_flag("--images", options.study.hasPictures,
+                     "For a PDF: include examples of test images; anyone who gets the report can see them");
     command.add_option("--title", options.study.title, "For a study's PDF: the title (default: the study's question)");
     command.add_option("--author", options.study.author, "For a study's PDF: the author");
     command.add_option("--company", options.study.company, "For a study's PDF: the company or department");
-    command.add_flag("--appendix", options.study.hasAppendix,
-                     "For a study's PDF: add the settings of each method, the exchange matrix and the command line");
     addPriceOptions(command, options.prices, options.line);
 }
 

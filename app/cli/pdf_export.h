@@ -15,8 +15,7 @@ namespace gossip::cli {
 
 /// The options of `export` that apply only to PDF reports.
 struct PdfOptions {
-    bool images = false;  ///< Whether to include the misclassified test images.
-    report::StudyReportOptions study;
+    report::StudyReportOptions study;  ///< Its `hasPictures` applies to every kind of report.
     Prices prices;
     ProductionAssumptions line;  ///< Terms of the production line, in the same currency as `prices`.
 };

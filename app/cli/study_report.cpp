@@ -6,23 +6,33 @@
 
 #include <gossip/experiment/study_page.h>
 
-#include <algorithm>
 #include <vector>
 
 namespace gossip::cli {
 namespace {
 
-std::string studyTableText(const StudyPage& page)
+std::string studyChartsText(const StudyPage& page)
 {
     std::vector<TableRow> lines{TableRow(1)};
-    for (const LocalizedText& column : page.columns) {
-        lines.front().push_back(column.str());
+    for (const StudyPage::Bar& bar : page.charts.front().bars) {
+        lines.front().push_back(bar.label.str() + (bar.arm == page.recommended ? " (recommended)" : ""));
     }
-    for (const StudyPage::Row& row : page.rows) {
-        TableRow& line = lines.emplace_back(1, row.isDetail ? "  " + elided(row.label.str()) : row.label.str());
-        for (const StudyPage::Cell& cell : row.cells) {
-            line.push_back(cell.text.str() + (cell.interval.text.empty() ? "" : " " + cell.interval.str()));
+    std::string captions;
+    for (const StudyPage::Chart& chart : page.charts) {
+        TableRow& line = lines.emplace_back(1, chart.title.str());
+        for (const StudyPage::Bar& bar : chart.bars) {
+            line.push_back(bar.text.str());
         }
+        captions += wrapWithPrefix("  ", chart.title.str() + ". " + chart.caption.str());
+    }
+    return tableText(lines) + "\n" + captions + "\n";
+}
+
+std::string studySitesText(const StudyPage& page)
+{
+    std::vector<TableRow> lines{{page.siteColumns[0].str(), page.siteColumns[1].str(), page.siteColumns[2].str()}};
+    for (const StudyPage::SiteRow& row : page.sites) {
+        lines.push_back({elided(row.site), row.alone.str(), row.together.str()});
     }
     return tableText(lines) + "\n";
 }
@@ -32,7 +42,7 @@ std::string sentenceList(const std::string& prefix, const std::vector<LocalizedT
 {
     std::string text;
     for (const LocalizedText& sentence : sentences) {
-        text += wrapWithPrefix(prefix, sentence.str());
+        text += sentence.text.empty() ? std::string() : wrapWithPrefix(prefix, sentence.str());
     }
     return text.empty() ? text : text + "\n";
 }
@@ -42,16 +52,10 @@ std::string sentenceList(const std::string& prefix, const std::vector<LocalizedT
 std::string studyText(const Study& study, const std::string& folder)
 {
     const StudyPage page = studyPage(study);
-    std::vector<LocalizedText> warnings = page.warnings;
-    for (const LocalizedText& warning : study.data.warnings) {  // The page has only the first few.
-        if (std::ranges::count(page.warnings, warning.str(), &LocalizedText::str) == 0) {
-            warnings.push_back(warning);
-        }
-    }
-    return titleText(study.scenario) + "\n\n" + sentenceList("", {page.headline}) +
-           (page.rows.empty() ? "" : studyTableText(page)) + sentenceList("", page.recommendation) +
-           sentenceList("  ! ", warnings) + sentenceList("  - ", page.notes) +
-           sentenceList("  - ", studyEvidence(study)) +
+    return titleText(study.scenario) + "\n\n" + sentenceList("", {page.headline, page.explanation, page.status}) +
+           (page.charts.empty() ? "" : studyChartsText(page)) + (page.sites.empty() ? "" : studySitesText(page)) +
+           sentenceList("Next step: ", {page.nextStep}) + sentenceList("", {page.license}) +
+           sentenceList("  - ", page.evidence) +
            (study.isComplete ? "For a report: gossiplab-cli export " + folder + " report.pdf"
                              : "To continue: gossiplab-cli study " + folder + " --resume") +
            "\n";

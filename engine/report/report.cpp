@@ -285,10 +285,6 @@ bool isComparisonFolder(const std::string& folder)
 /// Returns the folder of the run whose model the report describes.
 Result<std::string> featuredModelFolder(const std::string& folder)
 {
-    if (experimentKindOf(folder) == ExperimentKind::study) {
-        const Result<StudyArmResult> arm = readGossipArm(folder);
-        return arm ? Result<std::string>(arm->runFolder) : arm.error();
-    }
     if (isComparisonFolder(folder)) {
         const Result<ComparisonResult> result = readComparisonResult(folder);
         return result ? Result<std::string>(trialFolder(folder, featuredArm(*result).firstRun)) : result.error();
@@ -336,7 +332,9 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
 {
     if (experimentKindOf(folder) == ExperimentKind::study) {
         const Result<Study> study = readStudyAtPrices(folder, options.line);
-        return study ? Result<Document>(buildStudyReport(*study, options)) : study.error();
+        GOSSIP_TRY(study);
+        return buildStudyReport(*study, options.study.hasPictures ? readStudyPictures(*study, folder) : StudyPictures(),
+                                options);
     }
     if (isComparisonFolder(folder)) {
         const Result<ComparisonResult> result = readComparisonResult(folder);
@@ -349,10 +347,6 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
 
 Result<Scenario> readReportScenario(const std::string& folder)
 {
-    if (experimentKindOf(folder) == ExperimentKind::study) {
-        const Result<StudyArmResult> arm = readGossipArm(folder);
-        return arm ? Result<Scenario>(arm->scenario) : arm.error();
-    }
     if (isComparisonFolder(folder)) {
         const Result<ComparisonResult> result = readComparisonResult(folder);
         return result ? trialScenario(result->plan, featuredArm(*result).firstRun) : result.error();

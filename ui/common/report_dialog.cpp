@@ -8,7 +8,6 @@
 #include "ui/report/report_file.h"
 
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study.h>
 #include <gossip/export/run_export.h>
 
 #include <QCheckBox>
@@ -71,12 +70,10 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, gossip::rep
     return document ? writeReport(*document, path, language) : gossip::Result<void>(document.error());
 }
 
-gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip::ProductionAssumptions& prices,
-                                        const std::string& path, const std::string& language)
+gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const std::string& path,
+                                        const std::string& language)
 {
-    const gossip::Result<gossip::Study> study = gossip::report::readStudyAtPrices(source.folder, prices);
-    GOSSIP_TRY(study);
-    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, {translatorFor(language), study->prices}));
+    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, {translatorFor(language)}));
     return {};
 }
 
@@ -98,7 +95,8 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
       m_form(new QFormLayout),
       m_language(new QComboBox(this)),
       m_format(new QComboBox(this)),
-      m_includeImages(new QCheckBox(tr("Include misclassified images"), this)),
+      m_includeImages(
+          new QCheckBox(m_isStudy ? tr("Include the example images") : tr("Include misclassified images"), this)),
       m_privacyNote(new QLabel(tr("Anyone who receives the file can see them."), this)),
       m_status(new QLabel(this)),
       m_progress(new QProgressBar(this)),
@@ -120,6 +118,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
     m_format->addItem(tr("PDF, for printing and sharing"), QStringLiteral("pdf"));
     setRole(m_privacyNote, "muted");
+    m_includeImages->setChecked(m_isStudy);  // They are part of the page that the user has just seen.
     connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
@@ -187,10 +186,6 @@ void ReportDialog::addStudyFields()
     setTabOrder(m_title, m_author);
     setTabOrder(m_author, m_company);
 
-    m_appendix = new QCheckBox(tr("Include an appendix with settings, messages and the command line"), this);
-    m_appendix->setObjectName(QStringLiteral("reportAppendix"));
-    m_form->addRow(QString(), m_appendix);
-    setTabOrder(m_includeImages, m_appendix);
     m_destination = new QLabel(this);
     m_destination->setTextFormat(Qt::PlainText);
     m_destination->setWordWrap(true);
@@ -200,11 +195,8 @@ void ReportDialog::addStudyFields()
 
 gossip::report::StudyReportOptions ReportDialog::studyOptions() const
 {
-    if (!m_isStudy) {
-        return {};
-    }
     const auto textOf = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
-    return {textOf(m_title), textOf(m_author), textOf(m_company), m_appendix->isChecked()};
+    return {textOf(m_title), textOf(m_author), textOf(m_company), m_includeImages->isChecked()};
 }
 
 /// Returns a path among the user's documents at which no file exists yet.
@@ -232,7 +224,7 @@ void ReportDialog::refresh()
     m_form->setRowVisible(m_includeImages, offersImages);
     m_form->setRowVisible(m_privacyNote, offersImages && m_includeImages->isChecked());
     if (m_isStudy) {
-        for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company, m_appendix}) {
+        for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company}) {
             m_form->setRowVisible(field, !isWorkbook);
         }
         m_destination->setText(QDir::toNativeSeparators(proposedPath()));
@@ -271,16 +263,19 @@ void ReportDialog::askForPathAndGenerate()
 void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const bool withImages = m_source.hasImages && m_includeImages->isChecked();
+    const bool withImages = !m_isStudy && m_source.hasImages && m_includeImages->isChecked();
     gossip::report::Options options = windowReportOptions();
-    options.study = studyOptions();
+    if (m_isStudy) {
+        options.study = studyOptions();
+        options.line = {};  // The prices in the study's folder are those that its screen shows.
+    }
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
     m_job.start([this, source = m_source, options, path, language, withImages]() -> BackgroundJob::Completion {
         const gossip::Result<void> written =
             path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)
-                ? writeStudyWorkbook(source, options.line, path.toStdString(), language)
+                ? writeStudyWorkbook(source, path.toStdString(), language)
                 : buildAndWriteReport(source, options, path.toStdString(), language, withImages);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();

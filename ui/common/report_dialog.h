@@ -62,11 +62,10 @@ private:
     QComboBox* m_format;
     QCheckBox* m_includeImages;
     QLabel* m_privacyNote;
-    // The next five are null unless the source is a study.
+    // The next four are null unless the source is a study.
     QLineEdit* m_title = nullptr;
     QLineEdit* m_author = nullptr;
     QLineEdit* m_company = nullptr;
-    QCheckBox* m_appendix = nullptr;
     QLabel* m_destination = nullptr;
     QLabel* m_status;
     QProgressBar* m_progress;

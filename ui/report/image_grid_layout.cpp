@@ -3,7 +3,6 @@
 
 #include "ui/report/figures.h"
 
-#include <QImage>
 #include <QPainter>
 
 #include <algorithm>
@@ -20,10 +19,10 @@ constexpr double kCaptionSize = 7.0;
 constexpr double kBoldRoom = 0.9;
 constexpr double kTwoLinesRoom = 2.0;
 
-QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number)
+}  // namespace
+
+QImage planarImage(const std::vector<std::uint8_t>& pixels, const gossip::ImageShape& shape)
 {
-    const std::vector<std::uint8_t>& pixels = images.images[number].pixels;
-    const gossip::ImageShape& shape = images.shape;
     const std::size_t plane = std::size_t(shape.width) * std::size_t(shape.height);
     QImage image(shape.width, shape.height, QImage::Format_RGB32);
     for (int row = 0; row < shape.height; ++row) {
@@ -38,8 +37,6 @@ QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number)
     return image;
 }
 
-}  // namespace
-
 std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images, double width,
                                         const ReportLanguage& language)
 {
@@ -49,7 +46,7 @@ std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images,
         const auto draw = [&images, &language, first, side](const QRectF& rect, PainterCanvas& canvas) {
             const std::size_t end = std::min(first + kImagesPerRow, images.images.size());
             for (std::size_t i = first; i < end; ++i) {
-                const QImage image = gridImageAt(images, i);
+                const QImage image = planarImage(images.images[i].pixels, images.shape);
                 const double scale = side / double(std::max(image.width(), image.height()));
                 const QPointF corner(rect.left() + double(i - first) * (side + kBetweenImages), rect.top());
                 canvas.painter().drawImage(

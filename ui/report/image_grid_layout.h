@@ -6,9 +6,14 @@
 
 #include <gossip/report/report.h>
 
+#include <QImage>
+
 #include <vector>
 
 namespace gossip::ui {
+
+/// Converts C × H × W pixels to an image, which is gray unless there are three channels.
+QImage planarImage(const std::vector<std::uint8_t>& pixels, const gossip::ImageShape& shape);
 
 /// Lays out the images in rows, each captioned with its true and its predicted class.
 std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images, double width,

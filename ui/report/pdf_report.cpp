@@ -5,7 +5,7 @@
 #include "ui/report/image_grid_layout.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
-#include "ui/report/study_table_layout.h"
+#include "ui/report/study_layout.h"
 #include "ui/report/table_layout.h"
 
 #include <gossip/model_io/provenance.h>
@@ -35,7 +35,6 @@ constexpr double kPageContentWidth = kPageSize.width() - 2.0 * kPageSideMargin;
 constexpr double kPageContentHeight = kPageSize.height() - kPageTopMargin - kPageBottomMargin;
 constexpr double kBetweenFigures = 22.0;
 constexpr double kBulletIndent = 11.0;
-constexpr double kStudyPageShrink = 0.96;
 
 /// Returns true if two blocks must stay on one page: a paragraph introduces the block after it, and a note explains the
 /// table or figure before it.
@@ -52,16 +51,15 @@ bool belongTogether(const rep::Block& block, const rep::Block& next)
 /// Converts a document into layout items.
 class PdfComposer {
 public:
-    PdfComposer(const rep::Document& document, const ReportLanguage& language, double width = kPageContentWidth)
+    PdfComposer(const rep::Document& document, const ReportLanguage& language)
         : m_document(document),
-          m_language(language),
-          m_width(width)
+          m_language(language)
     {}
 
     std::vector<LayoutItem> compose()
     {
         if (m_document.studyPage) {
-            addFittedStudyPage();
+            addStudyPage(*m_document.studyPage);
         } else {
             addSummary();
         }
@@ -78,58 +76,35 @@ public:
     }
 
 private:
-    /// Adds the study's page as one item of a page's height. Longer content is set wider and then scaled down to fit.
-    void addFittedStudyPage()
-    {
-        for (double scale = 1.0;; scale *= kStudyPageShrink) {
-            PdfComposer page(m_document, m_language, m_width / scale);
-            page.addStudyPage(*m_document.studyPage);
-            double height = 0.0;
-            for (const LayoutItem& item : page.m_items) {
-                height += item.gap + item.height;
-            }
-            if (height * scale > kPageContentHeight) {
-                continue;
-            }
-            const auto draw = [items = std::move(page.m_items), scale](const QRectF& rect, PainterCanvas& canvas) {
-                canvas.painter().save();
-                canvas.painter().translate(kUnitsPerPoint * rect.topLeft());
-                canvas.painter().scale(scale, scale);
-                double top = 0.0;
-                for (const LayoutItem& item : items) {
-                    item.draw(QRectF(0.0, top + item.gap, rect.width() / scale, item.height), canvas);
-                    top += item.gap + item.height;
-                }
-                canvas.painter().restore();
-            };
-            m_items.push_back({.height = kPageContentHeight, .draw = draw, .bookmark = m_language.titleOf(m_document)});
-            return;
-        }
-    }
-
     void addStudyPage(const StudyPage& page)
     {
-        const TextLayout::Style muted{.size = 9.5, .color = QStringLiteral("muted")};
-        addText(m_language.text(m_document.kind), muted, 0.0);
-        addText(m_language.titleOf(m_document), {.size = 21.0, .isBold = true, .leading = 1.25, .isBalanced = true},
-                6.0);
-        addText(m_language.datedConditionsOf(m_document), muted, 8.0);
-        addText(m_language.text(page.headline),
-                {.size = 14.0, .color = QStringLiteral("primary"), .isBold = true, .leading = 1.45, .isBalanced = true},
-                24.0);
-        if (!page.rows.empty()) {
-            m_items.push_back(layoutStudyTable(page, m_width, m_language));
+        const TextLayout::Style muted{.size = 9.0, .color = QStringLiteral("muted"), .leading = 1.3};
+        addText(m_language.titleOf(m_document), {.size = 12.0, .isBold = true, .leading = 1.3}, 0.0);
+        m_items.back().bookmark = m_language.titleOf(m_document);
+        addText(m_language.text(m_document.kind), muted, 4.0);
+        addText(m_language.datedConditionsOf(m_document), muted, 2.0);
+        addText(m_language.text(page.headline), {.size = 17.0, .isBold = true, .leading = 1.35, .isBalanced = true},
+                20.0);
+        addText(m_language.text(page.explanation), {.size = 10.5, .color = QStringLiteral("muted")}, 8.0);
+        if (!page.status.text.empty()) {
+            addText(m_language.text(page.status), {.color = QStringLiteral("slowText")}, 5.0);
         }
-        if (!page.recommendation.empty()) {
-            addFramed(m_language.text(page.recommendation), {.size = 11.0}, QStringLiteral("primary"));
-            m_items.back().gap = 18.0;
+        for (LayoutItem& item : layoutStudyPanels(page, m_document.studyPictures, kPageContentWidth, m_language)) {
+            m_items.push_back(std::move(item));
         }
-        for (const LocalizedText& warning : page.warnings) {
-            add(rep::Paragraph{rep::Paragraph::Kind::warning, {warning}});
-            m_items.back().gap = 6.0;
+        if (!page.nextStep.text.empty()) {
+            const LocalizedText heading{QT_TRANSLATE_NOOP("engine", "Next step."), {}};
+            addFramed(m_language.text(std::vector{heading, page.nextStep}),
+                      {.size = 11.0, .boldPrefixLength = int(m_language.text(heading).size())},
+                      QStringLiteral("primary"));
         }
-        add(rep::Paragraph{rep::Paragraph::Kind::note, page.notes});
-        m_items.back().gap = 14.0;
+        addText(m_language.text(page.license), {}, 10.0);
+        // An empty item fills the rest of the page, so that the next section begins on a new one.
+        double rest = kPageContentHeight - 1.0;
+        for (const LayoutItem& item : m_items) {
+            rest -= item.gap + item.height;
+        }
+        m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, PainterCanvas&) {}});
     }
 
     void addSummary()
@@ -159,7 +134,7 @@ private:
     void addText(const QString& text, const TextLayout::Style& style, double gap, bool keepWithNext = false,
                  double indent = 0.0)
     {
-        const TextLayout layout(text, m_width - indent, style);
+        const TextLayout layout(text, kPageContentWidth - indent, style);
         m_items.push_back({.height = layout.height(),
                            .gap = gap,
                            .keepWithNext = keepWithNext,
@@ -175,7 +150,7 @@ private:
         if (count == 0) {
             return;
         }
-        const double width = m_width / double(count);
+        const double width = kPageContentWidth / double(count);
         std::vector<TextLayout> texts;
         double noteHeight = 0.0;
         for (const rep::KeyMetric& metric : m_document.keyMetrics) {
@@ -245,7 +220,7 @@ private:
     /// Adds text on a shaded background with a colored bar on its left.
     void addFramed(const QString& text, const TextLayout::Style& style, const QString& color)
     {
-        const TextLayout layout(text, m_width - 24.0, style);
+        const TextLayout layout(text, kPageContentWidth - 24.0, style);
         m_items.push_back({.height = layout.height() + 15.0,
                            .gap = 10.0,
                            .draw = [layout, color](const QRectF& rect, PainterCanvas& canvas) {
@@ -260,7 +235,7 @@ private:
         if (!table.title.text.empty()) {
             addText(m_language.text(table.title), {.size = 9.0, .isBold = true}, 16.0, true);
         }
-        for (LayoutItem& item : layoutTable(table, m_width, m_language)) {
+        for (LayoutItem& item : layoutTable(table, kPageContentWidth, m_language)) {
             m_items.push_back(std::move(item));
         }
         if (!table.note.text.empty()) {
@@ -272,7 +247,7 @@ private:
     void add(const rep::FigureRow& figures)
     {
         const std::size_t perRow = figures.figures.size() == 1 ? 1 : 2;
-        const double width = (m_width - kBetweenFigures * double(perRow - 1)) / double(perRow);
+        const double width = (kPageContentWidth - kBetweenFigures * double(perRow - 1)) / double(perRow);
         for (std::size_t first = 0; first < figures.figures.size(); first += perRow) {
             const std::size_t end = std::min(first + perRow, figures.figures.size());
             FigureHeight height;
@@ -302,14 +277,15 @@ private:
     void add(const rep::ImageGrid& images)
     {
         addText(m_language.text(images.title), {.size = 9.0, .isBold = true}, 16.0, true);
-        for (LayoutItem& item : layoutImageGrid(images, m_width, m_language)) {
+        for (LayoutItem& item : layoutImageGrid(images, kPageContentWidth, m_language)) {
             m_items.push_back(std::move(item));
         }
     }
 
+    void add(const rep::GossipDrawing& drawing) { m_items.push_back(layoutGossipDrawing(drawing, m_language)); }
+
     const rep::Document& m_document;
     const ReportLanguage& m_language;
-    double m_width;
     std::vector<LayoutItem> m_items;
 };
 

@@ -3,250 +3,203 @@
 
 #include "experiment/study/study_sentences.h"
 
+#include <gossip/backbone/pretrained.h>
 #include <gossip/core/format.h>
-#include <gossip/metrics/cost_estimate.h>
-#include <gossip/metrics/primary_metric.h>
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
+#include <initializer_list>
 #include <utility>
 
 namespace gossip {
 
 namespace {
 
-using PageCell = StudyPage::Cell;
-using PageUnit = StudyPage::Unit;
-using ArmStatus = StudyArmResult::Status;
-
-constexpr std::size_t kMaxSiteRows = 5;
-
-LocalizedText literalText(std::string text)
+/// Formats \p amount in the largest of the \p units that it reaches. They are given in decreasing order.
+std::string amountInUnits(double amount, std::initializer_list<std::pair<double, const char*>> units)
 {
-    return {"%1", {std::move(text)}};
+    const auto digits = [](double value) {
+        return value >= 100.0 && value < 1e15 ? formatCount(std::uint64_t(std::llround(value)))
+                                              : formatSignificant(value, 2);
+    };
+    for (const auto& [size, name] : units) {
+        if (amount >= size) {
+            return digits(amount / size) + name;
+        }
+    }
+    return digits(amount);
 }
 
-PageCell shareCell(double share)
+/// Returns the result of \p arm on own or on other sites' parts, or null if it has none.
+const TestResult* chartedResult(const Study& study, StudyArm arm, bool isOwn)
 {
-    return {.text = literalText(formatPercent(share)), .value = share};
+    const StudyArmResult& result = study.arm(arm);
+    if (result.hasDiverged || (!isOwn && !result.other)) {
+        return nullptr;
+    }
+    return isOwn ? &result.own : &*result.other;
 }
 
-PageCell estimateCell(const Estimate& estimate)
+StudyPage::Bar emptyStudyBar(StudyArm arm)
 {
-    PageCell cell = shareCell(estimate.mean);
-    if (estimate.interval) {
-        cell.interval = literalText("(" + formatPercentagePoints(estimate.interval->low) + "–" +
-                                    formatPercentagePoints(estimate.interval->high) + ")");
-        cell.bounds = estimate.interval;
-    }
-    return cell;
+    return {arm, {wording::armLabel(arm), {}}, {"%1", {"–"}}, {}};
 }
 
-/// Rounds an estimated amount to three significant digits, because more would pretend to a precision that it lacks.
-std::string roundedAmount(double amount)
+double longestStudyBar(const StudyPage::Chart& chart)
 {
-    constexpr double kMaxCount = 1e18;
-    if (amount >= kMaxCount) {
-        return formatSignificant(amount, 3);
+    double longest = 1e-9;  // An axis needs a length even if there are no errors.
+    for (const StudyPage::Bar& bar : chart.bars) {
+        longest = std::max({longest, bar.value.mean, bar.value.interval ? bar.value.interval->high : 0.0});
     }
-    const double step = std::pow(10.0, std::floor(std::log10(std::max(amount, 100.0))) - 2.0);
-    return formatCount(std::uint64_t(std::round(amount / step) * step));
+    return longest;
 }
 
-/// Builds the table of a study that has results.
-class StudyTable {
-public:
-    explicit StudyTable(const Study& study) : m_study(study) {}
-
-    std::vector<StudyPage::Row> build()
-    {
-        if (m_study.hasMissRates) {
-            addInspectionRows();
+StudyPage::Chart studyRateChart(const Study& study, bool isOwn)
+{
+    StudyPage::Chart chart;
+    std::string falseAlarms;
+    for (const StudyArm arm : kStudyArms) {
+        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(arm));
+        const TestResult* result = chartedResult(study, arm, isOwn);
+        if (result != nullptr) {
+            bar.value = result->missed.value_or(result->score);
+            bar.text = {"%1", {wording::roundedPercent(bar.value.mean)}};
         }
-        addScoreRow();
-        if (!m_study.hasMissRates) {
-            addSiteRows(&StudyArmResult::scoreBySite, false);
-            addKnownClassesRow(GOSSIP_TEXT("Only the classes that a site has seen"));
-        }
-        addEffortRows();
-        if (m_study.hasMissRates) {
-            addCostRows();
-        }
-        return std::move(m_rows);
+        falseAlarms += falseAlarms.empty() ? "" : " / ";
+        falseAlarms += result != nullptr && result->falseAlarms ? wording::roundedPercent(result->falseAlarms->mean)
+                                                                : std::string("–");
     }
-
-private:
-    using CellOf = std::function<PageCell(const StudyArmResult&)>;
-
-    StudyPage::Row& addRow(LocalizedText label, const char* help, PageUnit unit, const CellOf& cellOf)
-    {
-        StudyPage::Row& row = m_rows.emplace_back();
-        row.label = std::move(label);
-        row.help = {help, {}};
-        row.unit = unit;
-        for (std::size_t arm = 0; arm < row.cells.size(); ++arm) {
-            const StudyArmResult& result = m_study.arms[arm];
-            row.cells[arm] = result.status == ArmStatus::diverged ? PageCell{literalText("–")} : cellOf(result);
-        }
-        return row;
+    const std::string count = formatCount(wording::decidingSamples(study.data));
+    if (study.data.goodClass) {
+        chart.title = {GOSSIP_TEXT("Missed defects"), {}};
+        chart.caption = {isOwn ? GOSSIP_TEXT("Out of %2 defects · false alarms %1")
+                               : GOSSIP_TEXT("If they appear at your site · false alarms %1"),
+                         {falseAlarms, count}};
+    } else {
+        chart.title = {GOSSIP_TEXT("Balanced accuracy"), {}};
+        chart.caption = {isOwn ? GOSSIP_TEXT("Out of %1 samples · guessing gives %2")
+                               : GOSSIP_TEXT("If they appear at your site"),
+                         {count, wording::roundedPercent(study.chanceScore)}};
     }
-
-    void addInspectionRows()
-    {
-        addRow({GOSSIP_TEXT("Missed defects"), {}},
-               GOSSIP_TEXT("The share of the defective test samples that the model passes as good."), PageUnit::share,
-               [](const StudyArmResult& arm) { return estimateCell(*arm.missRate); });
-        addSiteRows(&StudyArmResult::missRateBySite, true);
-        addKnownClassesRow(GOSSIP_TEXT("Only the kinds of defects that a site has seen"));
-        addRow(
-            {m_study.usesCheapestThreshold ? GOSSIP_TEXT("False alarms") : GOSSIP_TEXT("False alarms (set equal)"), {}},
-            GOSSIP_TEXT("The share of the good test samples that the model rejects."), PageUnit::share,
-            [](const StudyArmResult& arm) { return estimateCell(arm.falseAlarmRate); });
+    if (!study.data.hasSimulatedSites) {
+        chart.title = {isOwn ? GOSSIP_TEXT("%1: a site’s own parts") : GOSSIP_TEXT("%1: other sites’ parts"),
+                       {TextArgument(chart.title)}};
     }
+    return chart;
+}
 
-    void addScoreRow()
-    {
-        const Metric metric = m_study.scenario.evaluation.metric;
-        addRow(study::scoresKindsOfDefects(m_study)
-                   ? LocalizedText{GOSSIP_TEXT("%1 (by kind of defect)"), {translatable(metricTitle(metric))}}
-                   : LocalizedText{metricTitle(metric), {}},
-               metric == Metric::balancedAccuracy
-                   ? GOSSIP_TEXT("The share of the test samples that are classified correctly, with every class "
-                                 "weighted equally. The recommendation is based on this row.")
-                   : GOSSIP_TEXT("The share of the test samples that are classified correctly. The recommendation is "
-                                 "based on this row."),
-               PageUnit::share, [](const StudyArmResult& arm) { return estimateCell(arm.score); });
+StudyPage::Chart studyCostChart(const Study& study)
+{
+    StudyPage::Chart chart;
+    chart.title = {GOSSIP_TEXT("Cost of errors per year"), {}};
+    chart.caption = {GOSSIP_TEXT("Missed defects and false alarms"), {}};
+    if (const std::optional<double> today = todaysYearlyCost(study.prices)) {
+        chart.caption = {GOSSIP_TEXT("Today’s inspection: %1"), {roundedAmount(*today, study.prices.currency)}};
     }
-
-    void addSiteRows(std::vector<double> StudyArmResult::*bySite, bool isLowerBetter)
-    {
-        const auto add = [this](LocalizedText label, const CellOf& cellOf) {
-            addRow(std::move(label),
-                   GOSSIP_TEXT("The result of the site's final model on the test samples of all sites."),
-                   PageUnit::share, cellOf)
-                .isDetail = true;
-        };
-        const std::vector<std::string>& sites = m_study.data.sites;
-        if (sites.size() <= kMaxSiteRows) {
-            for (std::size_t site = 0; site < sites.size(); ++site) {
-                add({m_study.data.hasSimulatedSites ? GOSSIP_TEXT("Model of simulated site %1")
-                                                    : GOSSIP_TEXT("Model of %1"),
-                     {sites[site]}},
-                    [&](const StudyArmResult& arm) { return shareCell((arm.*bySite)[site]); });
-            }
-            return;
-        }
-        for (const bool isBest : {true, false}) {
-            add({isBest ? GOSSIP_TEXT("Best of %1 sites") : GOSSIP_TEXT("Worst of %1 sites"),
-                 {std::to_string(sites.size())}},
-                [&](const StudyArmResult& arm) {
-                    const auto [lowest, highest] = std::ranges::minmax(arm.*bySite);
-                    return shareCell(isBest == isLowerBetter ? lowest : highest);
-                });
+    for (const StudyArm arm : kStudyArms) {
+        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(arm));
+        if (const TestResult* result = chartedResult(study, arm, true); result != nullptr && result->yearlyCost) {
+            bar.value = *result->yearlyCost;
+            bar.text = roundedAmount(bar.value.mean, study.prices.currency);
         }
     }
+    chart.axisMax = longestStudyBar(chart);
+    chart.isCost = true;
+    return chart;
+}
 
-    void addKnownClassesRow(const char* label)
-    {
-        if (std::ranges::any_of(m_study.arms,
-                                [](const StudyArmResult& arm) { return arm.onKnownClasses.has_value(); })) {
-            addRow({label, {}},
-                   GOSSIP_TEXT("Each site's result on only the classes in its own training data, averaged over the "
-                               "sites. This matters if the other classes will never occur at a site."),
-                   PageUnit::share, [](const StudyArmResult& arm) { return shareCell(*arm.onKnownClasses); })
-                .isDetail = true;
-        }
+std::vector<StudyPage::Chart> studyPageCharts(const Study& study)
+{
+    std::vector<StudyPage::Chart> charts{studyRateChart(study, true)};
+    if (std::ranges::any_of(study.arms, [](const StudyArmResult& arm) { return arm.other.has_value(); })) {
+        charts.push_back(studyRateChart(study, false));
     }
-
-    void addEffortRows()
-    {
-        const bool isTable = m_study.data.isTable;
-        const StudyArmResult* const centralized = &m_study.arm(StudyArm::centralized);
-        addRow({GOSSIP_TEXT("Training time (simulated)"), {}},
-               GOSSIP_TEXT("Calculated from the assumed time per step and the network, for one PC per site or one "
-                           "central PC. It was not measured."),
-               PageUnit::seconds, [](const StudyArmResult& arm) {
-                   return PageCell{.text = {GOSSIP_TEXT("%1 s"), {formatSeconds(arm.seconds)}}, .value = arm.seconds};
-               });
-        addRow({GOSSIP_TEXT("Data sent"), {}},
-               GOSSIP_TEXT("The total for one training. Gossip sends models, including the final averaging; "
-                           "centralized training uploads the source files."),
-               PageUnit::bytes, [&](const StudyArmResult& arm) {
-                   const char* const text = arm.bytesSent == 0.0  ? GOSSIP_TEXT("none")
-                                            : &arm != centralized ? GOSSIP_TEXT("%1 of models")
-                                            : isTable             ? GOSSIP_TEXT("%1 of records")
-                                                                  : GOSSIP_TEXT("%1 of images");
-                   PageCell cell{.text = {text, {}}, .value = arm.bytesSent};
-                   if (arm.bytesSent > 0.0) {
-                       cell.text.arguments = {formatBytes(arm.bytesSent)};
-                   }
-                   return cell;
-               });
-        addRow({isTable ? GOSSIP_TEXT("Records leave the site") : GOSSIP_TEXT("Images leave the site"), {}},
-               GOSSIP_TEXT("Whether the training data themselves are sent. Model parameters can reveal information "
-                           "about the data; there is no differential privacy."),
-               PageUnit::none, [&](const StudyArmResult& arm) {
-                   return PageCell{{&arm == centralized ? GOSSIP_TEXT("yes") : GOSSIP_TEXT("no"), {}}};
-               });
+    if (study.data.goodClass) {
+        const double longest = std::max(longestStudyBar(charts.front()), longestStudyBar(charts.back()));
+        charts.front().axisMax = longest;
+        charts.back().axisMax = longest;
     }
-
-    void addCostRows()
-    {
-        const TextArgument currency = currencyName(m_study.prices.currency);
-        const auto amountCell = [&currency](double amount) {
-            return PageCell{.text = {GOSSIP_TEXT("%1 %2"), {roundedAmount(amount), currency}}, .value = amount};
-        };
-        addRow({GOSSIP_TEXT("Cost of errors per year"), {}},
-               m_study.arm(StudyArm::gossip).yearlyCost
-                   ? GOSSIP_TEXT("The cost of missed defects and false alarms at your prices.")
-                   : GOSSIP_TEXT(
-                         "The cost of missed defects and false alarms at your prices. It needs the parts per month, "
-                         "the defect rate and the two prices."),
-               PageUnit::money, [&](const StudyArmResult& arm) {
-                   if (!arm.yearlyCost) {
-                       return PageCell{literalText("–")};
-                   }
-                   const Estimate& cost = *arm.yearlyCost;
-                   if (!cost.interval) {  // A few errors decide the amount, so it would mislead without its range.
-                       return PageCell{{GOSSIP_TEXT("needs three seeds"), {}}};
-                   }
-                   PageCell cell = amountCell(cost.mean);
-                   cell.bounds = cost.interval;
-                   cell.interval = literalText("(" + roundedAmount(cost.interval->low) + "–" +
-                                               roundedAmount(cost.interval->high) + ")");
-                   return cell;
-               });
-        if (const std::optional<double> today = todaysYearlyCost(m_study.prices)) {
-            addRow({GOSSIP_TEXT("Today, including inspection"), {}},
-                   GOSSIP_TEXT("The yearly cost of today's inspection and of the defects that it misses."),
-                   PageUnit::money, [&](const StudyArmResult&) { return amountCell(*today); })
-                .isDetail = true;
-        }
+    if (std::ranges::any_of(study.arms, [](const StudyArmResult& arm) { return arm.own.yearlyCost.has_value(); })) {
+        charts.push_back(studyCostChart(study));
     }
+    return charts;
+}
 
-    const Study& m_study;
-    std::vector<StudyPage::Row> m_rows;
-};
+std::vector<StudyPage::SiteRow> studySiteRows(const Study& study)
+{
+    const auto& alone = study.arm(StudyArm::local).bySite;
+    const auto& together = study.arm(StudyArm::gossip).bySite;
+    const auto countText = [](const Proportion& errors) {
+        return errors.total == 0
+                   ? LocalizedText{"%1", {"–"}}
+                   : LocalizedText{GOSSIP_TEXT("%1 out of %2"), {formatCount(errors.count), formatCount(errors.total)}};
+    };
+    std::vector<StudyPage::SiteRow> rows;
+    std::vector<double> gains;
+    for (std::size_t site = 0; site < std::min(alone.size(), together.size()); ++site) {
+        rows.push_back({study.data.sites[site], countText(alone[site].errors), countText(together[site].errors)});
+        gains.push_back(alone[site].errors.total == 0 ? 0.0 : alone[site].errors.rate() - together[site].errors.rate());
+    }
+    const auto best = std::ranges::max_element(gains);
+    if (study.verdict == StudyVerdict::together && best != gains.end() && *best > 0.0) {
+        rows[std::size_t(best - gains.begin())].gainsMost = true;
+    }
+    return rows;
+}
+
+LocalizedText studyStatusText(const Study& study)
+{
+    const LocalizedText provisional{GOSSIP_TEXT("Provisional result, after %1 of %2 seeds."),
+                                    {std::to_string(study.seeds.size()), std::to_string(kStudySeeds)}};
+    const LocalizedText synthetic{GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."),
+                                  {}};
+    return wording::joined(study.isProvisional() ? provisional : LocalizedText(),
+                           study.data.doubts.isSynthetic ? synthetic : LocalizedText());
+}
 
 }  // namespace
+
+LocalizedText roundedAmount(double amount, const std::string& currency)
+{
+    // More than two significant digits would pretend to a precision that an estimate lacks.
+    const double step = std::pow(10.0, std::floor(std::log10(std::max(amount, 10.0))) - 1.0);
+    const double rounded = std::round(amount / step) * step;
+    // English counts in thousands and uses the first argument. Japanese counts in ten thousands and uses the second.
+    return {currency == "JPY"   ? GOSSIP_TEXT("¥%1")
+            : currency == "USD" ? GOSSIP_TEXT("$%1")
+                                : GOSSIP_TEXT("%1 %3"),
+            {amountInUnits(rounded, {{1e12, " trillion"}, {1e9, " billion"}, {1e6, " million"}}),
+             amountInUnits(rounded, {{1e12, "兆"}, {1e8, "億"}, {1e4, "万"}}), currency}};
+}
 
 StudyPage studyPage(const Study& study)
 {
     StudyPage page;
-    for (const StudyArm arm : kStudyArms) {
-        page.columns[std::size_t(arm)] = {study::armLabel(arm), {}};
-    }
     if (study.seeds.empty()) {
         page.headline = {GOSSIP_TEXT("There is no result yet."), {}};
         return page;
     }
-    page.headline = study::headline(study);
-    page.recommended = study::recommendedArm(study.recommendation);
-    page.rows = StudyTable(study).build();
-    page.recommendation = study::recommendation(study);
-    page.warnings = study::warnings(study);
-    page.notes = study::notes(study);
+    const bool hasDefects = study.data.goodClass.has_value();
+    page.headline = wording::headline(study);
+    page.explanation = wording::explanation(study);
+    page.status = studyStatusText(study);
+    page.recommended = recommendedArm(study);
+    page.charts = studyPageCharts(study);
+    page.foundTitle = {hasDefects ? GOSSIP_TEXT("Found only together") : GOSSIP_TEXT("Right only together"), {}};
+    page.missedTitle = {hasDefects ? GOSSIP_TEXT("Still missed") : GOSSIP_TEXT("Still wrong"), {}};
+    if (!study.data.hasSimulatedSites) {
+        page.sitesTitle = {GOSSIP_TEXT("Who gains"), {}};
+        page.siteColumns[0] = {GOSSIP_TEXT("Site"), {}};
+        page.siteColumns[1] = {hasDefects ? GOSSIP_TEXT("Missed alone") : GOSSIP_TEXT("Wrong alone"), {}};
+        page.siteColumns[2] = {wording::armLabel(StudyArm::gossip), {}};
+        page.sites = studySiteRows(study);
+    }
+    const auto best = std::ranges::find(page.sites, true, &StudyPage::SiteRow::gainsMost);
+    page.nextStep = wording::nextStep(study, best == page.sites.end() ? std::string() : best->site);
+    if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
+        page.license = {backbone->licenseNote, {}};
+    }
+    page.evidence = wording::evidence(study);
     return page;
 }
 

@@ -1,459 +1,429 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/study/study_sentences.h"
 
-#include "experiment/study/measurement.h"
-
-#include <gossip/backbone/pretrained.h>
 #include <gossip/core/format.h>
 #include <gossip/experiment/study_page.h>
 #include <gossip/metrics/cost_estimate.h>
-#include <gossip/metrics/primary_metric.h>
 #include <gossip/scenario/model_label.h>
 
-#include <algorithm>
 #include <cmath>
-#include <iterator>
 #include <numeric>
-#include <string>
 
-namespace gossip {
+namespace gossip::wording {
 
 namespace {
 
-using StudyStatus = StudyArmResult::Status;
+/// Below this number, a narrow interval does not show that there is no gain.
+constexpr std::uint64_t kFewDecidingSamples = 20;
 
-/// Half of the least that an import proposes.
-constexpr std::uint64_t kShortTrainingStepsPerSite = 500;
-constexpr std::size_t kMaxPageDataWarnings = 2;
-constexpr double kWorthwhileGain = 0.05;  ///< In the score, which runs from 0 to 1.
-
-TextArgument studyMetricName(const Study& study)
-{
-    return translatable(metricName(study.scenario.evaluation.metric));
-}
-
-std::string armScoreText(const Study& study, StudyArm arm)
-{
-    return study.arm(arm).status == StudyStatus::diverged ? "–" : formatPercent(study.arm(arm).score.mean);
-}
-
-/// Returns the name of the metric, followed by the scores in the order of the arms.
-std::vector<TextArgument> allScores(const Study& study)
-{
-    return {studyMetricName(study), armScoreText(study, StudyArm::local), armScoreText(study, StudyArm::gossip),
-            armScoreText(study, StudyArm::centralized)};
-}
-
-std::string signedPoints(double share)
-{
-    const std::string points = formatPercentagePoints(std::abs(share));
-    return points == formatPercentagePoints(0.0) ? points : (share < 0.0 ? "−" : "+") + points;
-}
-
-/// Returns the mean and the bounds of a difference that has an interval, in percentage points.
-std::vector<TextArgument> pointsWithBounds(const Difference& difference)
-{
-    return {signedPoints(difference.mean), signedPoints(difference.interval->low),
-            signedPoints(difference.interval->high)};
-}
-
-/// Like pointsWithBounds(), without signs, for a difference that is clearly positive.
-std::vector<TextArgument> gainWithBounds(const Difference& gain)
-{
-    return {formatPercentagePoints(gain.mean), formatPercentagePoints(gain.interval->low),
-            formatPercentagePoints(gain.interval->high)};
-}
-
-std::uint64_t totalOf(const std::vector<std::uint64_t>& counts)
+std::uint64_t sampleTotal(const std::vector<std::uint64_t>& counts)
 {
     return std::accumulate(counts.begin(), counts.end(), std::uint64_t(0));
 }
 
-PieceCounts piecesOf(const std::vector<std::uint64_t>& counts, int goodClass)
+bool isAboveZero(const Estimate& difference)
 {
-    const std::uint64_t good = counts[std::size_t(goodClass)];
-    return {totalOf(counts) - good, good};
+    return difference.interval && difference.interval->low > 0.0;
 }
 
-bool hasEnoughSeeds(const Study& study)
+std::string signedPoints(double difference)
 {
-    return int(study.seeds.size()) >= kMinSeedsForClaim;
+    const std::string points = formatPercentagePoints(std::abs(difference));
+    return points == formatPercentagePoints(0.0) ? points : (difference < 0.0 ? "−" : "+") + points;
 }
 
-/// Returns the steps of one training, summed over the sites.
-std::uint64_t trainingSteps(const Study& study)
+/// Returns true if the fall can be seen in the rounded numbers of the page.
+bool visiblyFalls(double from, double to)
 {
-    const StopSpec& stop = study.scenario.stop;
-    if (stop.epochs <= 0.0) {
-        return stop.steps;
+    return to < from && roundedPercent(to) != roundedPercent(from);
+}
+
+/// Returns a phrase that says how good a model is.
+LocalizedText quality(const TestResult& result)
+{
+    if (!result.missed) {
+        return {GOSSIP_TEXT("%1 balanced accuracy"), {roundedPercent(result.score.mean)}};
     }
-    double samples = 0.0;
-    for (const std::vector<std::uint64_t>& counts : study.data.training) {
-        samples += double(totalOf(counts));
+    return {GOSSIP_TEXT("%1 missed defects and %2 false alarms"),
+            {roundedPercent(result.missed->mean), roundedPercent(result.falseAlarms->mean)}};
+}
+
+/// Returns what training together does, given that its score is better. The clause names the number in which the gain
+/// lies, and never hides one that gets worse.
+/// \param showsCost  True if the page has a chart of the costs in this test.
+LocalizedText gainClause(const Study& study, const TestResult& alone, const TestResult& together, bool showsCost)
+{
+    const LocalizedText slight{GOSSIP_TEXT("is slightly better, with %1"), {quality(together)}};
+    if (!alone.missed) {
+        const LocalizedText rise{GOSSIP_TEXT("raises the balanced accuracy from %1 to %2"),
+                                 {roundedPercent(alone.score.mean), roundedPercent(together.score.mean)}};
+        return visiblyFalls(together.score.mean, alone.score.mean) ? rise : slight;
     }
-    const auto steps = std::uint64_t(std::ceil(stop.epochs * samples / study.scenario.training.batch));
-    return stop.steps > 0 ? std::min(steps, stop.steps) : steps;
-}
-
-/// Returns true if centralized training is recommended although gossip had no more misses and no more false alarms.
-bool leadsOnlyInKindsOfDefects(const Study& study)
-{
-    const StudyArmResult& gossip = study.arm(StudyArm::gossip);
-    const StudyArmResult& centralized = study.arm(StudyArm::centralized);
-    return study.recommendation == StudyRecommendation::centralized && study::scoresKindsOfDefects(study) &&
-           gossip.status == StudyStatus::learned && gossip.missRate->mean <= centralized.missRate->mean &&
-           gossip.falseAlarmRate.mean <= centralized.falseAlarmRate.mean;
-}
-
-LocalizedText gossipHeadline(const Study& study)
-{
-    const StudyArmResult& local = study.arm(StudyArm::local);
-    const StudyArmResult& gossip = study.arm(StudyArm::gossip);
-    const bool isTable = study.data.isTable;
-    if (!study.missRateChange || !study.missRateChange->isSignificant) {
-        return {isTable ? GOSSIP_TEXT("Training together raises the %1 from %2 to %3, and no record leaves its site.")
-                        : GOSSIP_TEXT("Training together raises the %1 from %2 to %3, and no image leaves its site."),
-                {studyMetricName(study), formatPercent(local.score.mean), formatPercent(gossip.score.mean)}};
+    const std::string missedAlone = roundedPercent(alone.missed->mean);
+    const std::string missed = roundedPercent(together.missed->mean);
+    const std::string alarmsAlone = roundedPercent(alone.falseAlarms->mean);
+    const std::string alarms = roundedPercent(together.falseAlarms->mean);
+    const bool liesInMisses =
+        visiblyFalls(alone.missed->mean, together.missed->mean) &&
+        alone.missed->mean - together.missed->mean >= alone.falseAlarms->mean - together.falseAlarms->mean;
+    if (liesInMisses && !visiblyFalls(together.falseAlarms->mean, alone.falseAlarms->mean)) {
+        return {GOSSIP_TEXT("cuts missed defects from %1 to %2"), {missedAlone, missed}};
     }
-    std::vector<TextArgument> rates{formatPercent(local.missRate->mean), formatPercent(gossip.missRate->mean)};
-    if (study.usesCheapestThreshold) {  // Fewer misses may then have been bought with more false alarms.
-        rates.insert(rates.end(),
-                     {formatPercent(local.falseAlarmRate.mean), formatPercent(gossip.falseAlarmRate.mean)});
-        return {
-            GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4."),
-            rates};
-    }
-    return {isTable ? GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, and no record leaves its site.")
-                    : GOSSIP_TEXT("Training together cuts missed defects from %1 to %2, and no image leaves its site."),
-            rates};
-}
-
-/// Returns a sentence whose arguments are a clear gain with its bounds, and the name of the metric.
-LocalizedText gainSentence(const char* text, const Difference& gain, const Study& study)
-{
-    LocalizedText sentence{text, gainWithBounds(gain)};
-    sentence.arguments.push_back(studyMetricName(study));
-    return sentence;
-}
-
-std::vector<LocalizedText> gossipRecommendation(const Study& study)
-{
-    return {
-        gainSentence(
-            GOSSIP_TEXT("Gossip is recommended: its %4 is %1 points (%2 to %3) higher than with local-only training."),
-            study.gossipOverLocal, study),
-        {GOSSIP_TEXT("Next, try the exported model on newly collected samples from every site."), {}}};
-}
-
-std::vector<LocalizedText> centralizedRecommendation(const Study& study)
-{
-    std::vector<LocalizedText> sentences{
-        {study.data.isTable
-             ? GOSSIP_TEXT("Centralized training is recommended, but the records must then leave their sites.")
-             : GOSSIP_TEXT("Centralized training is recommended, but the images must then leave their sites."),
-         {}}};
-    if (study.arm(StudyArm::gossip).status == StudyStatus::learned && isClearGain(study.gossipOverLocal)) {
-        sentences.push_back(gainSentence(
-            GOSSIP_TEXT(
-                "If the data must stay on site, gossip still beats local-only training by %1 points (%2 to %3) in %4."),
-            study.gossipOverLocal, study));
-    } else {
-        sentences.push_back({GOSSIP_TEXT("Next, find out whether the data may leave the sites."), {}});
-    }
-    return sentences;
-}
-
-std::vector<LocalizedText> inconclusiveRecommendation(const Study& study)
-{
-    if (hasEnoughSeeds(study)) {
-        return {{GOSSIP_TEXT("No method can be recommended on this evidence."), {}},
-                {GOSSIP_TEXT("Next, repeat the study with more data or more seeds."), {}}};
-    }
-    return {{GOSSIP_TEXT("With fewer than three seeds the run-to-run variance is unknown, so there is no "
-                         "recommendation."),
-             {}},
-            {study.isComplete || int(study.plannedSeeds) < kMinSeedsForClaim
-                 ? GOSSIP_TEXT("Next, repeat the study with three seeds.")
-                 : GOSSIP_TEXT("A recommendation will follow when the study is complete."),
-             {}}};
-}
-
-std::vector<LocalizedText> methodRecommendation(const Study& study)
-{
-    switch (study.recommendation) {
-    case StudyRecommendation::gossip:
-        return gossipRecommendation(study);
-    case StudyRecommendation::local:
-        return {{GOSSIP_TEXT("Local-only training is recommended: gossip differs from it by %1 points (%2 to %3), "
-                             "which is no clear gain."),
-                 pointsWithBounds(study.gossipOverLocal)},
-                {GOSSIP_TEXT("Repeat the study when there are more data, or new kinds of samples at some sites."), {}}};
-    case StudyRecommendation::centralized:
-        return centralizedRecommendation(study);
-    case StudyRecommendation::notLearned:
-        return {{GOSSIP_TEXT("Do not use any of these models."), {}},
-                {GOSSIP_TEXT("Check that the labels are correct and the classes are distinguishable in the data, and "
-                             "collect more samples."),
-                 {}}};
-    case StudyRecommendation::inconclusive:
-        break;
-    }
-    return inconclusiveRecommendation(study);
-}
-
-/// Requires that the difference has an interval.
-LocalizedText centralizedComparison(const Study& study)
-{
-    return {study.centralizedOverGossip.isSignificant
-                ? GOSSIP_TEXT("Centralized training differs from gossip by %1 points (%2 to %3).")
-                : GOSSIP_TEXT(
-                      "Centralized training differs from gossip by %1 points (%2 to %3), which is not significant."),
-            pointsWithBounds(study.centralizedOverGossip)};
-}
-
-void addArmWarnings(const Study& study, std::vector<LocalizedText>& sentences)
-{
-    for (const StudyArm arm : kStudyArms) {
-        const TextArgument label = translatable(study::armLabel(arm));
-        if (study.arm(arm).status == StudyStatus::diverged) {
-            sentences.push_back({GOSSIP_TEXT("“%1” has no result, because its training diverged."), {label}});
-        } else if (study.arm(arm).status == StudyStatus::notLearned &&
-                   study.recommendation != StudyRecommendation::notLearned) {
-            sentences.push_back({GOSSIP_TEXT("“%1” did not learn: it is no better than guessing."), {label}});
+    if (showsCost && alone.yearlyCost) {
+        const LocalizedText from = roundedAmount(alone.yearlyCost->mean, study.prices.currency);
+        const LocalizedText to = roundedAmount(together.yearlyCost->mean, study.prices.currency);
+        if (from.str() != to.str()) {
+            return {GOSSIP_TEXT("cuts the yearly cost from %1 to %2, with %3 missed defects (alone: %4)"),
+                    {from, to, missed, missedAlone}};
         }
     }
+    if (liesInMisses) {
+        return {GOSSIP_TEXT("cuts missed defects from %1 to %2, with %3 false alarms (alone: %4)"),
+                {missedAlone, missed, alarms, alarmsAlone}};
+    }
+    if (visiblyFalls(alone.falseAlarms->mean, together.falseAlarms->mean)) {
+        return {GOSSIP_TEXT("cuts false alarms from %1 to %2, with %3 missed defects (alone: %4)"),
+                {alarmsAlone, alarms, missed, missedAlone}};
+    }
+    return slight;
 }
 
-void addKnownClassesWarning(const Study& study, std::vector<LocalizedText>& sentences)
+LocalizedText ownGainSentence(const Study& study)
 {
-    const std::optional<double>& alone = study.arm(StudyArm::local).onKnownClasses;
-    const std::optional<double>& gossip = study.arm(StudyArm::gossip).onKnownClasses;
-    if (!alone) {
-        return;
-    }
-    if (gossip && (study.hasMissRates ? *alone < *gossip : *alone > *gossip)) {
-        sentences.push_back(
-            {study.hasMissRates
-                 ? GOSSIP_TEXT("The test includes kinds of defects that some sites have never seen. Of the kinds that "
-                               "they have seen, the sites missed fewer alone (%1) than with gossip (%2).")
-                 : GOSSIP_TEXT("The test includes classes that some sites have never seen. On the classes that they "
-                               "have seen, the sites did better alone (%1) than with gossip (%2)."),
-             {formatPercent(*alone), formatPercent(*gossip)}});
-    } else {
-        sentences.push_back({GOSSIP_TEXT("The test includes classes that some sites have never seen. A site where "
-                                         "those classes never occur may do as well alone."),
-                             {}});
-    }
+    return {GOSSIP_TEXT("Training together %1."),
+            {gainClause(study, study.arm(StudyArm::local).own, study.arm(StudyArm::gossip).own, true)}};
 }
 
-/// The recommendation follows the score, which counts every confusion alike. The user's costs may tell another story.
-void addTradeOffWarning(const Study& study, std::vector<LocalizedText>& sentences)
+LocalizedText likelyGainSentence(const Study& study)
 {
-    const std::optional<StudyArm> recommended = study::recommendedArm(study.recommendation);
-    if (!recommended || leadsOnlyInKindsOfDefects(study)) {  // The headline then says it.
-        return;
+    if (!study.ownGain.interval) {
+        return {};
     }
-    const bool hasCosts = study.arm(*recommended).yearlyCost.has_value();
-    const auto lossOf = [&](StudyArm arm) {
-        return (hasCosts ? study.arm(arm).yearlyCost : study.arm(arm).missRate)->mean;
-    };
-    // The arms are ordered by effort, and only one that takes less effort is a reason to hesitate.
-    for (const StudyArm arm : kStudyArms) {
-        if (arm < *recommended && study.arm(arm).status == StudyStatus::learned && lossOf(arm) < lossOf(*recommended)) {
-            sentences.push_back(
-                {hasCosts
-                     ? GOSSIP_TEXT(
-                           "The recommendation is based on the %1. “%2” had the lower cost, possibly by chance.")
-                     : GOSSIP_TEXT(
-                           "The recommendation is based on the %1. “%2” missed fewer defects, possibly by chance."),
-                 {studyMetricName(study), translatable(study::armLabel(arm))}});
-            return;
-        }
+    const auto [low, high] = *study.ownGain.interval;
+    // A model that is always wrong has a score of 0, so its cost converts scores to amounts.
+    if (const std::optional<double> scale = yearlyCost(study.prices, 1.0, 1.0); scale && study.data.goodClass) {
+        const auto amount = [&](double gain) {
+            return LocalizedText{gain < 0.0 ? GOSSIP_TEXT("a loss of %1") : GOSSIP_TEXT("a saving of %1"),
+                                 {roundedAmount(std::abs(gain) * *scale, study.prices.currency)}};
+        };
+        return {GOSSIP_TEXT("Training together probably brings between %1 and %2 a year."),
+                {amount(low), amount(high)}};
     }
+    return {study.data.goodClass
+                ? GOSSIP_TEXT("The likely gain from training together is %1 to %2 points, averaged over misses and "
+                              "false alarms.")
+                : GOSSIP_TEXT("The likely gain from training together is %1 to %2 points."),
+            {signedPoints(low), signedPoints(high)}};
 }
 
-void addDataWarnings(const Study& study, std::vector<LocalizedText>& sentences)
+bool hasComparison(const Study& study)
 {
-    const std::vector<LocalizedText>& all = study.data.warnings;
-    std::copy_n(all.begin(), std::min(all.size(), kMaxPageDataWarnings), std::back_inserter(sentences));
-    if (all.size() > kMaxPageDataWarnings) {
-        sentences.push_back({GOSSIP_TEXT("Read the warnings about the data (%1) before relying on these numbers."),
-                             {std::to_string(all.size())}});
-    }
+    return !study.arm(StudyArm::local).hasDiverged && !study.arm(StudyArm::gossip).hasDiverged;
 }
 
-std::optional<Estimate> recommendedCost(const Study& study)
+/// Requires hasComparison().
+const TestResult& betterResult(const Study& study)
 {
-    const std::optional<StudyArm> arm = study::recommendedArm(study.recommendation);
-    return arm ? study.arm(*arm).yearlyCost : std::nullopt;
+    const TestResult& alone = study.arm(StudyArm::local).own;
+    const TestResult& together = study.arm(StudyArm::gossip).own;
+    return alone.score.mean > together.score.mean ? alone : together;
 }
 
-void addInspectionWarnings(const Study& study, std::vector<LocalizedText>& sentences)
+bool costsMoreThanToday(const Study& study, const TestResult& result)
 {
     const std::optional<double> today = todaysYearlyCost(study.prices);
-    if (const std::optional<Estimate> cost = recommendedCost(study);
-        today && cost && cost->interval && cost->mean <= *today && *today <= cost->interval->high) {
-        sentences.push_back({GOSSIP_TEXT("A saving is not yet certain: with %1 defects in the test data, the range of "
-                                         "the estimated cost still includes today's cost."),
-                             {formatCount(piecesOf(study.data.test, *study.data.goodClass).defects)}});
+    return today && result.yearlyCost && result.yearlyCost->mean > *today;
+}
+
+LocalizedText notUsableHeadline(const Study& study)
+{
+    const TestResult& best = betterResult(study);
+    if (costsMoreThanToday(study, best)) {
+        return {GOSSIP_TEXT("Alone or together, errors cost more than today’s inspection: at best %1 a year."),
+                {roundedAmount(best.yearlyCost->mean, study.prices.currency)}};
     }
-    addTradeOffWarning(study, sentences);
-    if (study.recommendation == StudyRecommendation::inconclusive && study.missRateChange->isSignificant) {
-        sentences.push_back(
-            {GOSSIP_TEXT("Gossip changes the miss rate by %1 points (%2 to %3) compared with local-only training."),
-             pointsWithBounds(*study.missRateChange)});
+    return {GOSSIP_TEXT("Alone or together, the models are not good enough: at best %1."), {quality(best)}};
+}
+
+LocalizedText spreadHeadline(const Study& study)
+{
+    const std::optional<ConfidenceInterval>& own = study.ownGain.interval;
+    const bool isUndecided = !own || own->high >= study.margin || decidingSamples(study.data) < kFewDecidingSamples;
+    return {isUndecided ? GOSSIP_TEXT("On other sites’ parts, training together %1. Own parts are undecided.")
+            : own->high < 0.0
+                ? GOSSIP_TEXT("On other sites’ parts, training together %1. On own parts it is slightly worse.")
+                : GOSSIP_TEXT("On other sites’ parts, training together %1. On own parts it gains little."),
+            {gainClause(study, *study.arm(StudyArm::local).other, *study.arm(StudyArm::gossip).other, false)}};
+}
+
+LocalizedText openHeadline(const Study& study)
+{
+    const TestResult& alone = study.arm(StudyArm::local).own;
+    const TestResult& together = study.arm(StudyArm::gossip).own;
+    return {alone.missed ? GOSSIP_TEXT("Too early to tell: missed defects are %1 alone and %2 together.")
+                         : GOSSIP_TEXT("Too early to tell: the balanced accuracy is %1 alone and %2 together."),
+            {roundedPercent(alone.missed.value_or(alone.score).mean),
+             roundedPercent(together.missed.value_or(together.score).mean)}};
+}
+
+LocalizedText samplesToDecideSentence(const Study& study)
+{
+    if (!study.samplesToDecide) {
+        return {};
     }
-    if (study.recommendation == StudyRecommendation::gossip && !study.missRateChange->isSignificant) {
-        sentences.push_back(
-            {GOSSIP_TEXT(
-                 "The difference in missed defects between gossip and local-only training could be due to chance."),
-             {}});
+    return {study.data.goodClass ? GOSSIP_TEXT("About %1 more test defects would decide it.")
+                                 : GOSSIP_TEXT("About %1 more test samples would decide it."),
+            {formatCount(*study.samplesToDecide)}};
+}
+
+/// Compares gossip with centralized training. What speaks for gossip is said only if the verdict is to train together.
+LocalizedText centralizedRemarks(const Study& study)
+{
+    const StudyArmResult& centralized = study.arm(StudyArm::centralized);
+    if (centralized.hasDiverged) {
+        return {};
     }
-    const auto missesMoreThanToday = [&study](const StudyArmResult& arm) {
-        return !arm.missRate || arm.missRate->mean > *study.prices.todaysMissRate;
+    const bool isTogether = study.verdict == StudyVerdict::together && !study.data.hasSimulatedSites;
+    const TextArgument samples = translatable(study.data.isTable ? GOSSIP_TEXT("table rows") : GOSSIP_TEXT("images"));
+    LocalizedText result;
+    if (isAboveZero(study.centralizedLead)) {
+        result = {GOSSIP_TEXT("Collecting all %1 in one place beats training together: %2."),
+                  {samples, quality(centralized.own)}};
+    } else if (isTogether && study.centralizedLead.mean < study.margin) {
+        result = {GOSSIP_TEXT("That is as good as collecting all %1 in one place."), {samples}};
+    }
+    const double models = study.arm(StudyArm::gossip).bytesSent;
+    const std::vector<TextArgument> traffic{formatBytes(models), formatBytes(centralized.bytesSent), samples};
+    if (centralized.bytesSent > 0.0 && centralized.bytesSent < models) {
+        return joined(result, {GOSSIP_TEXT("Uploading the %3 (%2) takes less traffic than gossip (%1)."), traffic});
+    }
+    if (isTogether && centralized.bytesSent > 0.0) {
+        return joined(result, {GOSSIP_TEXT("The sites exchange %1 of models instead of %2 of %3."), traffic});
+    }
+    return result;
+}
+
+LocalizedText verdictExplanation(const Study& study)
+{
+    LocalizedText first;
+    switch (study.verdict) {
+    case StudyVerdict::notUsable:
+        first = study.isCentralizedUsable ? LocalizedText{GOSSIP_TEXT("Centralized training may do, with %1."),
+                                                          {quality(study.arm(StudyArm::centralized).own)}}
+                                          : LocalizedText{GOSSIP_TEXT("Centralized training would not do either."), {}};
+        return joined(first, isAboveZero(study.ownGain) ? ownGainSentence(study) : likelyGainSentence(study));
+    case StudyVerdict::togetherIfDefectsSpread:
+        first = {study.data.goodClass ? GOSSIP_TEXT("It pays off if their defects can appear at your site.")
+                                      : GOSSIP_TEXT("It pays off if their kinds of parts can appear at your site."),
+                 {}};
+        break;
+    case StudyVerdict::alone:
+        first = {GOSSIP_TEXT("Training together gives %1."), {quality(study.arm(StudyArm::gossip).own)}};
+        break;
+    case StudyVerdict::open:
+        first = joined(likelyGainSentence(study), samplesToDecideSentence(study));
+        break;
+    case StudyVerdict::checkData:
+    case StudyVerdict::together:
+        break;
+    }
+    return joined(first, centralizedRemarks(study));
+}
+
+LocalizedText trialStep(const Study& study, const std::string& bestSite)
+{
+    const StudyArm arm = study.verdict == StudyVerdict::alone ? StudyArm::local : StudyArm::gossip;
+    if (costsMoreThanToday(study, study.arm(arm).own)) {
+        return {GOSSIP_TEXT("Keep today’s inspection for now: in this estimate, it costs less."), {}};
+    }
+    if (arm == StudyArm::local) {
+        return {GOSSIP_TEXT("Try each site’s own model beside today’s inspection for a month."), {}};
+    }
+    if (study.verdict == StudyVerdict::togetherIfDefectsSpread) {
+        return {GOSSIP_TEXT("Ask whether what one site sees can occur at another. If so, try the shared model beside "
+                            "today’s inspection for a month."),
+                {}};
+    }
+    return {bestSite.empty() ? GOSSIP_TEXT("Try the model beside today’s inspection for a month.")
+                             : GOSSIP_TEXT("Try the model beside today’s inspection for a month, starting in %1."),
+            {bestSite}};
+}
+
+void addDifferences(const Study& study, std::vector<LocalizedText>& sentences)
+{
+    const auto add = [&sentences](const char* what, const Estimate& difference) {
+        if (difference.interval) {
+            sentences.push_back({GOSSIP_TEXT("%1: %2 points (95 % interval %3 to %4)."),
+                                 {translatable(what), signedPoints(difference.mean),
+                                  signedPoints(difference.interval->low), signedPoints(difference.interval->high)}});
+        }
     };
-    if (study.prices.todaysMissRate && std::ranges::all_of(study.arms, missesMoreThanToday)) {
-        sentences.push_back(
-            {GOSSIP_TEXT("In this test, every method missed more defects than today's inspection (%1)."),
-             {formatCompactPercent(*study.prices.todaysMissRate)}});
-    }
+    add(study.data.hasSimulatedSites ? GOSSIP_TEXT("Gain of together over alone")
+                                     : GOSSIP_TEXT("Gain of together over alone, on own parts"),
+        study.ownGain);
+    add(GOSSIP_TEXT("Gain of together over alone, on other sites’ parts"), study.otherGain.value_or(Estimate()));
+    add(GOSSIP_TEXT("Gain of centralized over together"), study.centralizedLead);
+    const char* const score = !study.data.goodClass      ? GOSSIP_TEXT("balanced accuracy")
+                              : study.prices.hasPrices() ? GOSSIP_TEXT("the mean of the miss rate and the false alarm "
+                                                                       "rate, weighted by what they cost")
+                                                         : GOSSIP_TEXT("the mean of the miss rate and the false alarm "
+                                                                       "rate");
+    sentences.push_back({GOSSIP_TEXT("Gains are measured in %1. A gain matters from %2 points."),
+                         {translatable(score), formatSignificant(100.0 * study.margin, 2)}});
 }
 
-LocalizedText differenceSentence(const TextArgument& what, StudyArm first, StudyArm second,
-                                 const Difference& difference)
+void addPrices(const ProductionAssumptions& prices, std::vector<LocalizedText>& sentences)
 {
-    LocalizedText sentence{
-        difference.isSignificant
-            ? GOSSIP_TEXT("“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); significant.")
-            : GOSSIP_TEXT("“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); not significant."),
-        {translatable(study::armLabel(first)), translatable(study::armLabel(second)), what}};
-    std::ranges::copy(pointsWithBounds(difference), std::back_inserter(sentence.arguments));
-    sentence.arguments.emplace_back(std::to_string(difference.count));
-    return sentence;
-}
-
-void addTuningEvidence(const Study& study, std::vector<LocalizedText>& sentences)
-{
-    if (!study.isTuned) {
-        sentences.push_back({study.learningRates.empty()
-                                 ? GOSSIP_TEXT("The learning rates were not tuned, because there are too few samples "
-                                               "for a validation set.")
-                                 : GOSSIP_TEXT("The learning rates have not been tuned yet."),
-                             {}});
-        return;
-    }
-    std::vector<double> rates = study.learningRates;
-    std::ranges::sort(rates);
-    std::string grid;
-    for (const double rate : rates) {
-        grid += (grid.empty() ? "" : ", ") + formatShortest(rate);
-    }
-    LocalizedText tuning{
-        GOSSIP_TEXT("With the first seed, each method tried the learning rates %1 on %2 validation samples. The best "
-                    "was %3 for local-only, %4 for gossip and %5 for centralized training."),
-        {grid, formatCount(totalOf(study.data.validation))}};
-    for (const StudyArmResult& arm : study.arms) {
-        tuning.arguments.emplace_back(formatShortest(arm.scenario.training.learningRate));
-    }
-    sentences.push_back(std::move(tuning));
-    const auto isAtEdge = [&rates](const StudyArmResult& arm) {
-        return arm.scenario.training.learningRate == rates.front() ||
-               arm.scenario.training.learningRate == rates.back();
+    const auto number = [](double value) {
+        return value == std::floor(value) && value < 1e15 ? formatCount(std::uint64_t(value)) : formatShortest(value);
     };
-    if (std::ranges::any_of(study.arms, isAtEdge)) {
-        sentences.push_back(
-            {GOSSIP_TEXT("Where the best rate is at an end of this range, a rate beyond it may be better still."), {}});
+    sentences.push_back(
+        {GOSSIP_TEXT("The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect "
+                     "and %4 %5 for a false alarm."),
+         {number(prices.partsPerMonth), formatSignificant(prices.defectsPerThousand / 10.0, 4),
+          number(prices.missPrice), number(prices.falseAlarmPrice), currencyName(prices.currency)}});
+    if (todaysYearlyCost(prices)) {
+        sentences.push_back({GOSSIP_TEXT("Today's cost assumes %1 %2 per month for inspection, and a miss rate of %3."),
+                             {number(*prices.todaysMonthlyCost), currencyName(prices.currency),
+                              formatCompactPercent(*prices.todaysMissRate)}});
     }
-}
-
-LocalizedText modelNote(const ModelSpec& model)
-{
-    if (model.backbone.empty()) {
-        return {GOSSIP_TEXT("Model: %1."), {trainedLayersLabel(model)}};
-    }
-    return {GOSSIP_TEXT("Model: %1 (pretrained) + %2. Only the head is trained and exchanged, and the times exclude "
-                        "computing the features."),
-            {backboneLabel(model.backbone), trainedLayersLabel(model)}};
+    sentences.push_back({GOSSIP_TEXT("The costs cover only missed defects and false alarms, not equipment or "
+                                     "operation; today's cost includes the inspection itself."),
+                         {}});
 }
 
 }  // namespace
 
-const char* study::armLabel(StudyArm arm)
+const char* armLabel(StudyArm arm)
 {
-    return arm == StudyArm::local    ? GOSSIP_TEXT("Local only")
-           : arm == StudyArm::gossip ? GOSSIP_TEXT("Gossip")
+    return arm == StudyArm::local    ? GOSSIP_TEXT("Alone")
+           : arm == StudyArm::gossip ? GOSSIP_TEXT("Together")
                                      : GOSSIP_TEXT("Centralized");
 }
 
-std::optional<StudyArm> study::recommendedArm(StudyRecommendation recommendation)
+std::string roundedPercent(double rate)
 {
-    switch (recommendation) {
-    case StudyRecommendation::gossip:
-        return StudyArm::gossip;
-    case StudyRecommendation::local:
-        return StudyArm::local;
-    case StudyRecommendation::centralized:
-        return StudyArm::centralized;
-    case StudyRecommendation::inconclusive:
-    case StudyRecommendation::notLearned:
+    const double distanceFromEnd = std::fmin(rate, 1.0 - rate);
+    return formatPercent(rate, distanceFromEnd > 0.0 && distanceFromEnd < 0.0095 ? 1 : 0);
+}
+
+LocalizedText joined(const LocalizedText& first, const LocalizedText& second)
+{
+    if (first.text.empty() || second.text.empty()) {
+        return first.text.empty() ? second : first;
+    }
+    return {GOSSIP_TEXT("%1 %2"), {first, second}};
+}
+
+std::uint64_t decidingSamples(const StudyData& data)
+{
+    return sampleTotal(data.test) - (data.goodClass ? data.test[std::size_t(*data.goodClass)] : 0);
+}
+
+LocalizedText headline(const Study& study)
+{
+    if (!hasComparison(study)) {
+        const StudyArm arm = study.arm(StudyArm::gossip).hasDiverged ? StudyArm::gossip : StudyArm::local;
+        return {GOSSIP_TEXT("“%1” has no result, because its training diverged."), {translatable(armLabel(arm))}};
+    }
+    switch (study.verdict) {
+    case StudyVerdict::checkData:
+        return {GOSSIP_TEXT("Check the data before you trust this result of %1."), {quality(betterResult(study))}};
+    case StudyVerdict::notUsable:
+        return notUsableHeadline(study);
+    case StudyVerdict::together:
+        return ownGainSentence(study);
+    case StudyVerdict::togetherIfDefectsSpread:
+        return spreadHeadline(study);
+    case StudyVerdict::alone:
+        return {study.ownGain.interval && study.ownGain.interval->high < 0.0
+                    ? GOSSIP_TEXT("Training together is worse than training alone, which gives %1.")
+                    : GOSSIP_TEXT("Training alone is enough: %1."),
+                {quality(study.arm(StudyArm::local).own)}};
+    case StudyVerdict::open:
         break;
     }
-    return std::nullopt;
+    return openHeadline(study);
 }
 
-bool study::scoresKindsOfDefects(const Study& study)
+LocalizedText explanation(const Study& study)
 {
-    return study.hasMissRates && study.data.classes.size() > 2;
-}
-
-LocalizedText study::headline(const Study& study)
-{
-    switch (study.recommendation) {
-    case StudyRecommendation::gossip:
-        return gossipHeadline(study);
-    case StudyRecommendation::local:
-        return {GOSSIP_TEXT("Training together shows no clear gain in %1."), {studyMetricName(study)}};
-    case StudyRecommendation::centralized:
-        if (leadsOnlyInKindsOfDefects(study)) {
-            return {GOSSIP_TEXT("Centralized training is best at naming the kind of defect, but gossip did as well at "
-                                "telling good from defective."),
-                    {}};
-        }
-        return {GOSSIP_TEXT("Centralized training has the highest %1."), {studyMetricName(study)}};
-    case StudyRecommendation::notLearned:
-        return {GOSSIP_TEXT("No method learned to tell the classes apart better than guessing."), {}};
-    case StudyRecommendation::inconclusive:
-        break;
+    if (!study.data.doubts.toFix.empty()) {
+        return study.data.doubts.toFix.front();
     }
-    if (hasEnoughSeeds(study)) {
-        return {GOSSIP_TEXT("The result is inconclusive."), {}};
+    LocalizedText caveat;
+    if (study.data.hasSimulatedSites) {
+        caveat = {GOSSIP_TEXT("The sites are simulated, so this shows only what more data would bring."), {}};
+    } else if (study.disagreeingSite) {
+        caveat = {GOSSIP_TEXT("The labels of %1 disagree with those of the other sites."),
+                  {study.data.sites[*study.disagreeingSite]}};
     }
-    return {GOSSIP_TEXT("First result: the %1 is %2 alone, %3 with gossip and %4 centralized."), allScores(study)};
+    return hasComparison(study) ? joined(caveat, verdictExplanation(study)) : caveat;
 }
 
-std::vector<LocalizedText> study::recommendation(const Study& study)
+LocalizedText nextStep(const Study& study, const std::string& bestSite)
 {
-    std::vector<LocalizedText> sentences = methodRecommendation(study);
-    const std::optional<double> today = todaysYearlyCost(study.prices);
-    if (const std::optional<Estimate> cost = recommendedCost(study); today && cost && cost->mean > *today) {
-        // This matters more than the next step, and takes its place.
-        sentences.back() = {GOSSIP_TEXT("Do not replace today's inspection yet: in this estimate, it costs less."), {}};
+    if (study.verdict == StudyVerdict::checkData || !hasComparison(study)) {
+        return {GOSSIP_TEXT("Check and correct the data, and repeat the study."), {}};
     }
-    return sentences;
+    if (study.disagreeingSite && !study.data.hasSimulatedSites) {
+        return {GOSSIP_TEXT("Check the labels of %1, and repeat the study."),
+                {study.data.sites[*study.disagreeingSite]}};
+    }
+    if (study.verdict == StudyVerdict::notUsable) {
+        return {study.isCentralizedUsable
+                    ? GOSSIP_TEXT("Find out whether the data may be collected in one place.")
+                    : GOSSIP_TEXT("Check the labels, and collect more and clearer examples of what the models get "
+                                  "wrong."),
+                {}};
+    }
+    if (study.data.hasSimulatedSites) {
+        return {GOSSIP_TEXT("Do not invest in gossip on this result alone. Try the centralized model, and repeat the "
+                            "study with data from real sites."),
+                {}};
+    }
+    if (study.verdict == StudyVerdict::open) {
+        return {study.isComplete
+                    ? GOSSIP_TEXT("Collect more test samples of every class at every site, and repeat the study.")
+                    : GOSSIP_TEXT("Let the study finish before you decide."),
+                {}};
+    }
+    return trialStep(study, bestSite);
 }
 
-std::vector<LocalizedText> study::warnings(const Study& study)
+std::vector<LocalizedText> evidence(const Study& study)
 {
-    std::vector<LocalizedText> sentences;
-    if (!study.isTuned && !study.learningRates.empty()) {
+    const StudyData& data = study.data;
+    std::vector<LocalizedText> sentences{
+        {GOSSIP_TEXT("The test has %1 samples of %2 parts, which no model was trained or tuned on. Bars are means over "
+                     "the seeds (%3), and lines are 95 % intervals over seeds and parts. Examples and counts use the "
+                     "first seed."),
+         {formatCount(sampleTotal(data.test)), formatCount(data.testParts), std::to_string(study.seeds.size())}}};
+    if (!data.hasSimulatedSites) {
+        sentences.push_back({GOSSIP_TEXT("“Own parts” tests each site’s model on that site’s samples, so a large site "
+                                         "counts more. “Other sites’ parts” tests it on the samples of the others."),
+                             {}});
+    }
+    if (data.hasUnsitedTestSamples && !data.hasSimulatedSites) {
+        sentences.push_back({GOSSIP_TEXT("Test samples that belong to no site count as a site’s own if it trains on "
+                                         "their class, and otherwise as other sites’ parts."),
+                             {}});
+    }
+    if (hasComparison(study)) {
+        addDifferences(study, sentences);
+    }
+    if (data.goodClass) {
         sentences.push_back(
-            {GOSSIP_TEXT("The learning rates have not been tuned yet, so the numbers may still change a lot."), {}});
-    } else if (!study.isComplete) {
-        sentences.push_back(
-            {GOSSIP_TEXT("The study is not complete (%1 of %2 seeds), so the numbers may still change."),
-             {std::to_string(study.seeds.size()), std::to_string(study.plannedSeeds)}});
+            {study.hasTunedThresholds
+                 ? GOSSIP_TEXT("Each model’s threshold was chosen on validation data. The export uses the same one.")
+                 : GOSSIP_TEXT("Where the validation data were too few to choose a threshold, it is 50 %. The export "
+                               "uses the same one."),
+             {}});
     }
-    std::ranges::copy(study.initialModelWarnings, std::back_inserter(sentences));
+    if (study.arm(StudyArm::gossip).own.yearlyCost) {
+        addPrices(study.prices, sentences);
+    }
+    sentences.push_back({GOSSIP_TEXT("Model: %1."), {modelLabel(study.scenario.model)}});
     if (!study.scenario.model.init.empty()) {
         sentences.push_back(
             {GOSSIP_TEXT(
@@ -461,160 +431,12 @@ std::vector<LocalizedText> study::warnings(const Study& study)
                  "smaller. If that model has seen any of the test samples, all results are too good."),
              {}});
     }
-    if (study.recommendation == StudyRecommendation::local && study.gossipOverLocal.interval->high >= kWorthwhileGain) {
-        sentences.push_back(
-            {GOSSIP_TEXT("With %1 test samples and %2 seeds, the study cannot rule out a large gain from gossip."),
-             {formatCount(totalOf(study.data.test)), std::to_string(study.seeds.size())}});
-    }
-    addArmWarnings(study, sentences);
-    addDataWarnings(study, sentences);
-    if (const std::uint64_t steps = trainingSteps(study);
-        steps < kShortTrainingStepsPerSite * study.data.sites.size()) {
-        sentences.push_back({GOSSIP_TEXT("Training was short (%1 steps). Longer training may change the conclusion."),
-                             {formatCount(steps)}});
-    }
-    if (study.recommendation == StudyRecommendation::gossip && isClearGain(study.centralizedOverGossip)) {
-        sentences.push_back(centralizedComparison(study));
-    }
-    addKnownClassesWarning(study, sentences);
-    if (study.hasMissRates) {
-        addInspectionWarnings(study, sentences);
-    }
-    const double upload = study.arm(StudyArm::centralized).bytesSent;
-    if (const double models = study.arm(StudyArm::gossip).bytesSent;
-        upload > 0.0 && upload < models && study.recommendation != StudyRecommendation::centralized) {
-        sentences.push_back({study.data.isTable
-                                 ? GOSSIP_TEXT("Uploading the records (%1) would take less traffic than gossip (%2).")
-                                 : GOSSIP_TEXT("Uploading the images (%1) would take less traffic than gossip (%2)."),
-                             {formatBytes(upload), formatBytes(models)}});
-    }
-    if (study.data.hasSimulatedSites) {
-        sentences.push_back({GOSSIP_TEXT("The data were divided among %1 simulated sites. Real sites can give another "
-                                         "result."),
-                             {std::to_string(study.data.sites.size())}});
-    }
+    sentences.push_back({GOSSIP_TEXT("All training ran on one PC, with a simulated network. The results hold only for "
+                                     "products, equipment and defects like those in these data."),
+                         {}});
+    sentences.insert(sentences.end(), data.doubts.toFix.begin(), data.doubts.toFix.end());
+    sentences.insert(sentences.end(), data.doubts.warnings.begin(), data.doubts.warnings.end());
     return sentences;
 }
 
-std::vector<LocalizedText> study::notes(const Study& study)
-{
-    std::vector<LocalizedText> sentences{
-        modelNote(study.scenario.model),
-        {GOSSIP_TEXT("Every model was tested on the same %1 samples from all sites, which the study did not train on. "
-                     "“Local only” is the mean over the sites."),
-         {formatCount(totalOf(study.data.test))}}};
-    if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
-        sentences.insert(sentences.begin() + 1, {backbone->licenseNote, {}});
-    }
-    if (hasEnoughSeeds(study)) {
-        sentences.push_back(
-            {GOSSIP_TEXT("Values are means over %1 seeds, with 95 % intervals in parentheses that cover "
-                         "the seeds and the choice of test samples."),
-             {std::to_string(study.seeds.size())}});
-    }
-    // If centralized training beats the recommended gossip, the comparison is among the warnings instead.
-    if (study.centralizedOverGossip.interval &&
-        (study.recommendation == StudyRecommendation::centralized ||
-         (study.recommendation == StudyRecommendation::gossip && !isClearGain(study.centralizedOverGossip)))) {
-        sentences.push_back(centralizedComparison(study));
-    }
-    if (study.scenario.network.bandwidthMbps <= 0.0) {
-        sentences.push_back(
-            {GOSSIP_TEXT(
-                 "The training time assumes that a PC takes %1 ms per %2 samples, and no time for sending data."),
-             {formatShortest(study.scenario.workers.stepMs), std::to_string(study.scenario.training.batch)}});
-    }
-    if (!study.hasMissRates) {
-        return sentences;
-    }
-    const PieceCounts test = piecesOf(study.data.test, *study.data.goodClass);
-    if (study.usesCheapestThreshold) {
-        sentences.push_back(
-            {GOSSIP_TEXT("Misses are out of %1 defects and false alarms out of %2 good samples, at the threshold that "
-                         "was cheapest on %3 validation samples."),
-             {formatCount(test.defects), formatCount(test.good), formatCount(totalOf(study.data.validation))}});
-    } else {
-        sentences.push_back(
-            {GOSSIP_TEXT("Misses are out of %1 defects, at the threshold that rejects up to %2 of the "
-                         "%3 good test samples."),
-             {formatCount(test.defects), formatCompactPercent(kCommonFalseAlarmRate), formatCount(test.good)}});
-    }
-    if (study.arm(StudyArm::gossip).yearlyCost) {
-        sentences.push_back({GOSSIP_TEXT("The costs cover only missed defects and false alarms, not equipment or "
-                                         "operation; today's cost includes the inspection itself."),
-                             {}});
-    }
-    return sentences;
-}
-
-std::vector<LocalizedText> studyEvidence(const Study& study)
-{
-    std::vector<LocalizedText> sentences;
-    if (study.seeds.empty()) {
-        return sentences;
-    }
-    const auto add = [&](const TextArgument& what, StudyArm first, StudyArm second, const Difference& difference) {
-        if (difference.interval) {
-            sentences.push_back(differenceSentence(what, first, second, difference));
-        }
-    };
-    add(studyMetricName(study), StudyArm::gossip, StudyArm::local, study.gossipOverLocal);
-    add(studyMetricName(study), StudyArm::centralized, StudyArm::gossip, study.centralizedOverGossip);
-    add(studyMetricName(study), StudyArm::centralized, StudyArm::local, study.centralizedOverLocal);
-    add(translatable(GOSSIP_TEXT("missed defects")), StudyArm::gossip, StudyArm::local,
-        study.missRateChange.value_or(Difference()));
-    if (!sentences.empty()) {
-        sentences.push_back(
-            {GOSSIP_TEXT("The differences are paired by seed and test sample. Significance is judged at "
-                         "5 %, with Holm's correction for the three comparisons of the %1."),
-             {studyMetricName(study)}});
-    }
-    sentences.push_back(
-        {GOSSIP_TEXT("In each run, the sites trained for a total of %1 steps."), {formatCount(trainingSteps(study))}});
-    addTuningEvidence(study, sentences);
-    if (const ProductionAssumptions& prices = study.prices; study.arm(StudyArm::gossip).yearlyCost) {
-        const auto number = [](double value) {
-            return value == std::floor(value) && value < 1e15 ? formatCount(std::uint64_t(value))
-                                                              : formatShortest(value);
-        };
-        sentences.push_back(
-            {GOSSIP_TEXT("The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect "
-                         "and %4 %5 for a false alarm."),
-             {number(prices.partsPerMonth), formatSignificant(prices.defectsPerThousand / 10.0, 4),
-              number(prices.missPrice), number(prices.falseAlarmPrice), currencyName(prices.currency)}});
-        if (todaysYearlyCost(prices)) {
-            sentences.push_back(
-                {GOSSIP_TEXT("Today's cost assumes %1 %2 per month for inspection, and a miss rate of %3."),
-                 {number(*prices.todaysMonthlyCost), currencyName(prices.currency),
-                  formatCompactPercent(*prices.todaysMissRate)}});
-        }
-    }
-    return sentences;
-}
-
-std::vector<LocalizedText> studyLimitations(const Study& study)
-{
-    std::vector<LocalizedText> sentences{
-        {GOSSIP_TEXT("The results hold for samples like those in these data. Other products, equipment or kinds of "
-                     "defects need a new test."),
-         {}},
-        {GOSSIP_TEXT("Each site's own model was tuned and tested on samples from all sites. A site that will only ever "
-                     "see samples like its own may gain nothing from training together, or lose."),
-         {}},
-        {GOSSIP_TEXT("All training ran on one PC. Times and traffic come from a simulated network without faults."),
-         {}},
-        {GOSSIP_TEXT("One model was trained for a fixed number of steps, and at most its learning rate was tuned. "
-                     "Another model or longer training may do better with any method."),
-         {}},
-        {GOSSIP_TEXT("Gossip sends models instead of data. Model parameters can reveal information about the data; "
-                     "there is no differential privacy."),
-         {}}};
-    if (study.hasMissRates) {
-        sentences.push_back({GOSSIP_TEXT("The exported model's threshold is chosen on validation data, so its rates in "
-                                         "use can differ from those in the table."),
-                             {}});
-    }
-    return sentences;
-}
-
-}  // namespace gossip
+}  // namespace gossip::wording

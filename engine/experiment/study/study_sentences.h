@@ -1,23 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
 #include <gossip/experiment/study.h>
 
-#include <optional>
+#include <cstdint>
 #include <string>
 #include <vector>
 
-/// The sentences of StudyPage. The study must have results.
-namespace gossip::study {
+/// The sentences of a study's page. The functions that take a study require that it has results.
+namespace gossip::wording {
 
 const char* armLabel(StudyArm arm);
-std::optional<StudyArm> recommendedArm(StudyRecommendation recommendation);
-/// Returns true if the score also counts it as an error when one kind of defect is taken for another.
-bool scoresKindsOfDefects(const Study& study);
-LocalizedText headline(const Study& study);
-std::vector<LocalizedText> recommendation(const Study& study);
-std::vector<LocalizedText> warnings(const Study& study);
-std::vector<LocalizedText> notes(const Study& study);
+/// Formats a rate in whole percent, with a decimal only where that would wrongly suggest none or all.
+std::string roundedPercent(double rate);
+/// Puts two texts one after the other. Either may be empty.
+LocalizedText joined(const LocalizedText& first, const LocalizedText& second);
+/// Returns the number of test defects or, without a good class, of all test samples.
+std::uint64_t decidingSamples(const StudyData& data);
 
-}  // namespace gossip::study
+LocalizedText headline(const Study& study);
+LocalizedText explanation(const Study& study);
+/// \param bestSite  The site that gains most from training together, or empty.
+LocalizedText nextStep(const Study& study, const std::string& bestSite);
+std::vector<LocalizedText> evidence(const Study& study);
+
+}  // namespace gossip::wording

@@ -159,7 +159,11 @@ void TestTranslations::placeholdersAndLineBreaksSurviveTranslation()
     QVERIFY(!entries.isEmpty());
     for (const Entry& entry : entries) {
         const QString text = entry.translations.value(0);
-        QVERIFY2(placeholdersOf(text) == placeholdersOf(entry.source),
+        // roundedAmount() passes a number in thousands as %1, and in the ten thousands of Japanese as %2.
+        const bool isAmount =
+            QStringList{QStringLiteral("¥%1"), QStringLiteral("$%1"), QStringLiteral("%1 %3")}.contains(entry.source);
+        const QString source = isAmount ? QString(entry.source).replace(u'1', u'2') : entry.source;
+        QVERIFY2(placeholdersOf(text) == placeholdersOf(source),
                  qPrintable(entry.source + QStringLiteral(" → ") + text));
         QVERIFY2(text.count(QLatin1Char('\n')) <= entry.source.count(QLatin1Char('\n')), qPrintable(text));
     }

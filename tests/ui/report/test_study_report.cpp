@@ -4,6 +4,8 @@
 #include "report/study_report.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
+#include "tests/support/sample_studies.h"
+#include "tests/ui/support/user.h"
 #include "ui/common/report_dialog.h"
 #include "ui/report/report_file.h"
 #include "ui/report/report_language.h"
@@ -47,16 +49,12 @@ QStringList pagesOf(const QString& pdf)
 
 QStringList textsOf(const StudyPage& page, const ReportLanguage& language)
 {
-    std::vector<LocalizedText> all{page.headline};
-    all.insert(all.end(), page.columns.begin(), page.columns.end());
-    for (const StudyPage::Row& row : page.rows) {
-        all.push_back(row.label);
-        for (const StudyPage::Cell& cell : row.cells) {
-            all.insert(all.end(), {cell.text, cell.interval});
+    std::vector<LocalizedText> all{page.headline, page.explanation, page.nextStep};
+    for (const StudyPage::Chart& chart : page.charts) {
+        all.insert(all.end(), {chart.title, chart.caption});
+        for (const StudyPage::Bar& bar : chart.bars) {
+            all.insert(all.end(), {bar.label, bar.text});
         }
-    }
-    for (const auto* part : {&page.recommendation, &page.warnings, &page.notes}) {
-        all.insert(all.end(), part->begin(), part->end());
     }
     QStringList texts;
     for (const LocalizedText& text : all) {
@@ -65,31 +63,18 @@ QStringList textsOf(const StudyPage& page, const ReportLanguage& language)
     return texts;
 }
 
-/// Returns \p study with 50 sites, 100 classes and 30 warnings, all with long names.
-Study enlarged(Study study, const QString& letter)
+/// Returns a study with 50 sites and 30 warnings, all with long names.
+Study largeStudy(const std::string& name)
 {
-    const auto nameOf = [&letter](int number) {
-        return (letter.repeated(200) + QString::number(number)).toStdString();
-    };
-    StudyData& data = study.data;
-    data.sites.clear();
-    data.classes.clear();
-    for (int i = 0; i < 100; ++i) {
-        data.classes.push_back(nameOf(i));
-    }
-    for (int i = 0; i < 50; ++i) {
-        data.sites.push_back(nameOf(i));
-    }
-    data.goodClass = 99;
-    data.validation = data.test = std::vector<std::uint64_t>(100, 100);
-    data.training.assign(50, data.test);
-    data.warnings.assign(30,
-                         {"A warning of the import that names %1 and %2, and then goes on to explain at some length "
-                          "what the consequences are and what the user should do about them.",
-                          {nameOf(0), nameOf(1)}});
+    Study study = sampleStudy({.hasPrices = true});
+    study.data.sites.assign(50, name);
+    study.data.doubts.isSynthetic = true;
+    study.data.doubts.warnings.assign(
+        30, {"A warning of the import that names %1 and %2, and then goes on to explain at some length what the "
+             "consequences are and what the user should do about them.",
+             {name, name}});
     for (StudyArmResult& arm : study.arms) {
-        arm.scoreBySite.resize(50, 0.5);
-        arm.missRateBySite.resize(50, 0.5);
+        arm.bySite.resize(50, {{1, 10}, {1, 10}});
     }
     return study;
 }
@@ -99,16 +84,22 @@ ProductionAssumptions somePrices(double missPrice)
     return {.defectsPerThousand = 10.0, .missPrice = missPrice, .falseAlarmPrice = 20.0, .partsPerMonth = 100000.0};
 }
 
+bool hasImages(const QString& pdf)
+{
+    return contentOf(pdf).contains("/Subtype /Image");
+}
+
 }  // namespace
 
 class TestStudyReport : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void pageOneIsTheStudyPageAndNothingElse();
+    void thePageComesFirstThenGossipThenTheEvidence();
     void fourPagesSufficeForAnyData();
-    void theAppendixAndTheMistakesAreOptional();
+    void theCommandAddsPicturesOnlyOnRequest();
     void givenPricesReplaceTheStoredOnes();
+    void amountsAreSaidAsInJapanese();
     void theDateIsLocal();
     void theWorkbookBeginsWithTheStudyPage();
     void oneClickSavesAndTheFieldsAreRemembered();
@@ -152,22 +143,26 @@ void TestStudyReport::initTestCase()
     QVERIFY((*study)->wait().isComplete);
 }
 
-void TestStudyReport::pageOneIsTheStudyPageAndNothingElse()
+void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
 {
-    report::Options options;
-    options.study = {.title = "表題", .author = "見本 一郎", .company = "Example Works"};
-    const report::Document document = *report::buildReport(m_folder, options);
-    const StudyPage page = studyPage(*readStudy(m_folder));
-    QVERIFY(!page.rows.empty());
-    for (const char* code : {"en", "ja"}) {
-        const QStringList pages = pagesOf(write(document, "report.pdf", code));
-        QVERIFY(pages.size() >= 2 && pages.size() <= 4);
-        const ReportLanguage language(code);
-        const QString date = QString::fromStdString(document.date);
-        const QStringList frame{date,
-                                language.text(LocalizedText{"Page %1 of %2", {"1", std::to_string(pages.size())}}),
-                                language.text(document.kind), "表題", "Example Works · 見本 一郎 · " + date};
-        QCOMPARE(withoutSpaces(pages.front()), withoutSpaces((frame + textsOf(page, language)).join(QString())));
+    for (const StudyVerdict verdict : kAllStudyVerdicts) {
+        const Study study = sampleStudy({.verdict = verdict, .hasPrices = true});
+        const report::Document document = report::buildStudyReport(study, sampleStudyPictures(), {});
+        for (const char* code : {"en", "ja"}) {
+            const QString pdf = write(document, "report.pdf", code);
+            const QStringList pages = pagesOf(pdf);
+            QVERIFY(pages.size() >= 2 && pages.size() <= 4);
+            QVERIFY(hasImages(pdf));
+            const ReportLanguage language(code);
+            const auto shows = [&](const QString& page, const LocalizedText& text) {
+                return withoutSpaces(page).contains(withoutSpaces(language.text(text)));
+            };
+            for (const QString& text : textsOf(studyPage(study), language)) {
+                QVERIFY2(withoutSpaces(pages.front()).contains(withoutSpaces(text)), qPrintable(text));
+            }
+            QVERIFY(shows(pages[1], {"Only models travel", {}}));
+            QVERIFY(shows(pages.back(), studyPage(study).evidence.back()));
+        }
     }
 }
 
@@ -176,45 +171,33 @@ void TestStudyReport::fourPagesSufficeForAnyData()
     for (const auto& [code, letter] : {std::pair("en", "W"), std::pair("ja", "傷")}) {
         const std::string name = QString(letter).repeated(500).toStdString();
         report::Options options;
-        options.isSynthetic = datasets::isSynthetic;
         options.study = {.title = name, .author = name, .company = name};
-        options.images.shape = stripes()->shape;
-        options.images.images.assign(
-            24, {std::vector<std::uint8_t>(options.images.shape.size()), {"%1", {name}}, {"%1", {name}}});
-        report::Document document =
-            report::buildStudyReport(enlarged(*setStudyPrices(m_folder, somePrices(5000.0)), letter), options);
-        StudyPage& page = *document.studyPage;
-        page.rows.resize(14, page.rows.front());
-        page.warnings.resize(10, page.headline);
-        page.notes.push_back({"End of page one.", {}});
+        const report::Document document = report::buildStudyReport(largeStudy(name), sampleStudyPictures(), options);
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
         QVERIFY2(pages.size() <= 4, qPrintable(QString::number(pages.size())));
-        QVERIFY(withoutSpaces(pages.front()).endsWith("Endofpageone."));
-        // Text beyond the paper's edge would not be extracted. The other 46 sites have 91 other classes of 100 images.
-        for (const char* part : {"418,600", "460,000", "9,100 9,100"}) {
-            QVERIFY2(pages[1].contains(part), part);
-        }
-        const LocalizedText synthetic{"The data are synthetic. The results say nothing about real products.", {}};
-        QVERIFY(withoutSpaces(pages.join(QString())).contains(withoutSpaces(ReportLanguage(code).text(synthetic))));
     }
 }
 
-void TestStudyReport::theAppendixAndTheMistakesAreOptional()
+void TestStudyReport::theCommandAddsPicturesOnlyOnRequest()
 {
-    const auto reportWith = [this](const QStringList& options) {
-        const QString path = m_dir.filePath("command.pdf");
-        const Ended made = cli(QStringList{"export", m_path, path, "--language", "en"} + options);
-        return made.code == 0 ? pagesOf(path).join(u' ').simplified() : made.err;
-    };
-    const QString plain = reportWith({});
-    QVERIFY2(plain.contains("Limitations"), qPrintable(plain));
-    const QString full = reportWith(
-        {"--appendix", "--images", "--title", "Line 4", "--author", "A. Sato", "--company", "Example Works"});
-    for (const char* part : {"Line 4", "Example Works · A. Sato", "Examples of errors", "Appendix: effective settings",
-                             "Appendix: messages between the sites", "gossiplab-cli study"}) {
-        QVERIFY2(!plain.contains(part), part);
-        QVERIFY2(full.contains(part), qPrintable(part + full));
-    }
+    const QString path = m_dir.filePath("command.pdf");
+    const QStringList command{"export", m_path, path, "--language", "en"};
+    QCOMPARE(cli(command).code, 0);
+    QVERIFY(!hasImages(path));
+    QCOMPARE(cli(command + QStringList{"--images", "--title", "Line 4", "--author", "A. Sato"}).code, 0);
+    const QString first = withoutSpaces(pagesOf(path).value(0));
+    QVERIFY2(first.contains("Line4") && first.contains("A.Sato"), qPrintable(first));
+    const Study study = *readStudy(m_folder);
+    QCOMPARE(hasImages(path), !study.foundOnlyTogether.empty() || !study.stillMissed.empty());
+}
+
+void TestStudyReport::amountsAreSaidAsInJapanese()
+{
+    const ReportLanguage japanese("ja");
+    QCOMPARE(japanese.text(roundedAmount(73662696.0, "JPY")), "約7,400万円");
+    QCOMPARE(japanese.text(roundedAmount(123456789.0, "JPY")), "約1.2億円");
+    QCOMPARE(japanese.text(roundedAmount(8260.0, "JPY")), "約8,300円");
+    QCOMPARE(japanese.text(roundedAmount(1234567.0, "USD")), "約120万ドル");
 }
 
 void TestStudyReport::givenPricesReplaceTheStoredOnes()
@@ -268,24 +251,16 @@ void TestStudyReport::theWorkbookBeginsWithTheStudyPage()
     const StudyPage page = studyPage(study);
     const ReportLanguage japanese("ja");
     QCOMPARE(first[0]["A"].toString(), japanese.text(page.headline));
-    QCOMPARE(first[2]["E"].toString(), japanese.text(page.columns[1]));
-    int line = 3;
-    for (const StudyPage::Row& row : page.rows) {
-        const QJsonValue cells = first[line++];
-        const StudyPage::Cell& gossip = row.cells[1];
-        QCOMPARE(cells["A"].toString(), japanese.text(row.label));
-        if (!gossip.value) {
-            QCOMPARE(cells["E"].toString(), japanese.text(gossip.text));
-            continue;
-        }
-        QCOMPARE(cells["E"].toDouble(-1.0), *gossip.value);
-        QCOMPARE(cells["F"].toDouble(-1.0), gossip.bounds ? gossip.bounds->low : -1.0);
-        QCOMPARE(cells["G"].toDouble(-1.0), gossip.bounds ? gossip.bounds->high : -1.0);
-        const QString format = book["formats"]["E" + QString::number(line)].toString();
-        QCOMPARE(format.endsWith(u'%'), row.unit == StudyPage::Unit::share);
-        QCOMPARE(format.contains("JPY"), row.unit == StudyPage::Unit::money);
+    for (const StudyPage::Chart& chart : page.charts) {
+        const auto title = std::find_if(first.begin(), first.end(), [&](const QJsonValue& row) {
+            return row["A"].toString() == japanese.text(chart.title);
+        });
+        QVERIFY(title != first.end());
+        const QJsonValue together = first[title - first.begin() + 2];
+        QCOMPARE(together["A"].toString(), japanese.text(chart.bars[1].label));
+        QCOMPARE(together["C"].toDouble(-1.0), chart.bars[1].value.mean);
+        QCOMPARE(together["E"].toDouble(-1.0), chart.bars[1].value.interval->high);
     }
-    QCOMPARE(first[line + 1]["A"].toString(), japanese.text(page.recommendation.front()));
 
     const QJsonArray counts = sheet(1);
     QCOMPARE(counts[2]["C"].toInteger(), qint64(study.data.training[1][1]));
@@ -304,11 +279,11 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     {
         ReportDialog dialog(source, nullptr);
         dialog.show();
-        QVERIFY(!dialog.findChild<QCheckBox*>("reportAppendix")->isChecked());
+        QVERIFY(user::control<QCheckBox>(dialog, "Include the example images").isChecked());
         dialog.findChild<QLineEdit*>("reportAuthor")->setText("A. Sato");
         dialog.findChild<QLineEdit*>("reportTitle")->setText("Line 2");
         for (const char* ending : {".pdf", "-2.pdf"}) {  // An earlier report is never overwritten.
-            dialog.findChild<QPushButton*>("reportSave")->click();
+            user::click(dialog, "Save");
             QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
             QVERIFY2(pagesOf(savedFile(ending)).value(0).contains("A. Sato"), qPrintable(dialog.statusText()));
             QCOMPARE(std::ranges::count_if(
@@ -325,8 +300,8 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     QVERIFY(author->isVisible());
     dialog.findChild<QComboBox*>("reportKind")->setCurrentIndex(1);
     QVERIFY(!author->isVisible());
-    QVERIFY(!dialog.findChild<QCheckBox*>("reportPictures")->isVisible());
-    dialog.findChild<QPushButton*>("reportSave")->click();
+    QVERIFY(user::findIn<QCheckBox>(dialog, "Include the example images") == nullptr);
+    user::click(dialog, "Save");
     QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
     QVERIFY2(contentOf(savedFile(".xlsx")).startsWith("PK"), qPrintable(dialog.statusText()));
 }

@@ -9,6 +9,7 @@
 #include <gossip/report/figure.h>
 #include <gossip/spec/scenario.h>
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -75,7 +76,14 @@ struct ImageGrid {
     std::vector<Image> images;
 };
 
-using Block = std::variant<Paragraph, Table, FigureRow, ImageGrid>;
+/// A drawing of three sites that keep their data and exchange models.
+struct GossipDrawing {
+    std::array<LocalizedText, 3> sites;
+    LocalizedText siteCaption;
+    LocalizedText linkCaption;
+};
+
+using Block = std::variant<Paragraph, Table, FigureRow, ImageGrid, GossipDrawing>;
 
 /// A titled sequence of blocks.
 struct Section {
@@ -105,6 +113,7 @@ struct Document {
     Scenario scenario;  ///< The resolved scenario, embedded in the report file as provenance.
     /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
     std::optional<StudyPage> studyPage = {};
+    StudyPictures studyPictures = {};
     std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.
 };
 
@@ -118,7 +127,7 @@ struct StudyReportOptions {
     std::string title;
     std::string author;
     std::string company;
-    bool hasAppendix = false;  ///< Adds the settings of each arm, the exchange matrix and the command line.
+    bool hasPictures = false;  ///< Shows test images on page 1, which then leave this computer with the report.
 };
 
 /// Inputs to a report that the folder does not contain.
@@ -136,7 +145,7 @@ struct Options {
 };
 
 /// Builds the report for a run, comparison or study folder, which may be incomplete. Blocks while reading the folder.
-/// A study is read with readStudyAtPrices(), and its report has at most four pages before the appendix.
+/// A study is read with readStudyAtPrices(), and its report has at most four pages.
 Result<Document> buildReport(const std::string& folder, const Options& options = {});
 
 /// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
@@ -149,8 +158,8 @@ LocalizedText studyQuestion();
 /// accounts for every number of a report.
 Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices);
 
-/// Reads the scenario of a run, comparison or study folder, from which the test images for misclassifiedImages() can
-/// be loaded. For a comparison, returns the scenario of its leading arm, and for a study that of its gossip arm.
+/// Reads the scenario of a run or comparison folder, from which the test images for misclassifiedImages() can
+/// be loaded. For a comparison, returns the scenario of its leading arm.
 Result<Scenario> readReportScenario(const std::string& folder);
 
 /// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the

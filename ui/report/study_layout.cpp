@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/report/study_layout.h"
+
+#include "ui/report/figures.h"
+#include "ui/report/study_picture.h"
+
+#include <QLineF>
+#include <QPainter>
+
+#include <array>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kPanelTextSize = 9.0;
+constexpr double kPanelHeight = 104.0;
+constexpr double kBetweenPanels = 22.0;
+constexpr double kSiteRowHeight = 13.5;
+
+/// A titled part of the page. Its content is painted in points, in the rectangle below the title.
+struct StudyPanel {
+    QString title;
+    QString caption;
+    std::function<void(QPainter&, const QRectF&)> paint;
+};
+
+void paintSiteTable(QPainter& painter, const QRectF& rect, const StudyPage& page, const ReportLanguage& language)
+{
+    painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
+    PainterCanvas canvas(painter);
+    QPointF at = rect.topLeft() + QPointF(0.0, kPanelTextSize);
+    const auto drawSiteRow = [&](const std::array<LocalizedText, 3>& cells, const TextStyle& style) {
+        for (std::size_t i = 0; i < cells.size(); ++i) {
+            canvas.drawText(at + QPointF(double(i) * rect.width() / 3.0, 0.0),
+                            elideToWidth(language.text(cells[i]), style.size, 0.32 * rect.width()), style);
+        }
+        at.ry() += kSiteRowHeight;
+    };
+    drawSiteRow(page.siteColumns, {.color = QStringLiteral("muted")});
+    for (const StudyPage::SiteRow& row : page.sites) {
+        drawSiteRow({LocalizedText{"%1", {row.site}}, row.alone, row.together}, {.isBold = row.gainsMost});
+    }
+}
+
+void drawStudyPanel(const StudyPanel& panel, const QRectF& rect, PainterCanvas& canvas)
+{
+    canvas.drawText(rect.topLeft() + QPointF(0.0, 10.0), panel.title, {.size = 10.5, .isBold = true});
+    canvas.drawText(rect.topLeft() + QPointF(0.0, 24.0), panel.caption, {.color = QStringLiteral("muted")});
+    canvas.painter().save();
+    canvas.painter().scale(kUnitsPerPoint, kUnitsPerPoint);
+    panel.paint(canvas.painter(), rect.adjusted(0.0, panel.caption.isEmpty() ? 18.0 : 30.0, 0.0, 0.0));
+    canvas.painter().restore();
+}
+
+/// Draws an arrow along the middle part of \p line, a little to its side, so that the opposite arrow has room.
+void drawModelArrow(const QLineF& line, PainterCanvas& canvas)
+{
+    const QPointF along = (line.p2() - line.p1()) / line.length();
+    const QPointF across(-4.0 * along.y(), 4.0 * along.x());
+    const QPointF tip = line.pointAt(0.72) + 1.5 * across;
+    const QPointF neck = tip - 9.0 * along;
+    canvas.drawPolyline({line.pointAt(0.28) + 1.5 * across, neck}, {QStringLiteral("primary"), 1.6});
+    canvas.fillPolygon({tip, neck + across, neck - across}, QStringLiteral("primary"));
+}
+
+}  // namespace
+
+std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyPictures& pictures, double width,
+                                          const ReportLanguage& language)
+{
+    std::vector<StudyPanel> panels;
+    for (const StudyPage::Chart& chart : page.charts) {
+        const auto paint = [&chart, &page, &language](QPainter& painter, const QRectF& rect) {
+            paintStudyChart(painter, rect, chart, page.recommended, {language.textFunction(), kPanelTextSize});
+        };
+        panels.push_back({language.text(chart.title), language.text(chart.caption), paint});
+    }
+    if (!page.sites.empty()) {
+        const auto paint = [&](QPainter& painter, const QRectF& rect) {
+            paintSiteTable(painter, rect, page, language);
+        };
+        panels.push_back({language.text(page.sitesTitle), {}, paint});
+    }
+    for (const bool areFound : {true, false}) {
+        const std::vector<StudyPicture>& row = areFound ? pictures.foundOnlyTogether : pictures.stillMissed;
+        const auto paint = [&row, areFound](QPainter& painter, const QRectF& rect) {
+            paintStudyPictures(painter, rect, row, areFound);
+        };
+        if (!row.empty()) {
+            panels.push_back({language.text(areFound ? page.foundTitle : page.missedTitle), {}, paint});
+        }
+    }
+    const QSizeF size((width - kBetweenPanels) / 2.0, kPanelHeight);
+    std::vector<LayoutItem> items;
+    for (std::size_t first = 0; first < panels.size(); first += 2) {
+        const auto draw = [panels, first, size](const QRectF& rect, PainterCanvas& canvas) {
+            drawStudyPanel(panels[first], {rect.topLeft(), size}, canvas);
+            if (first + 1 < panels.size()) {
+                drawStudyPanel(panels[first + 1], {rect.topRight() - QPointF(size.width(), 0.0), size}, canvas);
+            }
+        };
+        items.push_back({.height = kPanelHeight, .gap = 20.0, .draw = draw});
+    }
+    return items;
+}
+
+LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language)
+{
+    const auto draw = [&drawing, &language](const QRectF& rect, PainterCanvas& canvas) {
+        const auto write = [&](const QPointF& at, const LocalizedText& text, const char* color, bool isBold) {
+            canvas.drawText(at, elideToWidth(language.text(text), 10.0, 110.0),
+                            {10.0, QLatin1String(color), isBold, Qt::AlignHCenter});
+        };
+        const QPointF center = rect.center();
+        const std::array sites{center + QPointF(0.0, -80.0), center + QPointF(-150.0, 80.0),
+                               center + QPointF(150.0, 80.0)};
+        for (std::size_t i = 0; i < sites.size(); ++i) {
+            canvas.fillRect({sites[i] - QPointF(62.0, 26.0), QSizeF(124.0, 52.0)}, QStringLiteral("grid"));
+            write(sites[i] - QPointF(0.0, 4.0), drawing.sites[i], "ink", true);
+            write(sites[i] + QPointF(0.0, 13.0), drawing.siteCaption, "muted", false);
+            drawModelArrow({sites[i], sites[(i + 1) % sites.size()]}, canvas);
+            drawModelArrow({sites[(i + 1) % sites.size()], sites[i]}, canvas);
+        }
+        write(center + QPointF(0.0, 32.0), drawing.linkCaption, "primary", true);
+    };
+    return {.height = 224.0, .gap = 14.0, .draw = draw};
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/report/pagination.h"
+#include "ui/report/report_language.h"
+
+#include <vector>
+
+/// Lays out the graphics of a study's report. The items refer to the arguments, which must outlive them.
+namespace gossip::ui {
+
+/// Lays out the charts, the sites and the pictures of a study's page, two in a row.
+std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyPictures& pictures, double width,
+                                          const ReportLanguage& language);
+
+LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language);
+
+}  // namespace gossip::ui
