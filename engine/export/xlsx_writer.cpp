@@ -272,7 +272,7 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
 {
     std::optional<Study> study;
     if (experimentKindOf(folder) == ExperimentKind::study) {
-        Result<Study> read = readStudy(folder, options.prices);
+        Result<Study> read = readStudy(folder);
         GOSSIP_TRY(read);
         study = std::move(*read);
     }

@@ -43,7 +43,7 @@ StudyPage abridgedPage(const Study& study)
             {GOSSIP_TEXT("This report is abridged. The study’s workbook lists every site and warning."), {}});
     }
     if (page.sites.size() > kMaxStudySiteRows) {
-        std::ranges::stable_partition(page.sites, &StudyPage::SiteRow::gainsMost);
+        std::stable_partition(page.sites.begin(), page.sites.end(), [](const auto& row) { return row.gainsMost; });
         page.sites.resize(kMaxStudySiteRows);
         page.sites.back() = {"…", {}, {}};
     }

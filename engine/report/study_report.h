@@ -10,4 +10,8 @@ namespace gossip::report {
 /// it fits on four pages. It reads no files.
 Document buildStudyReport(const Study& study, StudyPictures pictures, const Options& options);
 
+/// Reads a study. If \p prices state more than a currency, they first replace those in the folder, so that the folder
+/// accounts for every number of a report.
+Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices);
+
 }  // namespace gossip::report

@@ -82,7 +82,7 @@ private:
         addText(m_language.titleOf(m_document), {.size = 12.0, .isBold = true, .leading = 1.3}, 0.0);
         m_items.back().bookmark = m_language.titleOf(m_document);
         addText(m_language.text(m_document.kind), muted, 4.0);
-        addText(m_language.datedConditionsOf(m_document), muted, 2.0);
+        addText(m_language.text(m_document.conditions), muted, 2.0);
         addText(m_language.text(page.headline), {.size = 17.0, .isBold = true, .leading = 1.35, .isBalanced = true},
                 20.0);
         addText(m_language.text(page.explanation), {.size = 10.5, .color = QStringLiteral("muted")}, 8.0);

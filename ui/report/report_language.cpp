@@ -88,13 +88,6 @@ QString ReportLanguage::titleOf(const gossip::report::Document& document) const
     return document.title.empty() ? text(document.question) : text(document.title);
 }
 
-QString ReportLanguage::datedConditionsOf(const gossip::report::Document& document) const
-{
-    QStringList parts{text(document.conditions), QString::fromStdString(document.date)};
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
-}
-
 QString ReportLanguage::sentenceSeparator() const
 {
     return m_code == QLatin1String("ja") ? QString() : QStringLiteral(" ");

@@ -41,8 +41,6 @@ public:
         return [this](const gossip::LocalizedText& message) { return text(message); };
     }
     [[nodiscard]] QString titleOf(const gossip::report::Document& document) const;
-    /// Returns the document's conditions, followed by its date.
-    [[nodiscard]] QString datedConditionsOf(const gossip::report::Document& document) const;
     /// Returns true if a text returned so far has Japanese characters, which in any language may come from the user.
     [[nodiscard]] bool hasReturnedJapanese() const { return m_hasReturnedJapanese; }
 

@@ -29,7 +29,6 @@ using TextTranslator = std::function<std::string(const LocalizedText&)>;
 /// How the first sheets of a study's workbook are written.
 struct StudyExportOptions {
     TextTranslator translate = &LocalizedText::str;
-    std::optional<ProductionAssumptions> prices = {};  ///< If unset, those in the study's folder are used.
 };
 
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.

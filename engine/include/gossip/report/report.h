@@ -145,7 +145,7 @@ struct Options {
 };
 
 /// Builds the report for a run, comparison or study folder, which may be incomplete. Blocks while reading the folder.
-/// A study is read with readStudyAtPrices(), and its report has at most four pages.
+/// If `options.line` has prices, they replace those in a study's folder.
 Result<Document> buildReport(const std::string& folder, const Options& options = {});
 
 /// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
@@ -153,10 +153,6 @@ std::vector<Figure> mainChartsOf(const Document& document);
 
 /// Returns the question that a study answers, which is the default title of its report.
 LocalizedText studyQuestion();
-
-/// Reads a study. If \p prices state more than a currency, they first replace those in the folder, so that the folder
-/// accounts for every number of a report.
-Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices);
 
 /// Reads the scenario of a run or comparison folder, from which the test images for misclassifiedImages() can
 /// be loaded. For a comparison, returns the scenario of its leading arm.
