@@ -267,7 +267,6 @@ void ReportDialog::generate(const QString& path)
     gossip::report::Options options = windowReportOptions();
     if (m_isStudy) {
         options.study = studyOptions();
-        options.line = {};  // The prices in the study's folder are those that its screen shows.
     }
     m_writtenPath.clear();
     m_status->clear();
