@@ -24,7 +24,6 @@ namespace {
 
 using scenario::Json;
 
-constexpr std::size_t kStudySeedCount = 3;
 constexpr std::size_t kMaxListedValues = 100;
 
 /// Applies \p change, which is absolutePath() or portablePath(), to the paths of a scenario or an arm's settings.
@@ -216,8 +215,7 @@ private:
         });
         GOSSIP_TRY(seeds);
         m_plan.seeds = *seeds;
-        const std::size_t count = m_plan.experiment == ExperimentKind::study ? kStudySeedCount : kDefaultSeedCount;
-        for (std::size_t i = 0; seeds->empty() && i < count; ++i) {
+        for (std::size_t i = 0; seeds->empty() && i < kDefaultSeedCount; ++i) {
             m_plan.seeds.push_back((m_common.seed + i) % (std::uint64_t(scenario::kMaxSafeInteger) + 1));
         }
 

@@ -3,13 +3,14 @@
 
 #include "core/files.h"
 #include "experiment/planning.h"
-#include "experiment/study/study_results.h"
+#include "experiment/study/study_folder.h"
 #include "experiment/trial_directory.h"
 
 #include <gossip/experiment/comparison_result.h>
 #include <gossip/scenario/data_path.h>
 
 #include <filesystem>
+#include <system_error>
 #include <utility>
 
 namespace gossip {
@@ -75,6 +76,16 @@ Result<void> experiment::writePlan(const ExperimentPlan& plan, const std::string
                : Result<void>();
 }
 
+Result<void> experiment::writeAttachments(const ExperimentPlan::Files& files, const std::string& folder)
+{
+    for (const auto& [name, contents] : files) {
+        if (std::error_code ignored; !fs::exists(fs::path(folder) / name, ignored)) {
+            GOSSIP_TRY(writeFileIn(folder, name, contents));
+        }
+    }
+    return {};
+}
+
 Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
 {
     Result<ExperimentPlan> plan = experiment::readPlan(folder);
@@ -82,12 +93,14 @@ Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
     ExperimentOutcome outcome;
     outcome.plan = std::move(*plan);
     std::size_t first = 0;
-    do {
+    for (Result<bool> hasGrown = true; *hasGrown;) {
         const Result<std::vector<TrialResult>> rows = experiment::readFinishedRows(outcome.plan, first, folder);
         GOSSIP_TRY(rows);
         outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
         first = outcome.plan.runs.size();
-    } while (outcome.rows.size() == first && experiment::addTunedRound(outcome.plan, outcome.rows));
+        hasGrown = outcome.rows.size() == first ? experiment::addTunedRound(outcome.plan, outcome.rows, folder) : false;
+        GOSSIP_TRY(hasGrown);
+    }
     outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
     return outcome;
 }

@@ -142,9 +142,14 @@ Result<void> Experiment::Impl::checkFirstRun()
 Result<void> Experiment::Impl::prepare()
 {
     const bool hasPlan = experimentKindOf(m_options.folder).has_value();
+    const auto attachments = plan()->attachments;  // The plan may be replaced by one that lacks them.
+    const auto attach = [&] {
+        return attachments ? experiment::writeAttachments(*attachments, m_options.folder) : Result<void>();
+    };
     std::error_code ignored;  // Taking the lock reports a more useful error.
     if (m_options.resume && (hasPlan || fs::exists(fs::path(m_options.folder) / "runs", ignored))) {
         GOSSIP_TRY(lockExistingFolder());
+        GOSSIP_TRY(attach());  // Choosing the next round may need them.
     }
     {
         // Later rounds count toward the total from the start, except in a shard, which may not get to them.
@@ -167,7 +172,8 @@ Result<void> Experiment::Impl::prepare()
         const Lock lock(m_mutex);
         m_began = Steady::now();  // Loading the data says nothing about the time left.
     }
-    return hasPlan ? Result<void>() : experiment::writePlan(*plan(), m_options.folder);
+    GOSSIP_TRY(hasPlan ? Result<void>() : experiment::writePlan(*plan(), m_options.folder));
+    return attach();
 }
 
 void Experiment::Impl::requestStop()
@@ -205,15 +211,16 @@ Result<bool> Experiment::Impl::addRound()
 {
     ExperimentOutcome now = outcome();
     const std::size_t first = now.plan.runs.size();
-    if (m_isStopRequested || now.failure || now.rows.size() < first || !experiment::addTunedRound(now.plan, now.rows)) {
+    if (m_isStopRequested || now.failure || now.rows.size() < first) {
         return false;
+    }
+    if (Result<bool> added = experiment::addTunedRound(now.plan, now.rows, m_options.folder); !added || !*added) {
+        return added;
     }
     {
         const Lock lock(m_mutex);
         m_plan = std::make_shared<const ExperimentPlan>(std::move(now.plan));
-        if (m_options.shards > 1) {
-            m_shardRunCount = runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
-        }
+        m_shardRunCount = runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
     }
     GOSSIP_TRY(loadRowsAndQueueRuns(first));
     return true;

@@ -3,6 +3,7 @@
 
 #include "experiment/axes.h"
 #include "experiment/planning.h"
+#include "experiment/study/study_folder.h"
 #include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
 
@@ -12,6 +13,7 @@
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -62,6 +64,21 @@ void addTrial(ExperimentPlan& plan, std::size_t arm, std::uint64_t seed, std::op
         name = std::string(std::to_string(plan.arms.size()).size() - number.size(), '0') + number + "-" + name;
     }
     plan.runs.push_back({std::move(name), protocol, seed, arm, rate, round});
+}
+
+Result<study::TunedRates> ratesAfterTuning(const ExperimentPlan& plan, const std::vector<TrialResult>& rows,
+                                           const std::string& folder)
+{
+    if (plan.experiment == ExperimentKind::study) {
+        const Result<study::StudyFolder> files = study::StudyFolder::open(folder, plan);
+        GOSSIP_TRY(files);
+        return study::tunedRates(*files, plan, rows);
+    }
+    study::TunedRates rates;
+    for (const ChosenTrials& chosen : chosenTrials(plan, rows)) {
+        rates.push_back({*chosen.learningRate});
+    }
+    return rates;
 }
 
 }  // namespace
@@ -173,20 +190,22 @@ std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::ve
     return all;
 }
 
-bool experiment::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+Result<bool> experiment::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows,
+                                       const std::string& folder)
 {
-    if (plan.runs.size() == plan.totalRuns) {
+    if (plan.runs.size() == plan.totalRuns || !chosenTrials(plan, rows).front().isTuned) {
         return false;
     }
-    const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
-    if (!chosen.front().isTuned) {
-        return false;
-    }
+    const Result<study::TunedRates> rates = ratesAfterTuning(plan, rows, folder);
+    GOSSIP_TRY(rates);
     for (std::size_t i = 1; i < plan.seeds.size(); ++i) {
-        for (std::size_t arm = 0; arm < chosen.size(); ++arm) {
-            addTrial(plan, arm, plan.seeds[i], chosen[arm].learningRate, 1);
+        for (std::size_t arm = 0; arm < rates->size(); ++arm) {
+            for (const double rate : std::set<double>((*rates)[arm].begin(), (*rates)[arm].end())) {
+                addTrial(plan, arm, plan.seeds[i], rate, 1);
+            }
         }
     }
+    plan.totalRuns = plan.runs.size();
     return true;
 }
 

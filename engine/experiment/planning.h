@@ -24,7 +24,8 @@ Result<Scenario> armScenario(scenario::Json document, const scenario::Json& sett
 Result<void> addFirstRound(ExperimentPlan& plan);
 
 /// Appends the other seeds at the chosen learning rates, once every rate has been tried. Returns false otherwise.
-bool addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows);
+/// Fails if the runs of a study cannot be read from its \p folder.
+Result<bool> addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
 
 /// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
 Result<ExperimentPlan> withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured);

@@ -73,6 +73,8 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
     RunOptions options{.folder = m_folder,
                        .threads = threads,
                        .writesPredictions = scenario.workload == Workload::training,
+                       .writesLoneModels =
+                           m_plan.experiment == ExperimentKind::study && scenario.seed == m_plan.seeds.front(),
                        .writesBackbone = false,
                        .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);

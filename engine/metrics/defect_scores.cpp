@@ -2,7 +2,6 @@
 #include "metrics/defect_scores.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace gossip {
@@ -40,11 +39,6 @@ std::vector<double> DefectScores::thresholds() const
         found.insert(place, usual);
     }
     return found;
-}
-
-double DefectScores::thresholdFor(std::uint64_t falseAlarms) const
-{
-    return falseAlarms >= m_good.size() ? 0.0 : std::nextafter(m_good[m_good.size() - 1 - falseAlarms], 2.0);
 }
 
 }  // namespace gossip

@@ -18,8 +18,6 @@ public:
     /// Returns the candidate thresholds in increasing order: 0, the midpoint between every two adjacent scores, and the
     /// default threshold.
     [[nodiscard]] std::vector<double> thresholds() const;
-    /// Returns the lowest threshold that rejects at most \p falseAlarms good pieces.
-    [[nodiscard]] double thresholdFor(std::uint64_t falseAlarms) const;
 
 private:
     std::vector<double> m_good;  // Both are sorted.

@@ -139,6 +139,9 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
         {"outputs", Description::array({kProbabilitiesOutputName})},
         {"preprocessing", describePreprocessing(model)},
         {kProvenanceName, model.provenance}};
+    if (model.inspection.isSetByHand) {
+        description["threshold_set_by_hand"] = true;
+    }
     if (!model.missingSites.empty()) {
         description["missing_sites"] = model.missingSites;
     }

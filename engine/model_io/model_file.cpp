@@ -26,11 +26,12 @@ Result<io::TrainedModel> loadTrainedModel(const std::string& path)
     return bytes ? io::fromOnnx(*bytes, path) : Result<io::TrainedModel>(bytes.error());
 }
 
-Result<io::TrainedModel> loadCompleteModel(const std::string& path)
+Result<io::TrainedModel> loadCompleteModel(const std::string& path, const std::optional<InspectionRule>& rule)
 {
     Result<io::TrainedModel> model = loadTrainedModel(path);
     GOSSIP_TRY(model);
     GOSSIP_TRY(io::embedBackbone(*model, path));
+    model->inspection = rule.value_or(model->inspection);
     return model;
 }
 
@@ -89,9 +90,10 @@ struct ModelFile::Impl {
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 ModelFile::~ModelFile() = default;
 
-Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path)
+Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path,
+                                                         const std::optional<InspectionRule>& rule)
 {
-    Result<io::TrainedModel> model = loadCompleteModel(path);
+    Result<io::TrainedModel> model = loadCompleteModel(path, rule);
     GOSSIP_TRY(model);
     data::Standardization statistics = io::sampleStatistics(*model);
     const BackbonePtr backbone = std::exchange(model->backbone, {});
@@ -123,9 +125,10 @@ Result<void> ModelFile::setInspection(const std::string& path, const InspectionR
     return io::writeModel(*model, path);
 }
 
-Result<void> ModelFile::convert(const std::string& from, const std::string& to)
+Result<void> ModelFile::convert(const std::string& from, const std::string& to,
+                                const std::optional<InspectionRule>& rule)
 {
-    const Result<io::TrainedModel> model = loadCompleteModel(from);
+    const Result<io::TrainedModel> model = loadCompleteModel(from, rule);
     return model ? io::writeModel(*model, to) : Result<void>(model.error());
 }
 

@@ -68,6 +68,9 @@ void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
 {
     json.field("good_class", rule.goodClass);
     json.field("threshold", rule.threshold);
+    if (json.isReading() || rule.isSetByHand) {
+        json.optionalField("set_by_hand", rule.isSetByHand);
+    }
 }
 
 /// Lists the entries of every model whose values are JSON, except for its layers.

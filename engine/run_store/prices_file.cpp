@@ -90,8 +90,12 @@ Result<void> readPrice(const std::string& path, const std::string& name, const n
 
 Result<ProductionAssumptions> readPricesFile(const std::string& path)
 {
-    const auto text = platform::readFile(path, kMaxPricesFileBytes);
-    const nlohmann::json json = text ? nlohmann::json::parse(*text, nullptr, false) : nlohmann::json();
+    return parsePrices(platform::readFile(path, kMaxPricesFileBytes).value_or(""), path);
+}
+
+Result<ProductionAssumptions> parsePrices(const std::string& text, const std::string& path)
+{
+    const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
     if (!json.is_object()) {
         return error(GOSSIP_TEXT("%1 cannot be read as a prices file, which is a small JSON object such as %2."),
                      {path, R"({"missed_defect_cost": 5000, "false_alarm_cost": 20})"});

@@ -1,133 +1,214 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study.h>
-#include <gossip/scenario/effective_settings.h>
 
-#include "experiment/study/study_data.h"
-#include "spec/enum_names.h"
+#include "experiment/study/study_folder.h"
+#include "scenario/json_archive.h"
+#include "scenario/json_document.h"
 
 #include <gossip/experiment/study_page.h>
 #include <gossip/run_store/prices_file.h>
-#include <gossip/scenario/model_label.h>
+#include <gossip/scenario/data_path.h>
 #include <gossip/scenario/parser.h>
 
-#include <nlohmann/json.hpp>
-
+#include <algorithm>
 #include <array>
+#include <utility>
 
 namespace gossip {
 
+template <>
+struct EnumNames<StudyVerdict> {
+    static constexpr std::array<std::pair<StudyVerdict, const char*>, 6> kAll{
+        {{StudyVerdict::checkData, "check-data"},
+         {StudyVerdict::notUsable, "not-usable"},
+         {StudyVerdict::together, "together"},
+         {StudyVerdict::togetherIfDefectsSpread, "together-if-defects-spread"},
+         {StudyVerdict::alone, "alone"},
+         {StudyVerdict::open, "open"}}};
+};
+
 namespace {
 
-using StudyJson = nlohmann::ordered_json;
+using io::JsonArchive;
 
-// Each list is in the order of its enumeration.
-constexpr std::array kStudyArmIds = {"local", "gossip", "centralized"};
-constexpr std::array kStudyStatusIds = {"learned", "not-learned", "diverged"};
-constexpr std::array kRecommendationIds = {"gossip", "local", "centralized", "inconclusive", "not-learned"};
+constexpr std::array kStudyArmIds = {"local", "gossip", "centralized"};  // In the order of StudyArm.
 
-StudyJson studyItemJson(const Estimate& estimate)
+void argumentFields(JsonArchive& json, TextArgument& argument)
 {
-    return {{"mean", estimate.mean},
-            {"low", estimate.interval ? StudyJson(estimate.interval->low) : StudyJson()},
-            {"high", estimate.interval ? StudyJson(estimate.interval->high) : StudyJson()},
-            {"seeds", estimate.count}};
+    json.field("text", argument.text);
+    json.field("translatable", argument.isTranslatable);
+    json.optionalField("arguments", argument.arguments, argumentFields);
 }
 
-StudyJson studyItemJson(const Difference& difference)
+/// The template and its arguments are stored, so that the text can be shown in any language.
+void localizedTextFields(JsonArchive& json, LocalizedText& text)
 {
-    if (difference.count == 0) {
-        return {};
+    json.field("text", text.text);
+    json.field("arguments", text.arguments, argumentFields);
+}
+
+void studyDataFields(JsonArchive& json, StudyData& data)
+{
+    json.field("is_table", data.isTable);
+    json.field("simulated_sites", data.hasSimulatedSites);
+    json.field("unsited_test_samples", data.hasUnsitedTestSamples);
+    json.field("sites", data.sites);
+    json.field("classes", data.classes);
+    json.field("good_class", data.goodClass);
+    json.field("training", data.training);
+    json.field("validation", data.validation);
+    json.field("test", data.test);
+    json.field("test_parts", data.testParts);
+    json.field("to_fix", data.doubts.toFix, localizedTextFields);
+    json.field("warnings", data.doubts.warnings, localizedTextFields);
+    json.field("is_synthetic", data.doubts.isSynthetic);
+
+    const auto coversClasses = [&data](const auto& counts) { return counts.size() == data.classes.size(); };
+    json.require("sites", data.sites.size() > 1 && data.training.size() == data.sites.size());
+    json.require("good_class", std::size_t(data.goodClass.value_or(0)) < data.classes.size());
+    json.require("classes", std::ranges::all_of(data.training, coversClasses) && coversClasses(data.validation) &&
+                                coversClasses(data.test));
+}
+
+void estimateFields(JsonArchive& json, Estimate& estimate)
+{
+    std::optional<double> low;
+    std::optional<double> high;
+    if (estimate.interval) {
+        low = estimate.interval->low;
+        high = estimate.interval->high;
     }
-    StudyJson json = studyItemJson(static_cast<const Estimate&>(difference));
-    json["p_value"] = difference.interval ? StudyJson(difference.pValue) : StudyJson();
-    json["significant"] = difference.isSignificant;
-    return json;
-}
-
-template <class Value>
-StudyJson studyItemJson(const std::optional<Value>& value)
-{
-    return value ? studyItemJson(*value) : StudyJson();
-}
-
-StudyJson bySiteJson(const Study& study, const std::vector<double>& values)
-{
-    StudyJson json = StudyJson::object();
-    for (std::size_t site = 0; site < values.size(); ++site) {
-        json[study.data.sites[site]] = values[site];
+    json.field("mean", estimate.mean);
+    json.field("low", low);
+    json.field("high", high);
+    json.field("seeds", estimate.count);
+    if (low && high) {
+        estimate.interval = ConfidenceInterval{*low, *high};
     }
-    return json;
 }
 
-StudyJson studyArmJson(const Study& study, const StudyArmResult& arm)
+void testResultFields(JsonArchive& json, TestResult& result)
 {
-    StudyJson json{{"status", kStudyStatusIds[std::size_t(arm.status)]}};
-    if (arm.status != StudyArmResult::Status::diverged) {
-        json["score"] = studyItemJson(arm.score);
-        json["by_site"] = bySiteJson(study, arm.scoreBySite);
-        json["miss_rate"] = studyItemJson(arm.missRate);
-        json["miss_rate_by_site"] = bySiteJson(study, arm.missRateBySite);
-        json["false_alarm_rate"] = arm.missRate ? studyItemJson(arm.falseAlarmRate) : StudyJson();
-        json["on_known_classes"] = arm.onKnownClasses ? StudyJson(*arm.onKnownClasses) : StudyJson();
-        json["cost_per_year"] = studyItemJson(arm.yearlyCost);
-        json["time_s"] = arm.seconds;
-        json["bytes_sent"] = std::uint64_t(arm.bytesSent + 0.5);
-    }
-    const StudyJson scenario = StudyJson::parse(toEffectiveJson(arm.scenario));
-    json["settings"] = {{"protocol", scenario["protocol"]},
-                        {"model", scenario["model"]},
-                        {"training", scenario["training"]},
-                        {"stop", scenario["stop"]}};
-    json["runs"] = arm.runNames;
-    return json;
+    json.field("score", result.score, estimateFields);
+    json.optionalField("missed", result.missed, estimateFields);
+    json.optionalField("false_alarms", result.falseAlarms, estimateFields);
+    json.optionalField("cost_per_year", result.yearlyCost, estimateFields);
+    json.require("false_alarms", result.missed.has_value() == result.falseAlarms.has_value());
 }
 
-StudyJson sentencesJson(const std::vector<LocalizedText>& sentences)
+void siteResultFields(JsonArchive& json, StudySiteResult& result)
 {
-    StudyJson json = StudyJson::array();
-    for (const LocalizedText& sentence : sentences) {
-        json.push_back(sentence.str());
+    json.field("errors", result.errors.count);
+    json.field("tested", result.errors.total);
+    json.field("false_alarms", result.falseAlarms.count);
+    json.field("good_tested", result.falseAlarms.total);
+}
+
+void studyArmFields(JsonArchive& json, StudyArmResult& arm, const Study& study)
+{
+    json.field("diverged", arm.hasDiverged);
+    json.field("learning_rates", arm.learningRates);
+    if (arm.hasDiverged || study.seeds.empty()) {
+        return;
     }
-    return json;
+    json.field("own", arm.own, testResultFields);
+    json.field("other", arm.other, testResultFields);
+    json.require("own", arm.own.missed.has_value() == study.data.goodClass.has_value());
+    json.field("by_site", arm, [&sites = study.data.sites](JsonArchive& bySite, StudyArmResult& result) {
+        result.bySite.resize(sites.size());
+        for (std::size_t site = 0; site < sites.size(); ++site) {
+            bySite.field(sites[site].c_str(), result.bySite[site], siteResultFields);
+        }
+    });
+    json.field("bytes_sent", arm.bytesSent);
+    json.field("models", arm.models, [](JsonArchive& entry, StudyModelSource& model) {
+        entry.field("run", model.run);
+        entry.field("threshold", model.threshold);
+    });
+}
+
+/// Lists all fields but the scenario and the prices, which have formats of their own.
+void studyFields(JsonArchive& json, Study& study)
+{
+    json.field("recommendation", study.verdict);
+    json.field("is_complete", study.isComplete);
+    json.field("seeds", study.seeds);
+    json.field("planned_seeds", study.plannedSeeds);
+    json.field("data", study.data, studyDataFields);
+    json.field("arms", study, [](JsonArchive& arms, Study& whole) {
+        for (std::size_t i = 0; i < whole.arms.size(); ++i) {
+            arms.field(kStudyArmIds[i], whole.arms[i],
+                       [&whole](JsonArchive& entry, StudyArmResult& arm) { studyArmFields(entry, arm, whole); });
+        }
+    });
+    json.field("own_gain", study.ownGain, estimateFields);
+    json.field("other_gain", study.otherGain, estimateFields);
+    json.field("centralized_lead", study.centralizedLead, estimateFields);
+    json.field("margin", study.margin);
+    json.field("chance_score", study.chanceScore);
+    json.field("tuned_thresholds", study.hasTunedThresholds);
+    json.field("centralized_usable", study.isCentralizedUsable);
+    json.field("samples_to_decide", study.samplesToDecide);
+    json.field("disagreeing_site", study.disagreeingSite);
+    json.require("disagreeing_site", study.disagreeingSite.value_or(0) < study.data.sites.size());
+    json.field("found_only_together", study.foundOnlyTogether);
+    json.field("still_missed", study.stillMissed);
+}
+
+std::string archivedText(const JsonArchive& json)
+{
+    // Names come from file names, so invalid UTF-8 is replaced instead of rejected.
+    return json.output().dump(2, ' ', false, JsonArchive::Output::error_handler_t::replace) + "\n";
 }
 
 }  // namespace
 
+std::string study::dataJson(StudyData data)
+{
+    JsonArchive json;
+    studyDataFields(json, data);
+    return archivedText(json);
+}
+
+std::optional<StudyData> study::parseData(const std::string& text)
+{
+    const JsonArchive::Input input = JsonArchive::Input::parse(text, nullptr, false);
+    JsonArchive json(input);
+    StudyData data;
+    studyDataFields(json, data);
+    return json.invalidKey().empty() ? std::optional(std::move(data)) : std::nullopt;
+}
+
 std::string studyJson(const Study& study)
 {
-    const StudyPage page = studyPage(study);
-    const std::optional<double> today = todaysYearlyCost(study.prices);
-    StudyJson json{{"schema_version", 1},
-                   {"name", study.scenario.name},
-                   {"is_complete", study.isComplete},
-                   {"metric", nameOf(study.scenario.evaluation.metric)},
-                   {"model", modelLabel(study.scenario.model).str()},
-                   {"seeds", study.seeds},
-                   {"sites", study.data.sites},
-                   {"simulated_sites", study.data.hasSimulatedSites},
-                   {"recommendation", kRecommendationIds[std::size_t(study.recommendation)]},
-                   {"headline", page.headline.str()},
-                   {"sentences", sentencesJson(page.recommendation)},
-                   {"warnings", sentencesJson(page.warnings)},
-                   {"notes", sentencesJson(page.notes)},
-                   {"arms", StudyJson::object()}};
-    for (std::size_t arm = 0; arm < study.arms.size() && !study.seeds.empty(); ++arm) {
-        json["arms"][kStudyArmIds[arm]] = studyArmJson(study, study.arms[arm]);
+    JsonArchive json;
+    json.derived("schema_version", 2);
+    json.derived("headline", studyPage(study).headline.str());
+    Study fields = study;
+    studyFields(json, fields);
+    json.derived("prices", JsonArchive::Output::parse(pricesJson(study.prices)));
+    json.derived("scenario", JsonArchive::Output::parse(toJson(withoutFolders(study.scenario))));
+    return archivedText(json);
+}
+
+Result<Study> parseStudyJson(const std::string& text)
+{
+    Result<scenario::Json> ordered = scenario::parseStrictJson(text);  // It limits the size and the depth.
+    GOSSIP_TRY(ordered);
+    const JsonArchive::Input input = JsonArchive::Input::parse(text, nullptr, false);
+    JsonArchive json(input);
+    Study study;
+    studyFields(json, study);
+    if (!json.invalidKey().empty()) {
+        return error(GOSSIP_TEXT("%1 is damaged: %2"), {"study.json", json.invalidKey()});
     }
-    json["differences"] = {{"gossip_minus_local", studyItemJson(study.gossipOverLocal)},
-                           {"centralized_minus_gossip", studyItemJson(study.centralizedOverGossip)},
-                           {"centralized_minus_local", studyItemJson(study.centralizedOverLocal)},
-                           {"miss_rate_gossip_minus_local", studyItemJson(study.missRateChange)}};
-    json["operating_point"] = !study.hasMissRates           ? StudyJson()
-                              : study.usesCheapestThreshold ? StudyJson("cheapest")
-                                                            : StudyJson("equal-false-alarms");
-    json["learning_rates"] = study.learningRates;
-    json["is_tuned"] = study.isTuned;
-    json["prices"] = StudyJson::parse(pricesJson(study.prices));
-    json["cost_per_year_today"] = today ? StudyJson(*today) : StudyJson();
-    json["data"] = StudyJson::parse(study::dataJson(study.data));
-    json["data"]["warnings"] = sentencesJson(study.data.warnings);
-    return json.dump(2, ' ', false, StudyJson::error_handler_t::replace) + "\n";
+    const Result<ProductionAssumptions> prices = parsePrices((*ordered)["prices"].dump(), "study.json");
+    GOSSIP_TRY(prices);
+    const Result<Scenario> parsed = parseScenario((*ordered)["scenario"].dump());
+    GOSSIP_TRY(parsed);
+    study.prices = *prices;
+    study.scenario = *parsed;
+    return study;
 }
 
 }  // namespace gossip

@@ -2,7 +2,7 @@
 #include <gossip/experiment/study.h>
 
 #include "experiment/planning.h"
-#include "experiment/study/study_data.h"
+#include "experiment/study/study_folder.h"
 
 #include <gossip/data/partition.h>
 #include <gossip/metrics/derived_metrics.h>
@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -78,31 +79,41 @@ void limitEvaluations(Scenario& scenario, std::size_t trainingSamples)
     scenario.evaluation.everyS = std::clamp(seconds / kStudyEvaluations, scenario.evaluation.everyS, kMaxIntervalS);
 }
 
-std::vector<std::uint64_t> countByClass(const LabeledSamples& split, std::size_t classes)
+/// Returns true if the workers stand for sites that the data name.
+bool hasRealSites(const Scenario& scenario, const Dataset& data)
 {
-    std::vector<std::uint64_t> counts(classes);
-    for (const std::uint16_t label : split.labels) {
-        ++counts[label];
-    }
-    return counts;
+    const auto isSite = [&data](const std::string& name) { return std::ranges::count(data.groupNames, name) > 0; };
+    const PartitionKind kind = scenario.dataset.partition.kind;
+    return kind == PartitionKind::sites ||
+           (kind == PartitionKind::groups && std::ranges::all_of(scenario.workers.names, isSite));
 }
 
-Result<StudyData> describeStudyData(const Scenario& scenario, const Dataset& data)
+Result<study::StudyFolder> describeStudyData(const Scenario& scenario, const Dataset& data)
 {
     const Result<ClassMatrix> shares = classCounts(scenario, data);
     GOSSIP_TRY(shares);
     StudyData described;
     described.isTable = isTable(data);
-    described.hasSimulatedSites = scenario.dataset.partition.kind != PartitionKind::sites;
+    described.hasSimulatedSites = !hasRealSites(scenario, data);
     described.classes = data.classNames;
     described.goodClass = findGoodClass(data.classNames, scenario.dataset.import.goodClass);
     for (std::size_t site = 0; site < shares->size(); ++site) {
         described.sites.push_back(scenario.workerName(int(site)));
         described.training.emplace_back((*shares)[site].begin(), (*shares)[site].end());
     }
-    described.validation = countByClass(data.validation, data.classNames.size());
-    described.test = countByClass(data.test, data.classNames.size());
-    return described;
+    study::StudySamples samples =
+        study::samplesOf(data, described.hasSimulatedSites ? std::vector<std::string>() : described.sites);
+    described.validation = study::countByClass(samples.validation, data.classNames.size());
+    described.test = study::countByClass(samples.test, data.classNames.size());
+    described.testParts = std::set(samples.test.parts.begin(), samples.test.parts.end()).size();
+    described.hasUnsitedTestSamples =
+        !described.hasSimulatedSites &&
+        !std::ranges::all_of(samples.test.sites, [](study::Owner site) { return site.has_value(); });
+    if (!study::Scorer(described, samples).canTest(study::Parts::own)) {
+        return error(GOSSIP_TEXT("A study needs test samples of the classes that the sites train on, with both good "
+                                 "parts and defects among them. Add such samples to the test set."));
+    }
+    return study::StudyFolder{{}, std::move(described), std::move(samples)};
 }
 
 }  // namespace
@@ -140,8 +151,8 @@ Scenario studyScenario(Scenario scenario)
     return scenario;
 }
 
-Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& data,
-                                 const std::vector<LocalizedText>& dataWarnings, std::vector<std::uint64_t> seeds)
+Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& data, const DataDoubts& doubts,
+                                 std::vector<std::uint64_t> seeds)
 {
     if (scenario.workload != Workload::training || !data) {
         return error(GOSSIP_TEXT("A study compares trained models; choose data or a scenario that trains one."));
@@ -151,16 +162,26 @@ Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& dat
     }
     Scenario first = scenario;  // Simulated sites are drawn anew for each seed; the counts are those of the first.
     first.seed = seeds.empty() ? scenario.seed : seeds.front();
-    Result<StudyData> described = describeStudyData(first, *data);
+    Result<study::StudyFolder> described = describeStudyData(first, *data);
     GOSSIP_TRY(described);
-    described->warnings = dataWarnings;
+    described->data.doubts = doubts;
     limitEvaluations(first, data->train.count());
-    return planComparison({.experiment = ExperimentKind::study,
-                           .scenario = first,
-                           .protocols = {"isolated", scenario.protocol.id, "pooled"},  // In the order of StudyArm.
-                           .seeds = std::move(seeds),
-                           .tunesLearningRate = data->validation.count() > 0,
-                           .description = study::dataJson(*described)});
+    static_assert(kStudySeeds == kDefaultSeedCount);
+    Result<ExperimentPlan> plan =
+        planComparison({.experiment = ExperimentKind::study,
+                        .scenario = first,
+                        .protocols = {"isolated", scenario.protocol.id, "pooled"},  // In the order of StudyArm.
+                        .seeds = std::move(seeds),
+                        .tunesLearningRate = data->validation.count() > 0,
+                        .description = study::dataJson(described->data)});
+    GOSSIP_TRY(plan);
+    auto files = std::make_shared<ExperimentPlan::Files>();
+    (*files)[study::kSamplesFile] = study::samplesCsv(described->samples, *data);
+    if (const auto pictured = study::picturedSamples(described->data, described->samples.test); !pictured.empty()) {
+        (*files)[study::kPicturesFile] = study::picturesFile(*data, pictured);
+    }
+    plan->attachments = std::move(files);
+    return plan;
 }
 
 }  // namespace gossip

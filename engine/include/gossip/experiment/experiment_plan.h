@@ -8,6 +8,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -52,10 +54,12 @@ struct Trial {
 
 /// All runs of an experiment and what they have in common.
 struct ExperimentPlan {
+    using Files = std::map<std::string, std::string>;  ///< Contents by file name.
+
     ExperimentKind experiment = ExperimentKind::comparison;
     std::string description;  ///< See ComparisonRequest::description.
     /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
-    /// the one with the best validation score, or the earliest of equally good ones.
+    /// the one with the best validation score, or the earliest of equally good ones. A study chooses per model.
     std::vector<double> learningRates;
     std::string scenario;                ///< The base scenario as JSON.
     std::vector<std::string> protocols;  ///< The distinct protocols of the arms.
@@ -63,9 +67,11 @@ struct ExperimentPlan {
     std::vector<Arm> arms;
     std::vector<std::uint64_t> seeds;
     std::vector<Trial> runs;    ///< By seed or learning rate, and then by arm. Only the rounds known so far.
-    std::size_t totalRuns = 0;  ///< Number of runs, including future rounds.
+    std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
     Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
+    /// Further files that Experiment::start() puts into the folder. A plan that was read from there has none.
+    std::shared_ptr<const Files> attachments;
 };
 
 /// A scenario key and the values to try.
@@ -81,7 +87,7 @@ struct ComparisonRequest {
     std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
     std::vector<VariedKey> vary = {};
     std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
-    std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on, or three for a study.
+    std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on.
     /// Lets every arm try the scenario's learning rate times 1, 0.3 and 3. A scenario without a validation set gets
     /// one.
     bool tunesLearningRate = false;

@@ -33,7 +33,7 @@ struct DataDoubts {
 /// The data of a study. It is stored in the study's folder, which can therefore be read without the data.
 struct StudyData {
     bool isTable = false;
-    bool hasSimulatedSites = false;     ///< True if the data name no sites and were divided among the workers.
+    bool hasSimulatedSites = false;      ///< True if the data name no sites and were divided among the workers.
     bool hasUnsitedTestSamples = false;  ///< True if test samples count as a site's own because of their class.
     std::vector<std::string> sites;
     std::vector<std::string> classes;
@@ -72,13 +72,20 @@ struct StudySiteResult {
     Proportion falseAlarms;  ///< The total is 0 without a good class.
 };
 
+/// Where a scored model comes from.
+struct StudyModelSource {
+    std::string run;         ///< The name of its folder below runs/.
+    double threshold = 0.5;  ///< It has no meaning without a good class.
+};
+
 struct StudyArmResult {
     bool hasDiverged = false;  ///< If so, the arm has no results.
     TestResult own;
     std::optional<TestResult> other;  ///< Unset if the sites are simulated or the test could not be made.
     std::vector<StudySiteResult> bySite;
-    double bytesSent = 0.0;             ///< Including the final averaging or the upload.
-    std::vector<double> learningRates;  ///< As tuned: one per site for StudyArm::local, and otherwise one.
+    double bytesSent = 0.0;                ///< Including the final averaging or the upload.
+    std::vector<double> learningRates;     ///< As tuned: one per site for StudyArm::local, and otherwise one.
+    std::vector<StudyModelSource> models;  ///< By seed and then, for StudyArm::local, by site.
 };
 
 enum class StudyVerdict { checkData, notUsable, together, togetherIfDefectsSpread, alone, open };
@@ -91,11 +98,12 @@ struct Study {
     std::vector<std::uint64_t> seeds;  ///< The seeds that all arms have finished. If empty, there are no results yet.
     std::size_t plannedSeeds = 0;
     bool isComplete = false;
-    bool hasTunedThresholds = false;  ///< False if some model uses 50 % because its validation data are too few.
+    /// False if some model uses 50 % because it has fewer than kMinPiecesPerClass good or defective validation samples.
+    bool hasTunedThresholds = false;
     std::array<StudyArmResult, kStudyArms.size()> arms;
 
     // The rest are differences of scores and what follows from them.
-    Estimate ownGain;  ///< Together minus alone.
+    Estimate ownGain;  ///< Together minus alone. Its count is 0 if either has diverged.
     std::optional<Estimate> otherGain;
     Estimate centralizedLead;  ///< Centralized minus together, on own parts.
     double margin = 0.0;       ///< The smallest gain that matters.

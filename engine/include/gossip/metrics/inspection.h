@@ -22,7 +22,8 @@ namespace gossip {
 /// The decision rule that accompanies an inspection model.
 struct InspectionRule {
     std::string goodClass;
-    double threshold = 0.5;  ///< A piece is rejected if its defectScore() is at least this value.
+    double threshold = 0.5;    ///< A piece is rejected if its defectScore() is at least this value.
+    bool isSetByHand = false;  ///< True if the user has replaced the threshold that a study chose.
 };
 
 /// Returns true if \p name says that its pieces have no defect, as OK, ok_front, 良品 or no-anomaly do.

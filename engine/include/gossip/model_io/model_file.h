@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,12 +27,15 @@ class ModelFile {
 public:
     /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
     /// or truncated. If the file holds only a head (see RunOptions::writesBackbone), its backbone must be on this PC.
-    static Result<std::shared_ptr<const ModelFile>> read(const std::string& path);
+    /// \param rule  If set, it replaces the stored one, as it does in convert().
+    static Result<std::shared_ptr<const ModelFile>> read(const std::string& path,
+                                                         const std::optional<InspectionRule>& rule = {});
     /// Atomically replaces the inspection rule stored in a model file, and rewrites the files beside it.
     static Result<void> setInspection(const std::string& path, const InspectionRule& rule);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     /// An ONNX file is always written with its backbone.
-    static Result<void> convert(const std::string& from, const std::string& to);
+    static Result<void> convert(const std::string& from, const std::string& to,
+                                const std::optional<InspectionRule>& rule = {});
     ~ModelFile();
 
     [[nodiscard]] const std::vector<std::string>& classNames() const;

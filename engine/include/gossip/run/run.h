@@ -31,6 +31,8 @@ struct RunOptions {
     bool resume = false;
     bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
     bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
+    /// Whether workers that train alone write their models to the folder at the end, as worker-0.onnx and so on.
+    bool writesLoneModels = false;
     /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
     bool writesBackbone = true;
     /// Simulated clock only: time stops at this value until runUntil() moves it.

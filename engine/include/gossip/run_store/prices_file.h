@@ -19,6 +19,8 @@ inline constexpr std::size_t kMaxCurrencyLength = 16;  ///< In characters.
 /// Reads a prices file. An unknown key, a wrong type or a value out of range gives an error that names the key and
 /// says what is allowed.
 Result<ProductionAssumptions> readPricesFile(const std::string& path);
+/// Like readPricesFile(), for the \p text of a file whose \p path only appears in errors.
+Result<ProductionAssumptions> parsePrices(const std::string& text, const std::string& path);
 /// Returns the contents of a prices file. Values that the user has not given are left out.
 std::string pricesJson(const ProductionAssumptions& assumptions);
 

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/experiment/study_model.h>
+
+#include "experiment/study/study_folder.h"
+#include "scenario/json_document.h"
+
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <string_view>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::size_t kSliderSteps = 100;
+constexpr std::size_t kMaxSiteNameInFile = 40;
+
+void addOperatingPoints(StudyModel& model, const DefectScores& scores, double chosen,
+                        const ProductionAssumptions& prices)
+{
+    const std::vector<double> all = scores.thresholds();
+    std::set<double> thresholds{chosen, InspectionRule().threshold};
+    for (std::size_t step = 0; step <= kSliderSteps; ++step) {
+        thresholds.insert(all[step * (all.size() - 1) / kSliderSteps]);
+    }
+    const PieceCounts pieces = scores.pieces();
+    for (const double threshold : thresholds) {
+        const InspectionErrors errors = scores.errorsAt(threshold);
+        OperatingPoint point{threshold, {errors.misses, pieces.defects}, {errors.falseAlarms, pieces.good}, {}};
+        if (pieces.defects > 0 && pieces.good > 0) {
+            point.yearlyCost = yearlyCost(prices, point.missed.rate(), point.falseAlarms.rate());
+        }
+        if (threshold == chosen) {
+            model.chosenIndex = model.curve.size();
+        }
+        model.curve.push_back(point);
+    }
+}
+
+Result<InspectionRule> decisionRuleOf(const Study& study, const StudyModel& model, std::optional<double> byHand)
+{
+    if (byHand && !(*byHand >= 0.0 && *byHand <= 1.0)) {
+        return scenario::outOfRange("threshold", *byHand, 0.0, 1.0);
+    }
+    if (!study.data.goodClass) {
+        return InspectionRule();
+    }
+    return InspectionRule{study.data.classes[std::size_t(*study.data.goodClass)],
+                          byHand.value_or(model.curve[model.chosenIndex].threshold), byHand.has_value()};
+}
+
+/// A name that had to be changed gets the site's number, so that two sites do not end up with the same file.
+std::string siteNameForFile(const std::string& site, std::size_t index)
+{
+    std::string name = truncateForDisplay(site, kMaxSiteNameInFile);
+    std::ranges::replace_if(
+        name, [](char each) { return std::string_view("/\\:*?\"<>|").find(each) != std::string_view::npos; }, '_');
+    return name == site ? name : name + "-" + std::to_string(index + 1);
+}
+
+}  // namespace
+
+Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::string& folder, StudyArm arm)
+{
+    const Result<study::StudyFolder> files = study::StudyFolder::open(folder, study.data);
+    GOSSIP_TRY(files);
+    const std::vector<study::Owner> owners = files->owners(arm);
+    const std::vector<StudyModelSource>& sources = study.arm(arm).models;
+    if (sources.size() < owners.size()) {
+        return error(GOSSIP_TEXT("This model does not exist, because its training has not finished or has diverged."));
+    }
+    const study::Scorer scorer(files->data, files->samples);
+    std::vector<StudyModel> models(owners.size());
+    for (std::size_t i = 0; i < owners.size(); ++i) {
+        const Result<std::vector<ModelPredictions>> answers = files->readModels(sources[i].run, arm);
+        GOSSIP_TRY(answers);
+        const SplitPredictions& test = (*answers)[i].test;
+        StudyModel& model = models[i];
+        model.arm = arm;
+        model.site = owners[i];
+        model.path =
+            files->runFolder(sources[i].run) + (model.site ? "/worker-" + std::to_string(i) + ".onnx" : "/model.onnx");
+        model.errors = scorer.countErrors(test, sources[i].threshold, model.site).errors;
+        if (study.data.goodClass) {
+            addOperatingPoints(model, scorer.ownScores(test, files->samples.test, model.site), sources[i].threshold,
+                               study.prices);
+        }
+    }
+    return models;
+}
+
+Result<ModelFilePtr> loadStudyModel(const Study& study, const StudyModel& model, std::optional<double> thresholdByHand)
+{
+    const Result<InspectionRule> rule = decisionRuleOf(study, model, thresholdByHand);
+    GOSSIP_TRY(rule);
+    return ModelFile::read(model.path, *rule);
+}
+
+Result<std::string> exportStudyModel(const Study& study, const StudyModel& model, const std::string& file,
+                                     std::optional<double> thresholdByHand)
+{
+    const Result<InspectionRule> rule = decisionRuleOf(study, model, thresholdByHand);
+    GOSSIP_TRY(rule);
+    std::filesystem::path path(file);
+    if (model.site) {
+        const std::string site = siteNameForFile(study.data.sites[*model.site], *model.site);
+        path.replace_filename(path.stem().string() + "-" + site + path.extension().string());
+    }
+    GOSSIP_TRY(ModelFile::convert(model.path, path.string(), *rule));
+    return path.string();
+}
+
+}  // namespace gossip

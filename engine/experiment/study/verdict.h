@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/study.h>
+
+#include <cstdint>
+#include <optional>
+
+/// The rules that engine/docs/comparisons.md states under "The verdict". All functions are pure.
+namespace gossip::study {
+
+/// Returns true if \p arm beats chance on own parts, and is not clearly beyond the limit.
+bool isUsable(const Study& study, StudyArm arm);
+
+StudyVerdict verdictOf(const Study& study);
+
+/// Returns Study::samplesToDecide for an open verdict.
+/// \param overSeeds  Study::ownGain with an interval that covers only the seeds, which more samples do not narrow.
+std::optional<std::uint64_t> samplesToDecide(const Study& study, const Estimate& overSeeds);
+
+}  // namespace gossip::study
