@@ -64,10 +64,11 @@ Error foreignRunError(const std::string& runFolder)
 Result<TunedRates> tunedRates(const StudyFolder& folder, const ExperimentPlan& plan,
                               const std::vector<TrialResult>& rows)
 {
+    const double firstRate = plan.runs.front().learningRate.value_or(plan.firstScenario.training.learningRate);
     TunedRates rates;
     std::vector<std::vector<double>> lowestErrors;
     for (const StudyArm arm : kStudyArms) {
-        rates.emplace_back(folder.owners(arm).size(), plan.firstScenario.training.learningRate);
+        rates.emplace_back(folder.owners(arm).size(), firstRate);
         lowestErrors.emplace_back(rates.back().size(), std::numeric_limits<double>::infinity());
     }
     if (!chosenTrials(plan, rows).front().isTuned) {

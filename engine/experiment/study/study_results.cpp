@@ -79,13 +79,14 @@ public:
             }
             m_study.seeds.push_back(seed);
         }
-        m_study.verdict = study::verdictOf(m_study);
-        if (!m_study.seeds.empty()) {
-            for (const StudyArm arm : kStudyArms) {
-                GOSSIP_TRY(readArm(arm));
-            }
-            conclude();
+        if (m_study.seeds.empty()) {
+            m_study.verdict = study::verdictOf(m_study);
+            return std::move(m_study);
         }
+        for (const StudyArm arm : kStudyArms) {
+            GOSSIP_TRY(readArm(arm));
+        }
+        conclude();
         return std::move(m_study);
     }
 

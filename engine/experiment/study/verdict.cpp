@@ -100,11 +100,11 @@ std::optional<std::uint64_t> study::samplesToDecide(const Study& study, const Es
 
 std::optional<StudyArm> recommendedArm(const Study& study)
 {
-    using enum StudyVerdict;
-    if (study.verdict == checkData || study.verdict == notUsable || study.verdict == open) {
+    const StudyVerdict verdict = study.verdict;
+    if (verdict == StudyVerdict::checkData || verdict == StudyVerdict::notUsable || verdict == StudyVerdict::open) {
         return std::nullopt;
     }
-    const StudyArm named = study.verdict == alone ? StudyArm::local : StudyArm::gossip;
+    const StudyArm named = verdict == StudyVerdict::alone ? StudyArm::local : StudyArm::gossip;
     // Simulated sites share their data anyway, so they lose nothing by using all of it.
     const bool usesAllData = study.data.hasSimulatedSites && !study.arm(StudyArm::centralized).hasDiverged;
     return usesAllData ? StudyArm::centralized : named;

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/measurement.h"
-
 #include <gossip/experiment/experiment.h>
 #include <gossip/experiment/study.h>
-#include <gossip/experiment/study_page.h>
+#include <gossip/experiment/study_model.h>
 #include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QtTest>
 #include <nlohmann/json.hpp>
 
+#include <array>
 #include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <random>
+#include <set>
 
 namespace test_study {
 
@@ -21,43 +21,55 @@ using namespace gossip;
 
 namespace {
 
-constexpr int kClasses = 4;  // The good class and one kind of defect per site.
-constexpr int kSites = 3;
+constexpr int kSites = 3;  // There are as many kinds of defects, and as many columns.
+using SiteSizes = std::array<int, kSites>;
 
-/// Describes a table in which class k has a higher value in column k.
+/// Describes a table in which half of the rows are good, and a defect of kind k has a higher value in column k.
 struct Table {
-    double signal = 4.0;           ///< In standard deviations of the noise.
-    bool hasDefectsBySite = true;  ///< If true, each site has seen only its own kind of defect.
+    double signal = 6.0;                ///< In standard deviations of the noise.
+    int sitesWithOneKind = 0;           ///< This many sites, from the last, have seen only their own kind.
+    bool areTestsOfAllKinds = false;    ///< If true, all kinds occur in the test parts of these sites too.
+    SiteSizes sizes = {240, 240, 240};  ///< For training, and again for validation.
+    SiteSizes testSizes = {240, 240, 240};
+    bool isLastSiteInverted = false;
     const char* firstClass = "good";
     bool hasSites = true;
-    int samples = 600;         ///< In each split.
-    bool isGoodPlain = false;  ///< If true, no column marks the good class, so that unknown defects are missed.
+    bool hasTestSites = true;
 };
+
+LabeledSamples makeSplit(const Table& table, bool isTest, std::mt19937& random)
+{
+    LabeledSamples split;
+    std::normal_distribution<float> noise;
+    for (int site = 0; site < kSites; ++site) {
+        const bool hasOneKind = site >= kSites - table.sitesWithOneKind && !(isTest && table.areTestsOfAllKinds);
+        for (int i = 0; i < (isTest ? table.testSizes : table.sizes)[std::size_t(site)]; ++i) {
+            const int kind = hasOneKind ? site : i / 2 % kSites;
+            const bool isDefect = i % 2 == 1;
+            const bool looksDefective = isDefect != (table.isLastSiteInverted && site == kSites - 1);
+            split.labels.push_back(std::uint16_t(isDefect ? 1 + kind : 0));
+            if (table.hasSites && (table.hasTestSites || !isTest)) {
+                split.groups.push_back(std::uint16_t(site));
+            }
+            for (int column = 0; column < kSites; ++column) {
+                split.values.push_back(noise(random) + (looksDefective && column == kind ? float(table.signal) : 0.0F));
+            }
+        }
+    }
+    return split;
+}
 
 DatasetPtr makeTable(const Table& table)
 {
     auto data = std::make_shared<Dataset>();
     data->id = "table";
-    data->shape = {kClasses, 1, 1};
+    data->shape = {kSites, 1, 1};
     data->classNames = {table.firstClass, "dent", "crack", "stain"};
     data->groupNames = table.hasSites ? std::vector<std::string>{"A", "B", "C"} : std::vector<std::string>();
     std::mt19937 random(1);
-    std::normal_distribution<float> noise;
-    for (LabeledSamples* split : {&data->train, &data->validation, &data->test}) {
-        for (int i = 0; i < table.samples; ++i) {
-            const int site = i % kSites;
-            const int label = i / kSites % 2 == 0 ? 0 : 1 + (table.hasDefectsBySite ? site : i / 6 % kSites);
-            split->labels.push_back(std::uint16_t(label));
-            if (table.hasSites) {
-                split->groups.push_back(std::uint16_t(site));
-            }
-            for (int column = 0; column < kClasses; ++column) {
-                split->values.push_back(noise(random) + (column == label && !(label == 0 && table.isGoodPlain)
-                                                             ? float(table.signal)
-                                                             : 0.0F));
-            }
-        }
-    }
+    data->train = makeSplit(table, false, random);
+    data->validation = makeSplit(table, false, random);
+    data->test = makeSplit(table, true, random);
     return data;
 }
 
@@ -65,44 +77,48 @@ Scenario tableScenario(const Table& table, const std::vector<std::string>& setti
 {
     const std::string sites = R"("dataset": {"partition": {"kind": "sites"}},
         "workers": {"count": 3, "step_jitter": 0.2, "groups": {"A": [0], "B": [1], "C": [2]}},)";
-    const Result<Scenario> scenario = parseScenario(R"({)" + (table.hasSites ? sites : R"("workers": {"count": 1},)") +
-                                                        R"("model": {"id": "softmax"}, "stop": {"steps": 600},
-        "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.1, "schedule": {"kind": "linear"}}, "protocol": {"id": "gosgd-rr",
-        "probability": 0.5}, "evaluation": {"metric": "balanced_accuracy"}})",
-                                                    settings);
+    const std::string recipe = R"("model": {"id": "softmax"}, "stop": {"steps": 600},
+        "training": {"clip_norm": 0, "batch": 8, "learning_rate": 0.3, "schedule": {"kind": "linear"}},
+        "protocol": {"id": "gosgd-rr", "probability": 0.5}, "evaluation": {"metric": "balanced_accuracy"})";
+    const Result<Scenario> scenario =
+        parseScenario("{" + (table.hasSites ? sites : R"("workers": {"count": 1},)") + recipe + "}", settings);
     if (!scenario) {
         qFatal("%s", scenario.error().str().c_str());
     }
     return studyScenario(*scenario);
 }
 
-std::string joined(const std::vector<LocalizedText>& sentences)
+struct Options {
+    std::vector<std::string> settings = {};
+    std::vector<std::uint64_t> seeds = {};
+    DataDoubts doubts = {};
+    bool resume = false;
+};
+
+nlohmann::json readJson(const std::string& path)
 {
-    std::string text;
-    for (const LocalizedText& sentence : sentences) {
-        text += sentence.str() + " ";
-    }
-    return text;
+    std::ifstream file(path);
+    return nlohmann::json::parse(file);
 }
 
-bool mentions(const std::string& text, const char* words)
+Proportion pooledErrors(const StudyArmResult& arm)
 {
-    return text.find(words) != std::string::npos;
+    Proportion sum{0, 0};
+    for (const StudySiteResult& site : arm.bySite) {
+        sum.count += site.errors.count;
+        sum.total += site.errors.total;
+    }
+    return sum;
 }
 
-/// Returns the answers of a model whose logit for the true class of sample i is skill[i] plus noise.
-SplitPredictions drawAnswers(std::mt19937& random, const std::vector<double>& skill)
+std::uint64_t countMisses(const ModelFile& model, const LabeledSamples& test)
 {
-    SplitPredictions answers;
-    std::normal_distribution noise(0.0, 0.3);
-    for (std::size_t i = 0; i < skill.size(); ++i) {
-        const auto label = std::uint16_t(i % 2);
-        const double score = 1.0 / (1.0 + std::exp((label == 0 ? 1.0 : -1.0) * (skill[i] + noise(random))));
-        answers.labels.push_back(label);
-        answers.predicted.push_back(score > 0.5 ? 1 : 0);
-        answers.defectScores.push_back(score);
+    std::uint64_t misses = 0;
+    for (std::size_t i = 0; i < test.count(); ++i) {
+        const bool passes = defectScore(model.predict(test, i).probabilities, 0) < model.inspection().threshold;
+        misses += test.labels[i] != 0 && passes ? 1 : 0;
     }
-    return answers;
+    return misses;
 }
 
 }  // namespace
@@ -112,330 +128,274 @@ class TestStudy : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void init() { m_root = std::make_unique<QTemporaryDir>(); }
-    void sitesWithDifferentDefectsGainFromGossip();
-    void sitesWithEnoughOfTheSameDataGainNothing();
-    void centralizedIsRecommendedWhereGossipFallsShort();
-    void nothingIsRecommendedWhereNothingCanBeLearned();
-    void oneSeedGivesValuesButNoClaim();
-    void aBadLearningRateIsTunedAwayForEveryArm();
-    void dataWithoutSitesOrGoodClassAreDividedIntoThree();
+    void sitesThatLackDefectsOfTheirOwnPartsGainTogether();
+    void aGainOnOtherSitesPartsIsNotCreditedToOwnParts();
+    void sitesWithEnoughOfTheSameDataCanTrainAlone();
+    void aLargeSiteCountsMore();
+    void aHardTaskIsNotUsable();
+    void aLeakComesBeforeEverythingElse();
+    void aSmallTestSetLeavesTheQuestionOpen();
+    void aSiteWithInvertedLabelsIsNamed();
+    void testSamplesWithoutASiteBelongToTheSitesThatKnowTheirClass();
+    void simulatedSitesHaveOneTest();
+    void aTestSetWithoutDefectsIsRefused();
     void aSiteWithSeveralWorkersTrainsOneModel();
-    void pricesChooseTheThresholdAndGiveACost();
-    void thePageExplainsWhatTheRecommendationRestsOn();
+    void divergedArmsHaveNoResults();
+    void pricesChooseTheThresholdsTheScoreAndTheMargin();
+    void pageTrialAndExportDecideAlike();
     void anUnfinishedStudyShowsItsFirstResultAndResumesToTheSameEnd();
-    void aDamagedRunIsRefused();
-    void theRecommendationFollowsTheDocumentedRule_data();
-    void theRecommendationFollowsTheDocumentedRule();
-    void missesAreReadAtEqualFalseAlarmRates();
-    void identicalArmsRarelyDifferAndIntervalsCover();
+    void aDamagedFolderIsRefused();
 
 private:
     [[nodiscard]] std::string folder() const { return m_root->filePath(QStringLiteral("study")).toStdString(); }
-    Study run(const Table& table, const std::vector<std::string>& settings = {},
-              const std::vector<std::uint64_t>& seeds = {}, bool resume = false);
+    Study run(const Table& table, const Options& options = {});
 
     std::unique_ptr<QTemporaryDir> m_root;
 };
 
-Study TestStudy::run(const Table& table, const std::vector<std::string>& settings,
-                     const std::vector<std::uint64_t>& seeds, bool resume)
+Study TestStudy::run(const Table& table, const Options& options)
 {
     const DatasetPtr data = makeTable(table);
-    const Result<ExperimentPlan> plan = planStudy(tableScenario(table, settings), data, {}, seeds);
+    const Result<ExperimentPlan> plan =
+        planStudy(tableScenario(table, options.settings), data, options.doubts, options.seeds);
     const auto load = [&data](const Scenario&) { return Result<DatasetPtr>(data); };
     const auto experiment =
-        plan ? Experiment::start(*plan, load, {.folder = folder(), .resume = resume}) : plan.error();
+        plan ? Experiment::start(*plan, load, {.folder = folder(), .resume = options.resume}) : plan.error();
     const std::optional<Error> failure = experiment ? (*experiment)->wait().failure : experiment.error();
     const Result<Study> study = failure ? *failure : readStudy(folder());
     if (!study) {
         qFatal("%s", study.error().str().c_str());
     }
-    QTest::qVerify(studyPage(*study).recommendation.size() <= 2, "a recommendation has at most two sentences", "",
-                   __FILE__, __LINE__);
     return *study;
 }
 
-void TestStudy::sitesWithDifferentDefectsGainFromGossip()
+void TestStudy::sitesThatLackDefectsOfTheirOwnPartsGainTogether()
 {
-    const Study study = run({.signal = 5.0, .isGoodPlain = true});
-    QVERIFY2(study.recommendation == StudyRecommendation::gossip, studyJson(study).c_str());
-    QVERIFY(study.isComplete && study.isTuned);
-    QCOMPARE(study.seeds, (std::vector<std::uint64_t>{1, 2, 3}));
-    // A site knows two of the four classes and cannot tell the other two apart, so it stays between 50 and 75 %.
-    for (const double score : study.arm(StudyArm::local).scoreBySite) {
-        QVERIFY2(score > 0.45 && score < 0.78, studyJson(study).c_str());
-    }
-    QVERIFY(study.arm(StudyArm::gossip).score.interval->low > 0.9);
-    QVERIFY(study.arm(StudyArm::centralized).score.interval->low > 0.9);
-    // Each site finds its own kind of defect alone, and the page must not hide that.
-    QVERIFY(*study.arm(StudyArm::local).onKnownClasses < 0.02 && study.arm(StudyArm::local).missRate->mean > 0.2);
-    QVERIFY(mentions(joined(studyPage(study).warnings), "have never seen"));
-    Study harmful = study;
-    harmful.arms[std::size_t(StudyArm::gossip)].onKnownClasses = 0.25;
-    QVERIFY(mentions(joined(studyPage(harmful).warnings), "than with gossip (25.0 %)"));
-    QCOMPARE(study.arm(StudyArm::local).bytesSent, 0.0);
-    QVERIFY(study.arm(StudyArm::gossip).bytesSent > 0.0);
+    const Study study = run({.sitesWithOneKind = 3, .areTestsOfAllKinds = true});
+    QVERIFY2(study.verdict == StudyVerdict::together, studyJson(study).c_str());
+    QVERIFY(study.isComplete && !study.isProvisional() && study.hasTunedThresholds && !study.disagreeingSite);
+    QCOMPARE(study.seeds, (std::vector<std::uint64_t>{1, 2, 3, 4, 5}));
+    QCOMPARE(recommendedArm(study), std::optional(StudyArm::gossip));
 
-    std::ifstream file(folder() + "/study.json");
-    const nlohmann::json json = nlohmann::json::parse(file);
-    QCOMPARE(json["recommendation"].get<std::string>(), "gossip");
-    QCOMPARE(json["metric"].get<std::string>(), "balanced_accuracy");
-    QCOMPARE(json["arms"]["centralized"]["settings"]["training"]["batch"].get<int>(), 3 * 8);
-    const nlohmann::json& local = json["arms"]["local"];
-    const auto bySite = local["by_site"].get<std::map<std::string, double>>();
-    QCOMPARE(local["score"]["mean"].get<double>(), (bySite.at("A") + bySite.at("B") + bySite.at("C")) / 3.0);
-
-    // The study's scores come from the predictions, and must be those that the runs themselves report.
-    for (const StudyArmResult& arm : study.arms) {
-        double sum = 0.0;
-        for (const std::string& name : arm.runNames) {
-            std::ifstream summary(folder() + "/runs/" + name + "/summary.json");
-            sum += nlohmann::json::parse(summary)["score"].get<double>();
+    const nlohmann::json json = readJson(folder() + "/study.json");
+    QCOMPARE(json.at("recommendation").get<std::string>(), "together");
+    for (const char* name : {"local", "gossip", "centralized"}) {
+        const nlohmann::json& arm = json.at("arms").at(name);
+        for (const char* test : {"own", "other"}) {
+            const auto meanOf = [&](const char* key) { return arm.at(test).at(key).at("mean").get<double>(); };
+            QVERIFY(std::abs(1.0 - (meanOf("missed") + meanOf("false_alarms")) / 2.0 - meanOf("score")) < 1e-9);
+            QVERIFY(arm.at(test).at("score").at("low") < arm.at(test).at("score").at("high"));
         }
-        QVERIFY(std::abs(arm.score.mean - sum / 3.0) < 1e-6);
+        QCOMPARE(arm.at("by_site").at("B").at("tested").get<int>(), 120);
     }
+    QCOMPARE(json.at("arms").at("local").at("bytes_sent").get<double>(), 0.0);
+    QVERIFY(json.at("arms").at("gossip").at("bytes_sent").get<double>() > 0.0);
+
+    const Result<Study> parsed = parseStudyJson(studyJson(study));
+    QVERIFY(parsed);
+    QCOMPARE(studyJson(*parsed), studyJson(study));
+    nlohmann::json damaged = json;
+    damaged["disagreeing_site"] = 3;
+    QVERIFY(!parseStudyJson(damaged.dump()) && !parseStudyJson("[]"));
 }
 
-void TestStudy::sitesWithEnoughOfTheSameDataGainNothing()
+void TestStudy::aGainOnOtherSitesPartsIsNotCreditedToOwnParts()
 {
-    const Study study = run({.signal = 3.0, .hasDefectsBySite = false, .samples = 1800});
-    QVERIFY2(study.recommendation == StudyRecommendation::local, studyJson(study).c_str());
-    QVERIFY(mentions(studyPage(study).headline.str(), "no clear gain"));
-    QVERIFY(!mentions(joined(studyPage(study).warnings), "cannot rule out"));
-    Study uncertain = study;
-    uncertain.gossipOverLocal.interval->high = 0.22;
-    QVERIFY(mentions(joined(studyPage(uncertain).warnings), "cannot rule out a large gain"));
+    const Study study = run({.sitesWithOneKind = 3});
+    QVERIFY2(study.verdict == StudyVerdict::togetherIfDefectsSpread, studyJson(study).c_str());
+    const StudyArmResult& alone = study.arm(StudyArm::local);
+    QVERIFY(alone.own.missed->mean < 0.05 && alone.other->missed->mean > 0.5);
+    QVERIFY(!study.disagreeingSite);
 }
 
-void TestStudy::centralizedIsRecommendedWhereGossipFallsShort()
+void TestStudy::sitesWithEnoughOfTheSameDataCanTrainAlone()
 {
-    const Study study = run({.signal = 2.5}, {"protocol.probability=0.003", "model.id=mlp"});
-    QVERIFY2(study.recommendation == StudyRecommendation::centralized, studyJson(study).c_str());
-    QVERIFY(mentions(joined(studyPage(study).recommendation), "must then leave their sites"));
+    const Study study = run({});
+    QVERIFY2(study.verdict == StudyVerdict::alone, studyJson(study).c_str());
+    QCOMPARE(recommendedArm(study), std::optional(StudyArm::local));
+    // The later seeds run only the rates that some site has chosen.
+    const std::vector<double>& rates = study.arm(StudyArm::local).learningRates;
+    QCOMPARE(rates.size(), 3U);
+    QCOMPARE(readExperimentFolder(folder())->rows.size(), 9 + 4 * (2 + std::set(rates.begin(), rates.end()).size()));
+    QCOMPARE(study.scenario.training.learningRate, 0.3);  // A repetition must try the same rates.
 }
 
-void TestStudy::nothingIsRecommendedWhereNothingCanBeLearned()
+void TestStudy::aLargeSiteCountsMore()
 {
-    const Study study = run({.signal = 0.0, .hasDefectsBySite = false});
-    QVERIFY2(study.recommendation == StudyRecommendation::notLearned, studyJson(study).c_str());
-    QVERIFY(!studyPage(study).recommended);
+    const Study study =
+        run({.sitesWithOneKind = 2, .areTestsOfAllKinds = true, .sizes = {900, 30, 30}, .testSizes = {900, 30, 30}},
+            {.seeds = {1}});
+    const StudyArmResult& alone = study.arm(StudyArm::local);
+    QCOMPARE(pooledErrors(alone).total, 480U);
+    QCOMPARE(alone.own.missed->mean, pooledErrors(alone).rate());
+    QVERIFY(alone.own.missed->mean < 0.1 && alone.bySite[1].errors.rate() > 0.3);
+    // The small sites have too few validation samples of their own.
+    QVERIFY(!study.hasTunedThresholds);
+    QCOMPARE(alone.models[1].threshold, 0.5);
 }
 
-void TestStudy::oneSeedGivesValuesButNoClaim()
+void TestStudy::aHardTaskIsNotUsable()
 {
-    const Study study = run({}, {}, {7});
-    QCOMPARE(study.recommendation, StudyRecommendation::inconclusive);
-    const StudyPage page = studyPage(study);
-    QVERIFY(mentions(joined(page.recommendation), "variance is unknown"));
-    for (const StudyPage::Row& row : page.rows) {
-        QVERIFY(std::ranges::none_of(row.cells, [](const StudyPage::Cell& cell) { return cell.bounds.has_value(); }));
-    }
+    const Study study = run({.signal = 0.7});
+    QVERIFY2(study.verdict == StudyVerdict::notUsable, studyJson(study).c_str());
+    QVERIFY(!study.isCentralizedUsable && !recommendedArm(study));
 }
 
-void TestStudy::aBadLearningRateIsTunedAwayForEveryArm()
+void TestStudy::aLeakComesBeforeEverythingElse()
 {
-    const Study study = run({.signal = 2.0, .hasDefectsBySite = false},
-                            {"training.learning_rate=0.0005", "protocol_overrides.pooled.learning_rate=0"});
-    for (const StudyArmResult& arm : study.arms) {
-        QCOMPARE(arm.scenario.training.learningRate, 0.0015);
-    }
-    QCOMPARE(study.scenario.training.learningRate, 0.0005);  // A repetition must try the same rates.
+    const LocalizedText leak{"%1: %2", {"result", LocalizedText{"%1 gives the class away", {"it"}}}};
+    const Study study = run({}, {.seeds = {1}, .doubts = {.toFix = {leak}}});
+    QCOMPARE(study.verdict, StudyVerdict::checkData);
+    QVERIFY(study.data.doubts.toFix.at(0).arguments == leak.arguments);
 }
 
-void TestStudy::dataWithoutSitesOrGoodClassAreDividedIntoThree()
+void TestStudy::aSmallTestSetLeavesTheQuestionOpen()
 {
-    const Study study = run({.firstClass = "scratch", .hasSites = false}, {}, {1});
-    QCOMPARE(study.arm(StudyArm::local).scoreBySite.size(), 3U);
-    const StudyPage page = studyPage(study);
-    QCOMPARE(page.rows.front().label.str(), "Balanced accuracy");
-    QVERIFY(mentions(joined(page.warnings), "3 simulated sites"));
+    const Study study = run({.signal = 9.0, .testSizes = {8, 8, 8}});
+    QVERIFY2(study.verdict == StudyVerdict::open, studyJson(study).c_str());
+    QVERIFY(study.samplesToDecide >= 8U && !recommendedArm(study));
+}
+
+void TestStudy::aSiteWithInvertedLabelsIsNamed()
+{
+    const Study study = run({.isLastSiteInverted = true});
+    QVERIFY2(study.verdict == StudyVerdict::alone, studyJson(study).c_str());
+    QVERIFY(study.ownGain.interval->high < 0.0);
+    QCOMPARE(study.disagreeingSite, std::optional<std::size_t>(2));
+}
+
+void TestStudy::testSamplesWithoutASiteBelongToTheSitesThatKnowTheirClass()
+{
+    const Study study = run({.sitesWithOneKind = 3, .hasTestSites = false}, {.seeds = {1}});
+    QVERIFY(study.data.hasUnsitedTestSamples);
+    const StudyArmResult& alone = study.arm(StudyArm::local);
+    QCOMPARE(alone.bySite[0].errors.total, 120U);
+    QCOMPARE(alone.bySite[0].falseAlarms.total, 360U);
+    QVERIFY(alone.own.missed->mean < 0.05 && alone.other->missed->mean > 0.5);
+}
+
+void TestStudy::simulatedSitesHaveOneTest()
+{
+    const Study study = run({.firstClass = "scratch", .hasSites = false});
+    QVERIFY(study.data.hasSimulatedSites && !study.otherGain);
+    const StudyArmResult& alone = study.arm(StudyArm::local);
+    QVERIFY(alone.bySite.size() == 3 && !alone.other && !alone.own.missed);
+    QCOMPARE(study.chanceScore, 0.25);
+    QCOMPARE(recommendedArm(study), std::optional(StudyArm::centralized));
+}
+
+void TestStudy::aTestSetWithoutDefectsIsRefused()
+{
+    QVERIFY(!planStudy(tableScenario({}), makeTable({.testSizes = {1, 1, 1}}), {}));
 }
 
 void TestStudy::aSiteWithSeveralWorkersTrainsOneModel()
 {
-    const Study study = run({}, {"workers.count=5", R"(workers.groups={"A": [0, 3], "B": [1, 4], "C": [2]})"}, {1});
+    const Study study =
+        run({.sitesWithOneKind = 3},
+            {.settings = {"workers.count=5", R"(workers.groups={"A": [0, 3], "B": [1, 4], "C": [2]})"}, .seeds = {1}});
     QCOMPARE(study.data.sites, (std::vector<std::string>{"A", "B", "C"}));
-    QCOMPARE(study.data.training[1], (std::vector<std::uint64_t>{100, 0, 100, 0}));
+    QCOMPARE(study.data.training[1], (std::vector<std::uint64_t>{120, 0, 120, 0}));
 }
 
-void TestStudy::pricesChooseTheThresholdAndGiveACost()
+void TestStudy::divergedArmsHaveNoResults()
 {
-    const Study unpriced = run({.signal = 2.0});
-    QVERIFY(!unpriced.usesCheapestThreshold && !unpriced.arm(StudyArm::gossip).yearlyCost);
+    // At each of the rates 30, 9 and 90, this decay multiplies the weights by -8 or more in a step.
+    const Study study = run({}, {.settings = {"training.learning_rate=30", "training.weight_decay=1"}, .seeds = {1}});
+    QVERIFY(study.arm(StudyArm::local).hasDiverged && study.arm(StudyArm::gossip).hasDiverged);
+    QCOMPARE(study.verdict, StudyVerdict::notUsable);
+    QVERIFY(!readStudyModels(study, folder(), StudyArm::gossip));
+}
+
+void TestStudy::pricesChooseTheThresholdsTheScoreAndTheMargin()
+{
+    const Study unpriced = run({.signal = 2.5}, {.seeds = {1}});
+    QVERIFY(!unpriced.arm(StudyArm::gossip).own.yearlyCost);
+    QCOMPARE(unpriced.margin, 0.03);
     ProductionAssumptions prices{
         .defectsPerThousand = 10.0, .missPrice = 50000.0, .falseAlarmPrice = 10.0, .partsPerMonth = 1000.0};
     QVERIFY(setStudyPrices(folder(), prices));
-    const StudyArmResult careful = readStudy(folder())->arm(StudyArm::gossip);
-    QCOMPARE(careful.yearlyCost->mean,
-             12000.0 * (0.01 * careful.missRate->mean * 50000.0 + 0.99 * careful.falseAlarmRate.mean * 10.0));
-    QVERIFY(mentions(joined(studyEvidence(*readStudy(folder()))), "1,000 parts per month, of which 1 % are defective"));
-    prices.todaysMonthlyCost = 1.0;
-    prices.todaysMissRate = 0.0;
-    QVERIFY(mentions(joined(studyPage(*readStudy(folder(), prices)).recommendation), "Do not replace"));
-    QCOMPARE(studyPage(*readStudy(folder(), prices)).recommendation.size(), 2U);
+    const Study priced = *readStudy(folder());
+    const TestResult& careful = priced.arm(StudyArm::gossip).own;
+    const double passingAll = 12000.0 * 0.01 * 50000.0;
+    const double rejectingAll = 12000.0 * 0.99 * 10.0;
+    const double cost = passingAll * careful.missed->mean + rejectingAll * careful.falseAlarms->mean;
+    QVERIFY(std::abs(careful.yearlyCost->mean - cost) < 0.01);
+    QCOMPARE(careful.score.mean, 1.0 - cost / (passingAll + rejectingAll));
+    QCOMPARE(priced.margin * (passingAll + rejectingAll), 0.06 * rejectingAll);
+
     prices.missPrice = 50.0;
     const StudyArmResult lenient = readStudy(folder(), prices)->arm(StudyArm::gossip);
-    QVERIFY(careful.missRate->mean < 0.05 && lenient.missRate->mean > 0.2);
-    QVERIFY(careful.rule->threshold < lenient.rule->threshold);
+    QVERIFY(careful.missed->mean < 0.05 && lenient.own.missed->mean > 0.2);
+    QVERIFY(priced.arm(StudyArm::gossip).models[0].threshold < lenient.models[0].threshold);
 }
 
-void TestStudy::thePageExplainsWhatTheRecommendationRestsOn()
+void TestStudy::pageTrialAndExportDecideAlike()
 {
-    Study study = run({});
-    study.recommendation = StudyRecommendation::centralized;
-    study.prices = {.defectsPerThousand = 10.0, .missPrice = 50000.0, .falseAlarmPrice = 10.0, .partsPerMonth = 1000.0};
-    study.prices.todaysMonthlyCost = 8000.0;
-    study.prices.todaysMissRate = 0.0;
-    study.data.warnings = {{"Brightness gives the class away", {}}};
-    study.gossipOverLocal = pairedDifference({{1, 0.2}, {2, 0.21}, {3, 0.22}}, {{1, 0.0}, {2, 0.0}, {3, 0.0}});
-    for (StudyArmResult& arm : study.arms) {
-        arm.missRate->mean = arm.falseAlarmRate.mean = 0.0;
-        arm.yearlyCost = Estimate();
-        arm.yearlyCost->interval = ConfidenceInterval{0.0, 1e6};
-    }
-    const StudyPage page = studyPage(study);
-    QVERIFY(mentions(page.headline.str(), "kind of defect"));
-    QVERIFY(mentions(joined(page.recommendation), "If the data must stay on site"));
-    for (const char* words : {"Brightness gives", "short (600 steps)", "A saving is not yet certain"}) {
-        QVERIFY2(mentions(joined(page.warnings), words), words);
-    }
-    QCOMPARE(*page.rows.back().cells.front().value, 96000.0);
-    QVERIFY(mentions(joined(studyEvidence(study)), "per month for inspection"));
+    const Table table{.signal = 2.5};
+    const Study study = run(table, {.seeds = {1}});
+    const DatasetPtr data = makeTable(table);
+    const std::string file = m_root->filePath(QStringLiteral("model.onnx")).toStdString();
 
-    study.scenario.stop.steps = 3000;
-    study.arms[std::size_t(StudyArm::gossip)].missRate->mean = 0.1;
-    study.arms.front().yearlyCost->interval.reset();
-    const StudyPage other = studyPage(study);
-    QVERIFY(!mentions(other.headline.str(), "kind of defect") && !mentions(joined(other.warnings), "short"));
-    QVERIFY(!other.rows[other.rows.size() - 2].cells.front().value);
+    const StudyModel together = readStudyModels(study, folder(), StudyArm::gossip)->at(0);
+    const OperatingPoint& chosen = together.curve[together.chosenIndex];
+    QCOMPARE(chosen.missed, pooledErrors(study.arm(StudyArm::gossip)));
+    QCOMPARE(*exportStudyModel(study, together, file), file);
+    for (const ModelFilePtr& model : {*loadStudyModel(study, together), *ModelFile::read(file)}) {
+        QVERIFY(model->inspection().threshold == chosen.threshold && !model->inspection().isSetByHand);
+        QCOMPARE(countMisses(*model, data->test), chosen.missed.count);
+    }
+    QVERIFY(readJson(file + ".json").at("threshold").get<double>() == chosen.threshold);
+
+    QVERIFY(exportStudyModel(study, together, file, 1.0 / 3.0));
+    const InspectionRule byHand = (*ModelFile::read(file))->inspection();
+    QVERIFY(byHand.threshold == 1.0 / 3.0 && byHand.isSetByHand);
+    QVERIFY(!loadStudyModel(study, together, 1.5));
+
+    const StudyModel lone = readStudyModels(study, folder(), StudyArm::local)->at(1);
+    const Result<std::string> path = exportStudyModel(study, lone, file);
+    QVERIFY(path && path->ends_with("/model-B.onnx"));
+    LabeledSamples ofSite = data->test;
+    for (std::size_t i = 0; i < ofSite.count(); ++i) {
+        ofSite.labels[i] = ofSite.groups[i] == 1 ? ofSite.labels[i] : std::uint16_t(0);
+    }
+    QCOMPARE(lone.curve[lone.chosenIndex].missed, study.arm(StudyArm::local).bySite[1].errors);
+    QCOMPARE(countMisses(**ModelFile::read(*path), ofSite), lone.curve[lone.chosenIndex].missed.count);
 }
 
 void TestStudy::anUnfinishedStudyShowsItsFirstResultAndResumesToTheSameEnd()
 {
-    const std::string whole = studyJson(run({}));
+    const std::string whole = studyJson(run({.signal = 3.0}));
     const ExperimentPlan plan = readExperimentFolder(folder())->plan;
-    QCOMPARE(plan.runs.size(), 15U);
     for (std::size_t i = kStudyArms.size(); i < plan.runs.size(); ++i) {
         std::filesystem::remove_all(trialFolder(folder(), plan.runs[i]));
     }
     const Result<Study> first = readStudy(folder());
-    QVERIFY(first && !first->isComplete && !first->isTuned);
+    QVERIFY(first && !first->isComplete && first->isProvisional());
     QCOMPARE(first->seeds.size(), 1U);
-    QVERIFY(mentions(studyPage(*first).headline.str(), "First result"));
-    QCOMPARE(studyJson(run({}, {}, {}, true)), whole);
+    QCOMPARE(first->verdict, StudyVerdict::open);
+    QVERIFY(first->arm(StudyArm::gossip).own.score.mean > 0.7 && !first->ownGain.interval);
+    QCOMPARE(studyJson(run({.signal = 3.0}, {.resume = true})), whole);
 }
 
-void TestStudy::aDamagedRunIsRefused()
+void TestStudy::aDamagedFolderIsRefused()
 {
-    const Study study = run({}, {}, {1});
-    std::filesystem::copy_file(study.arm(StudyArm::gossip).runFolder + "/predictions.csv",
-                               study.arm(StudyArm::local).runFolder + "/predictions.csv",
-                               std::filesystem::copy_options::overwrite_existing);
+    namespace fs = std::filesystem;
+    const Study study = run({}, {.seeds = {1}});
+    const std::string samples = folder() + "/samples.csv";
+    const std::uintmax_t size = fs::file_size(samples);
+    for (const char* row : {"test,720,,0,0,0\n", "test,720,,4,0,0\n", "test,720,,0,3,0\n", "train,0,,0,0,0\n"}) {
+        std::ofstream(samples, std::ios::app) << row;
+        QVERIFY2(!readStudy(folder()), row);
+        fs::resize_file(samples, size);
+    }
+    QVERIFY(readStudy(folder()));
+    const auto predictionsOf = [&](StudyArm arm) {
+        return folder() + "/runs/" + study.arm(arm).models[0].run + "/predictions.csv";
+    };
+    fs::copy_file(predictionsOf(StudyArm::gossip), predictionsOf(StudyArm::local),
+                  fs::copy_options::overwrite_existing);
     QVERIFY(!readStudy(folder()));
-}
-
-void TestStudy::theRecommendationFollowsTheDocumentedRule_data()
-{
-    // A gain of 0 is not significant, and all others are. The statuses are those of local, gossip and centralized.
-    QTest::addColumn<QString>("statuses");
-    QTest::addColumn<double>("gossipOverLocal");
-    QTest::addColumn<double>("centralizedOverGossip");
-    QTest::addColumn<double>("centralizedOverLocal");
-    QTest::addColumn<double>("missRateChange");
-    QTest::addColumn<StudyRecommendation>("expected");
-    using enum StudyRecommendation;
-    QTest::newRow("a tiny lead of centralized") << "LLL" << 0.2 << 0.01 << 0.21 << 0.0 << gossip;
-    QTest::newRow("gossip is worse") << "LLL" << -0.1 << 0.1 << 0.0 << 0.0 << local;
-    QTest::newRow("gossip misses more") << "LLL" << 0.1 << 0.0 << 0.1 << 0.1 << inconclusive;
-    QTest::newRow("gossip only misses fewer") << "LLL" << 0.0 << 0.0 << 0.0 << -0.1 << inconclusive;
-    QTest::newRow("gossip is somewhere between") << "LLL" << 0.0 << 0.0 << 0.1 << 0.0 << inconclusive;
-    QTest::newRow("sites alone learn nothing") << "NLL" << 0.4 << 0.0 << 0.4 << 0.0 << gossip;
-    QTest::newRow("gossip diverged") << "LDL" << 0.0 << 0.0 << 0.1 << 0.0 << centralized;
-    QTest::newRow("gossip learned nothing") << "LNL" << -0.4 << 0.4 << 0.0 << 0.0 << inconclusive;
-    QTest::newRow("the baseline diverged") << "DLL" << 0.0 << 0.0 << 0.0 << 0.0 << inconclusive;
-}
-
-void TestStudy::theRecommendationFollowsTheDocumentedRule()
-{
-    QFETCH(QString, statuses);
-    QFETCH(double, gossipOverLocal);
-    QFETCH(double, centralizedOverGossip);
-    QFETCH(double, centralizedOverLocal);
-    QFETCH(double, missRateChange);
-    QFETCH(StudyRecommendation, expected);
-    const auto difference = [](double gain) {
-        return pairedDifference({{1, gain - 0.001}, {2, gain}, {3, gain + 0.001}}, {{1, 0.0}, {2, 0.0}, {3, 0.0}});
-    };
-    Study study;
-    study.isComplete = true;
-    study.seeds = {1, 2, 3};
-    for (std::size_t arm = 0; arm < study.arms.size(); ++arm) {
-        study.arms[arm].status = StudyArmResult::Status(QStringLiteral("LND").indexOf(statuses[qsizetype(arm)]));
-    }
-    study.gossipOverLocal = difference(gossipOverLocal);
-    study.centralizedOverGossip = difference(centralizedOverGossip);
-    study.centralizedOverLocal = difference(centralizedOverLocal);
-    study.missRateChange = difference(missRateChange);
-    QCOMPARE(recommend(study), expected);
-}
-
-void TestStudy::missesAreReadAtEqualFalseAlarmRates()
-{
-    SplitPredictions test;
-    for (int i = 1; i <= 40; ++i) {
-        test.labels.push_back(0);
-        test.defectScores.push_back(i / 100.0);
-    }
-    for (const double score : {0.1, 0.38, 0.385, 0.9}) {
-        test.labels.push_back(1);
-        test.defectScores.push_back(score);
-    }
-    // Two of the 40 good pieces may be rejected, so a score must exceed 0.38.
-    const study::InspectionMeasurements rates = study::measureAtCommonFalseAlarmRate(test, 0);
-    QCOMPARE(rates.falseAlarms.value, 0.05);
-    QCOMPARE(rates.misses.value, 0.5);
-}
-
-void TestStudy::identicalArmsRarelyDifferAndIntervalsCover()
-{
-    constexpr int kTrials = 600;
-    constexpr std::size_t kSamples = 160;
-    std::mt19937 random(5);
-    std::normal_distribution skill(1.0, 1.0);
-    // Both arms are equally good, but each finds other samples hard, and does so with every seed.
-    const auto drawArm = [&](std::size_t samples, study::MeasurementsBySeed& scores,
-                             study::MeasurementsBySeed& misses) {
-        std::vector<double> skills(samples);
-        std::ranges::generate(skills, [&] { return skill(random); });
-        SplitPredictions answers;
-        for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-            answers = drawAnswers(random, skills);
-            scores[seed] = study::measureScore(answers, Metric::balancedAccuracy);
-            misses[seed] = study::measureAtCommonFalseAlarmRate(answers, 0).misses;
-        }
-        return answers.labels;
-    };
-    std::array<study::MeasurementsBySeed, 2> truth;
-    drawArm(60000, truth[0], truth[1]);
-    std::array<int, 2> falseClaims{};
-    std::array<int, 2> covered{};
-    for (int trial = 0; trial < kTrials; ++trial) {
-        std::array<study::MeasurementsBySeed, 2> first;
-        std::array<study::MeasurementsBySeed, 2> second;
-        const std::vector<std::uint16_t> labels = drawArm(kSamples, first[0], first[1]);
-        drawArm(kSamples, second[0], second[1]);
-        for (std::size_t rate = 0; rate < 2; ++rate) {
-            falseClaims[rate] += study::differenceOverSeeds(first[rate], second[rate], labels).isSignificant ? 1 : 0;
-            const ConfidenceInterval interval = *study::estimateOverSeeds(first[rate], labels).interval;
-            const double actual = truth[rate].at(1).value;
-            covered[rate] += interval.low <= actual && actual <= interval.high ? 1 : 0;
-        }
-    }
-    for (std::size_t rate = 0; rate < 2; ++rate) {
-        qInfo("false claims %.3f, coverage %.3f", double(falseClaims[rate]) / kTrials, double(covered[rate]) / kTrials);
-        QVERIFY(falseClaims[rate] < kTrials * 0.06);
-        QVERIFY(covered[rate] > kTrials * 0.93);
-    }
 }
 
 QTEST_GUILESS_MAIN(TestStudy)
