@@ -32,26 +32,6 @@ std::optional<double> yearlyCostAt(const Inspection& inspection, const Threshold
     return yearlyCost(assumptions, inspection.misses(at).rate(), inspection.falseAlarms(at).rate());
 }
 
-ConfidenceInterval costRangeAt(const Inspection& inspection, const ThresholdPoint& at,
-                               const ProductionAssumptions& assumptions)
-{
-    const ConfidenceInterval misses = confidenceIntervalOf(inspection.misses(at));
-    const ConfidenceInterval alarms = confidenceIntervalOf(inspection.falseAlarms(at));
-    const double missingAll = forecastProduction(inspection.test, {inspection.test.defects, 0}, assumptions).cost;
-    const double rejectingAll = forecastProduction(inspection.test, {0, inspection.test.good}, assumptions).cost;
-    return {misses.low * missingAll + alarms.low * rejectingAll, misses.high * missingAll + alarms.high * rejectingAll};
-}
-
-std::optional<ConfidenceInterval> yearlyCostRangeAt(const Inspection& inspection, const ThresholdPoint& at,
-                                                    const ProductionAssumptions& assumptions)
-{
-    const ConfidenceInterval misses = confidenceIntervalOf(inspection.misses(at));
-    const ConfidenceInterval alarms = confidenceIntervalOf(inspection.falseAlarms(at));
-    const std::optional<double> low = yearlyCost(assumptions, misses.low, alarms.low);
-    const std::optional<double> high = yearlyCost(assumptions, misses.high, alarms.high);
-    return low && high ? std::optional(ConfidenceInterval{*low, *high}) : std::nullopt;
-}
-
 ZeroMissOutcome zeroMissOutcome(const Inspection& inspection)
 {
     const ThresholdPoint& point = inspection.curve[zeroMissIndex(inspection)];

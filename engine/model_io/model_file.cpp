@@ -20,15 +20,11 @@ namespace gossip {
 
 namespace {
 
-Result<io::TrainedModel> loadTrainedModel(const std::string& path)
-{
-    const Result<std::string> bytes = io::readModelBytes(path);
-    return bytes ? io::fromOnnx(*bytes, path) : Result<io::TrainedModel>(bytes.error());
-}
-
 Result<io::TrainedModel> loadCompleteModel(const std::string& path, const std::optional<InspectionRule>& rule)
 {
-    Result<io::TrainedModel> model = loadTrainedModel(path);
+    const Result<std::string> bytes = io::readModelBytes(path);
+    GOSSIP_TRY(bytes);
+    Result<io::TrainedModel> model = io::fromOnnx(*bytes, path);
     GOSSIP_TRY(model);
     GOSSIP_TRY(io::embedBackbone(*model, path));
     model->inspection = rule.value_or(model->inspection);
@@ -115,14 +111,6 @@ Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path
                                                                                          std::move(parameters),
                                                                                          {},
                                                                                          {}})));
-}
-
-Result<void> ModelFile::setInspection(const std::string& path, const InspectionRule& rule)
-{
-    Result<io::TrainedModel> model = loadTrainedModel(path);
-    GOSSIP_TRY(model);
-    model->inspection = rule;
-    return io::writeModel(*model, path);
 }
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to,

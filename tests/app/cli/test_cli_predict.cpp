@@ -184,7 +184,8 @@ void TestCliPredict::verdictsFollowTheThreshold()
     QVERIFY(QFile::copy(m_model, modelCopy));
     const Ended without = cli({"predict", m_model, "pictures", "--threshold", "0.5"});
     QCOMPARE(without.code, 2);
-    QVERIFY(bool(ModelFile::setInspection(modelCopy.toStdString(), {stripes()->classNames[1], 0.3})));
+    QVERIFY(bool(ModelFile::convert(modelCopy.toStdString(), modelCopy.toStdString(),
+                                    InspectionRule{stripes()->classNames[1], 0.3})));
     const auto count = [&](const QStringList& more, const char* verdict) {
         return linesOf(cli(QStringList{"predict", modelCopy, "pictures", "--quiet"} + more))
             .filter(QLatin1String(verdict))

@@ -194,8 +194,8 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
     const QString folder = QString::fromLatin1(QTest::currentDataTag());
     const Ended trained = train(folder, settings + QStringList{"dataset.path=training", "dataset.import.size=[18,24]"});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
-    // The window changes the threshold of a run's model in this way.
-    QVERIFY(bool(ModelFile::setInspection((folder + "/model.onnx").toStdString(), {"good", 0.1})));
+    QVERIFY(bool(ModelFile::convert((folder + "/model.onnx").toStdString(), (folder + "/model.onnx").toStdString(),
+                                    InspectionRule{"good", 0.1})));
     const QString model = folder + " 1.onnx";
     QCOMPARE(cli({"export", folder, model}).code, 0);
 

@@ -107,7 +107,6 @@ private Q_SLOTS:
     void byFewPiecesNoThresholdIsChosen();
     void rareDefectsGiveMostlyFalseAlarms();
     void conclusionsDependOnTheSampleSize();
-    void noErrorsOnFewPartsStillLeaveARangeOfCosts();
     void thresholdsReadInPercentAndNeverRoundToAnEnd();
     void noMissedDefectsSaysWhenItCannotBeAttained();
     void theSurestMistakesComeFirst();
@@ -327,20 +326,6 @@ void TestInspection::conclusionsDependOnTheSampleSize()
     QVERIFY(sentences(30, 1, 30)[1].startsWith(QStringLiteral("The threshold 15 % misses none of 30 test defects")));
     QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("Retraining gives a different model")));
     QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good parts were tested")));
-}
-
-void TestInspection::noErrorsOnFewPartsStillLeaveARangeOfCosts()
-{
-    ScoredPieces pieces(24, {0.1F, false});
-    pieces.insert(pieces.end(), 24, {0.9F, true});
-    const Inspection inspection = inspected(pieces);
-    ProductionAssumptions line{.defectsPerThousand = 10.0, .missPrice = 50000.0, .falseAlarmPrice = 100.0};
-    const ConfidenceInterval range = costRangeAt(inspection, inspection.point(), line);
-    QCOMPARE(range.low, 0.0);
-    QCOMPARE(range.high, zeroCountUpperBound(24) * (10.0 * 50000.0 + 990.0 * 100.0));
-    QVERIFY(!yearlyCostRangeAt(inspection, inspection.point(), line));
-    line.partsPerMonth = 1000.0;
-    QCOMPARE(yearlyCostRangeAt(inspection, inspection.point(), line)->high, 12.0 * range.high);
 }
 
 void TestInspection::thresholdsReadInPercentAndNeverRoundToAnEnd()

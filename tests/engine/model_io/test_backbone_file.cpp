@@ -62,7 +62,7 @@ private Q_SLOTS:
     void aCompleteFileNeedsNoBackboneOnThisPc()
     {
         QVERIFY(std::filesystem::remove(path("net.safetensors")));
-        QVERIFY(ModelFile::setInspection(path("model.onnx"), {"good", 0.25}));
+        QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx"), InspectionRule{"good", 0.25}));
         const Result<io::TrainedModel> back = io::fromOnnx(contentOf(path("model.onnx")), "model.onnx");
         QVERIFY(back && back->backbone->parameters == m_model.backbone->parameters);
         QCOMPARE(back->backbone->checksum, m_model.backbone->checksum);
@@ -100,7 +100,6 @@ private Q_SLOTS:
     {
         m_model.backboneSource = path("net.safetensors");
         QVERIFY(io::writeModel(m_model, path("head.onnx")));
-        QVERIFY(ModelFile::setInspection(path("head.onnx"), {}));
         QVERIFY(10 * contentOf(path("head.onnx")).size() < contentOf(path("model.onnx")).size());
         QVERIFY(!std::filesystem::exists(path("head.onnx.json")) && !std::filesystem::exists(path("head.onnx.py")));
         QCOMPARE(refusalOf(path("head.onnx")), QString());

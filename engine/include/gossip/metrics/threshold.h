@@ -19,14 +19,6 @@ std::string formatThreshold(double threshold);
 std::optional<double> yearlyCostAt(const Inspection& inspection, const ThresholdPoint& at,
                                    const ProductionAssumptions& assumptions);
 
-/// Returns the range of the cost of errors per 1,000 parts, from the lower to the upper confidence limits of the miss
-/// rate and the false alarm rate on the test set.
-ConfidenceInterval costRangeAt(const Inspection& inspection, const ThresholdPoint& at,
-                               const ProductionAssumptions& assumptions);
-/// Returns the same range per year, or nullopt if yearlyCostAt() does.
-std::optional<ConfidenceInterval> yearlyCostRangeAt(const Inspection& inspection, const ThresholdPoint& at,
-                                                    const ProductionAssumptions& assumptions);
-
 /// What comes of asking for no missed defects, that is, of the threshold at zeroMissIndex().
 enum class ZeroMissOutcome {
     confirmed,         ///< It was chosen on the validation set and misses no test defect either.

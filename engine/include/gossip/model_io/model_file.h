@@ -30,8 +30,6 @@ public:
     /// \param rule  If set, it replaces the stored one, as it does in convert().
     static Result<std::shared_ptr<const ModelFile>> read(const std::string& path,
                                                          const std::optional<InspectionRule>& rule = {});
-    /// Atomically replaces the inspection rule stored in a model file, and rewrites the files beside it.
-    static Result<void> setInspection(const std::string& path, const InspectionRule& rule);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     /// An ONNX file is always written with its backbone.
     static Result<void> convert(const std::string& from, const std::string& to,
