@@ -58,18 +58,14 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
 /// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
 class ImportProgressPrinter {
 public:
-    ImportProgressPrinter(std::string activity, bool quiet)
-        : m_activity(std::move(activity)),
-          m_status(isStderrTerminal()),
-          m_quiet(quiet)
-    {}
+    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
     ~ImportProgressPrinter() { m_status.clear(); }
 
     bool operator()(double share)
     {
         constexpr double kMinShareForEstimate = 0.05;
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
-        std::string line = m_activity;
+        std::string line = "Checking the data";
         if (share > 0.0) {
             line += ": " + formatPercent(share);
         }
@@ -83,7 +79,6 @@ public:
     }
 
 private:
-    std::string m_activity;
     StatusLine m_status;
     bool m_quiet;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
@@ -92,14 +87,8 @@ private:
 Result<datasets::ImportResult> inspectWithProgress(const Scenario& scenario, datasets::ValidationPolicy policy,
                                                    bool quiet)
 {
-    ImportProgressPrinter progress("Checking the data", quiet);
+    ImportProgressPrinter progress(quiet);
     return datasets::inspectDataset(scenario, std::ref(progress), policy);
-}
-
-Result<datasets::ModelDecision> decideWithProgress(const datasets::ImportResult& import, bool quiet)
-{
-    ImportProgressPrinter progress("Checking whether the pretrained model does better", quiet);
-    return datasets::decideModel(import, kDefaultBackbone, std::ref(progress));
 }
 
 }  // namespace
@@ -127,10 +116,9 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
     GOSSIP_TRY(import);
     std::vector<std::string> ofModel;
     std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);
-    const Result<datasets::ModelDecision> decision =
-        ofModel.empty() ? decideWithProgress(*import, quiet) : datasets::ModelDecision();
-    GOSSIP_TRY(decision);
-    if (const std::string backbone = ofModel.empty() ? decision->backbone : scenario->model.backbone;
+    const datasets::ModelDecision decision =
+        ofModel.empty() ? datasets::decideModel(import->report, kDefaultBackbone) : datasets::ModelDecision();
+    if (const std::string backbone = ofModel.empty() ? decision.backbone : scenario->model.backbone;
         !backbone.empty()) {
         import = inspectWithProgress(datasets::requestModel(import->report.proposal, import->report, backbone),
                                      datasets::ValidationPolicy::fromScenario, quiet);
@@ -141,10 +129,8 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
         const Result<Scenario> changed = parseScenario(toJson(proposal), ofModel, ".");
         GOSSIP_TRY(changed);
         proposal = *changed;
-    } else if (decision->pretrainedScore || !decision->backbone.empty()) {
-        proposal.description["en"] = decision->reason.str();
     }
-    return UserData{std::move(*import), *decision};
+    return UserData{std::move(*import), decision};
 }
 
 }  // namespace gossip::cli

@@ -3,13 +3,11 @@
 
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/prices/price_store.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
 
 #include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study.h>
 #include <gossip/export/run_export.h>
 
 #include <QCheckBox>
@@ -72,12 +70,10 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, gossip::rep
     return document ? writeReport(*document, path, language) : gossip::Result<void>(document.error());
 }
 
-gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip::ProductionAssumptions& prices,
-                                        const std::string& path, const std::string& language)
+gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const std::string& path,
+                                        const std::string& language)
 {
-    const gossip::Result<gossip::Study> study = gossip::report::readStudyAtPrices(source.folder, prices);
-    GOSSIP_TRY(study);
-    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, {translatorFor(language), study->prices}));
+    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, {translatorFor(language)}));
     return {};
 }
 
@@ -86,8 +82,6 @@ gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const gossip
 gossip::report::Options windowReportOptions()
 {
     gossip::report::Options options;
-    options.line = PriceStore::assumptions();
-    options.prices.currency = options.line.currency;
     options.isSynthetic = gossip::datasets::isSynthetic;
     options.datasetLabel = gossip::datasets::labelOf;
     options.areBuiltInClasses = gossip::datasets::areBuiltInClasses;
@@ -101,7 +95,8 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
       m_form(new QFormLayout),
       m_language(new QComboBox(this)),
       m_format(new QComboBox(this)),
-      m_includeImages(new QCheckBox(tr("Include misclassified images"), this)),
+      m_includeImages(
+          new QCheckBox(m_isStudy ? tr("Include the example images") : tr("Include misclassified images"), this)),
       m_privacyNote(new QLabel(tr("Anyone who receives the file can see them."), this)),
       m_status(new QLabel(this)),
       m_progress(new QProgressBar(this)),
@@ -123,6 +118,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
     m_format->addItem(tr("PDF, for printing and sharing"), QStringLiteral("pdf"));
     setRole(m_privacyNote, "muted");
+    m_includeImages->setChecked(m_isStudy);  // They are part of the page that the user has just seen.
     connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
@@ -190,10 +186,6 @@ void ReportDialog::addStudyFields()
     setTabOrder(m_title, m_author);
     setTabOrder(m_author, m_company);
 
-    m_appendix = new QCheckBox(tr("Include an appendix with settings, messages and the command line"), this);
-    m_appendix->setObjectName(QStringLiteral("reportAppendix"));
-    m_form->addRow(QString(), m_appendix);
-    setTabOrder(m_includeImages, m_appendix);
     m_destination = new QLabel(this);
     m_destination->setTextFormat(Qt::PlainText);
     m_destination->setWordWrap(true);
@@ -203,11 +195,8 @@ void ReportDialog::addStudyFields()
 
 gossip::report::StudyReportOptions ReportDialog::studyOptions() const
 {
-    if (!m_isStudy) {
-        return {};
-    }
     const auto textOf = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
-    return {textOf(m_title), textOf(m_author), textOf(m_company), m_appendix->isChecked()};
+    return {textOf(m_title), textOf(m_author), textOf(m_company), m_includeImages->isChecked()};
 }
 
 /// Returns a path among the user's documents at which no file exists yet.
@@ -235,7 +224,7 @@ void ReportDialog::refresh()
     m_form->setRowVisible(m_includeImages, offersImages);
     m_form->setRowVisible(m_privacyNote, offersImages && m_includeImages->isChecked());
     if (m_isStudy) {
-        for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company, m_appendix}) {
+        for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company}) {
             m_form->setRowVisible(field, !isWorkbook);
         }
         m_destination->setText(QDir::toNativeSeparators(proposedPath()));
@@ -274,16 +263,18 @@ void ReportDialog::askForPathAndGenerate()
 void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const bool withImages = m_source.hasImages && m_includeImages->isChecked();
+    const bool withImages = !m_isStudy && m_source.hasImages && m_includeImages->isChecked();
     gossip::report::Options options = windowReportOptions();
-    options.study = studyOptions();
+    if (m_isStudy) {
+        options.study = studyOptions();
+    }
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
     m_job.start([this, source = m_source, options, path, language, withImages]() -> BackgroundJob::Completion {
         const gossip::Result<void> written =
             path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)
-                ? writeStudyWorkbook(source, options.line, path.toStdString(), language)
+                ? writeStudyWorkbook(source, path.toStdString(), language)
                 : buildAndWriteReport(source, options, path.toStdString(), language, withImages);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();

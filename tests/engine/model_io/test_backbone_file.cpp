@@ -62,7 +62,7 @@ private Q_SLOTS:
     void aCompleteFileNeedsNoBackboneOnThisPc()
     {
         QVERIFY(std::filesystem::remove(path("net.safetensors")));
-        QVERIFY(ModelFile::setInspection(path("model.onnx"), {"good", 0.25}));
+        QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx"), InspectionRule{"good", 0.25}));
         const Result<io::TrainedModel> back = io::fromOnnx(contentOf(path("model.onnx")), "model.onnx");
         QVERIFY(back && back->backbone->parameters == m_model.backbone->parameters);
         QCOMPARE(back->backbone->checksum, m_model.backbone->checksum);
@@ -100,7 +100,6 @@ private Q_SLOTS:
     {
         m_model.backboneSource = path("net.safetensors");
         QVERIFY(io::writeModel(m_model, path("head.onnx")));
-        QVERIFY(ModelFile::setInspection(path("head.onnx"), {}));
         QVERIFY(10 * contentOf(path("head.onnx")).size() < contentOf(path("model.onnx")).size());
         QVERIFY(!std::filesystem::exists(path("head.onnx.json")) && !std::filesystem::exists(path("head.onnx.py")));
         QCOMPARE(refusalOf(path("head.onnx")), QString());
@@ -159,11 +158,11 @@ private Q_SLOTS:
         row("backbone_source", "", "\x1b[2J", "backbone_source");
         row("backbone_layers", "", "[]", "backbone_layers");
         row("backbone_layers", "", QString(99999, '['), "backbone_layers");
-        row("backbone_layers", "\"filters\":16", "\"filters\":4000", "parameters");
+        row("backbone_layers", "\"filters\":12", "\"filters\":4000", "parameters");
         row("backbone_layers", "\"kernel\":7", "\"kernel\":5", "parameters");
         row("backbone_stages", "", "{}", "backbone_stages");
         row("backbone_stages", "", "[8,10,-1]", "backbone_stages");
-        for (const char* stages : {"[]", "[0,8,10,12]", "[8,10,13]", "[10,8,12]", "[8,10]", "[12]"}) {
+        for (const char* stages : {"[]", "[0,8,10]", "[8,11]", "[10,8,10]", "[8]", "[10]"}) {
             row("backbone_stages", "", stages, "parameters");
         }
         row("pixel_statistics", "", R"({"mean": [1], "deviation": [1]})", "pixel_statistics");
