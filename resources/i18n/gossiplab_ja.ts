@@ -1046,60 +1046,12 @@
         <translation>ゴシップ方式による共同学習の導入評価</translation>
     </message>
     <message>
-        <source>“%1” has images of %2 classes at %3 sites.</source>
-        <translation>「%1」は、%3拠点、%2クラスの画像データです。</translation>
-    </message>
-    <message>
-        <source>“%1” has table rows of %2 classes at %3 sites.</source>
-        <translation>「%1」は、%3拠点、%2クラスの表データです。</translation>
-    </message>
-    <message>
-        <source>%1 other sites</source>
-        <translation>ほか%1拠点</translation>
-    </message>
-    <message>
-        <source>%1 other classes</source>
-        <translation>ほか%1クラス</translation>
-    </message>
-    <message>
-        <source>%1 (no defect)</source>
-        <translation>%1（不良なし）</translation>
-    </message>
-    <message>
-        <source>All classes</source>
-        <translation>合計</translation>
-    </message>
-    <message>
         <source>Validation data</source>
         <translation>検証データ</translation>
     </message>
     <message>
         <source>Test data</source>
         <translation>テストデータ</translation>
-    </message>
-    <message>
-        <source>This section is abridged. The study&apos;s workbook lists every site, class and warning.</source>
-        <translation>一部を省略しています。すべての拠点、クラス、注意事項は、導入評価のExcelブックに載っています。</translation>
-    </message>
-    <message>
-        <source>How to read the table of results</source>
-        <translation>結果の表の見方</translation>
-    </message>
-    <message>
-        <source>Item</source>
-        <translation>項目</translation>
-    </message>
-    <message>
-        <source>Meaning</source>
-        <translation>意味</translation>
-    </message>
-    <message>
-        <source>Appendix: effective settings</source>
-        <translation>付録：実際に使った設定</translation>
-    </message>
-    <message>
-        <source>Appendix: messages between the sites</source>
-        <translation>付録：拠点間の通信</translation>
     </message>
     <message>
         <source>Study result</source>
@@ -1642,62 +1594,6 @@
         <translation>円</translation>
     </message>
     <message>
-        <source>The share of the good test samples that the model rejects.</source>
-        <translation>テストデータの良品のうち、モデルが不良品と判定した割合です。</translation>
-    </message>
-    <message>
-        <source>Simulated site %1</source>
-        <translation>仮想拠点%1</translation>
-    </message>
-    <message>
-        <source>Best of %1 sites</source>
-        <translation>%1拠点中の最上位</translation>
-    </message>
-    <message>
-        <source>Worst of %1 sites</source>
-        <translation>%1拠点中の最下位</translation>
-    </message>
-    <message>
-        <source>Training time (simulated)</source>
-        <translation>学習時間（試算）</translation>
-    </message>
-    <message>
-        <source>Calculated from the assumed time per step and the network, for one PC per site or one central PC. It was not measured.</source>
-        <translation>拠点ごとにPC 1台、または集約先のPC 1台で学習する場合の、仮定に基づく試算です。実測値ではありません。</translation>
-    </message>
-    <message>
-        <source>The total for one training. Gossip sends models, including the final averaging; centralized training uploads the source files.</source>
-        <translation>学習1回あたりの合計です。ゴシップ方式は最終平均化を含めてモデルを送り、集約する場合は元のファイルを送ります。</translation>
-    </message>
-    <message>
-        <source>%1 of models</source>
-        <translation>モデル%1</translation>
-    </message>
-    <message>
-        <source>%1 of records</source>
-        <translation>データ%1</translation>
-    </message>
-    <message>
-        <source>%1 of images</source>
-        <translation>画像%1</translation>
-    </message>
-    <message>
-        <source>Records leave the site</source>
-        <translation>データを拠点の外に出す</translation>
-    </message>
-    <message>
-        <source>Images leave the site</source>
-        <translation>画像を拠点の外に出す</translation>
-    </message>
-    <message>
-        <source>Whether the training data themselves are sent. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>学習データそのものを送るかどうかを示します。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
-        <source>The cost of missed defects and false alarms at your prices. It needs the parts per month, the defect rate and the two prices.</source>
-        <translation>入力した単価で計算した、見逃しと過検出の費用です。月間の検査数、不良率、2つの単価が必要です。</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <translation>%1%2</translation>
     </message>
@@ -1718,208 +1614,20 @@
         <translation>%1の結果は、この導入評価のものではありません。そのフォルダーを削除してから再開してください。</translation>
     </message>
     <message>
-        <source>Training together cuts missed defects from %1 to %2, while false alarms go from %3 to %4.</source>
-        <translation>共同学習により、見逃しは各拠点のみの%1から%2に減少し、過検出は%3から%4になります。</translation>
-    </message>
-    <message>
-        <source>Centralized training differs from gossip by %1 points (%2 to %3).</source>
-        <translation>1か所に集約して学習した場合、ゴシップ方式との差は%1ポイント（%2～%3）です。</translation>
-    </message>
-    <message>
-        <source>Next, try the exported model on newly collected samples from every site.</source>
-        <translation>次は、エクスポートしたモデルを各拠点の新しいデータで検証してください。</translation>
-    </message>
-    <message>
-        <source>Centralized training is recommended, but the records must then leave their sites.</source>
-        <translation>データを拠点の外に出す必要がありますが、1か所に集約して学習することを推奨します。</translation>
-    </message>
-    <message>
-        <source>Centralized training is recommended, but the images must then leave their sites.</source>
-        <translation>画像を拠点の外に出す必要がありますが、1か所に集約して学習することを推奨します。</translation>
-    </message>
-    <message>
-        <source>No method can be recommended on this evidence.</source>
-        <translation>今回の結果からは、どの方式も推奨できません。</translation>
-    </message>
-    <message>
-        <source>Next, repeat the study with more data or more seeds.</source>
-        <translation>データまたは試行回数を増やして、再評価してください。</translation>
-    </message>
-    <message>
-        <source>With fewer than three seeds the run-to-run variance is unknown, so there is no recommendation.</source>
-        <translation>試行回数が3回未満では結果のばらつきが分からないため、推奨は行いません。</translation>
-    </message>
-    <message>
-        <source>Next, repeat the study with three seeds.</source>
-        <translation>試行回数を3回にして、再評価してください。</translation>
-    </message>
-    <message>
         <source>“%1” has no result, because its training diverged.</source>
         <translation>「%1」は学習が発散したため、結果がありません。</translation>
-    </message>
-    <message>
-        <source>“%1” did not learn: it is no better than guessing.</source>
-        <translation>「%1」は学習できず、ランダムな判定と同程度の結果でした。</translation>
-    </message>
-    <message>
-        <source>In this test, every method missed more defects than today&apos;s inspection (%1).</source>
-        <translation>今回のテストでは、どの方式も現在の検査（%1）より見逃しが多い結果でした。</translation>
-    </message>
-    <message>
-        <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); significant.</source>
-        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95%信頼区間%5～%6、試行%7回）。有意な差です。</translation>
-    </message>
-    <message>
-        <source>“%1” minus “%2” in %3: %4 points (95 % interval %5 to %6, %7 seeds); not significant.</source>
-        <translation>「%1」から「%2」を引いた%3の差は%4ポイントです（95%信頼区間%5～%6、試行%7回）。有意な差ではありません。</translation>
-    </message>
-    <message>
-        <source>The learning rates were not tuned, because there are too few samples for a validation set.</source>
-        <translation>データが少なく検証データを確保できないため、学習率は調整していません。</translation>
-    </message>
-    <message>
-        <source>The learning rates have not been tuned yet.</source>
-        <translation>学習率はまだ調整していません。</translation>
-    </message>
-    <message>
-        <source>Gossip</source>
-        <translation>ゴシップ方式</translation>
     </message>
     <message>
         <source>Centralized</source>
         <translation>1か所に集約して学習</translation>
     </message>
     <message>
-        <source>No method learned to tell the classes apart better than guessing.</source>
-        <translation>どの方式でも、ランダムな判定を上回る結果は得られませんでした。</translation>
-    </message>
-    <message>
-        <source>First result: the %1 is %2 alone, %3 with gossip and %4 centralized.</source>
-        <translation>速報：%1は、各拠点のみで%2、ゴシップ方式で%3、集約で%4です。</translation>
-    </message>
-    <message>
-        <source>Repeat the study when there are more data, or new kinds of samples at some sites.</source>
-        <translation>データが増えた場合や、一部の拠点で新しい種類が発生した場合は、再評価してください。</translation>
-    </message>
-    <message>
-        <source>Do not use any of these models.</source>
-        <translation>これらのモデルは使用しないでください。</translation>
-    </message>
-    <message>
-        <source>The study is not complete (%1 of %2 seeds), so the numbers may still change.</source>
-        <translation>評価は完了していません（試行%2回中%1回）。数値は変わることがあります。</translation>
-    </message>
-    <message>
-        <source>Uploading the records (%1) would take less traffic than gossip (%2).</source>
-        <translation>データを送る場合の通信量（%1）は、ゴシップ方式（%2）より少なく済みます。</translation>
-    </message>
-    <message>
-        <source>Uploading the images (%1) would take less traffic than gossip (%2).</source>
-        <translation>画像を送る場合の通信量（%1）は、ゴシップ方式（%2）より少なく済みます。</translation>
-    </message>
-    <message>
-        <source>The data were divided among %1 simulated sites. Real sites can give another result.</source>
-        <translation>データを%1か所の仮想拠点に分けて評価しました。実際の拠点では結果が異なることがあります。</translation>
-    </message>
-    <message>
-        <source>Read the warnings about the data (%1) before relying on these numbers.</source>
-        <translation>この数値を使う前に、データに関する注意（%1件）を確認してください。</translation>
-    </message>
-    <message>
-        <source>Values are means over %1 seeds, with 95 % intervals in parentheses that cover the seeds and the choice of test samples.</source>
-        <translation>数値は試行%1回の平均です。かっこ内は、試行とテストデータの選び方によるばらつきを考慮した95%信頼区間です。</translation>
-    </message>
-    <message>
-        <source>Misses are out of %1 defects and false alarms out of %2 good samples, at the threshold that was cheapest on %3 validation samples.</source>
-        <translation>見逃しは不良品%1件、過検出は良品%2件に対する割合です。判定しきい値は、検証データ%3件で費用が最小になる値です。</translation>
-    </message>
-    <message>
-        <source>Misses are out of %1 defects, at the threshold that rejects up to %2 of the %3 good test samples.</source>
-        <translation>見逃しは不良品%1件に対する割合です。判定しきい値は、テスト用の良品%3件の過検出が%2以下になる値にそろえています。</translation>
-    </message>
-    <message>
         <source>The costs cover only missed defects and false alarms, not equipment or operation; today&apos;s cost includes the inspection itself.</source>
         <translation>費用は見逃しと過検出の分だけで、設備費や運用費は含みません。現在の費用には検査そのものの費用を含みます。</translation>
     </message>
     <message>
-        <source>missed defects</source>
-        <translation>見逃し</translation>
-    </message>
-    <message>
-        <source>The differences are paired by seed and test sample. Significance is judged at 5 %, with Holm&apos;s correction for the three comparisons of the %1.</source>
-        <translation>差は、同じシード、同じテストデータどうしで比べています。有意水準は5%で、%1の3つの比較にはHolm法の補正をかけています。</translation>
-    </message>
-    <message>
-        <source>The results hold for samples like those in these data. Other products, equipment or kinds of defects need a new test.</source>
-        <translation>この結果は、今回と同じようなデータについてのものです。製品、設備、不良の種類が変わる場合は、改めて評価が必要です。</translation>
-    </message>
-    <message>
-        <source>Each site&apos;s own model was tuned and tested on samples from all sites. A site that will only ever see samples like its own may gain nothing from training together, or lose.</source>
-        <translation>各拠点のモデルは、全拠点のデータで調整し、評価しています。自拠点と同じようなデータしか扱わない拠点では、共同で学習しても効果がないか、かえって悪くなることがあります。</translation>
-    </message>
-    <message>
-        <source>All training ran on one PC. Times and traffic come from a simulated network without faults.</source>
-        <translation>学習はすべて1台のPCで行いました。時間と通信量は、障害のないネットワークを仮定した試算です。</translation>
-    </message>
-    <message>
-        <source>One model was trained for a fixed number of steps, and at most its learning rate was tuned. Another model or longer training may do better with any method.</source>
-        <translation>モデルは1種類、学習量は一定で、調整の対象は学習率だけです。別のモデルや長い学習では、どの方式でも結果が良くなる可能性があります。</translation>
-    </message>
-    <message>
-        <source>Gossip sends models instead of data. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>ゴシップ方式はデータの代わりにモデルを送ります。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
-        <source>The exported model&apos;s threshold is chosen on validation data, so its rates in use can differ from those in the table.</source>
-        <translation>エクスポートするモデルの判定しきい値は検証データで決めるため、運用時の見逃しや過検出は表の値と異なることがあります。</translation>
-    </message>
-    <message>
-        <source>The learning rates have not been tuned yet, so the numbers may still change a lot.</source>
-        <translation>学習率をまだ調整していないため、数値は大きく変わることがあります。</translation>
-    </message>
-    <message>
-        <source>Where the best rate is at an end of this range, a rate beyond it may be better still.</source>
-        <translation>最良の値が範囲の端にある場合は、範囲の外にさらに良い値がある可能性があります。</translation>
-    </message>
-    <message>
-        <source>The training time assumes that a PC takes %1 ms per %2 samples, and no time for sending data.</source>
-        <translation>学習時間は、PC 1台が%2件を%1 msで処理し、通信時間は0と仮定しています。</translation>
-    </message>
-    <message>
-        <source>Only the kinds of defects that a site has seen</source>
-        <translation>自拠点にある種類の不良のみ</translation>
-    </message>
-    <message>
-        <source>Only the classes that a site has seen</source>
-        <translation>自拠点にある種類のみ</translation>
-    </message>
-    <message>
         <source>%1 is damaged: %2</source>
         <translation>%1が破損しています：%2</translation>
-    </message>
-    <message>
-        <source>The test includes kinds of defects that some sites have never seen. Of the kinds that they have seen, the sites missed fewer alone (%1) than with gossip (%2).</source>
-        <translation>テストには、一部の拠点にない種類の不良も含まれます。自拠点にある種類の不良に限ると、見逃しは各拠点のみ（%1）のほうがゴシップ方式（%2）より少ない結果でした。</translation>
-    </message>
-    <message>
-        <source>The test includes classes that some sites have never seen. On the classes that they have seen, the sites did better alone (%1) than with gossip (%2).</source>
-        <translation>テストには、一部の拠点にない種類も含まれます。自拠点にある種類に限ると、各拠点のみ（%1）のほうがゴシップ方式（%2）より良い結果でした。</translation>
-    </message>
-    <message>
-        <source>Do not replace today&apos;s inspection yet: in this estimate, it costs less.</source>
-        <translation>ただし、試算では現在の検査のほうが費用が低いため、まだ置き換えないでください。</translation>
-    </message>
-    <message>
-        <source>False alarms (set equal)</source>
-        <translation>過検出（同じ値に設定）</translation>
-    </message>
-    <message>
-        <source>Model of %1</source>
-        <translation>%1のモデル</translation>
-    </message>
-    <message>
-        <source>Model of simulated site %1</source>
-        <translation>仮想拠点%1のモデル</translation>
     </message>
     <message>
         <source>The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect and %4 %5 for a false alarm.</source>
@@ -2610,104 +2318,12 @@
         <translation>%1：kindがgridの場合は値の個数が必要です。countを追加してください</translation>
     </message>
     <message>
-        <source>The share of the defective test samples that the model passes as good.</source>
-        <translation>テストデータの不良品のうち、モデルが良品と判定した割合です。</translation>
-    </message>
-    <message>
-        <source>The share of the test samples that are classified correctly, with every class weighted equally. The recommendation is based on this row.</source>
-        <translation>テストデータで正しく判定できた割合をクラスごとに求め、平均した値です。推奨はこの行に基づきます。</translation>
-    </message>
-    <message>
-        <source>The share of the test samples that are classified correctly. The recommendation is based on this row.</source>
-        <translation>テストデータのうち、正しく判定できた割合です。推奨はこの行に基づきます。</translation>
-    </message>
-    <message>
-        <source>The result of the site&apos;s final model on the test samples of all sites.</source>
-        <translation>その拠点の最終モデルを、全拠点のテストデータで評価した結果です。</translation>
-    </message>
-    <message>
-        <source>Each site&apos;s result on only the classes in its own training data, averaged over the sites. This matters if the other classes will never occur at a site.</source>
-        <translation>自拠点の学習データにある種類だけで評価した結果の拠点平均です。ほかの種類が発生しない拠点では、この値が重要です。</translation>
-    </message>
-    <message>
         <source>%1 does not hold a study; choose the folder of a study.</source>
         <translation>%1は導入評価の結果フォルダーではありません。導入評価で作成したフォルダーを選択してください。</translation>
     </message>
     <message>
-        <source>Training together raises the %1 from %2 to %3, and no record leaves its site.</source>
-        <translation>共同学習により、データを持ち出さずに%1が各拠点のみの%2から%3に向上します。</translation>
-    </message>
-    <message>
-        <source>Training together raises the %1 from %2 to %3, and no image leaves its site.</source>
-        <translation>共同学習により、画像を持ち出さずに%1が各拠点のみの%2から%3に向上します。</translation>
-    </message>
-    <message>
-        <source>Training together cuts missed defects from %1 to %2, and no record leaves its site.</source>
-        <translation>共同学習により、データを持ち出さずに見逃しが各拠点のみの%1から%2に減少します。</translation>
-    </message>
-    <message>
-        <source>Training together cuts missed defects from %1 to %2, and no image leaves its site.</source>
-        <translation>共同学習により、画像を持ち出さずに見逃しが各拠点のみの%1から%2に減少します。</translation>
-    </message>
-    <message>
-        <source>Gossip is recommended: its %4 is %1 points (%2 to %3) higher than with local-only training.</source>
-        <translation>各拠点のみで学習する場合より%4が%1ポイント（%2～%3）高いため、ゴシップ方式を推奨します。</translation>
-    </message>
-    <message>
-        <source>If the data must stay on site, gossip still beats local-only training by %1 points (%2 to %3) in %4.</source>
-        <translation>持ち出せない場合でも、ゴシップ方式なら各拠点のみより%4が%1ポイント（%2～%3）向上します。</translation>
-    </message>
-    <message>
-        <source>Next, find out whether the data may leave the sites.</source>
-        <translation>次は、データの持ち出しが可能かどうかを確認してください。</translation>
-    </message>
-    <message>
-        <source>A recommendation will follow when the study is complete.</source>
-        <translation>評価が完了すると推奨を表示します。</translation>
-    </message>
-    <message>
-        <source>Local-only training is recommended: gossip differs from it by %1 points (%2 to %3), which is no clear gain.</source>
-        <translation>ゴシップ方式との差は%1ポイント（%2～%3）で効果を確認できないため、各拠点のみでの学習を推奨します。</translation>
-    </message>
-    <message>
-        <source>Check that the labels are correct and the classes are distinguishable in the data, and collect more samples.</source>
-        <translation>ラベルが正しいか、種類の違いがデータに表れているかを確認し、データを追加してください。</translation>
-    </message>
-    <message>
-        <source>Centralized training differs from gossip by %1 points (%2 to %3), which is not significant.</source>
-        <translation>1か所に集約して学習した場合、ゴシップ方式との差は%1ポイント（%2～%3）で、有意ではありません。</translation>
-    </message>
-    <message>
-        <source>The test includes classes that some sites have never seen. A site where those classes never occur may do as well alone.</source>
-        <translation>テストには、一部の拠点にない種類も含まれます。その種類が発生しない拠点では、各拠点のみの学習で十分な場合があります。</translation>
-    </message>
-    <message>
-        <source>The recommendation is based on the %1. “%2” had the lower cost, possibly by chance.</source>
-        <translation>推奨は%1に基づきます。費用は「%2」のほうが低い結果でしたが、偶然の可能性もあります。</translation>
-    </message>
-    <message>
-        <source>The recommendation is based on the %1. “%2” missed fewer defects, possibly by chance.</source>
-        <translation>推奨は%1に基づきます。見逃しは「%2」のほうが少ない結果でしたが、偶然の可能性もあります。</translation>
-    </message>
-    <message>
-        <source>Gossip changes the miss rate by %1 points (%2 to %3) compared with local-only training.</source>
-        <translation>見逃しについて、ゴシップ方式と各拠点のみとの差は%1ポイント（%2～%3）です。</translation>
-    </message>
-    <message>
-        <source>The difference in missed defects between gossip and local-only training could be due to chance.</source>
-        <translation>ゴシップ方式と各拠点のみで見逃しに差があるかどうかは、今回のデータでは判断できません。</translation>
-    </message>
-    <message>
-        <source>With the first seed, each method tried the learning rates %1 on %2 validation samples. The best was %3 for local-only, %4 for gossip and %5 for centralized training.</source>
-        <translation>最初のシードで、各方式とも学習率%1を検証データ%2件で比較しました。最良の値は、各拠点のみが%3、ゴシップ方式が%4、集約が%5でした。</translation>
-    </message>
-    <message>
         <source>Local only</source>
         <translation>各拠点のみで学習</translation>
-    </message>
-    <message>
-        <source>Every model was tested on the same %1 samples from all sites, which the study did not train on. “Local only” is the mean over the sites.</source>
-        <translation>どのモデルも、今回の学習に使用していない全拠点のテストデータ%1件で評価しました。「各拠点のみで学習」は拠点の平均です。</translation>
     </message>
     <message>
         <source>%1 used different data from the earlier runs, so they cannot be compared</source>
@@ -3790,44 +3406,12 @@
         <translation>メッセージはサイズにかかわらず同じ確率で欠落すると仮定しています。実際の回線では、大きいメッセージほど影響を受けます。</translation>
     </message>
     <message>
-        <source>Each site&apos;s column counts its training data. The results are measured on the test data.</source>
-        <translation>拠点の列は学習データの件数です。結果はテストデータで測定しています。</translation>
-    </message>
-    <message>
-        <source>The sites are simulated, because the data contain no site information.</source>
-        <translation>データに拠点の情報がないため、仮想の拠点に分割しています。</translation>
-    </message>
-    <message>
-        <source>Data used</source>
-        <translation>使用したデータ</translation>
-    </message>
-    <message>
-        <source>Examples of errors</source>
-        <translation>誤判定の例</translation>
-    </message>
-    <message>
-        <source>Appendix: reproducing the study</source>
-        <translation>付録：再現手順</translation>
-    </message>
-    <message>
-        <source>Study report (synthetic data): %1</source>
-        <translation>導入評価報告書（合成データ）：%1</translation>
-    </message>
-    <message>
         <source>Study report: %1</source>
         <translation>導入評価報告書：%1</translation>
     </message>
     <message>
-        <source>Evidence</source>
-        <translation>判断の根拠</translation>
-    </message>
-    <message>
         <source>The data are synthetic. The results say nothing about real products.</source>
         <translation>合成データによる結果のため、実際の製品には当てはまりません。</translation>
-    </message>
-    <message>
-        <source>The study in %1 has no gossip model whose errors could be shown.</source>
-        <translation>%1の導入評価にはゴシップ方式のモデルがないため、誤判定の例を掲載できません。</translation>
     </message>
     <message>
         <source>Which of %1 settings gives the smallest consensus distance?</source>
@@ -5398,56 +4982,8 @@
         <translation>明るさ、鮮明さ、サイズ、日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
     </message>
     <message>
-        <source>%1 (by kind of defect)</source>
-        <translation>%1（不良の種類も区別）</translation>
-    </message>
-    <message>
         <source>Cost of errors per year</source>
         <translation>誤判定による年間費用</translation>
-    </message>
-    <message>
-        <source>The cost of missed defects and false alarms at your prices.</source>
-        <translation>入力した単価で計算した、見逃しと過検出の費用です。</translation>
-    </message>
-    <message>
-        <source>needs three seeds</source>
-        <translation>試行3回で算出</translation>
-    </message>
-    <message>
-        <source>Today, including inspection</source>
-        <translation>現在（検査費を含む）</translation>
-    </message>
-    <message>
-        <source>The yearly cost of today&apos;s inspection and of the defects that it misses.</source>
-        <translation>現在の検査そのものと、その見逃しにかかる年間の費用です。</translation>
-    </message>
-    <message>
-        <source>A saving is not yet certain: with %1 defects in the test data, the range of the estimated cost still includes today&apos;s cost.</source>
-        <translation>費用が下がるかどうかは、まだ判断できません。テスト用の不良品%1件では試算の幅が広く、現在の費用もその範囲に入ります。</translation>
-    </message>
-    <message>
-        <source>Training together shows no clear gain in %1.</source>
-        <translation>共同学習による%1の明確な向上は見られません。</translation>
-    </message>
-    <message>
-        <source>Centralized training is best at naming the kind of defect, but gossip did as well at telling good from defective.</source>
-        <translation>不良の種類の判別は集約が最良ですが、良否の判定ではゴシップ方式も劣らない結果でした。</translation>
-    </message>
-    <message>
-        <source>Centralized training has the highest %1.</source>
-        <translation>%1は、1か所に集約した学習が最も高い結果でした。</translation>
-    </message>
-    <message>
-        <source>The result is inconclusive.</source>
-        <translation>今回の結果では判断できません。</translation>
-    </message>
-    <message>
-        <source>Training was short (%1 steps). Longer training may change the conclusion.</source>
-        <translation>学習が%1ステップと短いため、長く学習すると結論が変わる可能性があります。</translation>
-    </message>
-    <message>
-        <source>In each run, the sites trained for a total of %1 steps.</source>
-        <translation>1回の学習は、全拠点の合計で%1ステップです。</translation>
     </message>
     <message>
         <source>Today&apos;s cost assumes %1 %2 per month for inspection, and a miss rate of %3.</source>
@@ -5460,14 +4996,6 @@
     <message>
         <source>How often a worker sends its model, at regular intervals: 25 % (p = 0.25) means every fourth step. Higher values keep the models closer but use more bandwidth.</source>
         <translation>モデルを一定の間隔で送信する頻度です。25%（p=0.25）では4ステップごとに1回送信します。大きいほどモデルの差は小さくなりますが、通信量が増えます。</translation>
-    </message>
-    <message>
-        <source>Test images that the gossip model assigns to the wrong class</source>
-        <translation>ゴシップ方式のモデルがクラスを取り違えたテスト画像</translation>
-    </message>
-    <message>
-        <source>The true class is in bold, above the predicted class and its probability. Taking one kind of defect for another is not in itself a missed defect.</source>
-        <translation>太字は正解クラス、その下はモデルが判定したクラスと確信度です。不良の種類を取り違えただけでは、見逃しにはなりません。</translation>
     </message>
     <message>
         <source>Your prediction:</source>
@@ -5486,24 +5014,8 @@
         <translation>実行中の時間の測り方です。実時間は、このPCまたは複数のPCの時計で測ります。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
     <message>
-        <source>Pretrained %1 is proposed: its %2 on validation data is %3.</source>
-        <translation>事前学習済みの%1を提案します。検証データでの%2は%3です。</translation>
-    </message>
-    <message>
-        <source>Pretrained %1 is proposed: its %2 on validation data is %3, compared with %4 from scratch.</source>
-        <translation>事前学習済みの%1を提案します。検証データでの%2は%3で、最初から学習した場合は%4でした。</translation>
-    </message>
-    <message>
-        <source>Training from scratch is proposed: its %2 on validation data is %4, compared with %3 for pretrained %1.</source>
-        <translation>最初からの学習を提案します。検証データでの%2は%4で、事前学習済みの%1は%3でした。</translation>
-    </message>
-    <message>
         <source>With this few images, a pretrained model is usually much more accurate.</source>
         <translation>画像が少ないため、事前学習済みモデルを使うと正解率が大きく上がる見込みです。</translation>
-    </message>
-    <message>
-        <source>Training from scratch is proposed, because %1 could not be tried. %2</source>
-        <translation>%1を試せなかったため、最初からの学習を提案します。%2</translation>
     </message>
     <message>
         <source>model.backbone: cannot read %1. Use %2 or the path of a safetensors file.</source>
@@ -5612,10 +5124,6 @@
     <message>
         <source>Model: %1.</source>
         <translation>モデル：%1。</translation>
-    </message>
-    <message>
-        <source>Model: %1 (pretrained) + %2. Only the head is trained and exchanged, and the times exclude computing the features.</source>
-        <translation>モデル：%1（事前学習済み）＋%2。学習して交換するのはヘッドだけです。時間に特徴量の計算は含みません。</translation>
     </message>
     <message>
         <source>model.init: %1 was trained on data that was prepared differently. Set %2 to %3, or remove model.init.</source>
@@ -5742,20 +5250,12 @@
         <translation>どの方式も学習済みのモデル（model.init）から開始したため、方式間の差は小さく出ます。そのモデルがテストデータの一部を学習していた場合、結果はすべて実際より良く出ます。</translation>
     </message>
     <message>
-        <source>Pretrained %1 is proposed, because it needs far fewer images. Without validation data, it was not compared with training from scratch.</source>
-        <translation>少ない画像で学習できるため、事前学習済みの%1を提案します。検証データがないため、最初から学習した場合との比較は行っていません。</translation>
-    </message>
-    <message>
         <source>model.backbone: %1 does not hold a ResNet-18 with finite weights and the tensor names of timm or torchvision. Save the state_dict() of such a model as a safetensors file.</source>
         <translation>model.backbone：%1は、timmまたはtorchvisionのテンソル名を持つResNet-18ではないか、重みにNaNや無限大を含んでいます。該当するモデルのstate_dict()をsafetensors形式で保存してください。</translation>
     </message>
     <message>
         <source>%1 could not be reached (%2). Check the environment variable HF_ENDPOINT, which names this server. If your network requires a proxy, set the environment variable HTTPS_PROXY.</source>
         <translation>%1に接続できません（%2）。このサーバーを指定している環境変数HF_ENDPOINTを確認してください。プロキシが必要なネットワークでは、環境変数HTTPS_PROXYを設定してください。</translation>
-    </message>
-    <message>
-        <source>With %1 test samples and %2 seeds, the study cannot rule out a large gain from gossip.</source>
-        <translation>テストデータ%1件、シード%2個では、ゴシップ学習に大きな効果がある可能性を否定できません。</translation>
     </message>
     <message>
         <source>The test result is too good, because the initial weights were trained on %1 of the test images. Test on other images, or keep the earlier data folder and its split settings.</source>
@@ -5780,10 +5280,6 @@
     <message>
         <source>The command below reproduces the result. The scenario is embedded in this file; drop the file on the window to open it.</source>
         <translation>次のコマンドで再現できます。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
-    </message>
-    <message>
-        <source>The command below reproduces the study. The files that it names are in the study&apos;s folder.</source>
-        <translation>次のコマンドで再現できます。コマンドに含まれるファイルは、導入評価の結果フォルダーにあります。</translation>
     </message>
     <message>
         <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli cluster status with owner.member in the owner&apos;s folder.</source>
@@ -6721,6 +6217,438 @@
         <source>Whether the rows of a table are in time order. If so, the last rows of each site are tested.</source>
         <translation>表の行が時間順かどうかを指定します。時間順の場合は、各拠点の末尾の行をテストに使います。</translation>
     </message>
+    <message>
+        <source>Next step.</source>
+        <translation>次のステップ：</translation>
+    </message>
+    <message>
+        <source>Surface inspection, next month (synthetic, 5 classes)</source>
+        <translation>表面検査・翌月の生産（合成画像、5クラス）</translation>
+    </message>
+    <message>
+        <source>The same synthetic surfaces, but each factory has seen only its own kinds of defects. Its test images are next month&apos;s production, with every kind.</source>
+        <translation>同じ合成画像ですが、各工場は自工場の不良しか見たことがありません。テスト画像は翌月の生産分で、すべての不良を含みます。</translation>
+    </message>
+    <message>
+        <source>These columns were confirmed as legitimate inputs: %1.</source>
+        <translation>次の列は、入力に使ってよいことを確認済みです：%1。</translation>
+    </message>
+    <message>
+        <source>The list of samples in %1 is missing or damaged; run the study again.</source>
+        <translation>%1のサンプル一覧がないか、破損しています。もう一度実行してください。</translation>
+    </message>
+    <message>
+        <source>This model does not exist, because its training has not finished or has diverged.</source>
+        <translation>学習が終わっていないか発散したため、このモデルはありません。</translation>
+    </message>
+    <message>
+        <source>Out of %2 defects · false alarms %1</source>
+        <translation>不良%2件で評価 · 過検出 %1</translation>
+    </message>
+    <message>
+        <source>If they appear at your site · false alarms %1</source>
+        <translation>自拠点でも発生する場合 · 過検出 %1</translation>
+    </message>
+    <message>
+        <source>Out of %1 samples · guessing gives %2</source>
+        <translation>%1件で評価 · 当て推量では%2</translation>
+    </message>
+    <message>
+        <source>If they appear at your site</source>
+        <translation>自拠点でも扱う場合</translation>
+    </message>
+    <message>
+        <source>%1: a site’s own parts</source>
+        <translation>%1：自拠点の製品</translation>
+    </message>
+    <message>
+        <source>%1: other sites’ parts</source>
+        <translation>%1：他拠点の製品</translation>
+    </message>
+    <message>
+        <source>Missed defects and false alarms</source>
+        <translation>見逃しと過検出の合計</translation>
+    </message>
+    <message>
+        <source>Today’s inspection: %1</source>
+        <translation>現在の検査：%1</translation>
+    </message>
+    <message>
+        <source>%1 out of %2</source>
+        <translation>%2件中%1件</translation>
+    </message>
+    <message>
+        <source>Provisional result, after %1 of %2 seeds.</source>
+        <translation>暫定結果です（試行%2回中%1回が完了）。</translation>
+    </message>
+    <message>
+        <source>¥%1</source>
+        <translation>約%2円</translation>
+    </message>
+    <message>
+        <source>$%1</source>
+        <translation>約%2ドル</translation>
+    </message>
+    <message>
+        <source>%1 %3</source>
+        <translation>約%2%3</translation>
+    </message>
+    <message>
+        <source>Found only together</source>
+        <translation>共同学習でのみ検出できた不良</translation>
+    </message>
+    <message>
+        <source>Right only together</source>
+        <translation>共同学習でのみ正解した例</translation>
+    </message>
+    <message>
+        <source>Still missed</source>
+        <translation>共同学習でも見逃した不良</translation>
+    </message>
+    <message>
+        <source>Still wrong</source>
+        <translation>共同学習でも誤判定した例</translation>
+    </message>
+    <message>
+        <source>Who gains</source>
+        <translation>拠点別の効果</translation>
+    </message>
+    <message>
+        <source>Missed alone</source>
+        <translation>見逃し：単独</translation>
+    </message>
+    <message>
+        <source>Wrong alone</source>
+        <translation>誤判定：単独</translation>
+    </message>
+    <message>
+        <source>A study needs test samples of the classes that the sites train on, with both good parts and defects among them. Add such samples to the test set.</source>
+        <translation>各拠点が学習するクラスのテストデータが必要で、良品と不良品の両方を含む必要があります。テストデータに追加してください。</translation>
+    </message>
+    <message>
+        <source>%1 balanced accuracy</source>
+        <translation>クラス平均正解率%1</translation>
+    </message>
+    <message>
+        <source>%1 missed defects and %2 false alarms</source>
+        <translation>見逃し%1、過検出%2</translation>
+    </message>
+    <message>
+        <source>is slightly better, with %1</source>
+        <translation>わずかに改善し、%1になります</translation>
+    </message>
+    <message>
+        <source>raises the balanced accuracy from %1 to %2</source>
+        <translation>クラス平均正解率が%1から%2に上がります</translation>
+    </message>
+    <message>
+        <source>cuts missed defects from %1 to %2</source>
+        <translation>見逃しが%1から%2に減ります</translation>
+    </message>
+    <message>
+        <source>cuts the yearly cost from %1 to %2, with %3 missed defects (alone: %4)</source>
+        <translation>年間費用が%1から%2に減ります（見逃しは単独%4、共同%3）</translation>
+    </message>
+    <message>
+        <source>cuts missed defects from %1 to %2, with %3 false alarms (alone: %4)</source>
+        <translation>見逃しが%1から%2に減ります（過検出は単独%4、共同%3）</translation>
+    </message>
+    <message>
+        <source>cuts false alarms from %1 to %2, with %3 missed defects (alone: %4)</source>
+        <translation>過検出が%1から%2に減ります（見逃しは単独%4、共同%3）</translation>
+    </message>
+    <message>
+        <source>Training together %1.</source>
+        <translation>共同学習により、%1。</translation>
+    </message>
+    <message>
+        <source>a loss of %1</source>
+        <translation>%1の増加</translation>
+    </message>
+    <message>
+        <source>a saving of %1</source>
+        <translation>%1の削減</translation>
+    </message>
+    <message>
+        <source>Training together probably brings between %1 and %2 a year.</source>
+        <translation>共同学習による年間費用の変化は、%1から%2までの範囲と見込まれます。</translation>
+    </message>
+    <message>
+        <source>The likely gain from training together is %1 to %2 points, averaged over misses and false alarms.</source>
+        <translation>共同学習による改善幅は、見逃しと過検出の平均で%1～%2ポイントと見込まれます。</translation>
+    </message>
+    <message>
+        <source>The likely gain from training together is %1 to %2 points.</source>
+        <translation>共同学習による改善幅は、%1～%2ポイントと見込まれます。</translation>
+    </message>
+    <message>
+        <source>Alone or together, errors cost more than today’s inspection: at best %1 a year.</source>
+        <translation>単独でも共同でも、誤判定の費用は年間%1以上となり、現在の検査を上回ります。</translation>
+    </message>
+    <message>
+        <source>Alone or together, the models are not good enough: at best %1.</source>
+        <translation>単独でも共同でも、実用水準に届きません。良いほうでも%1です。</translation>
+    </message>
+    <message>
+        <source>On other sites’ parts, training together %1. Own parts are undecided.</source>
+        <translation>他拠点の製品では、共同学習により%1。自拠点の製品での効果は、まだ判断できません。</translation>
+    </message>
+    <message>
+        <source>On other sites’ parts, training together %1. On own parts it is slightly worse.</source>
+        <translation>他拠点の製品では、共同学習により%1。自拠点の製品では、やや悪化します。</translation>
+    </message>
+    <message>
+        <source>On other sites’ parts, training together %1. On own parts it gains little.</source>
+        <translation>他拠点の製品では、共同学習により%1。自拠点の製品での効果はほとんどありません。</translation>
+    </message>
+    <message>
+        <source>Too early to tell: missed defects are %1 alone and %2 together.</source>
+        <translation>まだ判断できません。見逃しは単独で%1、共同で%2です。</translation>
+    </message>
+    <message>
+        <source>Too early to tell: the balanced accuracy is %1 alone and %2 together.</source>
+        <translation>まだ判断できません。クラス平均正解率は単独で%1、共同で%2です。</translation>
+    </message>
+    <message>
+        <source>About %1 more test defects would decide it.</source>
+        <translation>テスト用の不良があと約%1件あれば、判断できる見込みです。</translation>
+    </message>
+    <message>
+        <source>About %1 more test samples would decide it.</source>
+        <translation>テストデータがあと約%1件あれば、判断できる見込みです。</translation>
+    </message>
+    <message>
+        <source>table rows</source>
+        <translation>表データ</translation>
+    </message>
+    <message>
+        <source>images</source>
+        <translation>画像</translation>
+    </message>
+    <message>
+        <source>Collecting all %1 in one place beats training together: %2.</source>
+        <translation>%1を1か所に集約すると共同学習を上回り、%2になります。</translation>
+    </message>
+    <message>
+        <source>That is as good as collecting all %1 in one place.</source>
+        <translation>%1を1か所に集約した場合と同等の結果です。</translation>
+    </message>
+    <message>
+        <source>Uploading the %3 (%2) takes less traffic than gossip (%1).</source>
+        <translation>通信量は、共同学習（%1）よりも%3の送信（%2）のほうが少なく済みます。</translation>
+    </message>
+    <message>
+        <source>The sites exchange %1 of models instead of %2 of %3.</source>
+        <translation>拠点間で送るのは、%3（%2）ではなくモデル（%1）だけです。</translation>
+    </message>
+    <message>
+        <source>Centralized training may do, with %1.</source>
+        <translation>1か所に集約して学習すれば%1となり、実用になる可能性があります。</translation>
+    </message>
+    <message>
+        <source>Centralized training would not do either.</source>
+        <translation>1か所に集約して学習しても不十分です。</translation>
+    </message>
+    <message>
+        <source>It pays off if their defects can appear at your site.</source>
+        <translation>他拠点の不良が自拠点でも起こりうるなら、導入する価値があります。</translation>
+    </message>
+    <message>
+        <source>It pays off if their kinds of parts can appear at your site.</source>
+        <translation>他拠点と同じ種類の製品を自拠点でも扱うなら、導入する価値があります。</translation>
+    </message>
+    <message>
+        <source>Training together gives %1.</source>
+        <translation>共同学習では%1です。</translation>
+    </message>
+    <message>
+        <source>Keep today’s inspection for now: in this estimate, it costs less.</source>
+        <translation>試算では現在の検査のほうが費用が低いため、当面は現在の検査を続けてください。</translation>
+    </message>
+    <message>
+        <source>Try each site’s own model beside today’s inspection for a month.</source>
+        <translation>各拠点の単独モデルを、現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>Ask whether what one site sees can occur at another. If so, try the shared model beside today’s inspection for a month.</source>
+        <translation>他拠点の事例が自拠点でも起こりうるかを確認してください。起こりうる場合は、共同モデルを現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>Try the model beside today’s inspection for a month.</source>
+        <translation>共同モデルを、現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>Try the model beside today’s inspection for a month, starting in %1.</source>
+        <translation>まず%1で、共同モデルを現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>%1: %2 points (95 % interval %3 to %4).</source>
+        <translation>%1は%2ポイントです（95%信頼区間：%3～%4）。</translation>
+    </message>
+    <message>
+        <source>Gain of together over alone</source>
+        <translation>単独に対する共同の改善幅</translation>
+    </message>
+    <message>
+        <source>Gain of together over alone, on own parts</source>
+        <translation>自拠点の製品での、単独に対する共同の改善幅</translation>
+    </message>
+    <message>
+        <source>Gain of together over alone, on other sites’ parts</source>
+        <translation>他拠点の製品での、単独に対する共同の改善幅</translation>
+    </message>
+    <message>
+        <source>Gain of centralized over together</source>
+        <translation>1か所に集約した場合の、共同に対する改善幅</translation>
+    </message>
+    <message>
+        <source>the mean of the miss rate and the false alarm rate, weighted by what they cost</source>
+        <translation>見逃し率と過検出率を費用で重み付けした平均</translation>
+    </message>
+    <message>
+        <source>the mean of the miss rate and the false alarm rate</source>
+        <translation>見逃し率と過検出率の平均</translation>
+    </message>
+    <message>
+        <source>Gains are measured in %1. A gain matters from %2 points.</source>
+        <translation>改善幅は、%1で測っています。%2ポイント以上を意味のある改善とみなします。</translation>
+    </message>
+    <message>
+        <source>Alone</source>
+        <translation>単独</translation>
+    </message>
+    <message>
+        <source>Together</source>
+        <translation>共同</translation>
+    </message>
+    <message>
+        <source>Check the data before you trust this result of %1.</source>
+        <translation>先にデータを確認してください。%1という結果は、まだ信頼できません。</translation>
+    </message>
+    <message>
+        <source>Training together is worse than training alone, which gives %1.</source>
+        <translation>共同学習は単独学習に及びません。単独では%1です。</translation>
+    </message>
+    <message>
+        <source>Training alone is enough: %1.</source>
+        <translation>単独学習で十分です（%1）。</translation>
+    </message>
+    <message>
+        <source>The sites are simulated, so this shows only what more data would bring.</source>
+        <translation>拠点は仮想のため、この結果からわかるのはデータを増やした場合の効果だけです。</translation>
+    </message>
+    <message>
+        <source>The labels of %1 disagree with those of the other sites.</source>
+        <translation>%1のラベルは、他の拠点と食い違っています。</translation>
+    </message>
+    <message>
+        <source>Check and correct the data, and repeat the study.</source>
+        <translation>データを確認・修正してから、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>Check the labels of %1, and repeat the study.</source>
+        <translation>%1のラベルを確認してから、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>Find out whether the data may be collected in one place.</source>
+        <translation>データを1か所に集約できるかどうかを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check the labels, and collect more and clearer examples of what the models get wrong.</source>
+        <translation>ラベルを確認し、誤判定の多い種類について、特徴がはっきりしたデータを追加してください。</translation>
+    </message>
+    <message>
+        <source>Do not invest in gossip on this result alone. Try the centralized model, and repeat the study with data from real sites.</source>
+        <translation>この結果だけで共同学習への投資を決めないでください。1か所に集約して学習したモデルを試し、実際の拠点のデータでもう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>Collect more test samples of every class at every site, and repeat the study.</source>
+        <translation>各拠点ですべての種類のテストデータを追加し、もう一度評価してください。</translation>
+    </message>
+    <message>
+        <source>Let the study finish before you decide.</source>
+        <translation>評価が完了してから判断してください。</translation>
+    </message>
+    <message>
+        <source>The test has %1 samples of %2 parts, which no model was trained or tuned on. Bars are means over the seeds (%3), and lines are 95 % intervals over seeds and parts. Examples and counts use the first seed.</source>
+        <translation>テストには、学習にも調整にも使っていない%1件（製品%2個）を使いました。棒は試行%3回の平均、線は試行と製品のばらつきを含む95%信頼区間です。例と件数は1回目の試行のものです。</translation>
+    </message>
+    <message>
+        <source>“Own parts” tests each site’s model on that site’s samples, so a large site counts more. “Other sites’ parts” tests it on the samples of the others.</source>
+        <translation>「自拠点の製品」は各拠点のモデルをその拠点のデータで評価した結果で、規模の大きい拠点ほど強く反映されます。「他拠点の製品」は、他の拠点のデータで評価した結果です。</translation>
+    </message>
+    <message>
+        <source>Test samples that belong to no site count as a site’s own if it trains on their class, and otherwise as other sites’ parts.</source>
+        <translation>拠点の指定がないテストデータは、その種類を学習している拠点では自拠点の製品、それ以外の拠点では他拠点の製品として扱います。</translation>
+    </message>
+    <message>
+        <source>Each model’s threshold was chosen on validation data. The export uses the same one.</source>
+        <translation>判定しきい値は、モデルごとに検証データで決めました。保存するモデルも同じ値を使います。</translation>
+    </message>
+    <message>
+        <source>Where the validation data were too few to choose a threshold, it is 50 %. The export uses the same one.</source>
+        <translation>検証データが少ないモデルでは、判定しきい値を50%としました。保存するモデルも同じ値を使います。</translation>
+    </message>
+    <message>
+        <source>All training ran on one PC, with a simulated network. The results hold only for products, equipment and defects like those in these data.</source>
+        <translation>学習はすべて1台のPCで行い、ネットワークはシミュレーションです。結果は、今回のデータと同様の製品・設備・不良にのみ当てはまります。</translation>
+    </message>
+    <message>
+        <source>This report is abridged. The study’s workbook lists every site and warning.</source>
+        <translation>この報告書では一部を省略しています。すべての拠点と注意事項は、Excel出力で確認できます。</translation>
+    </message>
+    <message>
+        <source>The rows stay here</source>
+        <translation>表データは拠点内に保管</translation>
+    </message>
+    <message>
+        <source>The images stay here</source>
+        <translation>画像は拠点内に保管</translation>
+    </message>
+    <message>
+        <source>Only models travel</source>
+        <translation>送るのはモデルだけ</translation>
+    </message>
+    <message>
+        <source>Site no. %1</source>
+        <translation>拠点%1</translation>
+    </message>
+    <message>
+        <source>How training together by gossip works</source>
+        <translation>ゴシップ方式による共同学習のしくみ</translation>
+    </message>
+    <message>
+        <source>Alone:</source>
+        <translation>単独：</translation>
+    </message>
+    <message>
+        <source>Each site trains a model on its own data. The model knows only what that site has seen.</source>
+        <translation>各拠点が自拠点のデータだけで学習します。モデルが学べるのは、その拠点で起きた事例だけです。</translation>
+    </message>
+    <message>
+        <source>Together:</source>
+        <translation>共同：</translation>
+    </message>
+    <message>
+        <source>Each site trains on its own data, and now and then sends its model to another site, which averages it with its own. What one site has learned spreads like gossip, without a central server. In the end, all sites share one model.</source>
+        <translation>各拠点が自拠点のデータで学習しながら、ときどきモデルを他の拠点に送ります。受け取った拠点は、自拠点のモデルと平均します。学んだ内容がうわさ話（ゴシップ）のように広まるため、中央のサーバーは不要です。最後は全拠点が同じモデルを持ちます。</translation>
+    </message>
+    <message>
+        <source>Centralized:</source>
+        <translation>1か所に集約して学習：</translation>
+    </message>
+    <message>
+        <source>All data are copied to one place, where one model is trained. This is the reference.</source>
+        <translation>すべてのデータを1か所に集めて、1つのモデルを学習します。比較のための参考値です。</translation>
+    </message>
+    <message>
+        <source>Gossip helps most where a site lacks examples that another site has. The data stay where they are, but a model can reveal something about them.</source>
+        <translation>共同学習が最も役立つのは、ある拠点にない事例を他の拠点が持っている場合です。データは拠点の外に出ませんが、モデルからデータの特徴が推測される可能性はあります。</translation>
+    </message>
+    <message>
+        <source>Evidence and assumptions</source>
+        <translation>根拠と前提</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7265,10 +7193,6 @@ gossiplab-cli cluster node --join %1.member</translation>
 <context>
     <name>gossip::ui::DataPage</name>
     <message>
-        <source>A study is running. Wait for it to finish, or cancel it.</source>
-        <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
-    </message>
-    <message>
         <source>Other data…</source>
         <translation>別のデータ…</translation>
     </message>
@@ -7307,6 +7231,10 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source> · </source>
         <translation>・</translation>
+    </message>
+    <message>
+        <source>3 Use the model</source>
+        <translation>3 モデルを使う</translation>
     </message>
 </context>
 <context>
@@ -7388,10 +7316,6 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>単独での学習を待っています…</translation>
     </message>
     <message>
-        <source>Finish (Space)</source>
-        <translation>終了（Space）</translation>
-    </message>
-    <message>
         <source>Next (Space)</source>
         <translation>次へ（Space）</translation>
     </message>
@@ -7414,6 +7338,18 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>Models start to travel</source>
         <translation>モデル交換開始</translation>
+    </message>
+    <message>
+        <source>The result</source>
+        <translation>結果</translation>
+    </message>
+    <message>
+        <source>Try your own images</source>
+        <translation>自社の画像で試す</translation>
+    </message>
+    <message>
+        <source>The images are synthetic, the prices are examples, and this result was computed in advance. Each factory’s test parts are next month’s production, with every kind of defect.</source>
+        <translation>画像は合成、単価は一例で、この結果は事前に計算したものです。各工場のテスト品は来月の生産を想定し、すべての種類の不良を含みます。</translation>
     </message>
 </context>
 <context>
@@ -8501,6 +8437,61 @@ gossiplab-cli cluster node --join %1.member</translation>
     </message>
 </context>
 <context>
+    <name>gossip::ui::ModelScreen</name>
+    <message>
+        <source>Train on several PCs…</source>
+        <translation>複数のPCで学習…</translation>
+    </message>
+    <message>
+        <source>Export the model</source>
+        <translation>モデルをエクスポート</translation>
+    </message>
+    <message>
+        <source>Saves this model as ONNX, with this threshold and a Python script that runs it.</source>
+        <translation>このモデルをONNX形式で保存します。表示中の判定しきい値と、実行用のPythonスクリプトが付きます。</translation>
+    </message>
+    <message>
+        <source>Model</source>
+        <translation>モデル</translation>
+    </message>
+    <message>
+        <source>Choose a model</source>
+        <translation>モデルを選択</translation>
+    </message>
+    <message>
+        <source>The model that %1 trained alone</source>
+        <translation>%1の単独モデル</translation>
+    </message>
+    <message>
+        <source>The model trained together</source>
+        <translation>共同モデル</translation>
+    </message>
+    <message>
+        <source>The centralized model</source>
+        <translation>1か所に集約して学習したモデル</translation>
+    </message>
+    <message>
+        <source>Choose the one that you want to try or export.</source>
+        <translation>試したいモデル、またはエクスポートするモデルを選んでください。</translation>
+    </message>
+    <message>
+        <source>These are its own errors on its site’s test data. The bars of the result are means over several trainings.</source>
+        <translation>自拠点のテストデータに対する、このモデルの誤判定です。「結果」のグラフは複数回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>These are its own errors on all test data. The bars of the result are means over several trainings.</source>
+        <translation>すべてのテストデータに対する、このモデルの誤判定です。「結果」のグラフは複数回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>The study recommends no model.</source>
+        <translation>この導入評価では、推奨するモデルはありません。</translation>
+    </message>
+    <message>
+        <source>ONNX model (*.onnx)</source>
+        <translation>ONNXモデル (*.onnx)</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::NodeTableModel</name>
     <message>
         <source>%1 + server</source>
@@ -8641,7 +8632,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::PriceForm</name>
+    <name>gossip::ui::PriceDialog</name>
     <message>
         <source>Parts per month</source>
         <translation>月間の検査数</translation>
@@ -8691,6 +8682,19 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>不良品のうち、現在の検査で見逃している割合です。現在の年間費用の計算に必要です。</translation>
     </message>
     <message>
+        <source>USD</source>
+        <comment>usual currency of this language&apos;s readers</comment>
+        <translation>円</translation>
+    </message>
+    <message>
+        <source>Prices</source>
+        <translation>単価</translation>
+    </message>
+    <message>
+        <source>The thresholds and the result follow these prices, without new training. They are saved with this study.</source>
+        <translation>入力した単価に合わせて、判定しきい値と結果を計算し直します。再学習は不要です。単価はこの導入評価と一緒に保存されます。</translation>
+    </message>
+    <message>
         <source>Currency</source>
         <translation>通貨</translation>
     </message>
@@ -8699,20 +8703,20 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>すべての単価に共通の通貨です。金額は換算されません。</translation>
     </message>
     <message>
-        <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
-        <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PriceStore</name>
-    <message>
-        <source>USD</source>
-        <comment>usual currency of this language&apos;s readers</comment>
-        <translation>円</translation>
-    </message>
-    <message>
         <source>JPY</source>
         <translation>円</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>適用</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>中断</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
+        <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
     </message>
 </context>
 <context>
@@ -8805,16 +8809,16 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>Excelブック（集計用）</translation>
     </message>
     <message>
-        <source>Include an appendix with settings, messages and the command line</source>
-        <translation>付録（設定、PC間の通信、コマンド）を含める</translation>
-    </message>
-    <message>
         <source>Saved the report to %1.</source>
         <translation>報告書を%1に保存しました。</translation>
     </message>
     <message>
         <source>Study-report_%1_%2</source>
         <translation>導入評価報告書_%1_%2</translation>
+    </message>
+    <message>
+        <source>Include the example images</source>
+        <translation>画像の例を載せる</translation>
     </message>
 </context>
 <context>
@@ -9094,101 +9098,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::StudyDetails</name>
-    <message>
-        <source>Open the folder</source>
-        <translation>フォルダーを開く</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>判断の根拠</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>データ</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>設定</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>フォルダー</translation>
-    </message>
-    <message>
-        <source>Class</source>
-        <translation>クラス</translation>
-    </message>
-    <message>
-        <source>Training: %1</source>
-        <translation>学習データ：%1</translation>
-    </message>
-    <message>
-        <source>Validation</source>
-        <translation>検証データ</translation>
-    </message>
-    <message>
-        <source>Test</source>
-        <translation>テスト</translation>
-    </message>
-    <message>
-        <source>Protocol</source>
-        <translation>プロトコル</translation>
-    </message>
-    <message>
-        <source>Study details</source>
-        <translation>導入評価の詳細</translation>
-    </message>
-    <message>
-        <source>Limitations</source>
-        <translation>留意事項</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::StudyIntro</name>
-    <message>
-        <source>Is gossip worth it on your data?</source>
-        <translation>お手持ちのデータで、ゴシップ方式は有効か</translation>
-    </message>
-    <message>
-        <source>The study trains in three ways, tests them on the same data, and recommends one.</source>
-        <translation>3つの方式で学習し、同じテストデータで比べて、推奨する方式を示します。</translation>
-    </message>
-    <message>
-        <source>Every site trains its own model on its own data. Nothing is sent.</source>
-        <translation>各拠点が、自拠点のデータだけでモデルを学習します。何も送りません。</translation>
-    </message>
-    <message>
-        <source>The sites learn together by exchanging models. The data stay, but models can reveal information about them (no differential privacy).</source>
-        <translation>拠点間でモデルを交換して学習します。データは外に出ませんが、モデルから推測される可能性はあります（差分プライバシーは非対応）。</translation>
-    </message>
-    <message>
-        <source>All data are uploaded to one computer, which trains one model.</source>
-        <translation>すべてのデータを1台のPCに送り、1つのモデルを学習します。</translation>
-    </message>
-    <message>
-        <source>A first result appears once each approach has been trained once. It is updated as more runs finish.</source>
-        <translation>各方式を1回ずつ学習した時点で、速報を表示します。その後も学習が進むたびに更新します。</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::StudyProgress</name>
-    <message>
-        <source>%1 of %2 runs finished.</source>
-        <translation>%2回の学習のうち%1回が完了しました。</translation>
-    </message>
-    <message>
-        <source>%1 Now training: %2</source>
-        <translation>%1実行中：%2</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
     <message>
         <source>Less than a minute left</source>
         <translation>残り1分未満</translation>
@@ -9204,14 +9114,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Reading the data…</source>
         <translation>データを読み込んでいます…</translation>
-    </message>
-    <message>
-        <source>The study is unfinished, so these results are preliminary.</source>
-        <translation>導入評価は完了していません。以下は暫定の結果です。</translation>
-    </message>
-    <message>
-        <source>The study stopped before its first result.</source>
-        <translation>導入評価は、最初の結果が出る前に中断されました。</translation>
     </message>
     <message>
         <source>Progress of the study</source>
@@ -9233,6 +9135,14 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Continues the study where it stopped. The data must still be in the same place.</source>
         <translation>導入評価を続きから再開します。データが元の場所にある必要があります。</translation>
     </message>
+    <message>
+        <source>The study is unfinished.</source>
+        <translation>導入評価は完了していません。</translation>
+    </message>
+    <message>
+        <source>Training…</source>
+        <translation>学習しています…</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::StudyScreen</name>
@@ -9245,88 +9155,71 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>経営層向けの報告書、またはExcelブックを作成します。1ページ目はこの画面と同じ内容です。</translation>
     </message>
     <message>
-        <source>Export the model</source>
-        <translation>モデルをエクスポート</translation>
-    </message>
-    <message>
         <source>Watch it train</source>
         <translation>学習の様子を見る</translation>
     </message>
     <message>
-        <source>Wait until the study has finished, or cancel it.</source>
-        <translation>導入評価の完了を待つか、中断してください。</translation>
+        <source>Repeats the gossip training in the Lab with the study&apos;s settings. The study&apos;s results do not change.</source>
+        <translation>導入評価と同じ設定で、ゴシップ方式の学習をラボで再現します。導入評価の結果は変わりません。</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>詳細</translation>
+        <source>Repeat with training from scratch</source>
+        <translation>事前学習なしでやり直す</translation>
+    </message>
+    <message>
+        <source>Use the model</source>
+        <translation>モデルを使う</translation>
+    </message>
+    <message>
+        <source>Starts another study without the pretrained model. It takes longer, and is better on some data. This study stays in File ▸ Recent.</source>
+        <translation>事前学習済みモデルを使わずに、もう一度導入評価を行います。時間はかかりますが、データによっては良い結果になります。今の結果は「ファイル」メニューから再び開けます。</translation>
+    </message>
+    <message>
+        <source>Is gossip worth it on your data?</source>
+        <translation>お手持ちのデータで、ゴシップ方式は有効か</translation>
+    </message>
+    <message>
+        <source>The study trains each site alone, all sites together, and one centralized model. A first result appears once each has been trained.</source>
+        <translation>単独、共同、1か所に集約の3通りで学習します。それぞれ1回ずつ終わると、最初の結果を表示します。</translation>
+    </message>
+    <message>
+        <source>Reading the study…</source>
+        <translation>導入評価を読み込んでいます…</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::StudyView</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
     </message>
     <message>
         <source>Prices…</source>
         <translation>単価を入力…</translation>
     </message>
     <message>
-        <source>Prices</source>
-        <translation>単価</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>ONNX model (*.onnx)</source>
-        <translation>ONNXモデル (*.onnx)</translation>
-    </message>
-    <message>
-        <source>Try your data…</source>
-        <translation>お手持ちのデータで試す…</translation>
-    </message>
-    <message>
-        <source>Opens your own images or table for the same study. The data stays on this PC.</source>
-        <translation>お手持ちの画像や表を開き、同じ導入評価を行います。データはこのPCの外に出ません。</translation>
-    </message>
-    <message>
-        <source>Saves the gossip model as ONNX, with its threshold and a Python script that runs it. If centralized training is recommended, its model is saved instead.</source>
-        <translation>ゴシップ方式のモデルを、判定しきい値、実行用のPythonスクリプトとともにONNX形式で保存します。1か所に集約する方式が推奨された場合は、そのモデルを保存します。</translation>
-    </message>
-    <message>
-        <source>There is no model to export, because training learned nothing from the data.</source>
-        <translation>このデータでは学習できなかったため、エクスポートできるモデルがありません。</translation>
-    </message>
-    <message>
-        <source>Exporting the model…</source>
-        <translation>モデルをエクスポートしています…</translation>
-    </message>
-    <message>
-        <source>Shows the evidence, limitations, data and settings. You can also open the study&apos;s folder there.</source>
-        <translation>根拠、留意事項、データ、設定を表示します。導入評価のフォルダーも開けます。</translation>
-    </message>
-    <message>
         <source>Lets you enter your production volume and the cost of errors. The study then shows the cost per year without retraining.</source>
         <translation>検査数と、誤判定1件あたりの費用を入力します。再学習なしで年間費用を表示します。</translation>
     </message>
     <message>
-        <source>The cost per year needs the number of parts, the defect rate and the cost of errors. These prices apply throughout the program.</source>
-        <translation>年間費用の計算には、検査数、不良率、誤判定の費用が必要です。単価はすべての画面で共通です。</translation>
+        <source>Evidence and assumptions</source>
+        <translation>根拠と前提</translation>
     </message>
     <message>
-        <source>Saved the &quot;%1&quot; model to %2. In the same folder, %3.json describes its input and the Python script %3.py runs it.</source>
-        <translation>「%1」のモデルを%2に保存しました。同じフォルダーに、入力仕様の%3.jsonと判定用のPythonスクリプト%3.pyがあります。</translation>
+        <source>Next step.</source>
+        <translation>次のステップ：</translation>
     </message>
     <message>
-        <source>Repeats the gossip training in the Lab with the study&apos;s settings. The study&apos;s results do not change.</source>
-        <translation>導入評価と同じ設定で、ゴシップ方式の学習をラボで再現します。導入評価の結果は変わりません。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::StudySheet</name>
-    <message>
-        <source>Recommended</source>
-        <translation>推奨</translation>
+        <source>Cost of errors per year</source>
+        <translation>誤判定による年間費用</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <comment>ends a sentence</comment>
-        <translation>%1。</translation>
+        <source>Needs your volume and prices</source>
+        <translation>生産数と単価が必要です</translation>
     </message>
 </context>
 <context>
@@ -9422,6 +9315,57 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Row %1</source>
         <extracomment>A row of a table, by its number in the spreadsheet</extracomment>
         <translation>%1行目</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ThresholdPanel</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>リセット</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>判定しきい値</translation>
+    </message>
+    <message>
+        <source>A sample is NG if its defect score reaches the threshold. A lower threshold misses fewer defects and gives more false alarms.</source>
+        <translation>不良スコアが判定しきい値以上ならNGと判定します。下げると見逃しが減り、過検出が増えます。</translation>
+    </message>
+    <message>
+        <source>Missed defects</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>False alarms</source>
+        <translation>過検出</translation>
+    </message>
+    <message>
+        <source>Cost of errors per year</source>
+        <translation>誤判定による年間費用</translation>
+    </message>
+    <message>
+        <source>Misclassified</source>
+        <translation>誤判定</translation>
+    </message>
+    <message>
+        <source>Threshold: %1</source>
+        <translation>判定しきい値：%1</translation>
+    </message>
+    <message>
+        <source>Set by hand. It changes the trial and the export, but not the result.</source>
+        <translation>手動で設定しています。下の判定とエクスポートに反映され、「結果」は変わりません。</translation>
+    </message>
+    <message>
+        <source>The threshold that the study reports.</source>
+        <translation>導入評価の結果と同じ判定しきい値です。</translation>
     </message>
 </context>
 <context>

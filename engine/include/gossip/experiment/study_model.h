@@ -37,7 +37,8 @@ Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::s
 
 /// Loads \p model with its decision rule, exactly as exportStudyModel() writes it.
 /// \param thresholdByHand  If set, it replaces the study's threshold, and the model's metadata says so.
-Result<ModelFilePtr> loadStudyModel(const Study& study, const StudyModel& model, std::optional<double> thresholdByHand = {});
+Result<ModelFilePtr> loadStudyModel(const Study& study, const StudyModel& model,
+                                    std::optional<double> thresholdByHand = {});
 
 /// Writes \p model as ONNX, with its script and description, or as safetensors, depending on the extension of \p file.
 /// The name of a lone model's site is added to the file name. Returns the path of the model.

@@ -32,9 +32,9 @@ struct StudyPage {
         bool gainsMost = false;
     };
 
-    LocalizedText headline;     ///< The answer in one sentence.
-    LocalizedText explanation;  ///< The second sentence.
-    LocalizedText status;       ///< Says that the result is provisional, or that the data are synthetic.
+    LocalizedText headline;               ///< The answer in one sentence.
+    LocalizedText explanation;            ///< The second sentence.
+    LocalizedText status;                 ///< Says that the result is provisional, or that the data are synthetic.
     std::optional<StudyArm> recommended;  ///< The bar to emphasize.
     std::vector<Chart> charts;            ///< Own parts, other sites' parts and cost, as far as they exist.
     LocalizedText foundTitle;             ///< The titles of the two rows of StudyPictures.
