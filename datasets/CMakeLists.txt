@@ -10,7 +10,7 @@ endfunction()
 gossip_datasets_module(common
     MODULES gossip_core gossip_spec gossip_scenario)
 gossip_datasets_module(io
-    MODULES gossip_core gossip_datasets_common
+    MODULES gossip_core gossip_spec gossip_datasets_common
     LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
 gossip_datasets_module(builtin
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io)
@@ -20,8 +20,8 @@ gossip_datasets_module(tables tables/formats
 gossip_datasets_module(folders
     MODULES gossip_core gossip_spec gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(images images/lists
-    MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
-            gossip_datasets_folders
+    MODULES gossip_core gossip_spec gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io
+            gossip_datasets_tables gossip_datasets_folders
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB nlohmann_json::nlohmann_json)
 gossip_datasets_module(import
     MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_backbone gossip_metrics gossip_scenario

@@ -94,7 +94,9 @@ bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data)
     }
     const Result<Evaluation> linear = tryTableModel(proposal, "softmax", data);
     const Result<Evaluation> mlp = tryTableModel(proposal, "mlp", data);
-    return linear && mlp && mlp->balancedAccuracy > scoreInterval(linear->confusion, Metric::balancedAccuracy).high;
+    // Each score must lie outside the interval of the other.
+    return linear && mlp && mlp->balancedAccuracy > scoreInterval(linear->confusion, Metric::balancedAccuracy).high &&
+           linear->balancedAccuracy < scoreInterval(mlp->confusion, Metric::balancedAccuracy).low;
 }
 
 }  // namespace gossip::datasets

@@ -162,17 +162,4 @@ Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index) 
     return prediction;
 }
 
-void selectStoredThreshold(Inspection& inspection, const std::string& path)
-{
-    const auto model = ModelFile::read(path);
-    if (!model || (*model)->inspection().goodClass != inspection.goodClass) {
-        return;
-    }
-    const auto found =
-        std::ranges::find(inspection.curve, (*model)->inspection().threshold, &ThresholdPoint::threshold);
-    if (found != inspection.curve.end()) {
-        inspection.selectedIndex = std::size_t(found - inspection.curve.begin());
-    }
-}
-
 }  // namespace gossip

@@ -120,11 +120,8 @@ void addRunWarnings(const RunReportData& run, const RunPage& page, std::vector<L
     warnings.insert(warnings.end(), run.files.readWarnings.begin(), run.files.readWarnings.end());
 }
 
-Document buildRunReport(RunReportData run, const Options& options)
+Document buildRunReport(const RunReportData& run, const Options& options)
 {
-    if (run.inspection) {  // The user may have moved the threshold since the run ended.
-        selectStoredThreshold(*run.inspection, run.folder + "/model.onnx");
-    }
     const Scenario& scenario = run.scenario();
     const RunPage page = run.page();
     Document document{.title = titleOf(scenario),

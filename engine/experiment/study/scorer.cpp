@@ -11,6 +11,8 @@ namespace gossip::study {
 
 namespace {
 
+/// A higher minimum would leave most lone models at 50 % while the shared one is tuned, and credit gossip for that.
+constexpr std::uint64_t kMinPiecesForThreshold = 8;
 constexpr double kMarginInPoints = 0.03;
 constexpr double kMarginOfTrivialCost = 0.06;
 /// A site disagrees if its model is right less often than this fraction of the hits of guessing.
@@ -138,7 +140,7 @@ std::optional<double> Scorer::chooseThreshold(const SplitPredictions& validation
     }
     const DefectScores scores = ownScores(validation, m_samples.validation, owner);
     const PieceCounts pieces = scores.pieces();
-    if (!hasEnoughPieces(pieces)) {
+    if (std::min(pieces.good, pieces.defects) < kMinPiecesForThreshold) {
         return std::nullopt;
     }
     return std::ranges::min(scores.thresholds(), {}, [&](double threshold) {

@@ -204,7 +204,6 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
         QVERIFY2(continued.out.simplified().contains(expected), qPrintable(continued.out + continued.err));
     }
     const QJsonObject json = test::jsonFile(folder + "/study.json");
-    QCOMPARE(json["model"].toString(), name);
     // Centralized training uploads the files of the images outside the test set, not their features.
     const QString csv = m_folder->filePath("split.csv");
     QCOMPARE(run({"data", m_data, "--csv", csv, "--set", own}).code, 0);

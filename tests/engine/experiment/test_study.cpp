@@ -223,12 +223,12 @@ void TestStudy::sitesWithEnoughOfTheSameDataCanTrainAlone()
 void TestStudy::aLargeSiteCountsMore()
 {
     const Study study =
-        run({.sitesWithOneKind = 2, .areTestsOfAllKinds = true, .sizes = {900, 30, 30}, .testSizes = {900, 30, 30}},
+        run({.sitesWithOneKind = 2, .areTestsOfAllKinds = true, .sizes = {900, 14, 14}, .testSizes = {900, 30, 30}},
             {.seeds = {1}});
     const StudyArmResult& alone = study.arm(StudyArm::local);
     QCOMPARE(pooledErrors(alone).total, 480U);
     QCOMPARE(alone.own.missed->mean, pooledErrors(alone).rate());
-    QVERIFY(alone.own.missed->mean < 0.1 && alone.bySite[1].errors.rate() > 0.3);
+    QVERIFY2(alone.own.missed->mean < 0.1 && alone.bySite[1].errors.rate() > 0.3, studyJson(study).c_str());
     // The small sites have too few validation samples of their own.
     QVERIFY(!study.hasTunedThresholds);
     QCOMPARE(alone.models[1].threshold, 0.5);

@@ -56,9 +56,7 @@ private Q_SLOTS:
         user::click(page, "Next (Space)");
         user::click(page, "Next (Space)");
         QCOMPARE(page.session().scene(), DemoSession::Scene::alone);  // The factories first finish training alone.
-        QSignalSpy changed(&page.session(), &DemoSession::changed);
-        QVERIFY(changed.wait(kPatienceMs));
-        QCOMPARE(page.session().scene(), DemoSession::Scene::together);
+        QTRY_COMPARE_WITH_TIMEOUT(page.session().scene(), DemoSession::Scene::together, kPatienceMs);
         QVERIFY(page.session().levelAlone()->y() < 65.0);
         QVERIFY(lab.selected()->momentAt(page.session().levelAlone()->x() - 1.0).status.messagesSent == 0);
         QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0 && wrongTiles() == 0, kPatienceMs);

@@ -265,7 +265,7 @@ void TestStudyReport::theWorkbookBeginsWithTheStudyPage()
     const QJsonArray counts = sheet(1);
     QCOMPARE(counts[2]["C"].toInteger(), qint64(study.data.training[1][1]));
     QCOMPARE(counts[5]["B"].toInteger(), qint64(study.data.test[0]));
-    QCOMPARE(sheet(2).size(), qsizetype(1 + readExperimentFolder(m_folder)->rows.size()));
+    QCOMPARE(sheet(3).size(), qsizetype(1 + readExperimentFolder(m_folder)->rows.size()));
 }
 
 void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()

@@ -27,6 +27,7 @@ constexpr Px kPlainRowHeight(34);
 constexpr Px kMaxClassNameWidth(220);
 constexpr Px kMinExamplesWidth(230);
 constexpr Px kMinCountWidth(90);
+constexpr Px kCellPadding(16);  // The style takes this from the width of a cell's widget.
 
 /// Returns samples of each class at even distances, so that they come from all sites.
 std::vector<std::vector<std::size_t>> examplesByClass(const datasets::ImportReport& report)
@@ -104,7 +105,7 @@ void ClassTable::refresh()
         }
         fillCounts(row, report.sites.empty() ? std::vector{each.training, each.validation, each.test} : each.bySite);
     }
-    setColumnWidth(kClassNameColumn, nameWidth);
+    setColumnWidth(kClassNameColumn, nameWidth + kCellPadding.rounded());
     fitColumns();
 }
 

@@ -98,7 +98,7 @@ struct Study {
     std::vector<std::uint64_t> seeds;  ///< The seeds that all arms have finished. If empty, there are no results yet.
     std::size_t plannedSeeds = 0;
     bool isComplete = false;
-    /// False if some model uses 50 % because it has fewer than kMinPiecesPerClass good or defective validation samples.
+    /// False if some model uses 50 % because it has too few good or defective validation samples.
     bool hasTunedThresholds = false;
     std::array<StudyArmResult, kStudyArms.size()> arms;
 

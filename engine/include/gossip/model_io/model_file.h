@@ -61,8 +61,4 @@ private:
 
 using ModelFilePtr = std::shared_ptr<const ModelFile>;
 
-/// Selects the threshold that the model file at \p path carries. Keeps the selection if the file cannot be read, is for
-/// another good class or has a threshold that is not on the curve.
-void selectStoredThreshold(Inspection& inspection, const std::string& path);
-
 }  // namespace gossip
