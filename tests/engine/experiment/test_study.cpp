@@ -228,7 +228,9 @@ void TestStudy::aLargeSiteCountsMore()
     const StudyArmResult& alone = study.arm(StudyArm::local);
     QCOMPARE(pooledErrors(alone).total, 480U);
     QCOMPARE(alone.own.missed->mean, pooledErrors(alone).rate());
-    QVERIFY2(alone.own.missed->mean < 0.1 && alone.bySite[1].errors.rate() > 0.3, studyJson(study).c_str());
+    const double meanOfSites =
+        (alone.bySite[0].errors.rate() + alone.bySite[1].errors.rate() + alone.bySite[2].errors.rate()) / kSites;
+    QVERIFY2(5.0 * alone.own.missed->mean < meanOfSites, studyJson(study).c_str());
     // The small sites have too few validation samples of their own.
     QVERIFY(!study.hasTunedThresholds);
     QCOMPARE(alone.models[1].threshold, 0.5);
