@@ -6,16 +6,20 @@
 namespace gossip::cli {
 namespace {
 
+constexpr std::size_t kMaxShownChoices = 4;
+
 DataNote noteOfQuestion(const datasets::Question& question)
 {
     const std::string assumed = " Assumed: " + question.choices.front().label.str() + ".";
     DataNote note{!question.isSafe,
                   question.text.str() + (question.isSafe ? "" : " " + question.detail.str()) + assumed};
-    for (std::size_t i = 0; i < question.choices.size(); ++i) {
-        if (!question.isSafe || i == 1) {  // One alternative is enough to show how a safe answer is changed.
-            const auto& [label, settings] = question.choices[i];
-            note.answers.push_back("To answer \"" + label.str() + "\": " + formatSetOptions(settings));
+    for (const auto& [label, settings] : question.choices) {
+        if (note.answers.size() == kMaxShownChoices - 1 && question.choices.size() > kMaxShownChoices) {
+            const std::string key = settings.front().substr(0, settings.front().find('='));
+            note.answers.push_back("For another answer: --set " + key + "=VALUE");
+            break;
         }
+        note.answers.push_back("To answer \"" + label.str() + "\": " + formatSetOptions(settings));
     }
     return note;
 }
@@ -29,14 +33,15 @@ std::vector<DataNote> dataNotes(const datasets::ImportReport& report, bool serio
     for (const datasets::Question& question : report.questions) {
         (question.isSafe ? safe : notes).push_back(noteOfQuestion(question));
     }
+    const std::size_t shown = notes.size() + datasets::kMaxShownWarnings;
     for (const datasets::DataWarning& warning : report.warnings) {
         if (warning.serious || !seriousOnly) {
             notes.push_back({warning.serious, warning.text.str()});
         }
     }
-    if (notes.size() > datasets::kMaxShownWarnings) {
-        const std::string rest = std::to_string(notes.size() - datasets::kMaxShownWarnings);
-        notes.resize(datasets::kMaxShownWarnings);
+    if (notes.size() > shown) {
+        const std::string rest = std::to_string(notes.size() - shown);
+        notes.resize(shown);
         notes.push_back({false, "Further warnings: " + rest + "; gossiplab-cli data --json lists them all"});
     }
     notes.insert(notes.end(), safe.begin(), safe.end());

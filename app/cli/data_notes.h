@@ -16,7 +16,7 @@ struct DataNote {
     std::vector<std::string> answers = {};
 };
 
-/// Returns the first kMaxShownWarnings of the blocking questions and the warnings, a count of the rest, and then the
+/// Returns the blocking questions, the first kMaxShownWarnings warnings, a count of the rest, and then the
 /// safe questions. With \p seriousOnly, the warnings that are not serious are left out.
 std::vector<DataNote> dataNotes(const datasets::ImportReport& report, bool seriousOnly);
 

@@ -17,7 +17,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <cstdlib>
 #include <filesystem>
 #include <iterator>
@@ -59,22 +58,11 @@ bool isDirectory(const fs::path& path)
     return fs::is_directory(path, unreadable);
 }
 
-/// Returns an empty path if Fashion-MNIST is not installed.
-fs::path findFashionMnist()
+/// Returns the IDX files in a folder with one of the \p names, or an empty path if there are none.
+fs::path findIdxSet(std::initializer_list<const char*> names)
 {
     for (const fs::path& place : datasetSearchPaths()) {
-        if (containsIdx(place / "fashion-mnist")) {
-            return place / "fashion-mnist";
-        }
-    }
-    return {};
-}
-
-/// Returns an empty path if MNIST is not installed.
-fs::path findMnist()
-{
-    for (const fs::path& place : datasetSearchPaths()) {
-        for (const char* name : {"mnist", "MNIST"}) {
+        for (const char* name : names) {
             const std::vector<fs::path> found = findIdxFolders(place / name);
             if (found.size() == 1 && containsIdx(found.front())) {
                 return found.front();
@@ -138,7 +126,7 @@ DatasetInfo describeFashionMnist(const DatasetSpec&)
     info.trainCount = 60000;
     info.testCount = 10000;
     info.shape = {1, 28, 28};
-    info.available = !findFashionMnist().empty();
+    info.available = !findIdxSet({"fashion-mnist"}).empty();
     info.installHint.text =
         GOSSIP_TEXT("Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the "
                     "folder fashion-mnist under the path in the environment variable GOSSIPLAB_DATA.");
@@ -186,7 +174,7 @@ DatasetInfo describeMnist(const DatasetSpec&)
     info.trainCount = 60000;
     info.testCount = 10000;
     info.shape = {1, 28, 28};
-    info.available = !findMnist().empty();
+    info.available = !findIdxSet({"mnist", "MNIST"}).empty();
     info.installHint = {GOSSIP_TEXT("Put the four IDX files of MNIST into the folder mnist of %1."),
                         {userDatasetFolder()}};
     return info;
@@ -222,7 +210,7 @@ DatasetInfo describeSurface(const DatasetSpec& spec)
 
 Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    const fs::path folder = findFashionMnist();
+    const fs::path folder = findIdxSet({"fashion-mnist"});
     if (folder.empty()) {
         return error(GOSSIP_TEXT("The files of Fashion-MNIST were not found. Install the package dataset-fashion-mnist "
                                  "(Debian, Ubuntu), or put the four IDX files into the folder fashion-mnist under the "
@@ -244,7 +232,7 @@ Result<Dataset> loadCifar10(const DatasetSpec& spec, const LoadProgress& progres
 
 Result<Dataset> loadMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    const fs::path folder = findMnist();
+    const fs::path folder = findIdxSet({"mnist", "MNIST"});
     if (folder.empty()) {
         return error(GOSSIP_TEXT("MNIST was not found. Put its four IDX files into the folder mnist of %1, or set "
                                  "dataset.path to their location."),
@@ -364,17 +352,6 @@ bool isSynthetic(const DatasetSpec& spec)
 {
     const BuiltInDataset* set = findBuiltInDataset(spec.id);
     return spec.path.empty() && set != nullptr && set->isSynthetic;
-}
-
-int trainingCount(const DatasetSpec& spec)
-{
-    const BuiltInDataset* set = findBuiltInDataset(spec.id);
-    if (!spec.path.empty() || set == nullptr) {
-        return 0;
-    }
-    const int count = set->describe(spec).trainCount;
-    const int limited = spec.trainLimit > 0 ? std::min(spec.trainLimit, count) : count;
-    return limited - int(std::lround(spec.split.validationShare * limited));
 }
 
 Result<LoadedData> loadWithReport(const DatasetSpec& spec, UserSource& source, const LoadProgress& progress)

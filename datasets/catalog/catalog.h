@@ -40,10 +40,6 @@ bool areBuiltInClasses(const std::vector<std::string>& names);
 /// shown.
 bool isSynthetic(const DatasetSpec& spec);
 
-/// Returns the number of training images after applying the limit, or 0 for a user dataset, whose size is unknown until
-/// it is read. With a validation set, which is rounded per class, the number may be off by a few.
-int trainingCount(const DatasetSpec& spec);
-
 /// Loads a scenario's dataset and applies `train_limit`, `test_limit` and the split. All input is bounded and
 /// validated; an error is one sentence that names the file.
 /// Threading: blocks, so do not call it on the GUI thread.

@@ -86,7 +86,7 @@ struct DataWarning {
     /// From the most harmful to the least.
     enum class Kind {
         leak,           ///< Identical content, or one part, in both training and test data.
-        conflict,       ///< Identical content in two classes.
+        conflict,       ///< Identical content in two classes or sites, or sites without a common class.
         shortcut,       ///< Brightness, size or date alone predicts the class.
         unusedSamples,  ///< Files or rows that cannot be used.
         tooFewSamples,  ///< Too few samples of a class to learn from or to test with.

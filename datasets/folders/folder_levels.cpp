@@ -21,6 +21,8 @@ namespace {
 constexpr std::size_t kMaxFolderLevels = 64;
 constexpr std::size_t kMaxProposedSites = 64;  ///< More folders than this are more likely parts.
 constexpr std::size_t kExamplesPerLevel = 5;
+constexpr const char* kNoSplitReason =
+    GOSSIP_TEXT("it is outside the training and test folders; move it into one, or remove all such folders");
 
 bool hasVerdictName(const std::set<std::string>& names)
 {
@@ -196,14 +198,15 @@ void FolderLevels::applyTo(Sample& sample) const
         const FolderRole role = m_levels[i].role;
         if (role == FolderRole::label) {
             sample.foundClass = cleanName(name);
-            sample.reason.text = sample.foundClass.empty() ? GOSSIP_TEXT("it is not in a class folder") : "";
+            sample.reason.text =
+                sample.foundClass.empty() ? GOSSIP_TEXT("it is not in a class folder; move it into one") : "";
         } else if (role == FolderRole::site) {
             const std::string site = cleanName(name);
             sample.site += (sample.site.empty() ? "" : "/") + site;
-            sample.reason.text = site.empty() ? GOSSIP_TEXT("it is not in a site folder") : "";
+            sample.reason.text = site.empty() ? GOSSIP_TEXT("it is not in a site folder; move it into one") : "";
         } else if (role == FolderRole::split && !sample.givenSplit) {
             sample.givenSplit = splitOfFolder(name);
-            sample.reason.text = sample.givenSplit ? "" : GOSSIP_TEXT("it is outside the training and test folders");
+            sample.reason.text = sample.givenSplit ? "" : kNoSplitReason;
         } else if (role == FolderRole::part && !name.empty()) {
             part.append("/").append(name);
         }
@@ -243,6 +246,8 @@ Question FolderLevels::askAboutClasses(std::size_t level) const
     if (!m_inNames.pattern.empty()) {
         asked.choices.push_back(
             {{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", m_inNames.pattern)}});
+    } else {
+        asked.choices.push_back({{GOSSIP_TEXT("They are sites"), {}}, {settingWith(level, FolderRole::site)}});
     }
     return asked;
 }
@@ -265,7 +270,8 @@ Question FolderLevels::askAboutSites(std::size_t level) const
     offer(FolderRole::ignore, GOSSIP_TEXT("Ignore these folders"));
     if (current == FolderRole::split) {
         offer(FolderRole::split, GOSSIP_TEXT("They are the split"));
-    } else if (current == FolderRole::site && levelOf(FolderRole::label)) {
+    } else if (const auto label = levelOf(FolderRole::label);
+               current == FolderRole::site && label && !hasVerdictName(m_levels[*label].names)) {
         offer(FolderRole::label, GOSSIP_TEXT("Swap classes and sites"));
     }
     return asked;

@@ -10,8 +10,10 @@
 #include <gossip/core/utf8.h>
 
 #include <algorithm>
+#include <map>
 #include <regex>
 #include <set>
+#include <unordered_map>
 #include <utility>
 
 namespace gossip::datasets {
@@ -48,6 +50,14 @@ std::vector<std::string_view> somePathsOf(ImagePaths paths)
         some.push_back(paths[i]);
     }
     return some;
+}
+
+std::string_view fieldOfStem(std::string_view stem, int field)
+{
+    for (; field > 0 && !stem.empty(); --field) {
+        stem.remove_prefix(std::min(stem.find_first_of("_. -"), stem.size() - 1) + 1);
+    }
+    return stem.substr(0, stem.find_first_of("_. -"));
 }
 
 }  // namespace
@@ -170,6 +180,39 @@ std::string proposePartPattern(ImagePaths paths)
         }
     }
     return {};
+}
+
+std::string proposePartField(std::span<const Sample> samples)
+{
+    constexpr int kMaxFields = 8;
+    constexpr std::size_t kMinParts = 10;
+    constexpr std::size_t kMaxViews = 16;
+    std::map<std::pair<std::string_view, std::string_view>, std::vector<std::string_view>> stemsByPlace;
+    for (const Sample& sample : samples) {
+        if (sample.isUsable()) {
+            stemsByPlace[{folderPartOf(sample.name), sample.foundClass}].push_back(stemOf(sample.name));
+        }
+    }
+    std::string best;
+    // A few repeats among many names are chance, so a part is needed for every twenty images.
+    std::size_t needed = std::max(kMinParts, samples.size() / 20);
+    for (int field = 0; field < kMaxFields; ++field) {
+        std::size_t parts = 0;
+        for (const auto& [place, stems] : stemsByPlace) {
+            std::unordered_map<std::string_view, std::size_t> counts;
+            for (const std::string_view stem : stems) {
+                ++counts[fieldOfStem(stem, field)];
+            }
+            for (const auto& [value, count] : counts) {
+                parts += !value.empty() && count > 1 && count <= std::min(kMaxViews, stems.size() / 2) ? 1U : 0U;
+            }
+        }
+        if (parts >= needed) {
+            needed = parts + 1;
+            best = "^(?:[^_. -]*[_. -]){" + std::to_string(field) + "}([^_. -]+)[_. -]";
+        }
+    }
+    return best;
 }
 
 }  // namespace gossip::datasets

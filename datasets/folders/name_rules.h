@@ -49,4 +49,9 @@ ClassPattern proposeClassPattern(ImagePaths paths);
 /// if the names show none.
 std::string proposePartPattern(ImagePaths paths);
 
+/// Splits the file names at _ - . and blanks, and returns a pattern for the field that forms the most small groups
+/// of images, or an empty string if none forms many. A group lies within one folder and class,
+/// because counters usually restart in each.
+std::string proposePartField(std::span<const Sample> samples);
+
 }  // namespace gossip::datasets

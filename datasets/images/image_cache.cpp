@@ -93,7 +93,7 @@ std::string serializeCacheJson(const DecodedImages& images)
                          pixels.hasUnusedContent, pixels.hasMissingPixels, pixels.isClipped, pixels.isFlattened,
                          pixels.isDominated});
     }
-    const std::array levels{images.levels.black, images.levels.white, images.fullLevels.black, images.fullLevels.white};
+    const std::array levels{images.levels.black, images.levels.white};
     return nlohmann::json{{"preprocessing", images.preprocessing}, {"files", std::move(files)}, {"levels", levels}}
         .dump();
 }
@@ -113,9 +113,8 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
         images.metadata.push_back({rejection, int(jsonUnsigned(file.at(2))), int(jsonUnsigned(file.at(3))),
                                    jsonUnsigned(file.at(4)), file.at(5), file.at(6), pixels});
     }
-    const auto levels = json.at("levels").get<std::array<double, 4>>();
+    const auto levels = json.at("levels").get<std::array<double, 2>>();
     images.levels = {levels[0], levels[1]};
-    images.fullLevels = {levels[2], levels[3]};
 }
 
 /// Returns the image shape, or nullopt if the header is invalid or does not match the file size. This is checked before

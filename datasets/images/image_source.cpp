@@ -50,19 +50,24 @@ Result<void> ImageReading::run()
     }
     leaveOutMasks();
     const bool hasClassLevel = std::ranges::count(m_options.levels, FolderRole::label) > 0;
-    const bool hasPattern = !m_options.classPattern.empty();
+    const bool hasPattern = !m_options.classPattern.empty() && m_options.classPattern != kNone;
     const Result<void> named = hasPattern      ? readClassPattern(m_options.classPattern)
                                : hasClassLevel ? Result<void>()
                                                : readList();
     const Result<void> sorted = readFolders();
     if (int(hasClassLevel) + int(hasPattern) + int(m_scan.isListChosen) > 1) {
-        return error(GOSSIP_TEXT("The classes come from a folder level, a pattern or a list; use only one of "
-                                 "dataset.import.levels, class_pattern and list for them"));
+        return error(
+            GOSSIP_TEXT("The classes come from a folder level, a pattern or a list; use only one of "
+                        "dataset.import.levels, dataset.import.class_pattern and dataset.import.list for them"));
     }
     GOSSIP_TRY(named);
     GOSSIP_TRY(sorted);
     if (!m_scan.listProblem.text.empty()) {
-        manifest.warnings.push_back({DataWarning::Kind::unusedData, false, m_scan.listProblem});
+        // If nothing else tells the images apart, the table was meant to.
+        const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
+        const bool isNeeded = std::ranges::all_of(manifest.samples, isAlike);
+        const auto kind = isNeeded ? DataWarning::Kind::unusedSamples : DataWarning::Kind::unusedData;
+        manifest.warnings.push_back({kind, isNeeded, m_scan.listProblem});
     }
     return readPartPattern();
 }
@@ -156,7 +161,7 @@ Result<void> ImageReading::readClassPattern(const std::string& pattern)
 
 Result<void> ImageReading::readFolders()
 {
-    const bool needsClasses = layout.kind != SourceKind::list && layout.classPattern.empty();
+    const bool needsClasses = layout.kind != SourceKind::list && m_options.classPattern.empty();
     const ClassPattern inNames = needsClasses ? proposeClassPattern(m_paths) : ClassPattern();
     const FolderLevels levels(manifest.samples, m_options.levels, inNames);
     layout.levels = levels.describe();
@@ -175,7 +180,8 @@ Result<void> ImageReading::readFolders()
              {GOSSIP_TEXT("No folders give classes, so they are taken from names such as %1. If that is wrong, put the "
                           "images of each class into a folder of its own."),
               {std::string(fileNameOf(m_paths.front()))}},
-             {{{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", inNames.pattern)}}}});
+             {{{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", inNames.pattern)}},
+              {{GOSSIP_TEXT("No"), {}}, {importTextSetting("class_pattern", kNone)}}}});
     }
     if (std::optional<Question> asked = levels.question()) {
         manifest.questions.push_back(std::move(*asked));
@@ -206,7 +212,8 @@ Result<void> ImageReading::readPartPattern()
 {
     const bool hasParts = std::ranges::any_of(manifest.samples, [](const Sample& each) { return !each.part.empty(); });
     const bool isOpen = m_options.partPattern.empty() && !hasParts;
-    const std::string pattern = isOpen ? proposePartPattern(m_paths) : m_options.partPattern;
+    const std::string known = isOpen ? proposePartPattern(m_paths) : m_options.partPattern;
+    const std::string pattern = isOpen && known.empty() ? proposePartField(manifest.samples) : known;
     if (pattern.empty() || pattern == kNone) {
         return {};
     }
@@ -221,13 +228,13 @@ Result<void> ImageReading::readPartPattern()
     if (isOpen) {
         manifest.questions.push_back(
             {.kind = Question::Kind::part,
-             .text = {GOSSIP_TEXT("Do images whose names begin alike show the same part?"), {}},
-             .detail = {GOSSIP_TEXT("Names that begin with \"%1\" look like copies or views of one part. Testing on "
-                                    "a copy of a training image makes the results look too good."),
-                        {std::string(*parts.rbegin())}},
+             .text = {GOSSIP_TEXT("Do the file names tell which images show the same part?"), {}},
+             .detail = {GOSSIP_TEXT("Several names have a field such as \"%1\" in common, like copies or views of one "
+                                    "part. Testing on a part that was trained on makes the results look too good."),
+                        {std::string(*parts.upper_bound(""))}},
              .choices = {{{GOSSIP_TEXT("Keep them together"), {}}, {importTextSetting("part_pattern", pattern)}},
                          {{GOSSIP_TEXT("They are different parts"), {}}, {importTextSetting("part_pattern", kNone)}}},
-             .isSafe = true});
+             .isSafe = !known.empty()});
     }
     return {};
 }

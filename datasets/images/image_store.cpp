@@ -238,7 +238,6 @@ DecodedImages SampleCollector::finish()
         writeWithLevels(number, image);
     }
     m_images.levels = m_preprocessing.levels;
-    m_images.fullLevels = extremes.empty() ? PixelLevels() : fullLevels(extremes);
     m_images.shape = m_preprocessing.shape;
     m_images.has16BitImages = !m_waiting.empty();
     m_images.preprocessing = toJson(m_preprocessing);

@@ -33,7 +33,6 @@ struct DecodedImages {
     LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
     bool has16BitImages = false;          ///< True if any image has more than 8 bits. Only then are the levels valid.
     PixelLevels levels = {};              ///< The values that have become black and white in those images.
-    PixelLevels fullLevels = {};          ///< Their lowest and highest value.
 };
 
 /// Returns a generous estimate of the peak memory, in bytes, of decodeImages() and of a copy of the share \p copied of

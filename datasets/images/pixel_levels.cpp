@@ -49,6 +49,15 @@ PixelLevels coreLevels(std::span<const PixelExtremes> images, bool skipsConstant
     return {std::min(dark, bright), std::max(dark, bright)};
 }
 
+PixelLevels fullLevels(std::span<const PixelExtremes> images)
+{
+    PixelLevels full{-PixelPeaks::kNone, PixelPeaks::kNone};
+    for (const PixelExtremes& image : images) {
+        full = {std::min(full.black, -image.dark.highest), std::max(full.white, image.bright.highest)};
+    }
+    return full;
+}
+
 }  // namespace
 
 std::string formatPixelValue(double value)
@@ -80,15 +89,6 @@ PixelExtremes ExtremesAccumulator::extremes() const
         result.dark.solid = result.dark.highest;
     }
     return result;
-}
-
-PixelLevels fullLevels(std::span<const PixelExtremes> images)
-{
-    PixelLevels full{-PixelPeaks::kNone, PixelPeaks::kNone};
-    for (const PixelExtremes& image : images) {
-        full = {std::min(full.black, -image.dark.highest), std::max(full.white, image.bright.highest)};
-    }
-    return full;
 }
 
 std::optional<PixelLevels> robustLevels(std::span<const PixelExtremes> images)

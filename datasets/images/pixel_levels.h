@@ -50,12 +50,9 @@ private:
     PixelExtremes m_extremes;
 };
 
-/// Returns the lowest and the highest value of all images.
-PixelLevels fullLevels(std::span<const PixelExtremes> images);
-
 /// Returns one range for all images, regardless of their order, or nullopt if all pixels are equal.
 ///
-/// The range is that of fullLevels(), unless outliers would take most of the 255 gray levels from the core of the data.
+/// The range spans all values, unless outliers would take most of the 255 gray levels from the core of the data.
 /// The core spans the solid values, so it includes bright or dark defects from 2 × 2 pixels on. It leaves out the most
 /// extreme 1 % of the images, and a remote constant that stands for saturation or for "no data". Where there are
 /// outliers, the range ends one core width beyond the core, so that they are clipped but still stand out from it.

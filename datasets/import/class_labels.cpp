@@ -2,12 +2,11 @@
 #include "datasets/import/class_labels.h"
 
 #include "datasets/common/labels.h"
+#include "datasets/tables/column_roles.h"
 
 #include <gossip/core/class_names.h>
 #include <gossip/core/string_utils.h>
 #include <gossip/metrics/inspection.h>
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -82,24 +81,19 @@ std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassM
 
 Question askAboutGoodClass(std::vector<ClassReport> classes)
 {
-    const auto setting = [](const std::string& name) {
-        // As JSON, a name with brackets or quotation marks is read back unchanged.
-        const auto quoted = nlohmann::json(name).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-        return std::vector{"dataset.import.good_class=" + quoted};
-    };
     Question question;
     question.kind = Question::Kind::goodClass;
     question.text.text = GOSSIP_TEXT("Which class holds the good parts?");
     question.detail.text = GOSSIP_TEXT("With a good class, the result also counts missed defects and false alarms.");
-    question.choices.push_back({{GOSSIP_TEXT("None of them"), {}}, setting(kNone)});
+    question.choices.push_back({{GOSSIP_TEXT("None of them"), {}}, {tableSetting("good_class", kNone)}});
     // Good parts are usually the most frequent, so the largest classes are offered.
     std::ranges::stable_sort(classes, std::greater(),
                              [](const ClassReport& each) { return each.training + each.validation + each.test; });
     classes.resize(std::min(classes.size(), kMaxGoodClassChoices));
     for (const ClassReport& each : classes) {
-        question.choices.push_back({{"%1", {each.name}}, setting(each.name)});
+        question.choices.push_back({{"%1", {each.name}}, {tableSetting("good_class", each.name)}});
     }
-    question.isSafe = true;
+    question.isSafe = classes.size() != 2;  // Of two classes, one nearly always holds the good parts.
     return question;
 }
 

@@ -5,6 +5,7 @@
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <span>
 #include <unordered_map>
@@ -99,20 +100,23 @@ void addClassWarnings(ImportReport& report)
     const std::size_t earlierWarnings = report.warnings.size();
     const bool warnedOfDefects = addDefectCountWarning(report);
     std::size_t largest = 0;
+    std::size_t testedDefects = 0;
     for (const ClassReport& counts : report.classes) {
         largest = std::max(largest, counts.training);
+        testedDefects += counts.name == report.goodClass ? 0 : counts.test;
     }
     std::vector<ClassReport> tooFew;
     std::vector<std::string> few;
     for (const ClassReport& counts : report.classes) {
         const bool isRare = report.goodClass.empty() && counts.training * kRareClassRatio <= largest;
         const bool isOnBothSides = counts.training > 0 && counts.test > 0;
-        if (warnedOfDefects && counts.name != report.goodClass && isOnBothSides) {
+        const bool isDefect = !report.goodClass.empty() && counts.name != report.goodClass;
+        if (warnedOfDefects && isDefect && isOnBothSides) {
             continue;
         }
         if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {
             tooFew.push_back(counts);
-        } else if (counts.test < kMinReliableTestSamples) {
+        } else if ((isDefect ? testedDefects : counts.test) < kMinReliableTestSamples) {
             few.push_back(counts.name);
         }
     }
@@ -146,6 +150,40 @@ void addIdleSiteWarning(ImportReport& report)
         warnOfFewSamples(report, true,
                          {GOSSIP_TEXT("Sites that do not train, because none of their samples is training data: %1"),
                           {formatNameList(idle)}});
+    }
+}
+
+/// Warns of sites that have too little in common, or too much.
+void addSiteWarnings(ImportReport& report)
+{
+    const auto isShared = [](const ClassReport& counts) {
+        return std::ssize(counts.bySite) - std::ranges::count(counts.bySite, 0U) > 1;
+    };
+    if (report.sites.size() > 1 && std::ranges::none_of(report.classes, isShared)) {
+        const char* text =
+            GOSSIP_TEXT("No two sites have a class in common, so the model may learn the site instead. If "
+                        "they only name their classes differently, rename or merge them (dataset.import.classes)");
+        report.warnings.push_back({DataWarning::Kind::conflict, true, {text, {}}});
+    }
+    std::unordered_map<std::uint64_t, std::set<std::string_view>> sitesOfContent;
+    for (const Sample& sample : report.samples) {
+        if (sample.label >= 0 && !sample.site.empty()) {
+            sitesOfContent[sample.contentHash].insert(sample.site);
+        }
+    }
+    std::map<std::string_view, int> surplus;  // The samples that other sites have too, less those that they do not.
+    for (const auto& [content, sites] : sitesOfContent) {
+        for (const std::string_view site : sites) {
+            surplus[site] += sites.size() > 1 ? 1 : -1;
+        }
+    }
+    std::vector<std::string> copied = report.sites;
+    std::erase_if(copied, [&surplus](const std::string& site) { return surplus[site] <= 0; });
+    if (!copied.empty()) {
+        const char* text =
+            GOSSIP_TEXT("Sites that share most of their samples with other sites: %1. Remove any file or "
+                        "folder that repeats others, such as a total");
+        report.warnings.push_back({DataWarning::Kind::conflict, true, {text, {formatNameList(copied)}}});
     }
 }
 
@@ -206,6 +244,7 @@ void finishReport(ImportReport& report)
     addConflictWarning(report);
     addClassWarnings(report);
     addIdleSiteWarning(report);
+    addSiteWarnings(report);
     report.warnings = joinByKind(std::move(report.warnings));
     std::ranges::stable_sort(report.questions, {}, &Question::isSafe);
     report.summary = summarizeReport(report);

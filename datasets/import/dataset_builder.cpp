@@ -61,9 +61,9 @@ Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<s
         return Error{text};
     }
     byClass[""] = {unusable.size(), report.samples.size()};  // Samples without a class count against the whole.
-    const bool losesATenth =
-        std::ranges::any_of(byClass, [](const auto& each) { return each.second.first * 10 > each.second.second; });
-    report.warnings.push_back({DataWarning::Kind::unusedSamples, losesATenth, text, std::move(unusable)});
+    const auto losesATenth = [](const auto& each) { return each.second.first * 10 > each.second.second; };
+    const bool isSerious = std::ranges::any_of(byClass, losesATenth) || byReason.contains(kContradictionReason);
+    report.warnings.push_back({DataWarning::Kind::unusedSamples, isSerious, text, std::move(unusable)});
     return {};
 }
 
@@ -152,20 +152,24 @@ Result<void> findSites(ImportReport& report)
 
 Result<void> checkSamplesRemain(const ImportReport& report)
 {
-    if (report.classes.size() < 2) {
-        Error few = error(GOSSIP_TEXT("%1 has fewer than two classes with at least two samples each. Add samples of "
-                                      "another class, or choose other folders or another column as the classes"),
-                          {report.source});
-        // Samples that cannot be used are the likely cause, and their warning would be lost with the report.
-        const auto unused = std::ranges::find(report.warnings, DataWarning::Kind::unusedSamples, &DataWarning::kind);
-        return unused == report.warnings.end() ? few : error(GOSSIP_TEXT("%1. %2"), {unused->text, few.message});
+    const bool hasBothSides = hasSamplesIn(report, Split::training) && hasSamplesIn(report, Split::test);
+    if (report.classes.size() > 1 && hasBothSides) {
+        return {};
     }
-    if (!hasSamplesIn(report, Split::training) || !hasSamplesIn(report, Split::test)) {
-        return error(GOSSIP_TEXT("%1: no training or no test samples are left, because copies and the samples of one "
-                                 "part stay on one side of the split. Add samples of other parts"),
+    for (const DataWarning& warning : report.warnings) {
+        // Samples that cannot be used are the likely cause, and their warning would be lost with the report.
+        if (warning.kind == DataWarning::Kind::unusedSamples && warning.serious) {
+            return error(GOSSIP_TEXT("Too few classes or samples are left in %1. %2"), {report.source, warning.text});
+        }
+    }
+    if (report.classes.size() < 2) {
+        return error(GOSSIP_TEXT("%1 has fewer than two classes with at least two samples each. Add samples of "
+                                 "another class, or choose other folders or another column as the classes"),
                      {report.source});
     }
-    return {};
+    return error(GOSSIP_TEXT("%1: no training or no test samples are left, because copies and the samples of one "
+                             "part stay on one side of the split. Add samples of other parts"),
+                 {report.source});
 }
 
 /// Distributes the used samples over the splits of a new dataset, and counts them in the report.

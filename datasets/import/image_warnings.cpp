@@ -120,10 +120,9 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images)
     const AffectedImages clipped = having(&PixelProperties::isClipped);
     warn(Kind::changedData, clipped.marksAClass(),
          {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
-                      "clipped to black or white. If the differences among them matter, set dataset.import.pixel_range "
-                      "to [%4, %5]"),
-          {clipped.count(), black, white, formatPixelValue(images.fullLevels.black),
-           formatPixelValue(images.fullLevels.white)}},
+                      "clipped to black or white. If the differences among them matter, widen "
+                      "dataset.import.pixel_range"),
+          {clipped.count(), black, white}},
          clipped);
     // In dark-field images, good parts look blank and defects are a few extreme pixels. If every class has such pixels,
     // they are rather a reflection or a flaw of the sensor.

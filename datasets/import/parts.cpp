@@ -3,6 +3,7 @@
 
 #include <gossip/core/format.h>
 
+#include <algorithm>
 #include <numeric>
 #include <set>
 #include <string_view>
@@ -68,12 +69,18 @@ std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, con
     if (pairs.empty()) {
         return std::nullopt;
     }
+    constexpr double kSeriousShare = 0.02;
+    double leaked = 0.0;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        leaked += samples[i].split == Split::test && divided.contains(parts[i]) ? 1.0 : 0.0;
+    }
     const LocalizedText text{
         GOSSIP_TEXT(
             "Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test "
             "result will be too good. Test with other parts than those that are trained on"),
         {formatCount(divided.size()), samples[pairs[0]].name, samples[pairs[1]].name}};
-    return DataWarning{DataWarning::Kind::leak, true, text, std::move(pairs)};
+    const auto tested = double(std::ranges::count(samples, Split::test, &Sample::split));
+    return DataWarning{DataWarning::Kind::leak, leaked > kSeriousShare * tested, text, std::move(pairs)};
 }
 
 std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, std::span<const SamplePair> similar)

@@ -20,7 +20,8 @@ using PartNumbers = std::vector<std::uint32_t>;
 /// Joins the usable samples that have the same Sample::part, have the same content, or are a \p similar pair.
 PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePair> similar);
 
-/// Returns the warning about parts whose used samples lie in more than one split, if there are any.
+/// Returns the warning about parts whose used samples lie in more than one split, if there are any. It is serious
+/// if they hold more than 2 % of the test samples.
 std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, const PartNumbers& parts);
 
 /// Returns the question whether the \p similar pairs show the same parts, unless they are known to do so.

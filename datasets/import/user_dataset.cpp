@@ -113,8 +113,8 @@ Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progr
             Result<TableScan> tables = scanTables(*source->tree, spec.import.text);
             GOSSIP_TRY(tables);
             m_tables = std::move(*tables);
-            m_unusedFiles = findUnusedFiles(source->tree->listing());
         }
+        m_unusedFiles = findUnusedFiles(source->tree->listing());
         m_scannedWith = spec;
     }
     m_layout = m_images ? layoutOf(*m_images, spec.import) : layoutOf(*m_tables, spec.import);

@@ -50,7 +50,7 @@ private:
     DatasetSpec m_scannedWith;
     std::optional<ImageScan> m_images;
     std::optional<TableScan> m_tables;
-    std::optional<DataWarning> m_unusedFiles;  ///< For tables only; the manifest of images has this warning.
+    std::optional<DataWarning> m_unusedFiles;
     ImportSpec m_decodedWith;
     std::optional<DecodedImages> m_decoded;
     /// The class of each sample in the last search for similar images. It is empty for an unusable sample.

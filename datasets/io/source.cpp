@@ -74,6 +74,14 @@ std::optional<DataWarning> findUnusedFiles(const FileListing& listing)
     if (!listing.folderErrors.empty()) {
         return DataWarning{DataWarning::Kind::unusedSamples, true, listing.folderErrors.front()};
     }
+    const std::set<std::string> packed{"zip", "tar", "tgz", "gz", "7z", "rar", "xz", "bz2", "zst", "lzh"};
+    std::vector<std::string> archives = listing.otherFiles;
+    std::erase_if(archives, [&packed](const std::string& name) { return !packed.contains(lowercaseExtension(name)); });
+    if (!archives.empty()) {
+        const char* text =
+            GOSSIP_TEXT("Archives inside the data are not read: %1. Unpack them, or move them elsewhere");
+        return DataWarning{DataWarning::Kind::unusedSamples, true, {text, {formatNameList(archives)}}};
+    }
     std::set<std::string> extensions{"", "md", "pdf", "docx", "pptx", "html", "py", "ipynb"};  // These hold no data.
     std::vector<std::string> examples;  // One per type, so that a list does not disappear among annotations.
     for (const std::string& name : listing.otherFiles) {

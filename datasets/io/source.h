@@ -31,8 +31,8 @@ struct Source {
 /// \param progress  Polled for cancellation only.
 Result<Source> openSource(const std::string& path, const LoadProgress& progress);
 
-/// Returns the warning about the folders that cannot be read, or else about the files that are neither images, tables
-/// nor documents, if there are any.
+/// Returns the warning about the folders that cannot be read, or else about nested archives, or else about the files
+/// that are neither images, tables nor documents, if there are any.
 std::optional<DataWarning> findUnusedFiles(const FileListing& listing);
 
 }  // namespace gossip::datasets

@@ -65,9 +65,9 @@ struct JapaneseRun {
     [[nodiscard]] int score() const { return characters > 1 ? characters - 2 * rare : certain - rare - halfKana; }
 };
 
-/// Returns true if the bytes are valid Shift_JIS and the characters are distributed as in Japanese. Western text can be
-/// valid by chance, but its accented letters then decode to isolated characters or rare kanji.
-bool looksJapanese(Bytes bytes)
+}  // namespace
+
+std::int64_t scoreAsJapanese(Bytes bytes)
 {
     std::int64_t score = 0;
     JapaneseRun run;
@@ -85,20 +85,18 @@ bool looksJapanese(Bytes bytes)
         }
         const int second = i + 1 < bytes.size() ? bytes[i + 1] : 0;
         if (first == 0x80 || first == 0xA0 || first > 0xFC || second < 0x40 || second == 0x7F || second > 0xFC) {
-            return false;
+            return -1;
         }
         run.rare += first >= 0xE0 ? 1 : 0;
         run.certain += first < 0xA0 && second >= 0x80 ? 1 : 0;
         ++i;
     }
-    return score + run.score() > 0;
+    return score + run.score();
 }
-
-}  // namespace
 
 Result<std::string> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
 {
-    const std::string name = encoding != "auto" ? encoding : looksJapanese(bytes) ? "CP932" : "CP1252";
+    const std::string name = encoding != "auto" ? encoding : scoreAsJapanese(bytes) > 0 ? "CP932" : "CP1252";
     ConversionResult converted;
     if (iconv_t const opened = iconv_open("UTF-8", name.c_str()); opened != iconv_t(-1)) {
         converted = convertToUtf8(bytes, Converter(opened).get());

@@ -17,6 +17,9 @@ namespace gossip::datasets {
 
 namespace {
 
+constexpr std::size_t kMaxSites = 64;
+constexpr std::size_t kMaxChoices = 4;
+
 struct RoleSetting {
     const char* key;
     std::string ImportSpec::*member;
@@ -53,6 +56,7 @@ public:
         for (std::size_t column = 0; column < m_cells.size(); ++column) {
             finish(column);
         }
+        offerSiteColumns();
         return std::move(m_roles);
     }
 
@@ -91,6 +95,7 @@ private:
     void proposeLabel();
     void proposePart();
     void finish(std::size_t column);
+    void offerSiteColumns();
 
     const TableRows& m_rows;
     const ImportSpec& m_options;
@@ -155,7 +160,6 @@ void RoleChooser::proposeSplit()
 
 void RoleChooser::proposeSite()
 {
-    constexpr std::size_t kMaxSites = 64;
     const auto site = propose(m_options.siteColumn, Role::site, [this](std::size_t column) {
         const CellSummary& cells = m_cells[column];
         const WordMatch name = match(column, ColumnWord::site);
@@ -174,7 +178,6 @@ void RoleChooser::proposeSite()
 
 void RoleChooser::proposeLabel()
 {
-    constexpr std::size_t kMaxChoices = 4;
     std::vector<std::size_t> candidates(m_open.rbegin(), m_open.rend());
     std::erase_if(candidates, [this](std::size_t column) {
         const CellSummary& cells = m_cells[column];
@@ -188,15 +191,14 @@ void RoleChooser::proposeLabel()
     const auto evidence = [this](std::size_t column) { return match(column, ColumnWord::label); };
     std::ranges::stable_sort(candidates, std::greater<>(), evidence);
     assign(candidates.front(), Role::label);
-    if (std::ranges::count(candidates, WordMatch::whole, evidence) == 1) {
+    if (candidates.size() == 1 || std::ranges::count(candidates, WordMatch::whole, evidence) == 1) {
         return;
     }
     Question question{Question::Kind::classes,
                       {GOSSIP_TEXT("Which column holds the class?"), {}},
                       {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
                       {}};
-    question.isSafe = evidence(candidates.front()) == WordMatch::last &&
-                      (candidates.size() == 1 || evidence(candidates[1]) == WordMatch::none);
+    question.isSafe = evidence(candidates.front()) == WordMatch::last && evidence(candidates[1]) == WordMatch::none;
     candidates.resize(std::min(candidates.size(), kMaxChoices));
     for (const std::size_t column : candidates) {
         question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("label_column", nameOf(column))}});
@@ -282,6 +284,26 @@ void RoleChooser::finish(std::size_t column)
     }
 }
 
+void RoleChooser::offerSiteColumns()
+{
+    Question question{Question::Kind::sites,
+                      {GOSSIP_TEXT("Does a column name the site?"), {}},
+                      {GOSSIP_TEXT("Each site trains on its own rows. Without sites, they are simulated."), {}},
+                      {{{GOSSIP_TEXT("No such column"), {}}, {tableSetting("site_column", kNone)}}}};
+    question.isSafe = true;
+    for (const std::size_t column : m_open) {
+        const std::size_t values = m_cells[column].distinct;
+        if (m_roles.columns[column].role == Role::category && values > 1 && values <= kMaxSites &&
+            question.choices.size() <= kMaxChoices) {
+            question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("site_column", nameOf(column))}});
+        }
+    }
+    const bool isOpen = m_options.siteColumn.empty() && m_options.filesAreSites != Answer::yes;
+    if (isOpen && !m_roles.find(Role::site) && question.choices.size() > 1) {
+        m_roles.questions.push_back(std::move(question));
+    }
+}
+
 /// Returns each column name that the settings have, with its key.
 std::vector<std::pair<const char*, std::string>> columnsNamedIn(const ImportSpec& options)
 {
@@ -362,7 +384,9 @@ Result<void> checkColumnRoles(const TableRows& rows, const ColumnRoles& roles, c
 
 std::string tableSetting(const char* key, const std::string& value)
 {
-    return std::string("dataset.import.") + key + '=' + nlohmann::json(value).dump();
+    // As JSON, a name with brackets or quotation marks is read back unchanged.
+    return std::string("dataset.import.") + key + '=' +
+           nlohmann::json(value).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 std::string tableListSetting(const char* key, const std::vector<std::string>& values)

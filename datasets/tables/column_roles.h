@@ -18,6 +18,8 @@
 /// 6. A column with mostly numbers is a number, and any other is a category.
 /// The site and the class are asked about unless the whole name says what the column is. The part always is.
 /// The question about the class does not block if only one name, such as "Machine failure", ends in a word for it.
+/// It is not asked if only one column fits. Without a site column, categories are offered in a question that does not
+/// block.
 namespace gossip::datasets {
 
 struct ColumnRoles {

@@ -98,6 +98,12 @@ Result<CsvTable> readTextTable(std::span<const std::uint8_t> bytes, const std::s
     }
     if (format.encoding == "auto") {
         format.encoding = raw.starts_with(kByteOrderMark) || validUtf8Length(raw) == raw.size() ? "UTF-8" : "CP932";
+        if (format.encoding == "CP932" && scoreAsJapanese(bytes) < 0) {
+            return error(
+                GOSSIP_TEXT("%1 is not UTF-8 and does not look like Japanese in CP932. Save it as \"CSV UTF-8\", or "
+                            "set dataset.import.encoding to CP932 if it is Japanese"),
+                {source});
+        }
     }
     const Result<std::string> text = decodeText(bytes, format.encoding, source);
     GOSSIP_TRY(text);

@@ -191,11 +191,13 @@ Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
     settleFileSites(origins, rows, roles.find(Column::Role::site) ? Answer::no : spec.import.filesAreSites, manifest);
     for (std::size_t row = 0; row < rows.count(); ++row) {
         const TableOrigin& origin = origins[rows.fileOf(row)];
+        // The shares are rounded so that they add up to the size of the file.
+        const CsvTable& file = rows.tableOf(row);
         Sample sample{.name = rows.nameOf(row),
                       .site = origin.site,
                       .givenSplit = origin.split,
                       .reason = rows.problemOf(row),
-                      .bytes = rows.tableOf(row).fileBytes / rows.tableOf(row).rowCount()};
+                      .bytes = file.fileBytes * (row + 1) / file.rowCount() - file.fileBytes * row / file.rowCount()};
         if (sample.isUsable()) {
             GOSSIP_TRY(readRoleCells(sample, rows, row, roles));
         }

@@ -201,9 +201,14 @@ Sample ListColumns::readRow(std::size_t row) const
 Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
 {
     GOSSIP_TRY(m_status);
-    if (!columnOf(Role::file) || !columnOf(Role::label)) {
-        return error(GOSSIP_TEXT("%1 needs a column that names the images in or below its folder, and one of classes. "
-                                 "Choose them among %2 (dataset.import.file_column and label_column)"),
+    if (!columnOf(Role::file)) {
+        return error(GOSSIP_TEXT("%1: no column names the images in or below its folder. Write their file names into "
+                                 "one column, exactly as the files are called"),
+                     {m_list.name});
+    }
+    if (!columnOf(Role::label)) {
+        return error(GOSSIP_TEXT("%1: no column seems to hold classes. Choose one of %2 as the class column "
+                                 "(dataset.import.label_column)"),
                      {m_list.name, formatNameList(m_list.table.columns)});
     }
     const auto labelsOf = [](const Sample& each) {
@@ -214,7 +219,8 @@ Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
         Sample listed = readRow(row);
         const std::optional<std::size_t> file = m_list.finder->find(listed.name, m_list.name);
         if (!file) {
-            listed.reason = {GOSSIP_TEXT("no image, or more than one, is named \"%1\""), {listed.name}};
+            listed.reason = {GOSSIP_TEXT("no image, or more than one, is named \"%1\"; correct the name in the list"),
+                             {listed.name}};
             listed.name = m_list.name + ':' + std::to_string(m_list.table.rowNumber(row));
             samples.push_back(std::move(listed));
         } else if (!isListed[*file] && samples[*file].isUsable()) {
@@ -223,12 +229,12 @@ Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
             samples[*file] = std::move(listed);
             isListed[*file] = true;
         } else if (isListed[*file] && labelsOf(listed) != labelsOf(samples[*file])) {
-            samples[*file].reason.text = GOSSIP_TEXT("its rows in the list contradict each other");
+            samples[*file].reason.text = kContradictionReason;
         }
     }
     for (std::size_t i = 0; i < isListed.size(); ++i) {
         if (!isListed[i] && samples[i].isUsable()) {
-            samples[i].reason.text = GOSSIP_TEXT("it is not in the list");
+            samples[i].reason.text = GOSSIP_TEXT("it is not in the list; add a row for it");
         }
     }
     return {};

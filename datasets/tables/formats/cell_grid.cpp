@@ -18,9 +18,11 @@ std::string cellAsOneLine(std::string_view cell)
     if (std::ranges::all_of(line, [](unsigned char c) { return c >= ' ' && c < 0x7F; })) {
         return line;
     }
-    std::erase(line, '\r');
-    std::ranges::replace(line, '\n', ' ');
-    std::ranges::replace(line, '\t', ' ');
+    if (line.find('\n') != std::string::npos) {
+        std::erase(line, '\r');
+    }
+    std::ranges::replace_if(
+        line, [](char c) { return c == '\r' || c == '\n' || c == '\t'; }, ' ');
     return truncateForDisplay(line, line.size());
 }
 

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void theProposedScenarioRunsAndResumes();
     void smallAndFewDefectsAreReportedBeforeTraining();
     void theOptionsOfAQuestionAnswerItInAShell();
+    void manyChoicesEndWithThePatternOfTheOption();
     void unusedColumnsAreShown();
     void twoProgramsMayOpenOneFolderAtOnce();
     void theBackboneIsOfferedUnlessTheModelIsSet();
@@ -128,6 +129,20 @@ void TestCliData::theOptionsOfAQuestionAnswerItInAShell()
     QVERIFY(shell.waitForFinished(test::kProgramTimeoutMs));
     const QString answered = QString::fromUtf8(shell.readAllStandardOutput());
     QVERIFY2(answered.contains("it's $HOME (good)") && !answered.contains("good_class"), qPrintable(answered));
+}
+
+void TestCliData::manyChoicesEndWithThePatternOfTheOption()
+{
+    const QString data = m_folder->filePath("kinds");
+    int seed = 0;
+    for (const char* name : {"crack", "dent", "pit"}) {
+        user_files::write(data, user_files::images(name, 10, ++seed));
+    }
+    QCOMPARE(run({"data", data}).out.count("To answer"), 4);
+    user_files::write(data, user_files::images("rust", 10, ++seed));
+    const QString asked = run({"data", data}).out;
+    QCOMPARE(asked.count("To answer"), 3);
+    QVERIFY2(asked.contains("--set dataset.import.good_class=VALUE"), qPrintable(asked));
 }
 
 void TestCliData::unusedColumnsAreShown()

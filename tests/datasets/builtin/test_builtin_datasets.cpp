@@ -153,12 +153,6 @@ void TestBuiltinDatasets::limitsKeepSitesAndImagesTogether()
     const Dataset all = loaded("surface", {200, 2, 0.05, 1.0});
     const Dataset some = loaded("surface", {200, 2, 0.05, 1.0}, 31);
     QCOMPARE(some.train.count(), std::size_t(31));
-    DatasetSpec spec;
-    spec.id = "surface";
-    spec.surface.count = 200;
-    QCOMPARE(datasets::trainingCount(spec), int(all.train.count()));
-    spec.trainLimit = 31;
-    QCOMPARE(datasets::trainingCount(spec), 31);
     QCOMPARE(some.train.groups, std::vector<std::uint16_t>(all.train.groups.begin(), all.train.groups.begin() + 31));
 }
 
@@ -192,7 +186,6 @@ void TestBuiltinDatasets::aValidationSetIsHeldOutFromTheTrainingImages()
             QVERIFY(std::abs(double(countOf(data->validation, label, site)) - ofSite) <= 1.5);
         }
     }
-    QVERIFY(std::abs(datasets::trainingCount(spec) - int(data->train.count())) <= 3);
 
     QVERIFY((*datasets::load(spec))->validation.pixels == data->validation.pixels);
     spec.split.seed = 2;

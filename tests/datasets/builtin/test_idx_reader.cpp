@@ -338,12 +338,12 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence()
 
 void TestIdxReader::mnistVariantsLoadUnderTheirNames_data()
 {
-    QTest::addColumn<QString>("training");  // "%1" stands for "images" or "labels".
+    QTest::addColumn<QString>("training");  // "%1" stands for "images" or "labels", and "%2" for the dimensions.
     QTest::addColumn<QString>("testing");
-    QTest::newRow("MNIST") << "train-%1-idx3-ubyte"
-                           << "t10k-%1-idx3-ubyte.gz";
-    QTest::newRow("MNIST with dots") << "train-%1.idx3-ubyte"
-                                     << "t10k-%1.idx3-ubyte";
+    QTest::newRow("MNIST") << "train-%1-idx%2-ubyte"
+                           << "t10k-%1-idx%2-ubyte.gz";
+    QTest::newRow("MNIST with dots") << "train-%1.idx%2-ubyte"
+                                     << "t10k-%1.idx%2-ubyte";
 }
 
 void TestIdxReader::mnistVariantsLoadUnderTheirNames()
@@ -352,8 +352,8 @@ void TestIdxReader::mnistVariantsLoadUnderTheirNames()
     QFETCH(QString, training);
     QFETCH(QString, testing);
     for (const auto& [name, count] : {std::pair(training, 40U), std::pair(testing, 20U)}) {
-        write(folder(), name.arg(QStringLiteral("images")), images(count, 6, 5));
-        write(folder(), name.arg(QStringLiteral("labels")), labels(count));
+        write(folder(), name.arg("images", "3"), images(count, 6, 5));
+        write(folder(), name.arg("labels", "1"), labels(count));
     }
     DatasetSpec spec;
     spec.path = folder().path().toStdString();

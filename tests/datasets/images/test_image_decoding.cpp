@@ -275,8 +275,8 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
     QTest::newRow("empty") << QByteArray("") << "The file is empty";
     QTest::newRow("a text") << QByteArray("not found") << noImage;
     QTest::newRow("a web page") << QByteArray("<html>not found</html>")
-                                << "The file is a web page (HTML). If it is a download, get the file again in a "
-                                   "browser; if it shows a table, save the table as CSV or .xlsx";
+                                << "The file holds data in the format XML / HTML, which is not supported; export it "
+                                   "as a CSV table or as image files";
     QTest::newRow("a pointer") << QByteArray("version https://git-lfs.github.com/spec/v1\n")
                                << "The file is only a Git LFS pointer; fetch the file itself with \"git lfs pull\"";
     QTest::newRow("packed twice") << idxfiles::gzip(idxfiles::gzip("x")) << noImage;

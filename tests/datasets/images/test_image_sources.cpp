@@ -227,11 +227,14 @@ void TestImageSources::listsOfAnyKindNameTheirImages_data()
     QTest::newRow("a missing file, and rows that contradict each other")
         << QByteArray(
                "file,label\nimg/1.png,dent\nimg/2.png,good\nimg/部品3.png,good\nimg/2.png,dent\nimg/4.png,dent\n")
-        << QStringLiteral("img/1.png: dent\nimg/2.png: - its rows in the list contradict each other\n"
-                          "img/部品3.png: good\nlabels.csv:6: - no image, or more than one, is named \"img/4.png\"");
-    QTest::newRow("a blank site")
-        << QByteArray("file,label,site\nimg/1.png,dent,A\nimg/2.png,good,\nimg/部品3.png,good,B\n")
-        << QStringLiteral("img/1.png: dent, A\nimg/2.png: - it has no site\nimg/部品3.png: good, B");
+        << QStringLiteral(
+               "img/1.png: dent\nimg/2.png: - its rows in the list contradict each other; keep only the right one\n"
+               "img/部品3.png: good\nlabels.csv:6: - no image, or more than one, is named \"img/4.png\"; correct the "
+               "name in the list");
+    QTest::newRow("a blank site") << QByteArray(
+                                         "file,label,site\nimg/1.png,dent,A\nimg/2.png,good,\nimg/部品3.png,good,B\n")
+                                  << QStringLiteral("img/1.png: dent, A\nimg/2.png: - it has no site; write it into "
+                                                    "every row, without merged cells\nimg/部品3.png: good, B");
     QTest::newRow("B1.16 taken apart in the list")
         << QByteArray("file,label\nimg/1.png,\xE3\x82\xAB\xE3\x82\x99\nimg/2.png,ok\nimg/部品3.png,ok\n")
         << QStringLiteral("img/1.png: ガ\nimg/2.png: ok\nimg/部品3.png: ok");
@@ -239,9 +242,11 @@ void TestImageSources::listsOfAnyKindNameTheirImages_data()
         << QByteArray("no,file,width,plant,class,split\n1,img/1.png,10,B,dent,train\n2,img/2.png,10,A,good,test\n"
                       "3,img/部品3.png,10,A,good,val\n")
         << QStringLiteral("img/1.png: dent, B, training\nimg/2.png: good, A, test\nimg/部品3.png: good, A, validation");
-    QTest::newRow("not all are in it") << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,\n")
-                                       << QStringLiteral("img/1.png: dent\nimg/2.png: - it has no class\n"
-                                                         "img/部品3.png: - it is not in the list");
+    QTest::newRow("not all are in it")
+        << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,\n")
+        << QStringLiteral(
+               "img/1.png: dent\nimg/2.png: - it has no class; write it into every row, without merged cells\n"
+               "img/部品3.png: - it is not in the list; add a row for it");
 }
 
 void TestImageSources::listsOfAnyKindNameTheirImages()
@@ -426,6 +431,7 @@ void TestImageSources::permissionErrorsAreReported()
     const int self = setfsuid(65534);  // Root can read everything, so switch to the user nobody.
     const bool closed = QDir(at("data/dent")).entryList(QDir::Files).isEmpty();
     const auto source = open(at("data"));
+    const auto tree = datasets::openFileTree(at("data").toStdString(), {});
     QString why;
     if (source) {
         (void)source->files->visit(std::vector<std::size_t>{0}, [&why](std::size_t, const auto& content) {
@@ -440,8 +446,10 @@ void TestImageSources::permissionErrorsAreReported()
     }
     QVERIFY(source);
     QCOMPARE(listingTextOf(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok"));
-    QVERIFY(source->manifest.warnings.back().serious);
-    QCOMPARE(QString::fromStdString(source->manifest.warnings.back().text.str()),
+    QVERIFY(tree);
+    const auto warning = datasets::findUnusedFiles((*tree)->listing());
+    QVERIFY(warning && warning->serious);
+    QCOMPARE(QString::fromStdString(warning->text.str()),
              QStringLiteral("The folder dent cannot be read: Permission denied"));
     QCOMPARE(why, QStringLiteral("it cannot be read: Permission denied"));
 }

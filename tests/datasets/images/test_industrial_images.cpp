@@ -311,7 +311,7 @@ void TestIndustrialImages::hotPixel()
     };
     const ImportResult result = import(encode);
     QVERIFY(spanOf(sampleOf(result, encode(sharesOf(1), 1))) >= 100);
-    QCOMPARE(warningOf(result, "pixel_range to [306, 65535]"), "mild 2");
+    QCOMPARE(warningOf(result, "widen dataset.import.pixel_range"), "mild 2");
     QCOMPARE(predictionWarning(result.data->preprocessing, encode(sharesOf(0), 0)), "");
 }
 
@@ -460,7 +460,8 @@ void TestIndustrialImages::anyUnitGivesTheSameSamples()
 void TestIndustrialImages::mixedBitDepthsAreReported()
 {
     const auto deepBelow = [](int count) {
-        return [count](const Values& shares, int number) {
+        return [count](const Values&, int number) {
+            const Values shares = sharesOf(kDents + number);  // Bright dents would add a warning of the same kind.
             return number < count ? tiff16(times(65535, shares)) : written(grayImage(shares), "png");
         };
     };

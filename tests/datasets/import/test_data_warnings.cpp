@@ -2,6 +2,7 @@
 #include "datasets/catalog/inspect.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/import.h"
+#include "datasets/import/parts.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <gossip/scenario/parser.h>
@@ -48,6 +49,12 @@ private Q_SLOTS:
     void tooFewSamplesAreASeriousWarning();
     void strongShrinkingIsASeriousWarning();
     void manyWarningsOfOneKindDisplaceNoOther();
+    void defectsAreTestedTogether();
+    void aNestedArchiveIsNamed();
+    void sitesWithoutACommonClassAreSerious();
+    void aSiteThatRepeatsOthersIsSerious();
+    void oneContradictionInAListIsSerious();
+    void aDividedPartIsSeriousOnlyInASmallTestSet();
 
 private:
     [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
@@ -130,6 +137,64 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
     report.questions.resize(2);
     report.questions.back().isSafe = true;
     QCOMPARE(warningsAboutResults(report).size(), std::size_t(3));
+}
+
+void TestDataWarnings::defectsAreTestedTogether()
+{
+    ImportReport report;
+    report.classes = {{"good", 100, 0, 30}, {"dent", 60, 0, 15}, {"pit", 60, 0, 15}};
+    report.goodClass = "good";
+    finishReport(report);
+    QVERIFY(report.warnings.empty());
+}
+
+void TestDataWarnings::aNestedArchiveIsNamed()
+{
+    user_files::write(path(), user_files::images("ok", 9, 1) + user_files::images("ng", 9, 2) + Files{{"C.zip", "x"}});
+    QVERIFY(textsOf(inspected().report, Kind::unusedSamples)
+                .startsWith(R"(! Archives inside the data are not read: "C.zip")"));
+}
+
+void TestDataWarnings::sitesWithoutACommonClassAreSerious()
+{
+    user_files::write(path(), user_files::images("A/OK", 9, 1) + user_files::images("A/NG", 9, 2) +
+                                  user_files::images("B/iO", 9, 3) + user_files::images("B/niO", 9, 4));
+    QVERIFY(textsOf(inspected().report, Kind::conflict).startsWith("! No two sites have a class in common"));
+    user_files::write(path(), user_files::images("B/OK", 9, 5));
+    QCOMPARE(textsOf(inspected().report, Kind::conflict), QString());
+}
+
+void TestDataWarnings::aSiteThatRepeatsOthersIsSerious()
+{
+    user_files::write(path(), user_files::images("A/OK", 20, 1) + user_files::images("A/NG", 20, 2) +
+                                  user_files::images("B/OK", 9, 1) + user_files::images("B/NG", 5, 3));
+    const QString text = textsOf(inspected().report, Kind::conflict);
+    QVERIFY2(text.startsWith(R"(! Sites that share most of their samples with other sites: "B".)"), qPrintable(text));
+}
+
+void TestDataWarnings::oneContradictionInAListIsSerious()
+{
+    QByteArray list = "file,label\n";
+    for (int i = 0; i < 40; ++i) {
+        list += QByteArray::number(i) + (i % 2 == 0 ? ".pgm,OK\n" : ".pgm,NG\n");
+    }
+    user_files::write(path(), user_files::images("img", 40, 1) + Files{{"list.csv", list + "0.pgm,NG\n"}});
+    const QString text = textsOf(inspected().report, Kind::unusedSamples);
+    QVERIFY2(text.startsWith("! ") && text.contains("contradict"), qPrintable(text));
+}
+
+void TestDataWarnings::aDividedPartIsSeriousOnlyInASmallTestSet()
+{
+    for (const std::size_t tested : {20U, 100U}) {
+        std::vector<Sample> samples;
+        for (std::size_t i = 0; i <= tested; ++i) {
+            samples.push_back(
+                {.name = "x", .contentHash = i, .label = 0, .split = i == 0 ? Split::training : Split::test});
+        }
+        const auto warning = findDividedParts(samples, findParts(samples, std::vector<SamplePair>{{0, 1}}));
+        QVERIFY(warning);
+        QCOMPARE(warning->serious, tested == 20);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestDataWarnings)

@@ -107,6 +107,7 @@ private Q_SLOTS:
     void theFirstChoiceIsInUse_data() { answersLeadToTheReading_data(); }
     void theFirstChoiceIsInUse();
     void givenRolesAreNotAskedAbout();
+    void verdictsAreNotOfferedAsSites();
     void otherLayoutsAreRefused_data();
     void otherLayoutsAreRefused();
     void theLayoutIsKnownDespiteARefusal();
@@ -150,6 +151,13 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     const QString copies = "OK/a#.png OK/a#_flip.png NG/b#.png NG/b#_flip.png";
     row("copies", copies, {"Keep them together"}, "class|NG,OK||12|0");
     row("no copies", copies, {"They are different parts"}, "class|NG,OK||0|0");
+    const QString views = "OK/x_a#_top.png OK/x_a#_side.png NG/x_b#_top.png NG/x_b#_side.png";
+    row("views", views, {"Keep them together"}, "class|NG,OK||12|0");
+    row("no views", views, {"They are different parts"}, "class|NG,OK||0|0");
+    row("overlays", "OK/1#.png NG/1#.png NG/2#.png NG/1#_result.png NG/2#_result.png", {"Keep them together"},
+        "class|NG,OK||12|0");
+    row("counters that restart", "a/a_1#.png a/a_2#.png b/b_1#.png b/b_2#.png", {}, "class|a,b||0|0");
+    row("counters in one folder", "a_1#.png a_2#.png b_1#.png b_2#.png", {"Use the file names"}, "|a,b||0|0");
 
     const QString flat = "img/a#.png img/b#.png l.csv=";
     row("a list", flat + "file,label|a#.png,OK|b#.png,NG", {}, "ignore|NG,OK||0|0");
@@ -194,6 +202,7 @@ void TestFolderLayouts::theFirstChoiceIsInUse()
     const Result<Reading> open = readingOf(layout, {});
     QVERIFY(open);
     for (const Question& question : open->manifest.questions) {
+        QVERIFY(question.choices.size() > 1);
         const Result<Reading> answered = readingOf(layout, question.choices.front().settings);
         QVERIFY(answered);
         QCOMPARE(summaryOf(*answered), summaryOf(*open));
@@ -208,6 +217,14 @@ void TestFolderLayouts::givenRolesAreNotAskedAbout()
     QVERIFY(reading->manifest.questions.empty());
 }
 
+void TestFolderLayouts::verdictsAreNotOfferedAsSites()
+{
+    const Result<Reading> reading = readingOf("A/OK A/NG B/OK B/NG", {});
+    for (const Question::Choice& choice : reading->manifest.questions.at(0).choices) {
+        QVERIFY(!choice.label.str().starts_with("Swap"));
+    }
+}
+
 void TestFolderLayouts::otherLayoutsAreRefused_data()
 {
     QTest::addColumn<QString>("layout");
@@ -219,6 +236,8 @@ void TestFolderLayouts::otherLayoutsAreRefused_data()
     row("no folders", "#.png", "fit=pad", "into a folder of its own");
     row("object detection", "images/train2017 images/val2017 labels/train2017/#.txt", "fit=pad", "object detection");
     row("a list of other files", "#.png l.csv=file,label|x#.png,OK", "fit=pad", "l.csv is not used as a list");
+    row("a chosen list of other files", "#.png l.csv=file,label|x#.png,OK", "list=l.csv", "exactly as the files");
+    row("names that are no classes", "a_#.png b_#.png", "class_pattern=(none)", "into a folder of its own");
     row("a missing list", "OK NG", "list=l.csv", "has no list l.csv");
     row("a missing column", "#.png l.csv=file,label|#.png,OK", "site_column=plant", "has no column \"plant\"");
     row("a level that is not there", "OK NG", "levels=[class,site]", "level 2");

@@ -498,7 +498,7 @@ void TestUserImport::unusableDatasetsAreRefusedWithARemedy()
     const Result<ImportResult> single = inspectDataset(scenario());
     QVERIFY(!single);
     const QString why = QString::fromStdString(single.error().str());
-    QVERIFY2(why.contains("ng/1.png") && why.contains("Add samples of another class"), qPrintable(why));
+    QVERIFY2(why.contains("ng/1.png") && !why.contains("Add samples"), qPrintable(why));
     write(user_files::images("ng", 5, 2));
     const Result<ImportResult> unknown = inspectDataset(scenario({"dataset.import.good_class=fine"}));
     QVERIFY(!unknown);
@@ -579,7 +579,7 @@ void TestUserImport::everyChoiceOfTheGoodClassClosesItsQuestion()
     const ImportReport report = inspected().report;
     QCOMPARE(report.questions.size(), std::size_t(1));
     const Question& question = report.questions.front();
-    QVERIFY(question.kind == Question::Kind::goodClass);
+    QVERIFY(question.kind == Question::Kind::goodClass && !question.isSafe);
     QVERIFY(describeQuestion(question).str().find("dataset.import.good_class=") != std::string::npos);
     std::vector<std::string> chosen;
     for (const Question::Choice& choice : question.choices) {
@@ -615,7 +615,8 @@ void TestUserImport::aBlankSiteCellCostsOnlyItsRow()
     const ImportReport report = inspected().report;
     QVERIFY(report.sites == (std::vector<std::string>{"Nagoya", "Osaka"}));
     QCOMPARE(warningTextOf(report, Kind::unusedSamples),
-             QString("Samples that cannot be used: 1 of 200, such as row 9 (it has no site)"));
+             QString("Samples that cannot be used: 1 of 200, such as row 9 (it has no site; write it into every row, "
+                     "without merged cells)"));
 }
 
 QTEST_GUILESS_MAIN(TestUserImport)

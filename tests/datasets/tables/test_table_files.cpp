@@ -102,6 +102,9 @@ void TestTableFiles::theFormatIsProposed()
     const auto japanese = test::readCsv("x;\x95\x5C\n1,5;2\n");
     QVERIFY((japanese->format == TextFormat{"CP932", ";", ","}));
     QCOMPARE(outline(japanese), "x|表: 1");
+    const QByteArray western = "x;Qualit\xE4t\n1;2\n";
+    QVERIFY(outline(test::readCsv(western)).contains("CSV UTF-8"));
+    QVERIFY(test::readCsv(western, {.encoding = "CP932"}));
     QCOMPARE(outline(test::readCsv("a;b,c\n1;2,3\n", {.separator = ","})), "a;b|c: 1");
     QCOMPARE(outline(test::readCsv("x,,x,,\n1,2,3,,\n")), "x|column 2|x (2): 1");
     QVERIFY(outline(test::readCsv(QByteArray::fromHex("fffe78002c007900"))).contains("UTF-8"));

@@ -80,6 +80,11 @@ private Q_SLOTS:
         QVERIFY(manifest->questions.empty() && manifest->warnings.empty());
     }
 
+    void theOnlyPossibleClassColumnIsNotAskedAbout()
+    {
+        QVERIFY(manifestFor(plain().replace("result", "z"))->questions.empty());
+    }
+
     void columnsGetTheirRoles_data()
     {
         QTest::addColumn<QByteArray>("csv");
@@ -114,7 +119,9 @@ private Q_SLOTS:
         const auto row = [](const char* name, Kind kind, const QByteArray& csv) {
             QTest::newRow(name) << csv << int(kind);
         };
-        row("class", Kind::classes, plain().replace("result", "z"));
+        row("class", Kind::classes,
+            table("ohm,y,z", [](int i) { return text(i * 37 % 101) + ',' + text(i % 3) + ',' + text(i % 2); }));
+        row("a category", Kind::sites, with("Werk", [](int i) { return "W" + text(i % 3); }));
         row("site", Kind::sites, with("plant name", [](int i) { return text(i % 3); }));
         row("part", Kind::part, with("serial no", [](int i) { return text(i / 4); }));
         row("time", Kind::timeOrder, with("when", [](int i) { return "10:" + text(i); }));
