@@ -586,10 +586,6 @@
         <translation>「%1」の列がありません。このモデルの学習に使われた列です</translation>
     </message>
     <message>
-        <source>it has no class</source>
-        <translation>クラスが書かれていません</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is missing</source>
         <translation>「%1」がありません</translation>
     </message>
@@ -718,10 +714,6 @@
         <translation>8ビットを超える画像では、画素値%1を黒、%2を白とします</translation>
     </message>
     <message>
-        <source>Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are clipped to black or white. If the differences among them matter, set dataset.import.pixel_range to [%4, %5]</source>
-        <translation>ホットピクセルや微小な欠陥など、%2～%3の範囲外の値を含む画像：%1枚。範囲外の値は黒または白になります。その値の違いが重要な場合は、dataset.import.pixel_rangeを[%4, %5]にしてください</translation>
-    </message>
-    <message>
         <source>Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check that all images use the same unit and offset, or set dataset.import.pixel_range</source>
         <translation>%2～%3の範囲ではコントラストがほとんど残らない画像：%1枚。薄い欠陥は見えなくなります。すべての画像で単位とオフセットが同じか確認するか、dataset.import.pixel_rangeを指定してください</translation>
     </message>
@@ -836,10 +828,6 @@
     <message>
         <source>dataset.import.list names a file, and file names are not sent to other PCs. Remove it, and give each node its list with --data.</source>
         <translation>dataset.import.listはファイル名ですが、ファイル名はほかのPCに送りません。この設定を削除し、各nodeの--dataでリストを指定してください。</translation>
-    </message>
-    <message>
-        <source>it is not in the list</source>
-        <translation>リストにありません</translation>
     </message>
     <message>
         <source>Encoding</source>
@@ -1814,14 +1802,6 @@
         <translation>この画像を開くメモリが足りません</translation>
     </message>
     <message>
-        <source>it is outside the training and test folders</source>
-        <translation>学習用とテスト用のフォルダーの外にあります</translation>
-    </message>
-    <message>
-        <source>it is not in a class folder</source>
-        <translation>どのクラスのフォルダーにも入っていません</translation>
-    </message>
-    <message>
         <source>16 bits, signed</source>
         <translation>符号付き16ビット</translation>
     </message>
@@ -1944,10 +1924,6 @@
     <message>
         <source>%1: the column &quot;%2&quot; has %3 distinct values in %4 rows. Gossip Lab predicts classes, not quantities; add a column that assigns each row to one of a few classes</source>
         <translation>%1：「%2」の列には、%4行に%3通りの値があります。数値の予測には対応していません。各行がどのクラスかを示す列を追加してください</translation>
-    </message>
-    <message>
-        <source>it has no site</source>
-        <translation>拠点が書かれていません</translation>
     </message>
     <message>
         <source>%1: no row can be used. Each lacks its class, its site or, as dataset.import.missing is &quot;drop&quot;, a value</source>
@@ -5650,10 +5626,6 @@
         <translation>大文字と小文字、全角と半角、空白、数値の書き方だけが異なる名前は、同じものとして扱います：%1</translation>
     </message>
     <message>
-        <source>it is not in a site folder</source>
-        <translation>拠点のフォルダーに入っていません</translation>
-    </message>
-    <message>
         <source>Are these folders the classes?</source>
         <translation>これらのフォルダーはクラスですか？</translation>
     </message>
@@ -5700,10 +5672,6 @@
     <message>
         <source>%1 has no list %2; choose a CSV file in it (dataset.import.list)</source>
         <translation>%1にリスト%2がありません。その中のCSVファイルを選択してください（dataset.import.list）</translation>
-    </message>
-    <message>
-        <source>The classes come from a folder level, a pattern or a list; use only one of dataset.import.levels, class_pattern and list for them</source>
-        <translation>クラスはフォルダー階層、パターン、リストのいずれかで決まります。dataset.import.levels、class_pattern、listのうち1つだけで指定してください</translation>
     </message>
     <message>
         <source>Are these images masks?</source>
@@ -5754,14 +5722,6 @@
         <translation>%1のフォルダー、ファイル名、CSVリストのいずれからもクラスが分かりません。物体検出用のアノテーションは読み込みません。画像をクラスごとのフォルダーに分けてください</translation>
     </message>
     <message>
-        <source>Do images whose names begin alike show the same part?</source>
-        <translation>名前の先頭が同じ画像は、同じ部品のものですか？</translation>
-    </message>
-    <message>
-        <source>Names that begin with &quot;%1&quot; look like copies or views of one part. Testing on a copy of a training image makes the results look too good.</source>
-        <translation>「%1」で始まる名前は、同じ部品のコピーまたは別方向の画像のようです。学習画像のコピーでテストすると、結果が実際より良く見えます。</translation>
-    </message>
-    <message>
         <source>Keep them together</source>
         <translation>まとめて扱う</translation>
     </message>
@@ -5804,18 +5764,6 @@
     <message>
         <source>its split is not train, validation or test</source>
         <translation>分割が学習、検証、テストのいずれでもありません</translation>
-    </message>
-    <message>
-        <source>%1 needs a column that names the images in or below its folder, and one of classes. Choose them among %2 (dataset.import.file_column and label_column)</source>
-        <translation>%1には、同じフォルダー以下にある画像名の列と、クラスの列が必要です。%2から選択してください（dataset.import.file_columnとlabel_column）</translation>
-    </message>
-    <message>
-        <source>no image, or more than one, is named &quot;%1&quot;</source>
-        <translation>「%1」という名前の画像がないか、複数あります</translation>
-    </message>
-    <message>
-        <source>its rows in the list contradict each other</source>
-        <translation>リスト内の該当する行の内容が矛盾しています</translation>
     </message>
     <message>
         <source>Classes that are left out because they have only one sample: %1</source>
@@ -6648,6 +6596,82 @@
     <message>
         <source>Evidence and assumptions</source>
         <translation>根拠と前提</translation>
+    </message>
+    <message>
+        <source>it has no class; write it into every row, without merged cells</source>
+        <translation>クラスが書かれていません。セルを結合せず、すべての行に記入してください</translation>
+    </message>
+    <message>
+        <source>it has no site; write it into every row, without merged cells</source>
+        <translation>拠点が書かれていません。セルを結合せず、すべての行に記入してください</translation>
+    </message>
+    <message>
+        <source>its rows in the list contradict each other; keep only the right one</source>
+        <translation>リスト内の該当する行の内容が矛盾しています。正しい行だけを残してください</translation>
+    </message>
+    <message>
+        <source>it is outside the training and test folders; move it into one, or remove all such folders</source>
+        <translation>学習用とテスト用のフォルダーの外にあります。どちらかに移すか、この区分をすべてなくしてください</translation>
+    </message>
+    <message>
+        <source>it is not in a class folder; move it into one</source>
+        <translation>どのクラスのフォルダーにも入っていません。いずれかに移してください</translation>
+    </message>
+    <message>
+        <source>it is not in a site folder; move it into one</source>
+        <translation>拠点のフォルダーに入っていません。いずれかに移してください</translation>
+    </message>
+    <message>
+        <source>The classes come from a folder level, a pattern or a list; use only one of dataset.import.levels, dataset.import.class_pattern and dataset.import.list for them</source>
+        <translation>クラスはフォルダー階層、パターン、リストのいずれかで決まります。dataset.import.levels、dataset.import.class_pattern、dataset.import.listのうち1つだけで指定してください</translation>
+    </message>
+    <message>
+        <source>Do the file names tell which images show the same part?</source>
+        <translation>同じ部品の画像は、ファイル名で見分けられますか？</translation>
+    </message>
+    <message>
+        <source>Several names have a field such as &quot;%1&quot; in common, like copies or views of one part. Testing on a part that was trained on makes the results look too good.</source>
+        <translation>「%1」などが複数の名前に共通しており、同じ部品のコピーまたは別方向の画像のようです。学習した部品でテストすると、結果が実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>%1: no column names the images in or below its folder. Write their file names into one column, exactly as the files are called</source>
+        <translation>%1：同じフォルダー以下にある画像の名前が、どの列にもありません。実際のファイル名を1つの列に記入してください</translation>
+    </message>
+    <message>
+        <source>no image, or more than one, is named &quot;%1&quot;; correct the name in the list</source>
+        <translation>「%1」という名前の画像がないか、複数あります。リストの名前を修正してください</translation>
+    </message>
+    <message>
+        <source>it is not in the list; add a row for it</source>
+        <translation>リストにありません。行を追加してください</translation>
+    </message>
+    <message>
+        <source>No two sites have a class in common, so the model may learn the site instead. If they only name their classes differently, rename or merge them (dataset.import.classes)</source>
+        <translation>拠点間に共通のクラスがないため、モデルが拠点の違いを学習するおそれがあります。呼び方が違うだけであれば、名前をそろえるかクラスを統合してください（dataset.import.classes）</translation>
+    </message>
+    <message>
+        <source>Sites that share most of their samples with other sites: %1. Remove any file or folder that repeats others, such as a total</source>
+        <translation>サンプルの大半がほかの拠点と重複している拠点：%1。全体の集計など、内容が重複するファイルやフォルダーを取り除いてください</translation>
+    </message>
+    <message>
+        <source>Too few classes or samples are left in %1. %2</source>
+        <translation>%1には、使用できるクラスまたはサンプルが足りません。%2</translation>
+    </message>
+    <message>
+        <source>Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are clipped to black or white. If the differences among them matter, widen dataset.import.pixel_range</source>
+        <translation>ホットピクセルや微小な欠陥など、%2～%3の範囲外の値を含む画像：%1枚。範囲外の値は黒または白になります。その値の違いが重要な場合は、dataset.import.pixel_rangeを広げてください</translation>
+    </message>
+    <message>
+        <source>Archives inside the data are not read: %1. Unpack them, or move them elsewhere</source>
+        <translation>データの中にある圧縮ファイルは読み込みません：%1。展開するか、別の場所に移してください</translation>
+    </message>
+    <message>
+        <source>Does a column name the site?</source>
+        <translation>拠点を表す列はありますか？</translation>
+    </message>
+    <message>
+        <source>%1 is not UTF-8 and does not look like Japanese in CP932. Save it as &quot;CSV UTF-8&quot;, or set dataset.import.encoding to CP932 if it is Japanese</source>
+        <translation>%1はUTF-8ではなく、CP932の日本語でもないようです。「CSV UTF-8」で保存するか、日本語の場合はdataset.import.encodingをCP932にしてください</translation>
     </message>
 </context>
 <context>
