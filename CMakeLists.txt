@@ -3,6 +3,7 @@ cmake_minimum_required(VERSION 3.22)
 project(GossipLab VERSION 0.3.0 LANGUAGES CXX)
 
 set(GOSSIP_GUI AUTO CACHE STRING "Build the window, which needs Qt: ON, OFF, or AUTO (if Qt is found)")
+option(GOSSIP_EXCEL "Build the export of Excel workbooks, which needs libxlsxwriter" ON)
 option(GOSSIP_WERROR "Treat warnings as errors" OFF)
 set(GOSSIP_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined or thread")
 

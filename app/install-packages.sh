@@ -5,10 +5,11 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: app/install-packages.sh run|test [--list]
+usage: app/install-packages.sh run|tarball|test [--list]
 
   run     what building and running the lab needs
-  test    the same, and what tests and measurements need: Google Benchmark, locales, Python, PyTorch, clang,
+  tarball the same, and what app/make-tarball.sh needs
+  test    all that, and what tests and measurements need: Google Benchmark, locales, Python, PyTorch, clang,
           and the checkers of the Debian package
   --list  only print the packages' names
 HELP
@@ -56,7 +57,7 @@ install_packages() {
 
 what=${1:-}
 case "$what" in
-    run | test) ;;
+    run | tarball | test) ;;
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
@@ -64,7 +65,11 @@ esac
 if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
     packages+=(qt6-svg-plugins)
 fi
+if [[ $what != run ]]; then
+    packages+=(patchelf)
+fi
 if [[ $what == test ]]; then
+    packages+=(xvfb x11-utils)   # The window of the tarball opens on a real X server.
     packages+=(libbenchmark-dev locales python3-openpyxl python3-venv python3-torch poppler-utils iproute2
         clang clang-format clang-tidy libclang-rt-dev lld lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi

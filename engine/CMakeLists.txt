@@ -62,7 +62,13 @@ gossip_engine_module(experiment experiment/study
 gossip_engine_module(export
     MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_nn gossip_metrics gossip_scenario
             gossip_run_store gossip_model_io gossip_run gossip_experiment
-    LIBRARIES gossip::xlsxwriter nlohmann_json::nlohmann_json)
+    LIBRARIES nlohmann_json::nlohmann_json)
+if(GOSSIP_EXCEL)
+    target_link_libraries(gossip_export PRIVATE gossip::xlsxwriter)
+    set_source_files_properties(export/xlsx_writer_disabled.cpp PROPERTIES HEADER_FILE_ONLY ON)
+else()
+    set_source_files_properties(export/xlsx_writer.cpp export/study_sheets.cpp PROPERTIES HEADER_FILE_ONLY ON)
+endif()
 gossip_engine_module(lesson
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_metrics gossip_scenario gossip_run)
 gossip_engine_module(report

@@ -10,6 +10,9 @@ find_package(Qt6 6.4 QUIET COMPONENTS Test Gui)
 if(NOT Qt6Test_FOUND)
     message(STATUS "Qt Test was not found: only the architecture rules are tested")
     return()
+elseif(NOT GOSSIP_EXCEL)
+    message(STATUS "The tests need the Excel export: only the architecture rules are tested")
+    return()
 endif()
 
 set(test_environment
@@ -195,6 +198,8 @@ if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen
         test_backbone_dialog)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
+    gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
+    set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
 endif()
 

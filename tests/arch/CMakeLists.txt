@@ -4,7 +4,9 @@ file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/modules.txt "${graph}")
 add_test(NAME test_architecture
     COMMAND ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_architecture.py ${CMAKE_CURRENT_BINARY_DIR}/modules.txt)
 
-add_test(NAME test_without_qt
-    COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DSCRATCH=${CMAKE_CURRENT_BINARY_DIR}/without_qt
-        -P ${CMAKE_CURRENT_SOURCE_DIR}/without_qt.cmake)
-set_tests_properties(test_architecture test_without_qt PROPERTIES LABELS arch)
+foreach(name without_qt without_excel)
+    add_test(NAME test_${name}
+        COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DSCRATCH=${CMAKE_CURRENT_BINARY_DIR}/${name}
+            -P ${CMAKE_CURRENT_SOURCE_DIR}/${name}.cmake)
+endforeach()
+set_tests_properties(test_architecture test_without_qt test_without_excel PROPERTIES LABELS arch)

@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A conda-forge environment that builds both programs without root. README.md has the commands.
+# It lacks libxlsxwriter, so the programs export no Excel workbooks. They still import them.
+name: gossiplab
+channels: [conda-forge, nodefaults]
+dependencies:
+  - cxx-compiler
+  - binutils
+  - cmake
+  - ninja
+  - qt6-main
+  - qt6-charts
+  - libgl-devel
+  - cli11
+  - eigen
+  - expat
+  - fmt
+  - gsl
+  - libarchive
+  - libcurl
+  - libonnx
+  - libpng
+  - libprotobuf
+  - libsodium
+  - libtiff
+  - libutf8proc
+  - libzip
+  - nlohmann_json
+  - onednn=*=omp*   # The engine sets the number of threads through OpenMP.
+  - spdlog>=1.12    # Older builds bring their own copy of fmt.
+  - tbb-devel
+  - zeromq
+  - zlib
