@@ -82,36 +82,18 @@ std::string commandOf(ExperimentKind kind)
     return kind == ExperimentKind::study ? "study" : "compare";
 }
 
-std::string defaultExperimentFolder(const ExperimentPlan& plan, const ExperimentOptions& options)
+std::string defaultExperimentFolder(const ExperimentPlan& plan)
 {
     Scenario named = plan.firstScenario;
     named.name += "-" + commandOf(plan.experiment);
-    if (options.shards > 1) {
-        named.name += "-" + std::to_string(options.shard) + "of" + std::to_string(options.shards);
-    }
     return defaultRunFolder(named);
-}
-
-/// Parses a shard such as "2/8", the second of eight. Throws CLI::ValidationError if it is invalid.
-void parseShard(const std::string& text, ExperimentOptions& options)
-{
-    constexpr OptionRange kShards{1, 10000};
-    const std::size_t slash = std::min(text.find('/'), text.size());
-    const Result<double> shards = readNumber(text.substr(std::min(slash + 1, text.size())), kShards);
-    const Result<double> shard = readNumber(text.substr(0, slash), {1, shards ? *shards : 1});
-    if (!shard || !shards) {
-        throw CLI::ValidationError("--shard", (text.empty() ? "an empty value" : text) +
-                                                  " is not allowed; expected K/N, such as 2/8");
-    }
-    options.shard = int(*shard);
-    options.shards = int(*shards);
 }
 
 /// Lists the runs that this invocation would execute. Returns the exit code.
 int printPlannedRuns(const ExperimentPlan& plan, const std::vector<TrialResult>& ended,
                      const ExperimentArguments& arguments)
 {
-    std::vector<std::size_t> runs = runsOfShard(plan, arguments.options.shard, arguments.options.shards);
+    std::vector<std::size_t> runs = executionOrder(plan);
     std::erase_if(runs, [&](std::size_t run) {
         return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
@@ -137,8 +119,10 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
 {
     constexpr OptionRange kParallelRunsRange{0, 256};
     ExperimentOptions& options = arguments.options;
-    addOutOption(command, options.folder,
-                 "Output folder, new or empty (default: runs/<name>-" + command.get_name() + "-<time>)");
+    addOutOption(
+        command, options.folder,
+        "Output folder; the same command, started several times, shares the runs in it (default: runs/<name>-" +
+            command.get_name() + "-<time>)");
     command.add_flag("--dry-run", arguments.dryRun, "List the runs and exit");
     command.add_flag("--resume", options.resume,
                      "Keep the finished runs in the folder and resume the others from their checkpoints");
@@ -148,16 +132,6 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
     addThreadsOption(command, options.threads, "Total number of training threads");
     command.add_flag("--json", arguments.json, "Print the results as JSON");
     addQuietFlag(command, arguments.quiet);
-}
-
-void addShardOption(CLI::App& command, ExperimentOptions& options)
-{
-    command
-        .add_option_function<std::string>(
-            "--shard", [&options](const std::string& text) { parseShard(text, options); },
-            "Run only shard K of N. To combine the shards, copy the contents of their runs/ folders together and use "
-            "--resume")
-        ->type_name("K/N");
 }
 
 void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds, const std::string& defaultCount)
@@ -214,7 +188,7 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
     installSignalHandlers();  // Not earlier; see runCommand().
     FolderReservation reservation;
     if (options.folder.empty()) {
-        options.folder = reservation.reserve(defaultExperimentFolder(plan, options));
+        options.folder = reservation.reserve(defaultExperimentFolder(plan));
     }
     const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(std::move(plan), load, options);
     if (!experiment) {

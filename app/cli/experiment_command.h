@@ -24,7 +24,6 @@ struct ExperimentArguments {
 
 /// Adds --out, --dry-run, --resume, --jobs, --threads, --json and --quiet.
 void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments);
-void addShardOption(CLI::App& command, ExperimentOptions& options);
 void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds, const std::string& defaultCount);
 
 /// Returns a loader that shows its progress and \p warnings only on the calling thread, before the runs begin.

@@ -177,6 +177,24 @@ Result<FolderLock> FolderLock::acquire(const std::string& folder)
     return FolderLock(path, handle);
 }
 
+Result<std::optional<FolderLock>> FolderLock::tryLockFile(const std::string& path)
+{
+    bool isTaken = false;
+    const Handle handle = openLocked(path, isTaken);
+    if (isTaken) {
+        return std::optional<FolderLock>();
+    }
+    if (handle == kNoHandle) {
+        return fileError(path, lastError());
+    }
+    std::optional<FolderLock> lock = FolderLock({}, handle);
+    if (!isLocked(path)) {
+        return error(GOSSIP_TEXT("%1 is on a file system without working file locks; choose a folder on another one"),
+                     {path}, FailureKind::folder);
+    }
+    return Result<std::optional<FolderLock>>(std::move(lock));
+}
+
 bool FolderLock::isHeld(const std::string& folder)
 {
     return isLocked((std::filesystem::path(folder) / kLockFileName).string());
@@ -198,7 +216,9 @@ FolderLock& FolderLock::operator=(FolderLock&& other) noexcept
 
 FolderLock::~FolderLock()
 {
-    if (m_handle != kNoHandle) {
+    if (m_handle != kNoHandle && m_path.empty()) {
+        (void)close(m_handle);
+    } else if (m_handle != kNoHandle) {
         unlockAndRemove(m_handle, m_path);
     }
 }

@@ -4,6 +4,7 @@
 #include <gossip/core/result.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace gossip::platform {
@@ -20,6 +21,10 @@ public:
 
     /// Locks \p folder. Fails if it is already locked or cannot be written.
     static Result<FolderLock> acquire(const std::string& folder);
+    /// Locks the file \p path, which stands for some part of a folder, or returns nullopt if it is locked already. The
+    /// file is created if necessary and never removed, because other computers may notice a removal late. Unlike
+    /// acquire(), this fails on a file system without locks.
+    static Result<std::optional<FolderLock>> tryLockFile(const std::string& path);
     /// Returns true if \p folder is currently locked.
     static bool isHeld(const std::string& folder);
     ~FolderLock();
@@ -28,7 +33,7 @@ public:
 
 private:
     FolderLock(std::string path, std::intptr_t handle);
-    std::string m_path;
+    std::string m_path;      ///< The file to remove on release, or empty.
     std::intptr_t m_handle;  ///< Operating system handle of the lock file.
 };
 

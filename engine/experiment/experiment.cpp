@@ -17,17 +17,12 @@ constexpr int kMaxParallelRuns = 256;
 
 Result<void> checkExperimentOptions(const ExperimentPlan& plan, const ExperimentOptions& options)
 {
-    const auto check = [](const char* name, int value, int least, int most) -> Result<void> {
-        return value >= least && value <= most ? Result<void>() : scenario::outOfRange(name, value, least, most);
-    };
-    GOSSIP_TRY(check("workers", options.workers, 0, kMaxParallelRuns));
-    GOSSIP_TRY(check("shard", options.shard, 1, options.shards));
+    if (options.workers < 0 || options.workers > kMaxParallelRuns) {
+        return scenario::outOfRange("workers", options.workers, 0, kMaxParallelRuns);
+    }
     if (plan.firstScenario.clock == Clock::live && options.workers > 1) {
         return error(GOSSIP_TEXT("workers: parallel runs on the live clock would distort each other's timing; run one "
                                  "at a time, or set clock to simulated"));
-    }
-    if (options.shards > 1 && plan.firstScenario.workers.measureStep) {
-        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" would differ from shard to shard; give a number"));
     }
     return {};
 }
@@ -89,18 +84,17 @@ const ExperimentOutcome& Experiment::wait()
     return m_impl->m_outcome;
 }
 
-std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards)
+std::vector<std::size_t> executionOrder(const ExperimentPlan& plan)
 {
-    std::vector<std::size_t> share;
-    int place = 0;
+    std::vector<std::size_t> order;
     for (const std::uint64_t seed : plan.seeds) {
         for (std::size_t run = 0; run < plan.runs.size(); ++run) {
-            if (plan.runs[run].seed == seed && place++ % shards == shard - 1) {
-                share.push_back(run);
+            if (plan.runs[run].seed == seed) {
+                order.push_back(run);
             }
         }
     }
-    return share;
+    return order;
 }
 
 }  // namespace gossip

@@ -2,12 +2,12 @@
 #include "experiment/experiment_impl.h"
 
 #include "data/fingerprint.h"
+#include "experiment/claims.h"
 #include "experiment/experiment_folder.h"
 #include "experiment/planning.h"
 #include "experiment/trial_directory.h"
 #include "experiment/trial_metrics.h"
 #include "run/run_setup.h"
-#include "run_store/run_folder.h"
 
 #include <gossip/core/process.h>
 #include <gossip/metrics/derived_metrics.h>
@@ -26,6 +26,7 @@ using Steady = std::chrono::steady_clock;
 
 constexpr int kAuxiliaryThreadsPerRun = 6;  // The threads of a run that do not train.
 constexpr double kMinEstimateDelayS = 2.0;  // The first moments are a poor basis for an estimate.
+constexpr std::chrono::milliseconds kClaimRetryInterval{250};
 
 /// Returns how many runs like \p setup can execute in parallel, given all of its threads.
 int automaticWorkers(const RunSetup& setup, std::size_t runs)
@@ -40,19 +41,24 @@ int automaticWorkers(const RunSetup& setup, std::size_t runs)
 
 }  // namespace
 
-/// Locks a folder that holds this experiment or some of its runs, and adopts the plan in it.
-Result<void> Experiment::Impl::lockExistingFolder()
+/// Writes the plan into the folder, or adopts the one that is there.
+/// \param wanted  The plan as it was given, before anything was measured.
+Result<void> Experiment::Impl::joinFolder(const ExperimentPlan& wanted)
 {
-    Result<platform::FolderLock> held = platform::FolderLock::acquire(m_options.folder);
+    const std::string& folder = m_options.folder;
+    GOSSIP_TRY(experiment::createSharedFolder(folder));
+    const Result<platform::FolderLock> held = experiment::lockSharedFiles(folder);
     GOSSIP_TRY(held);
-    m_lock.emplace(std::move(*held));
-    if (!experimentKindOf(m_options.folder)) {
-        return {};
-    }
+    GOSSIP_TRY(experimentKindOf(folder) ? adoptPlan(wanted) : experiment::writePlan(*plan(), folder));
+    return wanted.attachments ? experiment::writeAttachments(*wanted.attachments, folder) : Result<void>();
+}
+
+Result<void> Experiment::Impl::adoptPlan(const ExperimentPlan& wanted)
+{
     Result<ExperimentPlan> there = experiment::readPlan(m_options.folder);
-    const Result<ExperimentPlan> wanted =
-        there ? experiment::withMeasuredSettings(*plan(), there->firstScenario) : there;
-    if (!wanted || wanted->specification != there->specification) {
+    const Result<ExperimentPlan> measured =
+        there ? experiment::withMeasuredSettings(wanted, there->firstScenario) : there;
+    if (!measured || measured->specification != there->specification) {
         return error(GOSSIP_TEXT("%1 holds an experiment with other settings; choose another folder"),
                      {m_options.folder});
     }
@@ -61,29 +67,54 @@ Result<void> Experiment::Impl::lockExistingFolder()
     return {};
 }
 
-/// Loads the rows of the ended runs from index \p first on, and queues the other runs of this shard.
-Result<void> Experiment::Impl::loadRowsAndQueueRuns(std::size_t first)
+/// Queues the runs from index \p first on.
+void Experiment::Impl::queueRuns(std::size_t first)
 {
-    const std::shared_ptr<const ExperimentPlan> all = plan();
-    Result<std::vector<TrialResult>> found =
-        m_options.resume ? experiment::readFinishedRows(*all, first, m_options.folder) : std::vector<TrialResult>();
-    GOSSIP_TRY(found);
     const Lock lock(m_mutex);
-    for (const TrialResult& row : *found) {
-        // The process may have been killed before it cleaned up.
-        experiment::TrialDirectory(m_options.folder, *all, row.run).cleanUp();
-        m_rows[row.run] = row;
-    }
-    for (const std::size_t run : runsOfShard(*all, m_options.shard, m_options.shards)) {
-        if (run < first) {
-            continue;
-        }
-        if (m_rows.contains(run)) {
-            ++m_ended;
-            ++m_endedBeforeResume;
-        } else {
+    for (const std::size_t run : executionOrder(*m_plan)) {
+        if (run >= first) {
             m_waiting.push_back(run);
         }
+    }
+}
+
+/// Reads the row of a run from its folder, whichever process wrote it. Returns false if the run has not ended.
+Result<bool> Experiment::Impl::loadRow(std::size_t run)
+{
+    const std::shared_ptr<const ExperimentPlan> all = plan();
+    const Result<std::optional<TrialResult>> row = m_rowReader.read(*all, run, m_options.folder);
+    GOSSIP_TRY(row);
+    if (!*row) {
+        return false;
+    }
+    experiment::TrialDirectory(m_options.folder, *all, run).cleanUp();
+    const Lock lock(m_mutex);
+    std::erase(m_waiting, run);
+    m_active.erase(run);
+    m_rows[run] = **row;
+    return true;
+}
+
+/// Loads the rows of the queued runs that another or an earlier process has ended.
+Result<void> Experiment::Impl::loadRowsOfOthers()
+{
+    const std::shared_ptr<const ExperimentPlan> all = plan();
+    for (const std::size_t run : waitingRuns()) {
+        // Most runs have not begun, and this is much faster than working out their scenarios.
+        if (std::error_code ignored; fs::exists(trialFolder(m_options.folder, all->runs[run]), ignored)) {
+            GOSSIP_TRY(loadRow(run));
+        }
+    }
+    return {};
+}
+
+/// Like loadRowsOfOthers(), but also adds the rounds that follow from the rows.
+Result<void> Experiment::Impl::catchUp()
+{
+    for (Result<bool> hasGrown = true; *hasGrown;) {
+        GOSSIP_TRY(loadRowsOfOthers());
+        hasGrown = addRound();
+        GOSSIP_TRY(hasGrown);
     }
     return {};
 }
@@ -112,19 +143,14 @@ Result<void> Experiment::Impl::checkDataUnchanged()
 }
 
 /// Checks that the first queued run fits its data, before hours are spent, and settles what depends on this computer.
-/// A complete experiment needs no data.
 Result<void> Experiment::Impl::checkFirstRun()
 {
-    std::optional<std::size_t> first;
-    {
-        const Lock lock(m_mutex);
-        first = m_waiting.empty() ? std::nullopt : std::optional(m_waiting.front());
-    }
-    if (!first) {
-        return {};
+    const std::vector<std::size_t> waiting = waitingRuns();
+    if (waiting.empty()) {
+        return m_options.resume ? Result<void>() : checkDataUnchanged();
     }
     GOSSIP_TRY(checkDataUnchanged());
-    const Result<Scenario> scenario = trialScenario(*plan(), plan()->runs[*first]);
+    const Result<Scenario> scenario = trialScenario(*plan(), plan()->runs[waiting.front()]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     GOSSIP_TRY(data);
     const int threads = m_options.threads > 0 ? m_options.threads : platform::coreCount();
@@ -134,46 +160,27 @@ Result<void> Experiment::Impl::checkFirstRun()
     GOSSIP_TRY(measured);
     const Lock lock(m_mutex);
     m_plan = std::make_shared<const ExperimentPlan>(std::move(*measured));
-    m_workers = m_options.workers > 0 ? m_options.workers : automaticWorkers(*setup, m_shardRunCount - m_ended);
+    m_workers = m_options.workers > 0 ? m_options.workers : automaticWorkers(*setup, m_plan->totalRuns - m_rows.size());
     m_threads = std::max(1, threads / m_workers);
     return checkThreadsAvailable(m_workers * (m_threads + kAuxiliaryThreadsPerRun));
 }
 
 Result<void> Experiment::Impl::prepare()
 {
+    const std::shared_ptr<const ExperimentPlan> wanted = plan();
+    queueRuns(0);
     const bool hasPlan = experimentKindOf(m_options.folder).has_value();
-    const auto attachments = plan()->attachments;  // The plan may be replaced by one that lacks them.
-    const auto attach = [&] {
-        return attachments ? experiment::writeAttachments(*attachments, m_options.folder) : Result<void>();
-    };
-    std::error_code ignored;  // Taking the lock reports a more useful error.
-    if (m_options.resume && (hasPlan || fs::exists(fs::path(m_options.folder) / "runs", ignored))) {
-        GOSSIP_TRY(lockExistingFolder());
-        GOSSIP_TRY(attach());  // Choosing the next round may need them.
-    }
-    {
-        // Later rounds count toward the total from the start, except in a shard, which may not get to them.
-        const Lock lock(m_mutex);
-        m_shardRunCount =
-            m_options.shards == 1 ? m_plan->totalRuns : runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
-    }
-    GOSSIP_TRY(loadRowsAndQueueRuns(0));
-    for (Result<bool> hasGrown = true; *hasGrown;) {  // Skips the rounds that ended before a resume.
-        hasGrown = addRound();
-        GOSSIP_TRY(hasGrown);
+    if (hasPlan) {
+        GOSSIP_TRY(joinFolder(*wanted));
+        const Lock folderLock(m_folderMutex);
+        GOSSIP_TRY(catchUp());
     }
     GOSSIP_TRY(checkFirstRun());
-    if (!m_lock) {
-        Result<io::LockedFolder> made = io::createLockedFolder(m_options.folder);
-        GOSSIP_TRY(made);
-        m_lock.emplace(std::move(made->lock));
-    }
-    {
-        const Lock lock(m_mutex);
-        m_began = Steady::now();  // Loading the data says nothing about the time left.
-    }
-    GOSSIP_TRY(hasPlan ? Result<void>() : experiment::writePlan(*plan(), m_options.folder));
-    return attach();
+    GOSSIP_TRY(hasPlan ? Result<void>() : joinFolder(*wanted));  // A refused experiment leaves no folder behind.
+    const Lock lock(m_mutex);
+    m_endedBeforeResume = m_rows.size();
+    m_began = Steady::now();  // Loading the data says nothing about the time left.
+    return {};
 }
 
 void Experiment::Impl::requestStop()
@@ -183,24 +190,24 @@ void Experiment::Impl::requestStop()
 
 void Experiment::Impl::controlLoop()
 {
-    writeResults();
-    Result<bool> hasMore = true;
-    while (hasMore && *hasMore) {
+    failOn(writeResults(Moment::atStart));
+    while (mayStartRuns()) {
+        const std::vector<std::size_t> before = waitingRuns();
         std::vector<std::jthread> workerThreads;
         for (int i = 0; i < m_workers; ++i) {
             workerThreads.emplace_back([this] { workerLoop(); });
         }
         workerThreads.clear();
-        hasMore = addRound();
+        {
+            const Lock folderLock(m_folderMutex);
+            failOn(catchUp());
+        }
+        if (waitingRuns() == before) {  // Other processes have claimed all that is left.
+            std::this_thread::sleep_for(kClaimRetryInterval);
+        }
     }
-    if (!hasMore) {
-        fail(hasMore.error());
-    }
-    if (const Result<void> written = experiment::writeComparisonFile(outcome(), m_options.folder); !written) {
-        fail(written.error());
-    }
+    failOn(writeResults(Moment::atEnd));
     m_outcome = outcome();
-    m_lock.reset();
     const Lock lock(m_mutex);
     m_hasEnded = true;
     m_changed.notifyAll();
@@ -211,7 +218,7 @@ Result<bool> Experiment::Impl::addRound()
 {
     ExperimentOutcome now = outcome();
     const std::size_t first = now.plan.runs.size();
-    if (m_isStopRequested || now.failure || now.rows.size() < first) {
+    if (now.failure || now.rows.size() < first) {
         return false;
     }
     if (Result<bool> added = experiment::addTunedRound(now.plan, now.rows, m_options.folder); !added || !*added) {
@@ -220,28 +227,41 @@ Result<bool> Experiment::Impl::addRound()
     {
         const Lock lock(m_mutex);
         m_plan = std::make_shared<const ExperimentPlan>(std::move(now.plan));
-        m_shardRunCount = runsOfShard(*m_plan, m_options.shard, m_options.shards).size();
     }
-    GOSSIP_TRY(loadRowsAndQueueRuns(first));
+    queueRuns(first);
     return true;
 }
 
 void Experiment::Impl::workerLoop()
 {
-    while (const std::optional<std::size_t> run = takeNextRun()) {
-        executeRun(*run);
+    while (const std::optional<Claim> claim = claimNextRun()) {
+        executeRun(claim->run);
     }
 }
 
-std::optional<std::size_t> Experiment::Impl::takeNextRun()
+/// Returns nullopt if no run is free, or if none may be started any more.
+std::optional<Experiment::Impl::Claim> Experiment::Impl::claimNextRun()
 {
-    const Lock lock(m_mutex);
-    if (m_isStopRequested || m_failure || m_waiting.empty()) {
-        return std::nullopt;
+    const Lock folderLock(m_folderMutex);
+    for (const std::size_t run : waitingRuns()) {
+        if (!mayStartRuns()) {
+            break;
+        }
+        auto claim = experiment::claimRun(m_options.folder, plan()->runs[run]);
+        if (claim && !*claim) {
+            continue;
+        }
+        // The previous holder of the claim may have finished the run.
+        const Result<bool> hasRow = claim ? loadRow(run) : Result<bool>(claim.error());
+        if (!hasRow) {
+            fail(hasRow.error());
+        } else if (!*hasRow) {
+            const Lock lock(m_mutex);
+            std::erase(m_waiting, run);
+            return Claim{run, std::move(**claim)};
+        }
     }
-    const std::size_t run = m_waiting.front();
-    m_waiting.pop_front();
-    return run;
+    return std::nullopt;
 }
 
 /// Returns null after recording the problem if the run cannot start.
@@ -292,28 +312,21 @@ void Experiment::Impl::executeRun(std::size_t run)
 /// Reads the row from the run's folder, exactly as a resumed experiment would.
 void Experiment::Impl::recordResult(std::size_t run, const Summary& summary)
 {
-    const std::shared_ptr<const ExperimentPlan> all = plan();
-    const experiment::TrialDirectory place(m_options.folder, *all, run);
-    const Result<Scenario> scenario =
-        summary.stoppedBy == "error" ? Error{summary.reason} : trialScenario(*all, all->runs[run]);
-    const Result<std::optional<TrialResult>> row = scenario ? place.readRow(*scenario) : scenario.error();
-    if (!row) {
-        fail(row.error());
+    Result<bool> hasRow = Error{summary.reason};
+    if (summary.stoppedBy != "error") {
+        const Lock folderLock(m_folderMutex);
+        hasRow = loadRow(run);
     }
-    if (!row || !*row) {
+    if (!hasRow) {
+        fail(hasRow.error());
+    }
+    if (!hasRow || !*hasRow) {
         const Lock lock(m_mutex);
         m_active[run].state = TrialResult::State::ended;
         m_active[run].outcome = RunState::stopped;
         return;
     }
-    place.cleanUp();
-    {
-        const Lock lock(m_mutex);
-        m_active.erase(run);
-        m_rows[run] = **row;
-        ++m_ended;
-    }
-    writeResults();
+    failOn(writeResults(Moment::afterRun));
 }
 
 void Experiment::Impl::recordProblem(std::size_t run, const Error& reason)
@@ -342,11 +355,22 @@ ExperimentOutcome Experiment::Impl::outcome() const
     return now;
 }
 
-void Experiment::Impl::writeResults()
+/// Reads the other processes' rows under the lock, so that no table replaces one that has more rows.
+Result<void> Experiment::Impl::writeResults(Moment moment)
 {
-    const Lock lock(m_tableMutex);
-    if (Result<void> written = experiment::writeResultFiles(outcome(), m_options.folder); !written) {
-        fail(written.error());
+    const Lock folderLock(m_folderMutex);
+    const Result<platform::FolderLock> held = experiment::lockSharedFiles(m_options.folder);
+    GOSSIP_TRY(held);
+    GOSSIP_TRY(moment == Moment::afterRun ? loadRowsOfOthers() : catchUp());
+    const ExperimentOutcome now = outcome();
+    GOSSIP_TRY(experiment::writeResultFiles(now, m_options.folder));
+    return moment == Moment::atEnd ? experiment::writeComparisonFile(now, m_options.folder) : Result<void>();
+}
+
+void Experiment::Impl::failOn(const Result<void>& result)
+{
+    if (!result) {
+        fail(result.error());
     }
 }
 
@@ -354,14 +378,14 @@ ExperimentProgress Experiment::Impl::progress() const
 {
     const Lock lock(m_mutex);
     ExperimentProgress now;
-    now.ended = m_ended;
-    now.total = m_shardRunCount;
-    auto done = double(m_ended);
+    now.ended = m_rows.size();
+    now.total = m_plan->totalRuns;
+    auto done = double(now.ended);
     for (const auto& [run, active] : m_active) {
         now.active.push_back(active);
         done += active.progress;
     }
-    const auto total = double(m_shardRunCount);
+    const auto total = double(now.total);
     now.fraction = total > 0.0 ? std::min(1.0, done / total) : 1.0;
     const double doneSinceStart = done - double(m_endedBeforeResume);
     const std::chrono::duration<double> passed = Steady::now() - m_began;

@@ -4,6 +4,7 @@
 #include "core/folder_lock.h"
 #include "core/system_info.h"
 #include "experiment/dataset_cache.h"
+#include "experiment/trial_directory.h"
 
 #include <gossip/core/mutex.h>
 #include <gossip/experiment/experiment.h>
@@ -12,7 +13,6 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <deque>
 #include <map>
 #include <thread>
 #include <utility>
@@ -20,7 +20,7 @@
 namespace gossip {
 
 /// Executes the remaining runs of an experiment. One control thread steps through the rounds. For each round it starts
-/// m_workers threads, each of which executes one run after another.
+/// m_workers threads, each of which claims and executes one run after another.
 struct Experiment::Impl {
     Impl(ExperimentPlan wanted, DataLoader load, ExperimentOptions given)
         : m_options(std::move(given)),
@@ -30,8 +30,17 @@ struct Experiment::Impl {
     ~Impl() { requestStop(); }
 
     Result<void> prepare();
-    Result<void> lockExistingFolder();
-    Result<void> loadRowsAndQueueRuns(std::size_t first);
+    Result<void> joinFolder(const ExperimentPlan& wanted);
+    Result<void> adoptPlan(const ExperimentPlan& wanted);
+    void queueRuns(std::size_t first);
+    [[nodiscard]] std::vector<std::size_t> waitingRuns() const
+    {
+        const Lock lock(m_mutex);
+        return m_waiting;
+    }
+    Result<bool> loadRow(std::size_t run) GOSSIP_REQUIRES(m_folderMutex);
+    Result<void> loadRowsOfOthers() GOSSIP_REQUIRES(m_folderMutex);
+    Result<void> catchUp() GOSSIP_REQUIRES(m_folderMutex);
     Result<void> checkDataUnchanged();
     Result<void> checkFirstRun();
     void startControlThread()
@@ -43,14 +52,26 @@ struct Experiment::Impl {
     void controlLoop();
     Result<bool> addRound();
     void workerLoop();
-    std::optional<std::size_t> takeNextRun();
+    struct Claim {
+        std::size_t run;
+        platform::FolderLock lock;
+    };
+    std::optional<Claim> claimNextRun();
+    [[nodiscard]] bool mayStartRuns() const
+    {
+        const Lock lock(m_mutex);
+        return !m_isStopRequested && !m_failure && !m_waiting.empty();
+    }
     std::unique_ptr<Run> startRun(std::size_t run);
     void executeRun(std::size_t run);
     void recordResult(std::size_t run, const Summary& summary);
     void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
     [[nodiscard]] ExperimentOutcome outcome() const;
-    void writeResults();
+    /// Only the control thread adds rounds, so only it brings the plan up to date before it writes.
+    enum class Moment { afterRun, atStart, atEnd };
+    Result<void> writeResults(Moment moment);
+    void failOn(const Result<void>& result);
     [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const
     {
         const Lock lock(m_mutex);
@@ -71,20 +92,18 @@ struct Experiment::Impl {
     int m_workers = 1;  // Runs in parallel. This and m_threads are set before the control thread starts.
     int m_threads = 1;  // Training threads per run.
     experiment::DatasetCache m_datasetCache;
-    std::optional<platform::FolderLock> m_lock;  // Locks the experiment's folder; each run locks its own folder.
     std::atomic<bool> m_isStopRequested{false};
 
-    Mutex m_tableMutex;  // Serializes writes of the result files.
+    Mutex m_folderMutex;  // Serializes claims, reading rows and writing tables. It is taken before m_mutex.
+    experiment::RowReader m_rowReader GOSSIP_GUARDED_BY(m_folderMutex);
     mutable Mutex m_mutex;
     ConditionVariable m_changed;
     std::shared_ptr<const ExperimentPlan> m_plan GOSSIP_GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
     std::map<std::size_t, TrialResult> m_rows GOSSIP_GUARDED_BY(m_mutex);
-    std::deque<std::size_t> m_waiting GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<std::size_t> m_waiting GOSSIP_GUARDED_BY(m_mutex);  // Includes the runs that others have claimed.
     std::map<std::size_t, TrialResult> m_active GOSSIP_GUARDED_BY(m_mutex);
     std::vector<ExperimentProblem> m_problems GOSSIP_GUARDED_BY(m_mutex);
     std::optional<Error> m_failure GOSSIP_GUARDED_BY(m_mutex);
-    std::size_t m_shardRunCount GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of this shard's runs that have ended.
     std::size_t m_endedBeforeResume GOSSIP_GUARDED_BY(m_mutex) = 0;
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     std::chrono::steady_clock::time_point m_began GOSSIP_GUARDED_BY(m_mutex);

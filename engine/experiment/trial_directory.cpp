@@ -100,24 +100,30 @@ void TrialDirectory::cleanUp() const
     fs::remove_all(fs::path(m_folder) / "checkpoint", ignored);
 }
 
+Result<std::optional<TrialResult>> RowReader::read(const ExperimentPlan& plan, std::size_t run,
+                                                   const std::string& folder)
+{
+    const Result<Scenario> scenario = trialScenario(plan, plan.runs[run]);
+    GOSSIP_TRY(scenario);
+    Result<std::optional<TrialResult>> row = TrialDirectory(folder, plan, run).readRow(*scenario);
+    const std::string data = row && *row ? (*row)->data : "";
+    if (!data.empty() && m_fingerprints.try_emplace(DatasetCache::keyOf(*scenario), data).first->second != data) {
+        return error(GOSSIP_TEXT("%1 used different data from the earlier runs, so they cannot be compared"),
+                     {trialFolder(folder, plan.runs[run])});
+    }
+    return row;
+}
+
 Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, std::size_t first,
                                                   const std::string& folder)
 {
     std::vector<TrialResult> rows;
-    std::map<std::string, std::string> fingerprints;  // By dataset.
+    RowReader reader;
     for (std::size_t run = first; run < plan.runs.size(); ++run) {
-        const Result<Scenario> scenario = trialScenario(plan, plan.runs[run]);
-        Result<std::optional<TrialResult>> row =
-            scenario ? TrialDirectory(folder, plan, run).readRow(*scenario) : scenario.error();
+        Result<std::optional<TrialResult>> row = reader.read(plan, run, folder);
         GOSSIP_TRY(row);
-        if (!*row) {
-            continue;
-        }
-        const TrialResult& added = rows.emplace_back(std::move(**row));
-        if (!added.data.empty() &&
-            fingerprints.try_emplace(DatasetCache::keyOf(*scenario), added.data).first->second != added.data) {
-            return error(GOSSIP_TEXT("%1 used different data from the earlier runs, so they cannot be compared"),
-                         {trialFolder(folder, plan.runs[run])});
+        if (*row) {
+            rows.push_back(std::move(**row));
         }
     }
     return rows;

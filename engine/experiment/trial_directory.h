@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,8 +36,17 @@ private:
     std::string m_folder;
 };
 
-/// Reads the rows of the ended runs in an experiment's folder, starting at run index \p first. Fails like
-/// TrialDirectory::readRow(), and if runs that should share their data did not.
+/// Reads the rows of an experiment's runs one by one, and remembers which data they used.
+class RowReader {
+public:
+    /// Like TrialDirectory::readRow(), but also fails if the run should share its data with an earlier one and did not.
+    Result<std::optional<TrialResult>> read(const ExperimentPlan& plan, std::size_t run, const std::string& folder);
+
+private:
+    std::map<std::string, std::string> m_fingerprints;  ///< By dataset.
+};
+
+/// Reads the rows of the ended runs in an experiment's folder, starting at run index \p first. Fails like RowReader.
 Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, std::size_t first,
                                                   const std::string& folder);
 

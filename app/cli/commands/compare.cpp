@@ -226,7 +226,6 @@ void addCompareCommand(CLI::App& app, int& exitCode)
     command->add_flag("--tune", arguments->tunes,
                       "Tune each arm: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
     addExperimentOptions(*command, arguments->common);
-    addShardOption(*command, arguments->common.options);
     command->footer(kCompareHelp);
     command->callback([arguments, &exitCode] { exitCode = compareCommand(*arguments); });
 }

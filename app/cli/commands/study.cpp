@@ -154,7 +154,6 @@ void addStudyCommand(CLI::App& app, int& exitCode)
     addSeedsOption(*study, arguments->seeds, "five");
     addPricesFileOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);
-    addShardOption(*study, arguments->common.options);
     study->footer(kStudyHelp);
     study->callback([arguments, &exitCode] { exitCode = studyCommand(*arguments); });
 }

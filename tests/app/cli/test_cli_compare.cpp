@@ -10,6 +10,7 @@
 #include <QtTest>
 #include <sys/types.h>
 
+#include <array>
 #include <csignal>
 #include <memory>
 
@@ -33,7 +34,8 @@ private Q_SLOTS:
     void aComparisonPrintsItsTableAndWritesItsFolder();
     void aDryRunListsTheRunsAndWritesNothing();
     void optionsAndReadyComparisonsArePlanned();
-    void aTunedComparisonIsShardedInTwoPasses();
+    void processesShareATunedComparisonAndSurviveAKill();
+    void aFolderWithoutLocksIsRefused();
     void jsonOutputContainsOnlyJson();
     void interruptPrintsTheResumeCommand();
     void aComparisonWhoseRunsAllDivergeFails();
@@ -79,7 +81,9 @@ void TestCliCompare::aComparisonPrintsItsTableAndWritesItsFolder()
     QVERIFY2(ended.err.contains(QStringLiteral("3-gosgd-3: ")), qPrintable(ended.err));
     QCOMPARE(contentOf(at("out/runs.csv")).count('\n'), 10);
     QVERIFY(!contentOf(at("out/runs/2-gosgd-1/metrics.csv")).isEmpty());
-    QCOMPARE(compare({at("nine.json"), "--out", at("out")}).code, 2);  // It is never overwritten.
+    const QByteArray table = contentOf(at("out/runs.csv"));
+    QCOMPARE(compare({at("nine.json"), "--out", at("out")}).out, ended.out);  // A late process finds nothing to do.
+    QCOMPARE(contentOf(at("out/runs.csv")), table);
     const Ended shown = compare({at("out")});
     QCOMPARE(shown.code, 0);
     QCOMPARE(shown.out, ended.out);
@@ -87,11 +91,11 @@ void TestCliCompare::aComparisonPrintsItsTableAndWritesItsFolder()
 
 void TestCliCompare::aDryRunListsTheRunsAndWritesNothing()
 {
-    const Ended ended = compare({at("nine.json"), "--out", at("out"), "--dry-run", "--shard", "2/3", "--quiet"});
+    const Ended ended = compare({at("nine.json"), "--out", at("out"), "--dry-run", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("2-gosgd-1  protocol.probability 0.5\n")), qPrintable(ended.out));
-    QVERIFY2(ended.out.contains(QStringLiteral("\nRuns in total: 3\n")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("\nRuns in total: 9\n")), qPrintable(ended.out));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot),
              (QStringList{"nine.json", "small.json"}));
 }
@@ -106,18 +110,34 @@ void TestCliCompare::optionsAndReadyComparisonsArePlanned()
     QVERIFY(runProgram(program(), {"list", "comparisons"}).out.contains("paper-cifar-10"));
 }
 
-void TestCliCompare::aTunedComparisonIsShardedInTwoPasses()
+void TestCliCompare::processesShareATunedComparisonAndSurviveAKill()
 {
-    // The first pass shares the learning rates, and the second the other seeds.
-    for (const int runs : {6, 8}) {
-        for (const char* shard : {"1/2", "2/2"}) {
-            const Ended ended = compare({at("small.json"), "--protocols", "gosgd,easgd", "--seeds", "1,2", "--tune",
-                                         "--shard", shard, "--resume", "--out", at("out"), "--quiet"});
-            QVERIFY2(ended.code == 0, qPrintable(ended.err));
-        }
-        QVERIFY(contentOf(at("out/runs.csv")).count('\n') > runs);
+    const QStringList tuned{"compare", at("small.json"), "--protocols", "gosgd,easgd", "--seeds", "1-3",
+                            "--tune",  "--jobs",         "1",           "--quiet",     "--out"};
+    QCOMPARE(cli(tuned + QStringList{at("alone")}).code, 0);
+    std::array<QProcess, 3> processes;
+    for (QProcess& process : processes) {
+        process.start(program(), tuned + QStringList{at("shared")});
     }
-    QVERIFY(!compare({at("out")}).out.contains("--resume"));
+    QTRY_VERIFY_WITH_TIMEOUT(QDir(at("shared/runs")).exists(), kProgramTimeoutMs);
+    processes[0].kill();
+    for (QProcess& process : processes) {
+        QTRY_VERIFY_WITH_TIMEOUT(process.state() == QProcess::NotRunning, kProgramTimeoutMs);
+        QVERIFY2(&process == &processes[0] || process.exitCode() == 0, process.readAllStandardError().constData());
+    }
+    QCOMPARE(withoutWallTime(contentOf(at("shared/runs.csv"))), withoutWallTime(contentOf(at("alone/runs.csv"))));
+    QVERIFY(!contentOf(at("alone/comparison.csv")).isEmpty());
+    QCOMPARE(contentOf(at("shared/comparison.csv")), contentOf(at("alone/comparison.csv")));
+}
+
+void TestCliCompare::aFolderWithoutLocksIsRefused()
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert("LD_PRELOAD", GOSSIP_BIN_DIR "/no_file_locks.so");
+    environment.insert("ASAN_OPTIONS", "verify_asan_link_order=0");
+    const Ended ended = cli({"compare", at("nine.json"), "--out", at("out"), "--quiet"}, environment);
+    QVERIFY2(ended.code == 2 && ended.err.contains("without working file locks"), qPrintable(ended.err));
+    QVERIFY(!QDir(at("out/runs")).exists());
 }
 
 void TestCliCompare::jsonOutputContainsOnlyJson()
@@ -171,8 +191,6 @@ void TestCliCompare::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("no comparison") << QStringList{"."} << "is a folder";
     QTest::newRow("no values") << QStringList{"small.json", "--vary", "network.loss"} << "expected KEY=a,b,c";
     QTest::newRow("no protocol") << QStringList{"small.json", "--protocols", "gosdg"} << "gosdg";
-    QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "expected K/N";
-    QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "expected K/N";
     QTest::newRow("workers") << QStringList{"nine.json", "--jobs", "257"} << "257 is not allowed; expected an integer";
     QTest::newRow("folder") << QStringList{"nine.json", "--out", "/proc/no"} << "/proc/no";
     QTest::newRow("no such scenario") << QStringList{"lost.json"} << "There is no scenario file lost";

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/claims.h"
+#include "experiment/experiment_folder.h"
 #include "experiment/trial_directory.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
@@ -47,7 +49,8 @@ class TestExperimentRuns : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void parallelRunsGiveTheSameTable();
-    void mergedShardsEqualTheWholeExperiment();
+    void experimentsOnOneFolderShareTheRuns();
+    void aClaimedRunIsAwaitedAndTakenOverWhenFreed();
     void aStoppedExperimentResumes();
     void anInterruptedRunResumesFromItsCheckpoint();
     void aResumedRunIsPolledFromTheStart();
@@ -99,21 +102,31 @@ void TestExperimentRuns::parallelRunsGiveTheSameTable()
     QCOMPARE(table("three"), m_expected);
 }
 
-void TestExperimentRuns::mergedShardsEqualTheWholeExperiment()
+void TestExperimentRuns::experimentsOnOneFolderShareTheRuns()
 {
-    QVERIFY(!run(m_plan, {.shard = 1, .shards = 2}, "first").isComplete);
-    run(m_plan, {.shard = 2, .shards = 2}, "second");
-    QCOMPARE(table("first").count('\n') + table("second").count('\n'), 10);
-    QDir runs(QString::fromStdString(at("second/runs")));
-    for (const QString& name : runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        QVERIFY(runs.rename(name, QString::fromStdString(at("first/runs/")) + name));
-    }
-    const Result<ExperimentOutcome> read = readExperimentFolder(at("first"));
-    QVERIFY(read);
-    QVERIFY(read->isComplete);
-    // Only the table remains to be written, which does not need the dataset.
-    QVERIFY(run(m_plan, {.resume = true}, "first", loadNothing).isComplete);
-    QCOMPARE(table("first"), m_expected);
+    const auto first = Experiment::start(m_plan, load, {.folder = at("shared"), .threads = 1});
+    QVERIFY(first);
+    const ExperimentOutcome second = run(m_plan, {.threads = 1}, "shared");
+    QVERIFY(second.isComplete && second.problems.empty());
+    QVERIFY((*first)->wait().isComplete && (*first)->wait().problems.empty());
+    QCOMPARE(table("shared"), m_expected);
+    // Nothing remains to be done, which does not need the dataset.
+    QVERIFY(run(m_plan, {.resume = true}, "shared", loadNothing).isComplete);
+}
+
+void TestExperimentRuns::aClaimedRunIsAwaitedAndTakenOverWhenFreed()
+{
+    QVERIFY(experiment::createSharedFolder(at("claimed")));
+    auto claim = experiment::claimRun(at("claimed"), m_plan.runs.front());
+    QVERIFY(claim && *claim);
+    const auto started = Experiment::start(m_plan, load, {.folder = at("claimed"), .threads = 1});
+    QVERIFY(started);
+    QTRY_COMPARE_WITH_TIMEOUT((*started)->rows().size(), std::size_t(7), 60000);
+    QVERIFY(!(*started)->hasEnded());
+    QVERIFY(!std::filesystem::exists(trialFolder(at("claimed"), m_plan.runs.front())));
+    claim->reset();
+    QVERIFY((*started)->wait().isComplete);
+    QCOMPARE(table("claimed"), m_expected);
 }
 
 void TestExperimentRuns::aStoppedExperimentResumes()
@@ -187,7 +200,7 @@ void TestExperimentRuns::otherRunsAndSpecificationsAreRefused()
         return started ? std::string("it started") : started.error().str();
     };
     const std::string folder = at("whole");
-    QVERIFY(refusal(m_plan, {.folder = folder}).find("is not empty") != std::string::npos);
+    QVERIFY(refusal(m_plan, {.folder = at("whole/runs")}).find("is not empty") != std::string::npos);
     const ExperimentPlan other =
         planOf(smallComparison(R"("seeds": [1, 2], "vary": {"protocol.probability": [0.1, 0.6, 1]})"));
     QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("other settings") != std::string::npos);
@@ -195,10 +208,11 @@ void TestExperimentRuns::otherRunsAndSpecificationsAreRefused()
     const ExperimentPlan alike = planOf(smallComparison(
         R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "vary": {"protocol.probability": [0.2, 0.5, 1]})"));
     QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
+    QVERIFY(experiment::writePlan(alike, at("mixed")));
     QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
     const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
     QVERIFY2(errorText.find("1-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
-    QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is out of range") !=
+    QVERIFY(refusal(m_plan, {.folder = at("x"), .workers = 257}).find("workers: 257 is out of range") !=
             std::string::npos);
     QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
 }
@@ -211,12 +225,14 @@ void TestExperimentRuns::runsOnChangedDataAreRefused()
         changed->test.labels[0] = changed->test.labels[0] == 0 ? 1 : 0;
         return DatasetPtr(changed);
     };
-    run(plan, {.shard = 1, .shards = 2}, "before");
+    run(plan, {}, "before");
+    QVERIFY(!Experiment::start(plan, loadChanged, {.folder = at("before")}));  // The old result must not pass for new.
+    std::filesystem::remove_all(at("before/runs/2-gosgd-1"));
     const auto resumed = Experiment::start(plan, loadChanged, {.folder = at("before"), .resume = true});
     QVERIFY(!resumed);
     QVERIFY(resumed.error().str().starts_with("The data have changed"));
 
-    run(plan, {.shard = 2, .shards = 2}, "after", loadChanged);
+    run(plan, {}, "after", loadChanged);
     QVERIFY(QDir().rename(m_folder.filePath("after/runs/2-gosgd-1"), m_folder.filePath("before/runs/2-gosgd-1")));
     const Result<ExperimentOutcome> merged = readExperimentFolder(at("before"));
     QVERIFY(!merged);

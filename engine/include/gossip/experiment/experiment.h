@@ -13,16 +13,14 @@
 #include <vector>
 
 /// An experiment (a comparison or a study) runs a list of scenario variants and writes them into one folder. It can
-/// be resumed after being stopped or killed at any point.
+/// be resumed after being stopped or killed at any point. Any number of processes may work on one folder: each claims
+/// the next free run, and waits for the runs of the others so that it can take over if they are killed.
 namespace gossip {
 
 /// Settings for Experiment::start().
 struct ExperimentOptions {
-    std::string folder =
-        {};               ///< Must be new or empty. With `resume` it may also hold this experiment or some of its runs.
-    bool resume = false;  ///< Reuses the runs that have ended in the folder and continues interrupted ones.
-    int shard = 1;        ///< This process executes every \c shards-th run, starting with this one (counted from 1).
-    int shards = 1;
+    std::string folder = {};  ///< Must be new or empty, or hold this experiment, which is then continued.
+    bool resume = false;      ///< Accepts a complete experiment without loading its data to check that it is the same.
     /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
     /// and otherwise one.
     int workers = 0;
@@ -31,10 +29,10 @@ struct ExperimentOptions {
 
 /// The progress of a running experiment.
 struct ExperimentProgress {
-    std::size_t ended = 0;  ///< Ended runs of this process's shard, including those from before a resume.
+    std::size_t ended = 0;  ///< Ended runs, including those of other processes and from before a resume.
     std::size_t total = 0;
     std::vector<TrialResult> active;    ///< The runs in progress and, after a stop, those that it interrupted.
-    double fraction = 0.0;              ///< Of this shard's work, from 0 to 1.
+    double fraction = 0.0;              ///< Of all work, from 0 to 1.
     std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
 };
 
@@ -49,7 +47,7 @@ struct ExperimentOutcome {
     ExperimentPlan plan;
     std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
     std::vector<ExperimentProblem> problems;
-    bool isComplete = false;       ///< True if every run of the plan has a row, including the runs of other shards.
+    bool isComplete = false;       ///< True if every run of the plan has a row.
     std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
 };
 
@@ -58,10 +56,9 @@ struct ExperimentOutcome {
 /// experiment.
 class Experiment {
 public:
-    /// Checks the first run against its data, prepares the folder and starts. Fails if the folder is in use, is not
-    /// empty, or belongs to another plan or to other data. With "measure", the step time is measured once for all
-    /// runs.
-    /// \param plan  With `resume`, this may also be the plan from readExperimentFolder() or from an earlier Experiment.
+    /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
+    /// holds other files, or belongs to another plan or to other data. With "measure", the step time is measured once
+    /// for all runs. \param plan  This may also be the plan from readExperimentFolder() or from an earlier Experiment.
     static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
                                                      const ExperimentOptions& options);
     ~Experiment();
@@ -95,8 +92,8 @@ std::string trialFolder(const std::string& folder, const Trial& run);
 /// or holds runs of another experiment.
 Result<ExperimentOutcome> readExperimentFolder(const std::string& folder);
 
-/// Returns the indices of the runs in one shard, in execution order. The runs are ordered by seed, so that an
-/// experiment that is stopped early has tried every setting.
-std::vector<std::size_t> runsOfShard(const ExperimentPlan& plan, int shard, int shards);
+/// Returns the indices of the runs in execution order. They are ordered by seed, so that an experiment that is stopped
+/// early has tried every setting.
+std::vector<std::size_t> executionOrder(const ExperimentPlan& plan);
 
 }  // namespace gossip
