@@ -9,6 +9,21 @@ target_link_libraries(gossip_cli_common PUBLIC CLI11::CLI11)
 file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/cluster/*.cpp cli/cluster/*.h)
 add_executable(gossiplab-cli ${cli_sources})
 target_link_libraries(gossiplab-cli PRIVATE gossip_cli_common gossip_datasets gossip_engine nlohmann_json::nlohmann_json)
+target_link_libraries(gossiplab-cli PRIVATE ${CMAKE_DL_LIBS})
+
+# gossiplab-cli loads this module when mpirun or srun has started it, so that the programs work without MPI.
+set(MPI_CXX_SKIP_MPICXX ON)
+find_package(MPI QUIET COMPONENTS CXX)
+if(MPI_CXX_FOUND)
+    add_library(gossiplab-mpi MODULE mpi/mpi_link.cpp)
+    target_include_directories(gossiplab-mpi PRIVATE ${PROJECT_SOURCE_DIR}/engine/include)
+    target_link_libraries(gossiplab-mpi PRIVATE MPI::MPI_CXX)
+    set_target_properties(gossiplab-mpi PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib/gossiplab)
+    add_dependencies(gossiplab-cli gossiplab-mpi)
+    install(TARGETS gossiplab-mpi LIBRARY DESTINATION lib/gossiplab COMPONENT mpi)
+else()
+    message(STATUS "MPI was not found: gossiplab-cli will not run under mpirun or srun")
+endif()
 
 if(GOSSIP_GUI)
     # Reports are typeset with Qt. Without it, the commands that write them say so.

@@ -5,10 +5,11 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: app/install-packages.sh run|tarball|test [--list]
+usage: app/install-packages.sh run|mpi|tarball|test [--list]
 
   run     what building and running the lab needs
-  tarball the same, and what app/make-tarball.sh needs
+  mpi     the same, and OpenMPI for runs on a compute cluster
+  tarball the same as run, and what app/make-tarball.sh needs
   test    all that, and what tests and measurements need: Google Benchmark, locales, Python, PyTorch, clang,
           and the checkers of the Debian package
   --list  only print the packages' names
@@ -57,7 +58,7 @@ install_packages() {
 
 what=${1:-}
 case "$what" in
-    run | tarball | test) ;;
+    run | mpi | tarball | test) ;;
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
@@ -65,13 +66,16 @@ esac
 if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
     packages+=(qt6-svg-plugins)
 fi
-if [[ $what != run ]]; then
+if [[ $what == tarball || $what == test ]]; then
     packages+=(patchelf)
 fi
 if [[ $what == test ]]; then
     packages+=(xvfb x11-utils)   # The window of the tarball opens on a real X server.
     packages+=(libbenchmark-dev locales python3-openpyxl python3-venv python3-torch poppler-utils iproute2
         clang clang-format clang-tidy libclang-rt-dev lld lintian appstream desktop-file-utils shared-mime-info bash-completion)
+fi
+if [[ $what == mpi || $what == test ]]; then
+    packages+=(openmpi-bin libopenmpi-dev)
 fi
 if [[ ${2:-} == --list ]]; then
     printf '%s\n' "${packages[@]}"

@@ -169,6 +169,11 @@ gossip_add_cluster_test(test_cluster_networks test_networks.py)
 gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
 gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
 gossip_add_cluster_test(test_cluster_members test_members.py)
+if(TARGET gossiplab-mpi AND NOT GOSSIP_SANITIZE)   # The sanitizers report on OpenMPI itself.
+    gossip_add_cluster_test(test_mpi test_mpi.py)
+    gossip_add_cluster_test(test_slurm test_slurm.py)
+    set_property(TEST test_slurm PROPERTY LABELS stress)
+endif()
 target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
 target_link_libraries(tests_engine_distributed PRIVATE gossip::zeromq)
 

@@ -89,4 +89,13 @@ hands you the trained model and the figures. With a window and a command line.")
     include(CPack)
     add_custom_target(deb COMMAND ${CMAKE_CPACK_COMMAND} -G DEB WORKING_DIRECTORY ${CMAKE_BINARY_DIR} VERBATIM)
     add_dependencies(deb gossiplab gossiplab-cli)
+
+    # The MPI module is a package of its own, so that the programs can be installed without MPI.
+    if(TARGET gossiplab-mpi)
+        install(FILES ${desktop}/copyright ${made}/changelog.gz
+            DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/gossiplab-mpi COMPONENT mpi)
+        configure_file(${CMAKE_CURRENT_LIST_DIR}/CPackMpi.cmake.in ${CMAKE_BINARY_DIR}/CPackMpi.cmake @ONLY)
+        add_custom_command(TARGET deb POST_BUILD COMMAND ${CMAKE_CPACK_COMMAND} -G DEB --config CPackMpi.cmake
+            WORKING_DIRECTORY ${CMAKE_BINARY_DIR} VERBATIM)
+    endif()
 endif()

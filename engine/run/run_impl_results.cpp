@@ -479,7 +479,8 @@ Result<io::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Inspection
     Scenario stored = withoutFolders(m_setup.scenario);
     if (m_coordinator) {  // The model must be the same on all PCs, whatever their data are called.
         stored = m_coordinator->sharedScenario();
-        stored.dataset.path = m_coordinator->share().usesLocalDataset ? "data" : "";
+        stored.dataset.path =
+            m_setup.scenario.dataset.path.empty() && !m_coordinator->share().usesLocalDataset ? "" : "data";
     } else {
         model.trainedImages = io::trainedImages(m_setup.initial, *m_setup.data->dataset);
     }

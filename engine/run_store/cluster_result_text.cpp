@@ -119,7 +119,7 @@ ClusterResultText describeClusterResult(const ClusterResult& result)
     }
     text.notes.push_back({result.usesUserDataset
                               ? GOSSIP_TEXT("Each site used its own test data and sent only counts.")
-                              : GOSSIP_TEXT("All sites used the same built-in test set, so the rows are not added up."),
+                              : GOSSIP_TEXT("All sites used the same test set, so the rows are not added up."),
                           {}});
     const std::vector<SiteMetrics> metrics = siteMetrics(result);
     addSiteTable(result, metrics, text);

@@ -30,6 +30,7 @@ CONFINED = [
     (r"#include <spdlog/", r"engine/run_store/run_log\.cpp", ("engine/run/a.h", "#include <spdlog/spdlog.h>"), "log through RunLog"),
     (r"#include <(zmq|sys/socket\.h|netinet/|arpa/|netdb\.h)", r"engine/distributed/transport/", ("engine/run/a.h", "#include <zmq.h>"),
      "only the transport can send anything"),
+    (r"#include <mpi\.h", r"app/mpi/", ("app/cli/a.h", "#include <mpi.h>"), "only the module that is loaded on demand links MPI"),
     (r"#include <sodium", r"engine/distributed/transport/|engine/backbone/pretrained\.cpp", ("engine/run/a.h", "#include <sodium.h>"),
      "cryptography belongs to the transport and to the checksum of a backbone"),
     (r"#include [<\"]curl/|\bcurl_(easy|multi)_", r"engine/backbone/pretrained\.cpp", ("engine/backbone/a.cpp", "#include <curl/curl.h>"),

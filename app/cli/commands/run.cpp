@@ -5,12 +5,14 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "cli/mpi_module.h"
 #include "cli/poll_until_ended.h"
 #include "cli/report.h"
 #include "cli/run_progress_printer.h"
 #include "cli/scenario_file.h"
 
 #include <gossip/data/partition.h>
+#include <gossip/distributed/rank_run.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/records.h>
 #include <gossip/run/failure.h>
@@ -159,6 +161,57 @@ int printRunResult(const RunArguments& arguments, const Scenario& resolved, cons
     return kExitFailed;
 }
 
+/// Prints the result of a run that had nothing left to resume. Returns the exit code.
+int printFinishedRun(const RunArguments& arguments, const Error& refusal, const DatasetPtr& data,
+                     const std::string& folder)
+{
+    printDiagnostic(refusal.str(), kExitDone);
+    const Result<RunFiles> files = readRunFolder(folder);
+    return files && files->summary ? printRunResult(arguments, files->scenario, *files->summary, data, folder)
+                                   : kExitBadInput;
+}
+
+/// Takes part in a run as one rank of an MPI job. Rank 0 prints for all, and its exit code is that of the job.
+int runAsRank(const RunArguments& arguments, const Scenario& scenario)
+{
+    const Result<std::unique_ptr<RankLink>> link = openMpiLink();
+    if (!link) {
+        return printDiagnostic(link.error().str(), kExitBadInput);
+    }
+    installSignalHandlers();
+    const bool isFirst = (*link)->rank() == 0;
+    const bool isQuiet = arguments.quiet || !isFirst;
+    const Result<DatasetPtr> data = loadData(scenario, isQuiet, isFirst ? DataWarnings::print : DataWarnings::omit);
+    FolderReservation reservation;
+    const std::string folder =
+        isFirst && arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
+    RunProgressPrinter progress(scenario, isStderrTerminal());
+    const auto onUpdate = [&](const RunUpdate& update) {
+        if (!isQuiet) {
+            progress.update(update);
+        }
+    };
+    const Result<std::unique_ptr<Run>> run =
+        runOnRanks(**link, scenario, data,
+                   {.folder = folder,
+                    .threads = arguments.threads,
+                    .resume = arguments.resume,
+                    .logLevel = arguments.logLevel,
+                    .shouldContinue = [] { return !stopRequested(); },
+                    .notify = [&progress](const LocalizedText& note) { progress.printNote(note); },
+                    .onUpdate = onUpdate});
+    if (!isFirst) {
+        return kExitDone;
+    }
+    if (!run) {
+        return run.error().kind == FailureKind::alreadyFinished
+                   ? printFinishedRun(arguments, run.error(), *data, folder)
+                   : printDiagnostic(run.error().str(), signalExitCodeOr(kExitBadInput));
+    }
+    progress.finish();
+    return printRunResult(arguments, (*run)->scenario(), (*run)->wait(), *data, folder);
+}
+
 /// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
 int runCommand(const RunArguments& given)
 {
@@ -173,6 +226,9 @@ int runCommand(const RunArguments& given)
     }
     if (arguments.dryRun) {
         return printOutput(toEffectiveJson(withoutProtocolOverrides(*scenario)));
+    }
+    if (launchedRanks() > 0) {
+        return runAsRank(arguments, *scenario);
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
     installSignalHandlers();
@@ -193,10 +249,7 @@ int runCommand(const RunArguments& given)
         Run::start(*scenario, *data,
                    {.folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel});
     if (!run && run.error().kind == FailureKind::alreadyFinished) {
-        if (const Result<RunFiles> files = readRunFolder(folder); files && files->summary) {
-            printDiagnostic(run.error().str(), kExitDone);
-            return printRunResult(arguments, files->scenario, *files->summary, *data, folder);
-        }
+        return printFinishedRun(arguments, run.error(), *data, folder);
     }
     if (!run) {
         printDiagnostic(run.error().str(), kExitBadInput);
@@ -271,6 +324,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "  gossiplab-cli run two-plants\n"
                 "  gossiplab-cli run two-plants --workers 4 -p 0.02 --loss 0.1 -o results/p002\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
+                "  mpirun -n 4 gossiplab-cli run two-plants -o results/mpi\n"
                 "  gossiplab-cli run two-plants --dry-run > mine.json\n"
                 "  gossiplab-cli run - --json -q < mine.json > summary.json");
     run->callback([arguments, &exitCode] { exitCode = runCommand(*arguments); });

@@ -114,6 +114,14 @@ RejectReason CommandLog::add(const LogEntries& received, const std::vector<trans
     return refusal;
 }
 
+void CommandLog::addTrusted(const LogEntries& received)
+{
+    const Lock lock(m_mutex);
+    for (const LogEntry& entry : received) {
+        (void)append(entry, true);  // The controller's log has accepted the same entries.
+    }
+}
+
 Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
 {
     const std::size_t bytes = encodeEnvelope({run.id, LogEntries{signedEntry}}).size();

@@ -45,6 +45,8 @@ public:
     /// sake of its successors, but has no effect.
     /// \return Why an entry was rejected: a wrong signature, a full log, or a fault that is invalid for the scenario.
     RejectReason add(const LogEntries& received, const std::vector<transport::Member>& members);
+    /// Adds entries that need no signature, because they arrive once and in order from the same job's controller.
+    void addTrusted(const LogEntries& received);
     /// Returns the entries to apply, in the order in which they were added, leaving out the first \p skipped.
     [[nodiscard]] LogEntries entries(std::size_t skipped = 0) const;
     /// Like entries(), but returns all entries exactly as they were signed, for passing them on.

@@ -40,7 +40,7 @@ struct ClusterResult {
     std::string scenarioName;
     std::vector<std::string> classNames;
     std::optional<int> goodClass;  ///< Index in `classNames`.
-    /// False if all PCs tested on the same built-in test set, so that their counts must not be added up.
+    /// False if all PCs tested on the same test set, so that their counts must not be added up.
     bool usesUserDataset = false;
     /// True if the protocol does not communicate. There is no common model then, and each PC tested its own.
     bool isOfSeparateModels = false;
