@@ -51,14 +51,14 @@ gossip_engine_module(cluster
 gossip_engine_module(run
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
             gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster)
-gossip_engine_module(distributed distributed/transport distributed/session distributed/ranks distributed/node
-    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
-            gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run
-    LIBRARIES gossip::zeromq nlohmann_json::nlohmann_json)
 gossip_engine_module(experiment experiment/study
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_nn gossip_metrics gossip_scenario
             gossip_backbone gossip_run_store gossip_model_io gossip_run
     LIBRARIES nlohmann_json::nlohmann_json)
+gossip_engine_module(distributed distributed/transport distributed/session distributed/ranks distributed/node
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
+            gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run gossip_experiment
+    LIBRARIES gossip::zeromq nlohmann_json::nlohmann_json)
 gossip_engine_module(export
     MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_nn gossip_metrics gossip_scenario
             gossip_run_store gossip_model_io gossip_run gossip_experiment

@@ -168,6 +168,7 @@ gossip_add_cluster_test(test_cluster_nat test_nat.py)
 gossip_add_cluster_test(test_cluster_networks test_networks.py)
 gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
 gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
+gossip_add_cluster_test(test_cluster_study test_site_study.py)
 gossip_add_cluster_test(test_cluster_members test_members.py)
 if(TARGET gossiplab-mpi AND NOT GOSSIP_SANITIZE)   # The sanitizers report on OpenMPI itself.
     gossip_add_cluster_test(test_mpi test_mpi.py)

@@ -57,7 +57,8 @@ std::string studyText(const Study& study, const std::string& folder)
            sentenceList("Next step: ", {page.nextStep}) + sentenceList("", {page.license}) +
            sentenceList("  - ", page.evidence) +
            (study.isComplete ? "For a report: gossiplab-cli export " + folder + " report.pdf"
-                             : "To continue: gossiplab-cli study " + folder + " --resume") +
+                             : "To continue: gossiplab-cli study " + folder + " --resume" +
+                                   (study.data.isOnSeveralPcs ? " --join NAME.member" : "")) +
            "\n";
 }
 

@@ -45,7 +45,7 @@ std::optional<ExperimentKind> experimentKindOf(const std::string& folder)
     if (const auto text = readDocumentIn(folder, kPlanFile)) {
         return kindOfPlan(scenario::parseStrictJson(*text));
     }
-    return std::nullopt;
+    return isStudyOnPcs(folder) ? std::optional(ExperimentKind::study) : std::nullopt;
 }
 
 std::string trialFolder(const std::string& folder, const Trial& run)

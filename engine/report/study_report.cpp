@@ -88,8 +88,13 @@ Section gossipExplanation(const StudyData& data)
                   GOSSIP_TEXT("Each site trains on its own data, and now and then sends its model to another site, "
                               "which averages it with its own. What one site has learned spreads like gossip, without "
                               "a central server. In the end, all sites share one model.")),
-             item(GOSSIP_TEXT("Centralized:"),
-                  GOSSIP_TEXT("All data are copied to one place, where one model is trained. This is the reference.")),
+             data.isOnSeveralPcs
+                 ? item(GOSSIP_TEXT("All-reduce:"),
+                        GOSSIP_TEXT("All sites average their models after every step. This stands in for centralized "
+                                    "training, because the data cannot be copied to one place."))
+                 : item(GOSSIP_TEXT("Centralized:"),
+                        GOSSIP_TEXT(
+                            "All data are copied to one place, where one model is trained. This is the reference.")),
              Paragraph{Paragraph::Kind::plain,
                        {{GOSSIP_TEXT("Gossip helps most where a site lacks examples that another site has. The data "
                                      "stay where they are, but a model can reveal something about them."),

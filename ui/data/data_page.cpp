@@ -62,6 +62,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
 
     connect(m_check, &ImportPage::failed, this, &DataPage::failed);
     connect(m_check, &ImportPage::studyRequested, &session, &DataSession::startStudy);
+    connect(m_check, &ImportPage::studyOnPcsRequested, &session, &DataSession::offerStudyOnPcs);
     connect(m_study, &StudyScreen::trainingRequested, this,
             [this] { Q_EMIT trainingRequested(gossipScenarioOf(*m_session.study().study())); });
     connect(m_model, &ModelScreen::clusterRequested, this,

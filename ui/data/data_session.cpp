@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/data_session.h"
 
+#include "datasets/catalog/inspect.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"
 
@@ -20,6 +21,7 @@ DataSession::DataSession(DatasetLoader& loader, QObject* parent)
       m_study(loader)
 {
     connect(&m_import, &ImportSession::changed, this, &DataSession::onDataChanged);
+    connect(&m_study, &StudySession::pcsRequested, this, &DataSession::offerToResumeOnPcs);
     connect(&m_study.experiment(), &ExperimentController::phaseChanged, this,
             [this](ExperimentController::Phase phase) {
                 if (phase == ExperimentController::Phase::running) {
@@ -76,9 +78,32 @@ void DataSession::startStudy()
     setStep(Step::result);
 }
 
+/// The user may open other data or another study before the PCs are connected, so both offers check that.
+void DataSession::offerStudyOnPcs()
+{
+    const auto start = [this, found = m_import.found()](std::shared_ptr<NodeAgent> agent, const Scenario& scenario) {
+        if (!m_study.isActive() && m_import.found() == found) {
+            m_study.startOnPcs(std::move(agent),
+                               {scenario, found->data, datasets::doubtsAbout(found->report, scenario.dataset)});
+            setStep(Step::result);
+        }
+    };
+    Q_EMIT pcsRequested({m_import.scenario(), m_import.found()->data, start});
+}
+
+void DataSession::offerToResumeOnPcs()
+{
+    const auto resume = [this, folder = m_study.folder()](std::shared_ptr<NodeAgent> agent, const Scenario&) {
+        if (!m_study.isActive() && m_study.folder() == folder) {
+            m_study.resumeOnPcs(std::move(agent));
+        }
+    };
+    Q_EMIT pcsRequested({m_study.study()->scenario, nullptr, resume});
+}
+
 bool DataSession::canRepeatFromScratch() const
 {
-    return m_study.hasResults() && !m_study.isActive() && m_import.isReady() &&
+    return m_study.hasResults() && !m_study.isActive() && m_import.isReady() && !m_study.study()->data.isOnSeveralPcs &&
            !m_study.study()->scenario.model.backbone.empty();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/cluster/study_offer.h"
 #include "ui/data/import/import_session.h"
 #include "ui/data/study/model_choice.h"
 #include "ui/data/study/study_session.h"
@@ -34,16 +35,19 @@ public:
     bool openData(const QString& path, const QStringList& folders = {});  ///< See ImportSession::openPath().
     bool openStudy(const QString& folder);
 
-    void startStudy();  ///< The checked data must be ready, and no study may be active.
+    void startStudy();       ///< The checked data must be ready, and no study may be active.
+    void offerStudyOnPcs();  ///< Emits pcsRequested() for the checked data, which must be ready.
     /// Returns true if the study has used a backbone and its data are still open.
     [[nodiscard]] bool canRepeatFromScratch() const;
     void repeatFromScratch();
 
 Q_SIGNALS:
     void stepChanged();
+    void pcsRequested(const gossip::ui::StudyOffer& offer);  ///< Asks to let the user connect the PCs of a study.
 
 private:
     void onDataChanged();
+    void offerToResumeOnPcs();
 
     DatasetLoader& m_loader;
     ImportSession m_import;

@@ -66,6 +66,8 @@ void WindowContent::makePages()
         showInLab(scenario);
         showCluster();
     });
+    connect(&m_sessions.yourData, &DataSession::pcsRequested, this,
+            [this](const StudyOffer& offer) { ClusterDialog::showFor(m_sessions.lab, window(), offer); });
     connect(m_dataPage, &DataPage::exported, this, &WindowContent::confirmSaved);
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {

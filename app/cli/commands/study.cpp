@@ -6,6 +6,7 @@
 #include "cli/experiment_command.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
+#include "cli/site_study.h"
 #include "cli/study_report.h"
 #include "cli/user_data.h"
 #include "datasets/catalog/catalog.h"
@@ -13,6 +14,7 @@
 
 #include <gossip/experiment/experiment.h>
 #include <gossip/experiment/study.h>
+#include <gossip/run_store/summary_writer.h>
 #include <gossip/scenario/command_line.h>
 #include <gossip/scenario/parser.h>
 
@@ -22,6 +24,7 @@
 #include <filesystem>
 #include <iterator>
 #include <memory>
+#include <optional>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -37,6 +40,7 @@ struct StudyArguments {
     std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
     ProductionAssumptions prices;
     ExperimentArguments common;
+    NodeAgentOptions cluster;  ///< Its member file is empty for a study on this PC.
 };
 
 /// Returns true if \p path is the user's data, and neither a scenario nor a study.
@@ -98,15 +102,71 @@ int printStudy(const std::string& folder, const StudyArguments& arguments)
         return printDiagnostic(study.error().str(), kExitFailed);
     }
     const int printed = printOutput(arguments.common.json ? studyJson(*study) : studyText(*study, folder));
-    if (!study->scenario.model.backbone.empty() && namesUserData(arguments.path) && !arguments.common.quiet) {
+    if (!study->scenario.model.backbone.empty() && namesUserData(arguments.path) && !arguments.common.quiet &&
+        !study->data.isOnSeveralPcs) {
         printDiagnostic("Training from scratch takes longer, but is sometimes better: " + fromScratchCommand(arguments),
                         kExitDone);
     }
     return printed;
 }
 
+Result<NewSiteStudy> planStudyOnPcs(const StudyArguments& arguments)
+{
+    const Result<Scenario> given = scenarioToStudy(arguments);
+    GOSSIP_TRY(given);
+    NewSiteStudy planned{.scenario = *given, .seeds = arguments.seeds, .prices = arguments.prices};
+    if (std::error_code unreadable; std::filesystem::exists(given->dataset.path, unreadable)) {
+        const Result<datasets::ImportResult> loaded =
+            datasets::loadWithWarnings(given->dataset, [](double) { return !stopRequested(); });
+        GOSSIP_TRY(loaded);
+        planned.localData = loaded->data;
+        planned.doubts = datasets::doubtsAbout(loaded->report, given->dataset);
+    }
+    return planned;
+}
+
+/// Starts a study on several PCs, or resumes or prints the one in the folder that the argument names.
+int studyOnPcsCommand(const StudyArguments& arguments)
+{
+    const bool isNew = !experimentKindOf(arguments.path);
+    const ExperimentOptions& options = arguments.common.options;
+    if (!isNew && (!arguments.settings.empty() || !arguments.seeds.empty() || !options.folder.empty())) {
+        return printDiagnostic("--set, --seeds and --out cannot change an existing study", kExitBadInput);
+    }
+    if (!isNew && !options.resume) {
+        return printStudy(arguments.path, arguments);
+    }
+    if (arguments.cluster.memberFile.empty()) {
+        return printDiagnostic("This study runs on several PCs; add --join NAME.member", kExitBadInput);
+    }
+    std::string folder = isNew ? options.folder : arguments.path;
+    std::optional<NewSiteStudy> newStudy;
+    FolderReservation reservation;
+    if (isNew && !(options.resume && experimentKindOf(folder))) {
+        Result<NewSiteStudy> planned = planStudyOnPcs(arguments);
+        if (!planned) {
+            return printDiagnostic(planned.error().str(), signalExitCodeOr(kExitBadInput));
+        }
+        Scenario named = planned->scenario;
+        named.name += "-study";
+        folder = folder.empty() ? reservation.reserve(defaultRunFolder(named)) : folder;
+        newStudy = std::move(*planned);
+    }
+    const Result<void> done = runSiteStudy(arguments.cluster, folder, std::move(newStudy), arguments.common.quiet);
+    if (!done) {
+        const std::string resume = "\nTo continue: gossiplab-cli study " + shellQuoted(folder) + " --resume --join " +
+                                   shellQuoted(arguments.cluster.memberFile);
+        return printDiagnostic(done.error().str() + (isStudyOnPcs(folder) ? resume : ""),
+                               signalExitCodeOr(kExitFailed));
+    }
+    return printStudy(folder, arguments);
+}
+
 int studyCommand(StudyArguments arguments)
 {
+    if (!arguments.cluster.memberFile.empty() || isStudyOnPcs(arguments.path)) {
+        return studyOnPcsCommand(arguments);
+    }
     const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
     const auto print = [&arguments](const ExperimentOutcome&, const std::string& folder) {
         return printStudy(folder, arguments);
@@ -128,6 +188,8 @@ int studyCommand(StudyArguments arguments)
 constexpr const char* kStudyHelp =
     "The study trains the sites alone, together by gossip, and centralized, with five seeds. All are tuned alike on "
     "validation data. Data without sites is split into three simulated sites.\n\n"
+    "With --join, each node of the cluster is a site that keeps its data, and PATH is this PC's share. Only models and "
+    "counts are sent, and all-reduce stands in for centralized training.\n\n"
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
     "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
     "128+N stopped by signal N.\n"
@@ -137,6 +199,7 @@ Examples:
   gossiplab-cli study results/study --prices prices.json
   gossiplab-cli export results/study report.pdf
   gossiplab-cli export results/study model.onnx
+  gossiplab-cli study our-images --join sites.net/owner.member
   gossiplab-cli study three-plants)";
 
 }  // namespace
@@ -154,6 +217,10 @@ void addStudyCommand(CLI::App& app, int& exitCode)
     addSeedsOption(*study, arguments->seeds, "five");
     addPricesFileOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);
+    study->add_option("--join", arguments->cluster.memberFile, "Run the study on the nodes of this member's cluster")
+        ->type_name("NAME.member")
+        ->excludes("--dry-run");
+    addDiscoveryOptions(*study, arguments->cluster);
     study->footer(kStudyHelp);
     study->callback([arguments, &exitCode] { exitCode = studyCommand(*arguments); });
 }

@@ -25,7 +25,8 @@ Result<void> readSitePolicy(const scenario::Json& json, SitePolicy& policy)
         {"min_steps", &SitePolicy::minSteps, numberIn<std::uint64_t>(0, 1e6)},
         {"columns", &SitePolicy::columns, names},
         {"label_columns", &SitePolicy::labelColumns, names},
-        {"memory_mb", &SitePolicy::memoryMb, numberIn<std::uint64_t>(100, 1e8)}};
+        {"memory_mb", &SitePolicy::memoryMb, numberIn<std::uint64_t>(100, 1e8)},
+        {"share_lone_model", &SitePolicy::sharesLoneModel, numberIn<bool>(0, 1)}};
     return scenario::readFields(fields, json, "policy", policy);
 }
 

@@ -102,8 +102,9 @@ void NodeAgent::Impl::poll()
     if (m_proposer != 0 && !m_replies.empty()) {
         send(std::exchange(m_proposer, 0), m_proposal, m_replies.begin()->second.second);
     }
-    m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_results.maxBodyBytes());
+    m_mesh->maxBodyBytes = std::max({m_mesh->maxBodyBytes, m_results.maxBodyBytes(), m_studies.maxBodyBytes()});
     m_results.tick(*m_mesh, m_peers);
+    m_studies.tick(*m_mesh, m_peers);
     if (m_session) {
         m_session->tick(m_peers);
         m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_session->maxBodyBytes());
@@ -191,6 +192,12 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
     } else if (std::holds_alternative<ResultRequest>(envelope.payload) ||
                std::holds_alternative<ResultReply>(envelope.payload)) {
         return m_results.handleMessage(*m_mesh, from, envelope, body);
+    } else if (const auto* request = std::get_if<StudyRequest>(&envelope.payload)) {
+        return m_mesh->port() != 0 ? m_studies.handleRequest({from, envelope.run, *request, body}) : kNotAllowed;
+    } else if (std::holds_alternative<StudyReply>(envelope.payload)) {
+        StudyReply answer = std::get<StudyReply>(envelope.payload);
+        sanitizeRemote(answer.problem);
+        m_studies.handleReply(from.process, answer, body);
     } else if (m_session && isNewest(envelope.run)) {
         return admitToSession(from) ? m_session->handleMessage(from, envelope.payload, body) : "too-many";
     } else if (!isNewest(envelope.run) && std::holds_alternative<ChannelMessage>(envelope.payload)) {
@@ -398,6 +405,13 @@ NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::commandLog() const
 {
     const Lock lock(m_mutex);
     return m_commandLog;
+}
+
+ProcessId NodeAgent::Impl::nodeProcess(const std::string& name) const
+{
+    const Lock lock(m_mutex);
+    const auto node = m_nodes.find(name);
+    return node == m_nodes.end() ? 0 : node->second.peer.process;
 }
 
 void NodeAgent::Impl::setNewestRun(const CommandLogPtr& runLog, bool announces)

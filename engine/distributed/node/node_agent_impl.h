@@ -3,6 +3,7 @@
 
 #include "distributed/node/request_audit.h"
 #include "distributed/node/result_exchange.h"
+#include "distributed/node/study_exchange.h"
 #include "distributed/session/distributed_session.h"
 #include "distributed/transport/encrypted_mesh.h"
 
@@ -28,6 +29,9 @@ public:
 
     [[nodiscard]] ClusterStatus status() const;
     [[nodiscard]] distributed::ResultExchange& results() { return m_results; }
+    [[nodiscard]] distributed::StudyExchange& studies() { return m_studies; }
+    /// Returns the process that was last heard as the node of the member \p name, or 0.
+    [[nodiscard]] transport::ProcessId nodeProcess(const std::string& name) const;
     /// Returns the log of the newest run, or null if no run is known.
     [[nodiscard]] CommandLogPtr commandLog() const;
     /// Makes the given run the newest, unless a newer one is known.
@@ -121,6 +125,7 @@ private:
     const distributed::Issuer m_issuer;
     const double m_openedS = transport::steadyS();
     distributed::ResultExchange m_results;
+    distributed::StudyExchange m_studies;
     distributed::RequestAudit m_audit;  ///< Only nodes use it.
 
     mutable Mutex m_mutex;

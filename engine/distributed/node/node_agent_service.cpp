@@ -7,6 +7,7 @@
 #include "distributed/node/node_agent_impl.h"
 #include "distributed/node/past_runs.h"
 #include "distributed/node/site_guard.h"
+#include "distributed/node/site_tester.h"
 #include "distributed/session/listed_values.h"
 
 #include <gossip/backbone/backbone.h>
@@ -14,6 +15,7 @@
 #include <gossip/run_store/cluster_result_text.h>
 #include <gossip/run_store/summary_writer.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <tuple>
@@ -45,6 +47,22 @@ DatasetKey datasetKeyOf(const CommandLog& commandLog)
     return {commandLog.run.id, manifest.issuer, manifest.scenario, manifest.usesUserDataset};
 }
 
+/// Returns true if fewer than half of the messages that \p workers sent to other PCs have arrived. The totals of a run
+/// would hide one slow link.
+bool losesMostMessages(const Summary& summary, const std::vector<int>& workers)
+{
+    constexpr std::uint64_t kMinMessages = 10;
+    std::uint64_t sent = 0;
+    std::uint64_t delivered = 0;
+    for (const ExchangeRow& row : summary.exchanges) {
+        if (std::ranges::count(workers, row.from) > 0 && std::ranges::count(workers, row.to) == 0) {
+            sent += row.sent;
+            delivered += row.delivered;
+        }
+    }
+    return sent >= kMinMessages && 2 * delivered < sent;
+}
+
 /// The main loop of a node: replies to proposals and takes part in the newest run.
 class NodeService {
 public:
@@ -52,7 +70,8 @@ public:
         : m_agent(agent),
           m_options(options),
           m_name(agent.status().self),
-          m_guard(agent, options, [this] { m_run.reset(); })
+          m_guard(agent, options, [this] { releaseRun(); }),
+          m_tester(agent, options)
     {}
 
     Result<void> begin() { return m_guard.begin(); }
@@ -69,6 +88,8 @@ private:
     Result<void> joinRun(int host);
     void pollRun();
     void storeResult();
+    void offerRunToStudy(const Summary* summary);
+    void releaseRun();
     void saveUnfinishedRun();
     void notifyChanges();
     Error reportLocally(const Error& why) const;
@@ -79,6 +100,7 @@ private:
     const std::string m_name;
     PastRuns m_pastRuns{m_options.folder + "/past-runs"};
     SiteGuard m_guard;
+    SiteTester m_tester;
     DatasetKey m_datasetKey;
     DatasetPtr m_dataset;
     CommandLogPtr m_restoredLog;
@@ -224,10 +246,15 @@ void NodeService::pollRun()
     m_session->forwardToObservers(m_update.delta);
     saveUnfinishedRun();
     if (!hasEnded) {
+        // The other workers may wait forever for one that has diverged, so a study must learn of it now.
+        if (std::ranges::count(m_update.status.workers, WorkerState::diverged, &WorkerStatus::state) > 0) {
+            offerRunToStudy(nullptr);
+        }
         return;
     }
     m_isRunning = false;
     const Summary& summary = m_run->wait();
+    offerRunToStudy(&summary);
     if (summary.stoppedBy == "error") {
         return m_agent.setState(PcState::refused, reportLocally({summary.reason}).message);
     }
@@ -239,8 +266,40 @@ void NodeService::pollRun()
         storeResult();
         fs::remove(unfinishedRunFile(), ignored);
         m_pastRuns.add({m_commandLog->run.id});
-        m_agent.setState(PcState::ended);
+        const bool losesMessages = losesMostMessages(summary, m_session->share().workers);
+        m_agent.setState(PcState::ended, losesMessages ? lostMessagesWarning(m_name) : LocalizedText());
     }
+}
+
+/// \param summary  Null if a worker has diverged and the run goes on.
+void NodeService::offerRunToStudy(const Summary* summary)
+{
+    const std::vector<int> workers = m_session->share().workers;
+    if (!m_commandLog->run.usesUserDataset || !m_dataset || workers.size() != 1) {
+        return;
+    }
+    const std::string folder = (fs::path(m_options.folder) / m_runFolder).string();
+    const std::optional<ClusterResult> result = summary != nullptr ? readClusterResult(folder) : std::nullopt;
+    Heartbeat counters;
+    m_session->fillHeartbeat(counters);
+    m_tester.setLastRun(SiteTester::LastRun{.log = m_commandLog,
+                                            .scenario = localScenario(*m_commandLog),
+                                            .dataset = m_dataset,
+                                            .folder = folder,
+                                            .hasDiverged = summary == nullptr || summary->stoppedBy == "divergence",
+                                            .isFinished = result && result->missingSites().empty() &&
+                                                          summary->outcome == RunState::finished &&
+                                                          m_session->hasTakenPrivateSteps(),
+                                            .isAlone = result && result->isOfSeparateModels,
+                                            .sharesFinalModel = m_session->sharesFinalModel(),
+                                            .losesMessages = summary != nullptr && losesMostMessages(*summary, workers),
+                                            .bytesSent = counters.metrics.exchangeBytes});
+}
+
+void NodeService::releaseRun()
+{
+    m_run.reset();
+    m_tester.setLastRun({});
 }
 
 void NodeService::storeResult()
@@ -263,11 +322,13 @@ void NodeService::leave()
         m_run->wait();
         pollRun();
     }
-    m_run.reset();
+    releaseRun();
 }
 
 void NodeService::poll()
 {
+    // The questions are taken first, so that none is about a run which the next lines have not seen.
+    const std::vector<StudyExchange::Call> questions = m_agent.studies().questions();
     if (const CommandLogPtr newest = m_agent.commandLog(); newest != m_commandLog) {
         leave();
         m_commandLog = newest;
@@ -287,6 +348,11 @@ void NodeService::poll()
     if (const Result<void> fits = m_isRunning ? m_guard.checkRunning(*m_commandLog) : Result<void>(); !fits) {
         leave();
         m_agent.setState(PcState::refused, fits.error().message);
+    }
+    for (const StudyExchange::Call& question : questions) {
+        if (!m_isRunning || m_tester.hasLastRun()) {
+            m_tester.answer(question);
+        }
     }
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
     if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {

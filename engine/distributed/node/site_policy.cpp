@@ -19,11 +19,12 @@ LocalizedText describePolicy(const SitePolicy& policy)
     const auto namesOr = [](const std::vector<std::string>& names, const char* otherwise) {
         return names.empty() ? translatable(otherwise) : TextArgument(formatNameList(names));
     };
-    return {GOSSIP_TEXT(
-                "Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; memory_mb %6"),
+    return {GOSSIP_TEXT("Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; "
+                        "memory_mb %6; share_lone_model %7"),
             {namesOr(policy.controllers, GOSSIP_TEXT("all with that role")), std::to_string(policy.minBatch),
              std::to_string(policy.minSteps), namesOr(policy.columns, GOSSIP_TEXT("not restricted")),
-             namesOr(policy.labelColumns, GOSSIP_TEXT("only the detected one")), std::to_string(policy.memoryMb)}};
+             namesOr(policy.labelColumns, GOSSIP_TEXT("only the detected one")), std::to_string(policy.memoryMb),
+             policy.sharesLoneModel ? "true" : "false"}};
 }
 
 }  // namespace gossip

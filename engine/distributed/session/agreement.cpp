@@ -3,7 +3,6 @@
 
 #include "distributed/session/column_summary.h"
 #include "distributed/session/listed_values.h"
-#include "scenario/scenario_validation.h"
 
 #include <gossip/backbone/pretrained.h>
 #include <gossip/core/class_names.h>
@@ -66,10 +65,9 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
     drop("workers.trace", scenario.traces.workerTrace);
     if (scenario.clock == Clock::simulated) {
         drop("workers.step_jitter", scenario.workers.stepJitter);
-        // Steps go at full speed unless they were slowed down on purpose, or something is timed against them.
-        const bool hasTimeline = !scenario.faults.empty() || !scenario.topologyChanges.empty();
-        if (std::exchange(scenario.workers.measureStep, false) ||
-            (!hasTimeline && scenario.workers.stepMs == scenario::defaultStepMs(Clock::simulated))) {
+        // A duration of a step becomes the pace. At full speed, a small model would send faster than a slow link
+        // carries.
+        if (std::exchange(scenario.workers.measureStep, false)) {
             scenario.workers.stepMs = 0.0;
             keys.emplace_back("workers.step_ms");
         }
@@ -199,11 +197,10 @@ Scenario withoutBackbone(Scenario scenario)
 /// The nodes' answers to one proposal.
 struct Answers {
     std::map<std::string, ProcessId> nodes;
-    std::vector<DatasetProfile> profiles;  ///< In the order of `nodes`. All have the same classes and columns.
+    std::vector<DatasetProfile> profiles;  ///< In the order of `nodes`. All have the same columns.
 };
 
-/// Sites see different defects, so this is the usual first answer for images in class folders.
-Result<void> checkCommonClasses(const Answers& answers)
+std::vector<std::string> classesOfAll(const Answers& answers)
 {
     constexpr std::size_t kMaxNamedClasses = 1000;
     std::vector<std::string> all;
@@ -212,8 +209,15 @@ Result<void> checkCommonClasses(const Answers& answers)
             return all.size() < kMaxNamedClasses && !findClassName(all, name);
         });
     }
+    return all;
+}
+
+/// Sites see different defects, so this is the usual first answer for images in class folders.
+Result<void> checkCommonClasses(const Answers& answers)
+{
     const std::string setting =
-        "dataset.classes=" + nlohmann::json(all).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+        "dataset.classes=" +
+        nlohmann::json(classesOfAll(answers)).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
     auto node = answers.nodes.begin();
     for (const DatasetProfile& each : answers.profiles) {
         if (const Result<void> same =
@@ -246,7 +250,6 @@ Result<Answers> askForProfiles(const RunManifest& proposal, const AskNodes& ask)
             return otherPreprocessingError(name, firstName);
         }
     }
-    GOSSIP_TRY(checkCommonClasses(answers));
     return answers;
 }
 
@@ -409,7 +412,7 @@ DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
     return whole;
 }
 
-Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask)
+Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool unitesClasses)
 {
     Result<Scenario> scenario = parseScenario(proposal.scenario);
     GOSSIP_TRY(scenario);
@@ -418,6 +421,13 @@ Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask)
     }
     Result<Answers> answers = askForProfiles(proposal, ask);
     GOSSIP_TRY(answers);
+    if (const Result<void> same = checkCommonClasses(*answers); !same) {
+        if (!unitesClasses || !proposal.usesUserDataset || !scenario->dataset.classes.empty()) {
+            return same.error();
+        }
+        scenario->dataset.classes = classesOfAll(*answers);
+        std::ranges::sort(scenario->dataset.classes);
+    }
     if (proposal.usesUserDataset) {
         agreeOnPreprocessing(scenario->dataset.import, answers->profiles);
         // The nodes load their data with the agreed settings now, so that none of them misses the start.

@@ -40,6 +40,7 @@ using AskNodes =
 /// Returns the unsigned manifest of a run, whose scenario leaves nothing about the preprocessing to a PC's own data.
 /// Image size, color, 16-bit levels and fill values are derived from the replies to \p proposal. The completed
 /// scenario is proposed once more. Only that proposal has the backbone, so features are computed once.
-Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask);
+/// \param unitesClasses  See StartOptions.
+Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool unitesClasses = false);
 
 }  // namespace gossip::distributed

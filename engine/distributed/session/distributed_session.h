@@ -73,6 +73,8 @@ public:
     [[nodiscard]] SessionPhase phase() const;
     /// Returns true if the run has ended with a common model that observers may have.
     [[nodiscard]] bool sharesFinalModel() const;
+    /// Returns true if the run is attached and every local worker has taken its Role::privateSteps.
+    [[nodiscard]] bool hasTakenPrivateSteps() const;
 
 private:
     /// The attached run, with the codec for its models.

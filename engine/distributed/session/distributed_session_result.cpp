@@ -177,6 +177,16 @@ std::vector<SiteResult> DistributedSession::exchangeTestCounts(std::vector<Class
     return sites;
 }
 
+bool DistributedSession::hasTakenPrivateSteps() const
+{
+    const Lock lock(m_mutex);
+    bool hasTaken = m_run.has_value();
+    for (const int worker : share().workers) {
+        hasTaken = hasTaken && !cluster().isPrivate(worker);
+    }
+    return hasTaken;
+}
+
 bool DistributedSession::sharesFinalModel() const
 {
     const Lock lock(m_mutex);

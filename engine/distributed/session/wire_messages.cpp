@@ -71,6 +71,10 @@ static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerMode
 static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
 static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
 static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes, v.modelHash); }
+static void serialize(Archive& a, StudyQuestion& v) { a.enumeration(v, StudyQuestion::count); }
+static void serialize(Archive& a, TestedModelId& v) { a(v.run, v.host); }
+static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host, v.threshold, v.models, v.proof); }
+static void serialize(Archive& a, StudyReply& v) { a(v.id, v.problem); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
     v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }

@@ -240,9 +240,35 @@ struct ResultReply {
     std::string modelHash;         ///< See hashOfModel().
 };
 
-using Payload =
-    std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage, StatusReport,
-                 SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest, ResultReply>;
+// --- Messages of a study on several PCs. The envelope names the run that has just ended. ---
+
+enum class StudyQuestion : std::uint8_t {
+    describe,  ///< The reply, which waits for the end of the run, holds a RunDescription.
+    model,     ///< The reply holds model.onnx, without its backbone.
+    test,      ///< The node tests one model and keeps the answers. The body holds the parameters of another site's.
+    count      ///< The reply holds the TestCounts of models of any earlier runs.
+};
+/// Identifies a model that a node has tested.
+struct TestedModelId {
+    std::uint64_t run = 0;
+    std::uint32_t host = 0;  ///< The index in `nodes.hosts` of the PC that it comes from.
+};
+struct StudyRequest {
+    std::uint64_t id = 0;
+    StudyQuestion question = StudyQuestion::describe;
+    std::uint32_t host = 0;  ///< For a test: whose model, and at which threshold.
+    double threshold = 0.0;
+    std::vector<TestedModelId> models = {};  ///< For a count: the models, and the sender's proofOfTestSamples().
+    std::string proof = {};
+};
+struct StudyReply {
+    std::uint64_t id = 0;
+    LocalizedText problem;  ///< Empty if the node has done what was asked.
+};
+
+using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
+                             StatusReport, SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest,
+                             ResultReply, StudyRequest, StudyReply>;
 /// The header of a wire message: a payload and the id of the run that it belongs to.
 struct Envelope {
     std::uint64_t run = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study.h>
 
+#include "experiment/study/site_study.h"
 #include "experiment/study/study_folder.h"
 #include "scenario/json_archive.h"
 #include "scenario/json_document.h"
@@ -52,6 +53,7 @@ void studyDataFields(JsonArchive& json, StudyData& data)
     json.field("is_table", data.isTable);
     json.field("simulated_sites", data.hasSimulatedSites);
     json.field("unsited_test_samples", data.hasUnsitedTestSamples);
+    json.optionalField("several_pcs", data.isOnSeveralPcs);
     json.field("sites", data.sites);
     json.field("classes", data.classes);
     json.field("good_class", data.goodClass);
@@ -155,10 +157,49 @@ void studyFields(JsonArchive& json, Study& study)
     json.field("still_missed", study.stillMissed);
 }
 
-std::string archivedText(const JsonArchive& json)
+void siteRunFields(JsonArchive& json, study::SiteRun& run)
+{
+    auto arm = std::size_t(run.arm);
+    json.field("id", run.id);
+    json.field("arm", arm);
+    json.require("arm", arm < kStudyArms.size());
+    run.arm = kStudyArms[arm % kStudyArms.size()];
+    json.field("seed", run.seed);
+    json.field("learning_rate", run.learningRate);
+    json.field("diverged", run.hasDiverged);
+    json.field("cross_tested", run.isCrossTested);
+    json.field("tuned_thresholds", run.hasTunedThresholds);
+    json.field("bytes_sent", run.bytesSent);
+    json.field("thresholds", run.thresholds);
+    json.field("validation_errors", run.validationErrors);
+}
+
+void siteStudyFields(JsonArchive& json, study::SiteStudy& sites)
+{
+    json.field("run_name", sites.runName);
+    json.field("data", sites.data, studyDataFields);
+    json.field("seeds", sites.seeds);
+    json.field("runs", sites.runs, siteRunFields);
+    json.field("counted_seeds", sites.countedSeeds);
+    json.field("counts", sites.counts);
+    json.field("own_site", sites.ownSite);
+    json.field("own_order", sites.ownOrder);
+    json.field("pictured", sites.pictured);
+
+    const std::size_t count = sites.data.sites.size();
+    json.require("data", sites.data.isOnSeveralPcs && count <= std::size_t(kMaxMembers));
+    json.require("seeds", !sites.seeds.empty() && sites.seeds.size() <= kMaxSeeds);
+    json.require("counted_seeds", sites.countedSeeds <= sites.seeds.size());
+    json.require("counts", sites.counts.size() == (sites.countedSeeds > 0 ? count : 0));
+    json.require("runs", !sites.runs.empty() && std::ranges::all_of(sites.runs, [count](const study::SiteRun& run) {
+                     return run.thresholds.size() == count && run.validationErrors.size() == count;
+                 }));
+}
+
+std::string archivedText(const JsonArchive& json, int indent = 2)
 {
     // Names come from file names, so invalid UTF-8 is replaced instead of rejected.
-    return json.output().dump(2, ' ', false, JsonArchive::Output::error_handler_t::replace) + "\n";
+    return json.output().dump(indent, ' ', false, JsonArchive::Output::error_handler_t::replace) + "\n";
 }
 
 }  // namespace
@@ -177,6 +218,22 @@ std::optional<StudyData> study::parseData(const std::string& text)
     StudyData data;
     studyDataFields(json, data);
     return json.invalidKey().empty() ? std::optional(std::move(data)) : std::nullopt;
+}
+
+std::string study::siteStudyJson(SiteStudy sites)
+{
+    JsonArchive json;
+    siteStudyFields(json, sites);
+    return archivedText(json, -1);  // Indentation would give every count a line.
+}
+
+std::optional<study::SiteStudy> study::parseSiteStudy(const std::string& text)
+{
+    const JsonArchive::Input input = JsonArchive::Input::parse(text, nullptr, false);
+    JsonArchive json(input);
+    SiteStudy sites;
+    siteStudyFields(json, sites);
+    return json.invalidKey().empty() ? std::optional(std::move(sites)) : std::nullopt;
 }
 
 std::string studyJson(const Study& study)

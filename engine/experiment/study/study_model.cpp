@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/study_model.h>
 
+#include "experiment/study/site_study.h"
 #include "experiment/study/study_folder.h"
 #include "scenario/json_document.h"
 
@@ -18,6 +19,16 @@ namespace {
 constexpr std::size_t kSliderSteps = 100;
 constexpr std::size_t kMaxSiteNameInFile = 40;
 
+OperatingPoint operatingPoint(double threshold, Proportion missed, Proportion falseAlarms,
+                              const ProductionAssumptions& prices)
+{
+    OperatingPoint point{threshold, missed, falseAlarms, {}};
+    if (missed.total > 0 && falseAlarms.total > 0) {
+        point.yearlyCost = yearlyCost(prices, missed.rate(), falseAlarms.rate());
+    }
+    return point;
+}
+
 void addOperatingPoints(StudyModel& model, const DefectScores& scores, double chosen,
                         const ProductionAssumptions& prices)
 {
@@ -29,14 +40,11 @@ void addOperatingPoints(StudyModel& model, const DefectScores& scores, double ch
     const PieceCounts pieces = scores.pieces();
     for (const double threshold : thresholds) {
         const InspectionErrors errors = scores.errorsAt(threshold);
-        OperatingPoint point{threshold, {errors.misses, pieces.defects}, {errors.falseAlarms, pieces.good}, {}};
-        if (pieces.defects > 0 && pieces.good > 0) {
-            point.yearlyCost = yearlyCost(prices, point.missed.rate(), point.falseAlarms.rate());
-        }
         if (threshold == chosen) {
             model.chosenIndex = model.curve.size();
         }
-        model.curve.push_back(point);
+        model.curve.push_back(
+            operatingPoint(threshold, {errors.misses, pieces.defects}, {errors.falseAlarms, pieces.good}, prices));
     }
 }
 
@@ -61,17 +69,51 @@ std::string siteNameForFile(const std::string& site, std::size_t index)
     return name == site ? name : name + "-" + std::to_string(index + 1);
 }
 
+/// The sites have counted the errors at the study's threshold only, so each curve has one point.
+Result<std::vector<StudyModel>> modelsFromSites(const Study& study, const std::string& folder, StudyArm arm)
+{
+    const StudyArmResult& result = study.arm(arm);
+    std::vector<StudyModel> models(arm == StudyArm::local ? study.data.sites.size() : 1);
+    for (std::size_t i = 0; i < models.size(); ++i) {
+        StudyModel& model = models[i];
+        model.arm = arm;
+        model.site = arm == StudyArm::local ? study::Owner(i) : std::nullopt;
+        model.path = study::siteModelPath(folder, result.models[i].run, model.site);
+        if (std::error_code ignored; !std::filesystem::exists(model.path, ignored)) {
+            return error(GOSSIP_TEXT("This model has stayed in the run folders of the nodes. Models that were trained "
+                                     "alone leave them only if every site sets policy.share_lone_model."));
+        }
+        StudySiteResult sum{{0, 0}, {0, 0}};
+        for (std::size_t site = 0; site < result.bySite.size(); ++site) {
+            if (model.site.value_or(site) == site) {
+                const auto& [errors, falseAlarms] = result.bySite[site];
+                sum.errors = {sum.errors.count + errors.count, sum.errors.total + errors.total};
+                sum.falseAlarms = {sum.falseAlarms.count + falseAlarms.count,
+                                   sum.falseAlarms.total + falseAlarms.total};
+            }
+        }
+        model.errors = sum.errors;
+        if (study.data.goodClass) {
+            model.curve = {operatingPoint(result.models[i].threshold, sum.errors, sum.falseAlarms, study.prices)};
+        }
+    }
+    return models;
+}
+
 }  // namespace
 
 Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::string& folder, StudyArm arm)
 {
+    const std::vector<StudyModelSource>& sources = study.arm(arm).models;
+    if (sources.size() < (arm == StudyArm::local ? study.data.sites.size() : 1)) {
+        return error(GOSSIP_TEXT("This model does not exist, because its training has not finished or has diverged."));
+    }
+    if (study.data.isOnSeveralPcs) {
+        return modelsFromSites(study, folder, arm);
+    }
     const Result<study::StudyFolder> files = study::StudyFolder::open(folder, study.data);
     GOSSIP_TRY(files);
     const std::vector<study::Owner> owners = files->owners(arm);
-    const std::vector<StudyModelSource>& sources = study.arm(arm).models;
-    if (sources.size() < owners.size()) {
-        return error(GOSSIP_TEXT("This model does not exist, because its training has not finished or has diverged."));
-    }
     const study::Scorer scorer(files->data, files->samples);
     std::vector<StudyModel> models(owners.size());
     for (std::size_t i = 0; i < owners.size(); ++i) {

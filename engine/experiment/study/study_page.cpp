@@ -40,9 +40,9 @@ const TestResult* chartedResult(const Study& study, StudyArm arm, bool isOwn)
     return isOwn ? &result.own : &*result.other;
 }
 
-StudyPage::Bar emptyStudyBar(StudyArm arm)
+StudyPage::Bar emptyStudyBar(const Study& study, StudyArm arm)
 {
-    return {arm, {wording::armLabel(arm), {}}, {"%1", {"–"}}, {}};
+    return {arm, {wording::armLabel(study, arm), {}}, {"%1", {"–"}}, {}};
 }
 
 double longestStudyBar(const StudyPage::Chart& chart)
@@ -59,7 +59,7 @@ StudyPage::Chart studyRateChart(const Study& study, bool isOwn)
     StudyPage::Chart chart;
     std::string falseAlarms;
     for (const StudyArm arm : kStudyArms) {
-        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(arm));
+        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(study, arm));
         const TestResult* result = chartedResult(study, arm, isOwn);
         if (result != nullptr) {
             bar.value = result->missed.value_or(result->score);
@@ -97,7 +97,7 @@ StudyPage::Chart studyCostChart(const Study& study)
         chart.caption = {GOSSIP_TEXT("Today’s inspection: %1"), {roundedAmount(*today, study.prices.currency)}};
     }
     for (const StudyArm arm : kStudyArms) {
-        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(arm));
+        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(study, arm));
         if (const TestResult* result = chartedResult(study, arm, true); result != nullptr && result->yearlyCost) {
             bar.value = *result->yearlyCost;
             bar.text = roundedAmount(bar.value.mean, study.prices.currency);
@@ -153,7 +153,13 @@ LocalizedText studyStatusText(const Study& study)
                                     {std::to_string(study.seeds.size()), std::to_string(kStudySeeds)}};
     const LocalizedText synthetic{GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."),
                                   {}};
-    return wording::joined(study.isProvisional() ? provisional : LocalizedText(),
+    const LocalizedText untested{GOSSIP_TEXT("The test on other sites’ parts was not made. It needs every site’s "
+                                             "consent (policy.share_lone_model)."),
+                                 {}};
+    const bool lacksConsent =
+        study.data.isOnSeveralPcs && !study.arm(StudyArm::local).hasDiverged && !study.arm(StudyArm::local).other;
+    return wording::joined(wording::joined(study.isProvisional() ? provisional : LocalizedText(),
+                                           lacksConsent ? untested : LocalizedText()),
                            study.data.doubts.isSynthetic ? synthetic : LocalizedText());
 }
 
@@ -191,7 +197,7 @@ StudyPage studyPage(const Study& study)
         page.sitesTitle = {GOSSIP_TEXT("Who gains"), {}};
         page.siteColumns[0] = {GOSSIP_TEXT("Site"), {}};
         page.siteColumns[1] = {hasDefects ? GOSSIP_TEXT("Missed alone") : GOSSIP_TEXT("Wrong alone"), {}};
-        page.siteColumns[2] = {wording::armLabel(StudyArm::gossip), {}};
+        page.siteColumns[2] = {wording::armLabel(study, StudyArm::gossip), {}};
         page.sites = studySiteRows(study);
     }
     const auto best = std::ranges::find(page.sites, true, &StudyPage::SiteRow::gainsMost);

@@ -2,8 +2,9 @@
 #include <gossip/experiment/study.h>
 
 #include "core/files.h"
+#include "experiment/study/conclusion.h"
+#include "experiment/study/site_study.h"
 #include "experiment/study/study_folder.h"
-#include "experiment/study/verdict.h"
 #include "run_store/summary_json.h"
 
 #include <gossip/run_store/prices_file.h>
@@ -18,10 +19,6 @@
 namespace gossip {
 
 namespace {
-
-using study::Parts;
-
-constexpr std::size_t kShownSamples = 3;
 
 std::string studyFilePath(const std::string& folder, const char* name)
 {
@@ -54,7 +51,7 @@ public:
         : m_outcome(outcome),
           m_folder(folder),
           m_scorer(folder.data, folder.samples, prices),
-          m_hasOtherTest(!folder.data.hasSimulatedSites && m_scorer.canTest(Parts::other))
+          m_conclusion(m_study, m_scorer, !folder.data.hasSimulatedSites)
     {
         m_study.scenario = comparisonScenario(outcome.plan);
         m_study.data = folder.data;
@@ -62,8 +59,6 @@ public:
         m_study.plannedSeeds = outcome.plan.seeds.size();
         m_study.isComplete = outcome.isComplete;
         m_study.hasTunedThresholds = true;
-        m_study.margin = m_scorer.margin();
-        m_study.chanceScore = m_scorer.chanceScore();
     }
 
     Result<Study> read()
@@ -79,14 +74,10 @@ public:
             }
             m_study.seeds.push_back(seed);
         }
-        if (m_study.seeds.empty()) {
-            m_study.verdict = study::verdictOf(m_study);
-            return std::move(m_study);
-        }
         for (const StudyArm arm : kStudyArms) {
             GOSSIP_TRY(readArm(arm));
         }
-        conclude();
+        m_conclusion.conclude(study::picturedSamples(m_study.data, m_folder.samples.test));
         return std::move(m_study);
     }
 
@@ -120,11 +111,12 @@ private:
         for (const std::uint64_t seed : m_study.seeds) {
             const Result<std::vector<study::TestedModel>> models = readModels(arm, seed);
             GOSSIP_TRY(models);
-            for (const Parts parts : {Parts::own, Parts::other}) {
-                m_errors[{arm, parts}][seed] = m_scorer.errorsOf(*models, parts);
-            }
-            if (seed == m_study.seeds.front()) {
-                describeFirstSeed(arm, *models);
+            m_conclusion.addModels(arm, seed, *models);
+            // This run warns about the initial model and about messages that got lost.
+            if (arm == StudyArm::gossip && seed == m_study.seeds.front()) {
+                const std::vector<LocalizedText>& ofRun = rowsOf(arm, seed).front()->warnings;
+                std::vector<LocalizedText>& warnings = m_study.data.doubts.warnings;
+                warnings.insert(warnings.begin(), ofRun.begin(), ofRun.end());
             }
             const std::string run = m_folder.runFolder(result.models.back().run);
             const std::optional<io::SummaryFile> file = io::readSummaryFile(run);
@@ -133,10 +125,6 @@ private:
             }
             result.bytesSent +=
                 double(file->summary.totalBytes() + file->summary.finalAveraging.bytes) / double(m_study.seeds.size());
-        }
-        result.own = m_scorer.resultOf(m_errors[{arm, Parts::own}]);
-        if (m_hasOtherTest) {
-            result.other = m_scorer.resultOf(m_errors[{arm, Parts::other}]);
         }
         return {};
     }
@@ -166,69 +154,11 @@ private:
         return models;
     }
 
-    void describeFirstSeed(StudyArm arm, const std::vector<study::TestedModel>& models)
-    {
-        for (std::size_t site = 0; site < m_study.data.sites.size(); ++site) {
-            const study::TestedModel& model = models[arm == StudyArm::local ? site : 0];
-            m_study.arms[std::size_t(arm)].bySite.push_back(m_scorer.countErrors(model.answers, model.threshold, site));
-        }
-        if (arm == StudyArm::local) {
-            m_study.disagreeingSite = m_scorer.disagreeingSite(models);
-        }
-        if (arm == StudyArm::gossip) {  // Its run warns about the initial model and about messages that got lost.
-            const std::vector<LocalizedText>& ofRun = rowsOf(arm, m_study.seeds.front()).front()->warnings;
-            std::vector<LocalizedText>& warnings = m_study.data.doubts.warnings;
-            warnings.insert(warnings.begin(), ofRun.begin(), ofRun.end());
-        }
-    }
-
-    /// Returns an empty estimate if either arm has diverged.
-    [[nodiscard]] Estimate gainOf(StudyArm first, StudyArm second, Parts parts) const
-    {
-        return m_study.arm(first).hasDiverged || m_study.arm(second).hasDiverged
-                   ? Estimate()
-                   : m_scorer.gainOf(m_errors.at({first, parts}), m_errors.at({second, parts}));
-    }
-
-    void conclude()
-    {
-        m_study.ownGain = gainOf(StudyArm::gossip, StudyArm::local, Parts::own);
-        m_study.centralizedLead = gainOf(StudyArm::centralized, StudyArm::gossip, Parts::own);
-        const bool isCompared = m_study.ownGain.count > 0;
-        if (isCompared && m_hasOtherTest) {
-            m_study.otherGain = gainOf(StudyArm::gossip, StudyArm::local, Parts::other);
-        }
-        m_study.isCentralizedUsable = study::isUsable(m_study, StudyArm::centralized);
-        m_study.verdict = study::verdictOf(m_study);
-        if (isCompared && m_study.verdict == StudyVerdict::open) {
-            const Estimate overSeeds = m_scorer.gainOverSeedsOnly(m_errors[{StudyArm::gossip, Parts::own}],
-                                                                  m_errors[{StudyArm::local, Parts::own}]);
-            m_study.samplesToDecide = study::samplesToDecide(m_study, overSeeds);
-        }
-        if (isCompared) {
-            chooseShownSamples(m_study.verdict == StudyVerdict::togetherIfDefectsSpread ? Parts::other : Parts::own);
-        }
-    }
-
-    void chooseShownSamples(Parts parts)
-    {
-        const study::SampleValues& alone = m_errors[{StudyArm::local, parts}][m_study.seeds.front()];
-        const study::SampleValues& together = m_errors[{StudyArm::gossip, parts}][m_study.seeds.front()];
-        for (const std::size_t sample : study::picturedSamples(m_study.data, m_folder.samples.test)) {
-            const bool isMissed = together[sample] > 0.0;
-            std::vector<std::size_t>& shown = isMissed ? m_study.stillMissed : m_study.foundOnlyTogether;
-            if ((isMissed || alone[sample] > 0.0) && shown.size() < kShownSamples) {
-                shown.push_back(sample);
-            }
-        }
-    }
-
     const ExperimentOutcome& m_outcome;
     const study::StudyFolder& m_folder;
     const study::Scorer m_scorer;
-    const bool m_hasOtherTest;
-    std::map<std::pair<StudyArm, Parts>, study::ErrorsBySeed> m_errors;
     Study m_study;
+    study::Conclusion m_conclusion;
 };
 
 Result<Study> computeStudy(const ExperimentOutcome& outcome, const std::string& path,
@@ -241,6 +171,18 @@ Result<Study> computeStudy(const ExperimentOutcome& outcome, const std::string& 
     return StudyReader(outcome, *folder, *used).read();
 }
 
+Result<Study> computeSiteStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices)
+{
+    const Result<study::SiteStudy> sites = study::readSiteStudy(folder);
+    GOSSIP_TRY(sites);
+    const Result<ProductionAssumptions> used = prices ? *prices : storedPrices(folder);
+    GOSSIP_TRY(used);
+    if (std::optional<Study> computed = study::studyOf(*sites, *used)) {
+        return std::move(*computed);
+    }
+    return error(GOSSIP_TEXT("%1 does not hold a study on several PCs, or it is damaged."), {folder});
+}
+
 Result<void> storeStudyJson(const Study& study, const std::string& folder)
 {
     return platform::writeFileAtomically(studyFilePath(folder, "study.json"), studyJson(study));
@@ -250,6 +192,9 @@ Result<void> storeStudyJson(const Study& study, const std::string& folder)
 
 Result<Study> readStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices)
 {
+    if (isStudyOnPcs(folder)) {
+        return computeSiteStudy(folder, prices);
+    }
     const Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
     GOSSIP_TRY(outcome);
     return computeStudy(*outcome, folder, prices);

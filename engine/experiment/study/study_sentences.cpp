@@ -183,6 +183,12 @@ LocalizedText centralizedRemarks(const Study& study)
     if (centralized.hasDiverged) {
         return {};
     }
+    if (study.data.isOnSeveralPcs) {
+        const LocalizedText better{GOSSIP_TEXT("All-reduce beats gossip: %1, for %2 of traffic instead of %3."),
+                                   {quality(centralized.own), formatBytes(centralized.bytesSent),
+                                    formatBytes(study.arm(StudyArm::gossip).bytesSent)}};
+        return isAboveZero(study.centralizedLead) ? better : LocalizedText();
+    }
     const bool isTogether = study.verdict == StudyVerdict::together && !study.data.hasSimulatedSites;
     const TextArgument samples = translatable(study.data.isTable ? GOSSIP_TEXT("table rows") : GOSSIP_TEXT("images"));
     LocalizedText result;
@@ -211,6 +217,9 @@ LocalizedText verdictExplanation(const Study& study)
         first = study.isCentralizedUsable ? LocalizedText{GOSSIP_TEXT("Centralized training may do, with %1."),
                                                           {quality(study.arm(StudyArm::centralized).own)}}
                                           : LocalizedText{GOSSIP_TEXT("Centralized training would not do either."), {}};
+        if (study.data.isOnSeveralPcs) {
+            first = {GOSSIP_TEXT("Judging by all-reduce: %1"), {TextArgument(first)}};
+        }
         return joined(first, isAboveZero(study.ownGain) ? ownGainSentence(study) : likelyGainSentence(study));
     case StudyVerdict::togetherIfDefectsSpread:
         first = {study.data.goodClass ? GOSSIP_TEXT("It pays off if their defects can appear at your site.")
@@ -262,7 +271,9 @@ void addDifferences(const Study& study, std::vector<LocalizedText>& sentences)
                                      : GOSSIP_TEXT("Gain of together over alone, on own parts"),
         study.ownGain);
     add(GOSSIP_TEXT("Gain of together over alone, on other sites’ parts"), study.otherGain.value_or(Estimate()));
-    add(GOSSIP_TEXT("Gain of centralized over together"), study.centralizedLead);
+    add(study.data.isOnSeveralPcs ? GOSSIP_TEXT("Gain of all-reduce over together")
+                                  : GOSSIP_TEXT("Gain of centralized over together"),
+        study.centralizedLead);
     const char* const score = !study.data.goodClass      ? GOSSIP_TEXT("balanced accuracy")
                               : study.prices.hasPrices() ? GOSSIP_TEXT("the mean of the miss rate and the false alarm "
                                                                        "rate, weighted by what they cost")
@@ -294,8 +305,11 @@ void addPrices(const ProductionAssumptions& prices, std::vector<LocalizedText>& 
 
 }  // namespace
 
-const char* armLabel(StudyArm arm)
+const char* armLabel(const Study& study, StudyArm arm)
 {
+    if (arm == StudyArm::centralized && study.data.isOnSeveralPcs) {
+        return GOSSIP_TEXT("All-reduce");
+    }
     return arm == StudyArm::local    ? GOSSIP_TEXT("Alone")
            : arm == StudyArm::gossip ? GOSSIP_TEXT("Together")
                                      : GOSSIP_TEXT("Centralized");
@@ -324,7 +338,8 @@ LocalizedText headline(const Study& study)
 {
     if (!hasComparison(study)) {
         const StudyArm arm = study.arm(StudyArm::gossip).hasDiverged ? StudyArm::gossip : StudyArm::local;
-        return {GOSSIP_TEXT("“%1” has no result, because its training diverged."), {translatable(armLabel(arm))}};
+        return {GOSSIP_TEXT("“%1” has no result, because its training diverged."),
+                {translatable(armLabel(study, arm))}};
     }
     switch (study.verdict) {
     case StudyVerdict::checkData:
@@ -431,9 +446,22 @@ std::vector<LocalizedText> evidence(const Study& study)
                  "smaller. If that model has seen any of the test samples, all results are too good."),
              {}});
     }
-    sentences.push_back({GOSSIP_TEXT("All training ran on one PC, with a simulated network. The results hold only for "
-                                     "products, equipment and defects like those in these data."),
-                         {}});
+    if (data.isOnSeveralPcs) {
+        sentences.push_back(
+            {GOSSIP_TEXT("Each site trained and tested on its own PC, and sent only models and counts. All-reduce, "
+                         "which averages the models after every step, stands in for centralized training. The results "
+                         "hold only for products, equipment and defects like those in these data."),
+             {}});
+        sentences.push_back({GOSSIP_TEXT("Prices that were entered after the start change the costs and the verdict, "
+                                         "but not the thresholds. Pictures and warnings about the data come from this "
+                                         "PC only; check the data of the other sites there."),
+                             {}});
+    } else {
+        sentences.push_back(
+            {GOSSIP_TEXT("All training ran on one PC, with a simulated network. The results hold only for "
+                         "products, equipment and defects like those in these data."),
+             {}});
+    }
     sentences.insert(sentences.end(), data.doubts.toFix.begin(), data.doubts.toFix.end());
     sentences.insert(sentences.end(), data.doubts.warnings.begin(), data.doubts.warnings.end());
     return sentences;

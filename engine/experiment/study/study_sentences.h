@@ -10,7 +10,7 @@
 /// The sentences of a study's page. The functions that take a study require that it has results.
 namespace gossip::wording {
 
-const char* armLabel(StudyArm arm);
+const char* armLabel(const Study& study, StudyArm arm);
 /// Formats a rate in whole percent, with a decimal only where that would wrongly suggest none or all.
 std::string roundedPercent(double rate);
 /// Puts two texts one after the other. Either may be empty.

@@ -96,9 +96,8 @@ private Q_SLOTS:
         QCOMPARE(notes[0].arguments[0].text, std::string(R"("network.loss", "workers.step_ms")"));
         QVERIFY(notes[1].str().starts_with("Only 2 of the 3 PCs"));
         QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 0.0);
-        scenario =
-            *parseScenario(empty, {"clock=simulated", R"(faults=[{"at_s": 1, "kind": "crash", "workers": [1]}])"});
-        QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 10.0);  // The fault is timed against it.
+        scenario = *parseScenario(empty, {"clock=simulated"});
+        QCOMPARE(makeDistributedScenario(scenario, {"A"})->workers.stepMs, 10.0);  // The run keeps its pacing.
     }
 
     void onlyPcsThatTheScenarioDoesNotAccountForAreAbsent()

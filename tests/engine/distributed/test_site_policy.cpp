@@ -192,9 +192,10 @@ private Q_SLOTS:
             return bool(applyNodeConfigFile(agent, node));
         };
         QVERIFY(with(R"({"controllers": ["B"], "min_batch": 1, "min_steps": 0, "columns": ["x", "y"], )"
-                     R"("label_columns": ["z"], "memory_mb": 500})"));
-        QCOMPARE(describePolicy(node.policy).str(), R"(Site policy: controllers "B"; min_batch 1; min_steps 0; )"
-                                                    R"(columns "x", "y"; label_columns "z"; memory_mb 500)");
+                     R"("label_columns": ["z"], "memory_mb": 500, "share_lone_model": true})"));
+        QCOMPARE(describePolicy(node.policy).str(),
+                 R"(Site policy: controllers "B"; min_batch 1; min_steps 0; )"
+                 R"(columns "x", "y"; label_columns "z"; memory_mb 500; share_lone_model true)");
         for (const char* wrong : {"[]", R"({"min_bach": 8})", R"({"min_batch": 0})", R"({"controllers": []})"}) {
             QVERIFY2(!with(wrong), wrong);
         }

@@ -80,6 +80,7 @@ private Q_SLOTS:
     void nothingBelongsToOtherData();
     void thePageTheTrialAndTheExportDecideAlike();
     void watchingTrainsTheGossipArm();
+    void theDataOfOneSiteOfferAStudyOnSeveralPcs();
 
 private:
     [[nodiscard]] MainWindow& window() { return *m_rig.window; }
@@ -440,6 +441,17 @@ void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
     click("Reset");
     QCOMPARE(slider.value(), studied);
     QVERIFY(!shows("Set by hand"));
+}
+
+void TestStudyScreen::theDataOfOneSiteOfferAStudyOnSeveralPcs()
+{
+    dropFiles(window(), {images() + QStringLiteral("/A")});
+    QTRY_VERIFY_WITH_TIMEOUT(yourData().importSession().canStart(), kPatienceMs);
+    click(QStringLiteral("Several PCs…"));
+    auto* start = user::findIn<QAbstractButton>(window(), QStringLiteral("Run the study on these PCs"));
+    QVERIFY(start != nullptr && start->isVisible());
+    QVERIFY(!start->isEnabled());  // No PC is connected.
+    start->window()->hide();
 }
 
 void TestStudyScreen::watchingTrainsTheGossipArm()

@@ -20,6 +20,7 @@ public:
 
 Q_SIGNALS:
     void studyRequested();
+    void studyOnPcsRequested();
 
 private:
     void refresh();
@@ -35,6 +36,7 @@ private:
     QLabel* m_status;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
+    QPushButton* m_severalPcs;
     QPushButton* m_start;
 };
 

@@ -24,6 +24,7 @@ public:
 
 Q_SIGNALS:
     void studyRequested();
+    void studyOnPcsRequested();
     void failed(const QString& message);
 
 private:

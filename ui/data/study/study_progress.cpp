@@ -56,6 +56,9 @@ StudyProgress::StudyProgress(StudySession& session)
 /// Whole minutes keep the text from fluctuating with the estimate.
 QString StudyProgress::activityText() const
 {
+    if (m_session.isActiveOnPcs()) {
+        return tr("Training on several PCs…");
+    }
     switch (m_session.experiment().phase()) {
     case StudyPhase::idle:
         return m_session.canResume() ? tr("The study is unfinished.") : QString();
@@ -78,12 +81,14 @@ void StudyProgress::refresh()
     m_activity->setText(activityText());
     if (experiment.phase() == StudyPhase::running) {
         m_bar->setValue(int(experiment.progress().fraction * kStudyProgressSteps));
+    } else if (m_session.isActiveOnPcs()) {
+        m_bar->setValue(int(m_session.shareDoneOnPcs() * kStudyProgressSteps));
     } else if (!experiment.isActive()) {
         m_bar->setValue(0);
     }
     m_bar->setFixedWidth(kStudyProgressWidth.rounded());
-    m_bar->setVisible(experiment.isActive());
-    m_cancel->setVisible(experiment.isActive());
+    m_bar->setVisible(m_session.isActive());
+    m_cancel->setVisible(m_session.isActive());
     m_cancel->setEnabled(experiment.phase() != StudyPhase::stopping);
     m_resume->setVisible(m_session.canResume());
 }

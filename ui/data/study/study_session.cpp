@@ -3,6 +3,8 @@
 
 #include "datasets/catalog/inspect.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/recent_files.h"
+#include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 
 #include <QDir>
@@ -54,6 +56,50 @@ void StudySession::start(const Scenario& scenario)
     });
 }
 
+void StudySession::startOnPcs(std::shared_ptr<NodeAgent> agent, NewSiteStudy wanted)
+{
+    close();
+    m_dataPath = wanted.scenario.dataset.path;
+    if (const auto earlier = m_pricesByDataPath.find(m_dataPath); earlier != m_pricesByDataPath.end()) {
+        wanted.prices = earlier->second;
+    }
+    const QString target = reserveRunFolder(m_reservation, wanted.scenario, "study-");
+    runOnPcs(std::move(agent), target, std::move(wanted));
+}
+
+void StudySession::runOnPcs(std::shared_ptr<NodeAgent> agent, const QString& target, std::optional<NewSiteStudy> wanted)
+{
+    const auto work = [this, nodes = std::move(agent), target,
+                       newStudy = std::move(wanted)](const std::stop_token& stop) -> BackgroundJob::Completion {
+        const auto load = [&](const DatasetSpec& spec) {
+            return m_loader.load(spec, [&stop](double) { return !stop.stop_requested(); });
+        };
+        const auto onProgress = [&](std::size_t finished, std::size_t total) {
+            m_onPcs.post([this, target, share = double(finished) / double(total)] { onSavedOnPcs(target, share); });
+        };
+        const Result<void> outcome = nodes->runStudy({QDir::toNativeSeparators(target).toStdString(), newStudy, load,
+                                                      onProgress, [&stop] { return !stop.stop_requested(); }});
+        return [this, outcome, isCanceled = stop.stop_requested()] {
+            m_reservation.release();
+            m_failure = outcome || isCanceled ? QString() : engineText(outcome.error());
+            Q_EMIT changed();
+        };
+    };
+    m_shareDoneOnPcs = 0.0;
+    m_failure = m_onPcs.startCancelable(work);
+    Q_EMIT changed();
+}
+
+/// The folder holds a study only from the end of its first run.
+void StudySession::onSavedOnPcs(const QString& target, double shareDone)
+{
+    if (std::exchange(m_folder, target) != target) {
+        addRecentFile(RecentKind::experiments, target);
+    }
+    m_shareDoneOnPcs = shareDone;
+    requestRead();
+}
+
 void StudySession::open(const QString& folder)
 {
     close();
@@ -79,11 +125,14 @@ void StudySession::cancel()
 {
     m_resumesAfterOpening = false;
     m_experiment.stop();
+    m_onPcs.requestStop();
 }
 
 void StudySession::resume()
 {
-    if (canResume()) {
+    if (canResume() && study()->data.isOnSeveralPcs) {
+        Q_EMIT pcsRequested();
+    } else if (canResume()) {
         m_failure.clear();
         m_resumesAfterOpening = true;
         m_experiment.open(m_folder);
@@ -166,6 +215,9 @@ Result<void> StudySession::readFolder(const std::string& folder, const std::opti
     for (const StudyArm arm : kStudyArms) {
         if (recommendedArm(*read).value_or(arm) == arm && !read->arm(arm).hasDiverged) {
             const Result<std::vector<StudyModel>> ofArm = readStudyModels(*read, folder, arm);
+            if (!ofArm && read->data.isOnSeveralPcs) {
+                continue;  // The sites have kept these models.
+            }
             GOSSIP_TRY(ofArm);
             contents.models.insert(contents.models.end(), ofArm->begin(), ofArm->end());
         }

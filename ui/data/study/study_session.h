@@ -4,14 +4,17 @@
 #include "ui/common/background_job.h"
 #include "ui/common/session/experiment_controller.h"
 
+#include <gossip/distributed/site_study_options.h>
 #include <gossip/experiment/study.h>
 #include <gossip/experiment/study_model.h>
+#include <gossip/run_store/summary_writer.h>
 
 #include <QObject>
 #include <QString>
 
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 
 namespace gossip::ui {
@@ -38,25 +41,30 @@ public:
     [[nodiscard]] const QString& folder() const { return m_folder; }    ///< Empty until the folder exists.
     [[nodiscard]] const QString& failure() const { return m_failure; }  ///< Empty unless something went wrong.
     [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
-    [[nodiscard]] bool isActive() const { return m_experiment.isActive(); }
+    [[nodiscard]] bool isActive() const { return m_experiment.isActive() || isActiveOnPcs(); }
+    [[nodiscard]] bool isActiveOnPcs() const { return m_onPcs.isBusy(); }
+    [[nodiscard]] double shareDoneOnPcs() const { return m_shareDoneOnPcs; }  ///< From 0 to 1.
     /// True while study() may be older than the folder.
     [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] bool canResume() const { return !isActive() && !isReading() && study() && !study()->isComplete; }
 
-    /// The next three replace the study, which must not be active.
+    /// The next four replace the study, which must not be active.
     /// A study starts with the prices that were entered for the previous study of the same data.
     void start(const Scenario& scenario);
+    void startOnPcs(std::shared_ptr<NodeAgent> agent, NewSiteStudy wanted);
     void open(const QString& folder);  ///< Needs neither the data nor permission to write.
     void close();
 
     void cancel();  ///< Keeps the finished runs, so that the study can be resumed.
-    void resume();
+    void resume();  ///< For a study on several PCs, this only emits pcsRequested().
+    void resumeOnPcs(std::shared_ptr<NodeAgent> agent) { runOnPcs(std::move(agent), m_folder, {}); }
     /// Stores \p prices in the study's folder, and computes the results again.
     void setPrices(const ProductionAssumptions& prices);
 
 Q_SIGNALS:
     void replaced();  ///< The study has been closed, or another one started or opened. It is followed by changed().
     void changed();   ///< Anything but the progress may have changed.
+    void pcsRequested();
 
 private:
     struct Contents {
@@ -66,6 +74,8 @@ private:
     };
     static Result<void> readFolder(const std::string& folder, const std::optional<ProductionAssumptions>& newPrices,
                                    Contents& contents);
+    void runOnPcs(std::shared_ptr<NodeAgent> agent, const QString& target, std::optional<NewSiteStudy> wanted);
+    void onSavedOnPcs(const QString& target, double shareDone);
     void onPhaseChanged();
     void onUpdated();
     void requestRead();
@@ -82,7 +92,11 @@ private:
     std::size_t m_finishedRuns = 0;  ///< As of the latest request to read the results.
     bool m_isReadRequested = false;
     bool m_resumesAfterOpening = false;
-    BackgroundJob m_reading;  // Declared last, so that its task ends before the other members are destroyed.
+    double m_shareDoneOnPcs = 0.0;
+    FolderReservation m_reservation;
+    // The jobs are declared last, so that their tasks end before the other members are destroyed.
+    BackgroundJob m_reading;
+    BackgroundJob m_onPcs;
 };
 
 }  // namespace gossip::ui

@@ -46,10 +46,12 @@ public:
 
 }  // namespace
 
-ClusterDialog* ClusterDialog::showFor(LabSession& lab, QWidget* window)
+ClusterDialog* ClusterDialog::showFor(LabSession& lab, QWidget* window, std::optional<StudyOffer> study)
 {
     auto* dialog = window->findChild<ClusterDialog*>();
     dialog = dialog ? dialog : new ClusterDialog(lab, window);
+    dialog->m_study = std::move(study);
+    dialog->setTexts();
     dialog->show();
     dialog->refresh();
     dialog->raise();
@@ -102,7 +104,7 @@ void ClusterDialog::makeButtons()
         invite(askWhereToSave(this, tr("Enter the PC's name as the file name"), proposal, members()));
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
-    m_start = makeButton("startOnPcs", [this] { prepareStart(); });
+    m_start = makeButton("startOnPcs", [this] { m_study ? startStudy() : prepareStart(); });
     m_watch = makeButton("watchPcs", [this] { attachToRun(m_lab.nextScenario(), {}); });
     m_leave = makeButton("leavePcs", [this] { m_lab.control().leave(); });
     m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
@@ -181,6 +183,10 @@ void ClusterDialog::setTexts()
     name(m_start, tr("Start on these PCs"),
          tr("Runs the current scenario on the PCs that are ready. Charts, faults and recording work as in any other "
             "run."));
+    if (m_study) {
+        name(m_start, tr("Run the study on these PCs"),
+             tr("Each PC trains and tests on its own data, and sends only models and counts."));
+    }
     name(m_watch, tr("Watch the run"),
          tr("Shows and records the current run from now on. If the run has ended, fetches its result."));
     name(m_leave, tr("Stop watching"), tr("Stops recording in this window. The run continues on the PCs."));
@@ -231,6 +237,9 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
     if (status.pcs.empty()) {
         return tr("Invite each PC that will train, including this one if it takes part.");
     }
+    if (m_study && !status.connectedNodes().empty()) {
+        return tr("Ready for the study. Every node must have been started with --data.");
+    }
     return status.connectedNodes().empty() ? tr("No PC is responding.")
                                            : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab.settings()));
 }
@@ -246,7 +255,7 @@ void ClusterDialog::refresh()
         m_agent ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
                 : tr("No cluster yet"));
     QStringList hints{nextStepText(status)};
-    if (!status.isRunning && !status.connectedNodes().empty()) {
+    if (!m_study && !status.isRunning && !status.connectedNodes().empty()) {
         for (const gossip::LocalizedText& note : gossip::startNotes(m_lab.nextScenario(), status)) {
             hints << engineText(note);
         }
@@ -272,7 +281,7 @@ void ClusterDialog::refresh()
     m_grantsControl->setVisible(isOwner());
     m_report->setVisible(!m_report->text().isEmpty());
     m_revoke->setEnabled(m_invite->isEnabled() && selectedNode());  // A revocation is repeated to get it confirmed.
-    m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning && !m_loading.isBusy());
+    m_start->setEnabled(mayWatch && status.roles.controller && (m_study || !status.isRunning) && !m_loading.isBusy());
     m_watch->setEnabled(mayWatch && status.run);
     m_saveResult->setEnabled(status.roles.observer && !status.connectedNodes().empty());
     m_leave->setEnabled(run.isDistributed());
@@ -427,6 +436,22 @@ void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
                                                    QMessageBox::No) != QMessageBox::Yes) {
         return;
     }
+    if (confirmListedValues(scenario, localData)) {
+        attachToRun(scenario, gossip::StartOptions{!absent.isEmpty(), localData});
+    }
+}
+
+void ClusterDialog::startStudy()
+{
+    StudyOffer offer = *m_study;
+    if (confirmListedValues(offer.scenario, offer.localData)) {
+        hide();  // The main window shows the study, or why it cannot start.
+        offer.start(m_agent, offer.scenario);
+    }
+}
+
+bool ClusterDialog::confirmListedValues(gossip::Scenario& scenario, const gossip::DatasetPtr& localData)
+{
     if (localData && !localData->labelColumn.empty()) {
         if (loadsSameData(std::exchange(m_listedFor, scenario.dataset), scenario.dataset)) {
             scenario.dataset.classes = m_listed.classes;
@@ -435,15 +460,14 @@ void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
         m_listed = gossip::withValuesOf(scenario.dataset, *localData);
         ListedValuesDialog lists(m_listed, this);
         if (lists.exec() != QDialog::Accepted) {
-            return;
+            return false;
         }
         scenario.dataset = m_listed = lists.spec();
         if (const auto checked = gossip::checkScenario(scenario); !checked) {
-            checkResult(checked.error());
-            return;
+            return checkResult(checked.error());
         }
     }
-    attachToRun(scenario, gossip::StartOptions{!absent.isEmpty(), localData});
+    return true;
 }
 
 void ClusterDialog::attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions)

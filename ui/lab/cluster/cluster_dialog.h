@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/common/background_job.h"
+#include "ui/common/cluster/study_offer.h"
 #include "ui/lab/cluster/node_table_model.h"
 
 #include <gossip/distributed/node_agent.h>
@@ -27,7 +28,8 @@ class ClusterDialog : public QDialog {
     Q_OBJECT
 public:
     /// Shows and raises the dialog of \p window, creating it on first use. \p lab must outlive it.
-    static ClusterDialog* showFor(LabSession& lab, QWidget* window);
+    /// \param study  If set, the start button starts this study instead of the Lab's scenario.
+    static ClusterDialog* showFor(LabSession& lab, QWidget* window, std::optional<StudyOffer> study = {});
 
     // The actions of the buttons, once a file has been chosen.
     void createCluster(const QString& folder);
@@ -59,11 +61,16 @@ private:
     void prepareStart();
     /// Asks about absent PCs and about the names in a table, and starts the run if the user agrees.
     void confirmStart(const gossip::DatasetPtr& localData);
+    /// Lets the user list the classes and categories of a table in \p scenario. Returns false if the run is not to
+    /// start.
+    bool confirmListedValues(gossip::Scenario& scenario, const gossip::DatasetPtr& localData);
+    void startStudy();
     /// Starts a new run if \p startOptions is set, and otherwise watches the existing one.
     void attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions);
 
     LabSession& m_lab;
     std::shared_ptr<gossip::NodeAgent> m_agent;
+    std::optional<StudyOffer> m_study;
     QString m_memberFile;
     QString m_error;
     /// The classes and categories that the user last listed, and the dataset for which. They are kept out of the Lab's

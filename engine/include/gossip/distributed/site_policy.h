@@ -28,6 +28,8 @@ struct SitePolicy {
     /// with default settings. Group and split columns that are detected in this way are always allowed as such.
     std::vector<std::string> labelColumns = {};
     std::uint64_t memoryMb = defaultMemoryLimitMb();  ///< For the whole process, in units of 10^6 bytes.
+    /// Whether a study may fetch the model that this site has trained alone, and test those of other sites here.
+    bool sharesLoneModel = false;
 };
 
 /// Describes \p policy in one line, by the keys of node.json.

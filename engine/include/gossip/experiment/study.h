@@ -35,6 +35,8 @@ struct StudyData {
     bool isTable = false;
     bool hasSimulatedSites = false;      ///< True if the data name no sites and were divided among the workers.
     bool hasUnsitedTestSamples = false;  ///< True if test samples count as a site's own because of their class.
+    /// True if each site is a PC that has kept its data. All-reduce then stands in for StudyArm::centralized.
+    bool isOnSeveralPcs = false;
     std::vector<std::string> sites;
     std::vector<std::string> classes;
     std::optional<int> goodClass;                      ///< Index into `classes`.
@@ -125,6 +127,9 @@ struct Study {
 
 /// Returns the arm whose models the verdict says to use, or nullopt if it names none.
 std::optional<StudyArm> recommendedArm(const Study& study);
+
+/// Returns true if \p folder holds a study on several PCs. It is no experiment; NodeAgent::runStudy() resumes it.
+bool isStudyOnPcs(const std::string& folder);
 
 /// Reads a study folder, which may be incomplete or being written, and computes the results. Blocks for up to a few
 /// seconds.

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/site_study.h"
+
+#include "cli/common/output.h"
+#include "cli/common/signals.h"
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/core/string_utils.h>
+
+#include <memory>
+#include <utility>
+
+namespace gossip::cli {
+
+Result<void> runSiteStudy(const NodeAgentOptions& cluster, const std::string& folder,
+                          std::optional<NewSiteStudy> newStudy, bool quiet)
+{
+    installSignalHandlers();
+    const auto isWanted = [] { return !stopRequested(); };
+    const auto say = [quiet](const std::string& line) {
+        if (!quiet) {
+            printDiagnostic(line, kExitDone);
+        }
+    };
+    const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(cluster);
+    GOSSIP_TRY(agent);
+    GOSSIP_TRY((*agent)->waitForNodes(isWanted));
+    say("Connected to " + formatNameList((*agent)->status().connectedNodes()) + "; writing to " + folder);
+    return (*agent)->runStudy(
+        {.folder = folder,
+         .newStudy = std::move(newStudy),
+         .load = [](const DatasetSpec& spec) { return datasets::load(spec, [](double) { return !stopRequested(); }); },
+         .onProgress =
+             [&say](std::size_t finished, std::size_t total) {
+                 say("Finished runs: " + std::to_string(finished) + " of at least " + std::to_string(total));
+             },
+         .shouldContinue = isWanted});
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the study on several PCs against the study of the same data on one. Usage: test_site_study.py [Class[.test]]"""
+import json
+import random
+import subprocess
+import unittest
+
+import lan
+from lan import Cluster, until
+
+SIDE = 16
+DEFECTS = {"A": ("scratch", 2), "B": ("scratch", 7), "C": ("dent", 12)}  # The class and the first of its bright rows.
+SETTINGS = [f"--set={each}" for each in (
+    "model.id=softmax", "stop.steps=300", "training.learning_rate=0.01", f"dataset.import.size=[{SIDE},{SIDE}]",
+    "training.augment.flip=false", "training.augment.flip_vertical=false", "training.augment.shift=0")]
+JOIN = "--join=plant.net/owner.member"
+
+
+def write_site(folder, site):
+    """Writes noisy images. Each site has its defects in other rows. Returns the pixels of the defects."""
+    chance, (defect, row), images = random.Random(site), DEFECTS[site], []
+    for name in "good", defect:
+        (folder / site / name).mkdir(parents=True)
+        for number in range(100):
+            pixels = bytes(chance.randrange(140) + (100 if name == defect and 0 <= i // SIDE - row < 2 else 0) for i in range(SIDE * SIDE))
+            (folder / site / name / f"canary{chance.getrandbits(40):x}.pgm").write_bytes(b"P5 %d %d 255\n" % (SIDE, SIDE) + pixels)
+            images += [pixels] if name == defect else []
+    return images
+
+
+def start_sites(c, consenting):
+    """Gives each PC its own folder with its member file, policy and data. Returns the defects by site."""
+    images = {}
+    for site in DEFECTS:
+        images[site] = write_site(c.folder / "all", site)
+        home = c.folder / f"home-{site}"
+        home.mkdir()
+        (c.folder / f"{site}.member").rename(home / f"{site}.member")
+        (home / "node.json").write_text(json.dumps({"data": f"../all/{site}", "policy": {"share_lone_model": site in consenting}}))
+        c.node(site, member=f"home-{site}/{site}")
+    wait_for_nodes(c)
+    return images
+
+
+def wait_for_nodes(c):
+    until(lambda: all(pc["heard_ago_s"] is not None for pc in c.status().values()), "all nodes")
+
+
+def contents(folder):
+    return b"".join(path.read_bytes() for path in folder.glob("**/*") if path.is_file())
+
+
+def finished_runs(c):
+    record = c.folder / "sites/site-counts.json"
+    return [run["id"] for run in json.loads(record.read_text())["runs"]] if record.exists() else []
+
+
+class SiteStudy(unittest.TestCase):
+    def test_it_agrees_with_one_pc_and_the_data_stay(self):
+        with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
+            images = start_sites(c, consenting="ABC")
+            packets = []
+            if c.switch:
+                c.switch.capture = packets
+            several = json.loads(c.call("study", "all/A", JOIN, *c.finding(), *SETTINGS, "--seeds=1-3", "--out=sites", "--json"))
+            one = json.loads(c.call("study", "all", *SETTINGS, "--seeds=1-3", "--out=one", "--json"))
+
+            self.assertEqual(several, json.loads((c.folder / "sites/study.json").read_text()))
+            self.assertEqual(several.keys(), one.keys())
+            self.assertEqual((several["data"]["sites"], several["data"]["classes"]), (["A", "B", "C"], ["dent", "good", "scratch"]))
+            for arm in "local", "gossip", "centralized":
+                for test in "own", "other":
+                    here, there = (study["arms"][arm][test]["score"] for study in (several, one))
+                    self.assertLessEqual(max(here["low"], there["low"]), min(here["high"], there["high"]), (arm, test, here, there))
+            self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
+            self.assertIn("All-reduce", c.call("study", "sites"))
+            self.assertEqual(len(c.call("export", "sites", "lone.onnx", "--model=alone").split()), 3)
+            c.call("export", "sites", "together.onnx", "--model=together")
+            self.assertEqual(c.call("predict", "together.onnx", "all/C/dent", "--csv").count("canary"), 100)
+
+            # The links are encrypted, so what the receivers have stored is searched too.
+            led, wire = contents(c.folder / "sites"), b"".join(packets)
+            self.assertTrue(any(pixels in led for pixels in images["A"]), "the pictures of the owner's PC")
+            for text in led, wire:
+                self.assertFalse(b"canary" in text)
+            for site, others in ("A", [wire]), ("B", [wire, led]), ("C", [wire, led]):
+                seen = b"".join([*others, *(contents(c.folder / other) for other in "ABC" if other != site)])
+                self.assertFalse(any(pixels[:32] in seen for pixels in images[site][::5]), site)
+
+    def test_it_resumes_and_keeps_lone_models_without_consent(self):
+        with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
+            start_sites(c, consenting="AC")
+            leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *c.finding(), *SETTINGS, "--seeds=1", "--out=sites"],
+                               cwd=c.folder, stdout=subprocess.DEVNULL)
+            until(lambda: len(finished_runs(c)) >= 4 or leader.poll() is not None, "four runs", 180)
+            leader.kill()
+            leader.wait()
+            before = finished_runs(c)
+            self.assertGreaterEqual(len(before), 4)
+            c.kill("B")
+            c.node("B", member="home-B/B")
+            wait_for_nodes(c)
+
+            self.assertIn("--join", c.call("study", "sites", "--resume", code=2))
+            text = " ".join(c.call("study", "sites", "--resume", JOIN, *c.finding()).split())
+            self.assertIn("was not made", text)
+            self.assertEqual(finished_runs(c)[:len(before)], before)
+            self.assertEqual(len(finished_runs(c)), 9)  # Three arms try three learning rates each.
+            study = json.loads((c.folder / "sites/study.json").read_text())
+            self.assertTrue(study["is_complete"])
+            self.assertIsNone(study["arms"]["local"]["other"])
+            self.assertIn("share_lone_model", c.call("export", "sites", "lone.onnx", "--model=alone", code=2))
+            for site in "ABC":  # Only the models of the six runs in which the sites trained together were fetched.
+                lines = [json.loads(line) for line in (c.folder / site / "audit.jsonl").read_text().splitlines()]
+                fetched = {line["run"] for line in lines if line["request"] == "study-model"}
+                self.assertFalse(fetched & {str(run) for run in before[:3]})
+                self.assertGreaterEqual(len(fetched), 6)
+
+
+if __name__ == "__main__":
+    lan.main()
