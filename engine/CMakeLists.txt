@@ -51,18 +51,24 @@ gossip_engine_module(cluster
 gossip_engine_module(run
     MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
             gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster)
-gossip_engine_module(distributed distributed/transport distributed/session distributed/node
-    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
-            gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run
-    LIBRARIES gossip::zeromq nlohmann_json::nlohmann_json)
 gossip_engine_module(experiment experiment/study
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_nn gossip_metrics gossip_scenario
             gossip_backbone gossip_run_store gossip_model_io gossip_run
     LIBRARIES nlohmann_json::nlohmann_json)
+gossip_engine_module(distributed distributed/transport distributed/session distributed/ranks distributed/node
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
+            gossip_backbone gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run gossip_experiment
+    LIBRARIES gossip::zeromq nlohmann_json::nlohmann_json)
 gossip_engine_module(export
     MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_nn gossip_metrics gossip_scenario
             gossip_run_store gossip_model_io gossip_run gossip_experiment
-    LIBRARIES gossip::xlsxwriter nlohmann_json::nlohmann_json)
+    LIBRARIES nlohmann_json::nlohmann_json)
+if(GOSSIP_EXCEL)
+    target_link_libraries(gossip_export PRIVATE gossip::xlsxwriter)
+    set_source_files_properties(export/xlsx_writer_disabled.cpp PROPERTIES HEADER_FILE_ONLY ON)
+else()
+    set_source_files_properties(export/xlsx_writer.cpp export/study_sheets.cpp PROPERTIES HEADER_FILE_ONLY ON)
+endif()
 gossip_engine_module(lesson
     MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_metrics gossip_scenario gossip_run)
 gossip_engine_module(report

@@ -10,6 +10,9 @@ find_package(Qt6 6.4 QUIET COMPONENTS Test Gui)
 if(NOT Qt6Test_FOUND)
     message(STATUS "Qt Test was not found: only the architecture rules are tested")
     return()
+elseif(NOT GOSSIP_EXCEL)
+    message(STATUS "The tests need the Excel export: only the architecture rules are tested")
+    return()
 endif()
 
 set(test_environment
@@ -101,6 +104,9 @@ gossip_test_base(gossip_test OPTIMIZATION -Og LIBRARIES gossip::dnnl gossip::onn
 gossip_add_tests(engine unit gossip_test)
 gossip_add_tests(datasets unit gossip_test)
 gossip_add_tests(app/cli command gossip_test)
+add_library(no_file_locks MODULE support/no_file_locks.cpp)
+set_target_properties(no_file_locks PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_dependencies(tests_app_cli no_file_locks)
 gossip_add_tests(bench command gossip_test)
 foreach(name tests_bench tests_engine_nn tests_engine_run)
     target_link_libraries(${name} PRIVATE gossip_bench)
@@ -162,7 +168,13 @@ gossip_add_cluster_test(test_cluster_nat test_nat.py)
 gossip_add_cluster_test(test_cluster_networks test_networks.py)
 gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
 gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
+gossip_add_cluster_test(test_cluster_study test_site_study.py)
 gossip_add_cluster_test(test_cluster_members test_members.py)
+if(TARGET gossiplab-mpi AND NOT GOSSIP_SANITIZE)   # The sanitizers report on OpenMPI itself.
+    gossip_add_cluster_test(test_mpi test_mpi.py)
+    gossip_add_cluster_test(test_slurm test_slurm.py)
+    set_property(TEST test_slurm PROPERTY LABELS stress)
+endif()
 target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
 target_link_libraries(tests_engine_distributed PRIVATE gossip::zeromq)
 
@@ -195,6 +207,8 @@ if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen
         test_backbone_dialog)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
+    gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
+    set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)
     set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
 endif()
 
