@@ -958,10 +958,6 @@
         <translation>各拠点が自拠点のテストデータで評価し、件数だけを送りました。</translation>
     </message>
     <message>
-        <source>All sites used the same built-in test set, so the rows are not added up.</source>
-        <translation>すべての拠点が同じ内蔵のテストデータを使ったため、合計は示しません。</translation>
-    </message>
-    <message>
         <source>The partial model is in %1, and the results per site are in sites.csv beside it.</source>
         <translation>部分モデルを%1に保存しました。拠点別の結果は、同じフォルダーのsites.csvにあります。</translation>
     </message>
@@ -1440,10 +1436,6 @@
     <message>
         <source>There is no unfinished run in %1.</source>
         <translation>%1に未完了の実行はありません。</translation>
-    </message>
-    <message>
-        <source>Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; memory_mb %6</source>
-        <translation>拠点ポリシー：controllers %1、min_batch %2、min_steps %3、columns %4、label_columns %5、memory_mb %6</translation>
     </message>
     <message>
         <source>all with that role</source>
@@ -5510,10 +5502,6 @@
         <translation>結論はまだ出ていません。%2回中%1回の実行が終了しました。</translation>
     </message>
     <message>
-        <source>workers.step_ms: &quot;measure&quot; would differ from shard to shard; give a number</source>
-        <translation>workers.step_ms：&quot;measure&quot;では分担するPCごとに値が変わります。数値を指定してください</translation>
-    </message>
-    <message>
         <source>%1 has no experiment.json; choose the folder of a comparison or a study.</source>
         <translation>%1にexperiment.jsonがありません。比較または導入評価のフォルダーを選んでください。</translation>
     </message>
@@ -6673,6 +6661,122 @@
         <source>%1 is not UTF-8 and does not look like Japanese in CP932. Save it as &quot;CSV UTF-8&quot;, or set dataset.import.encoding to CP932 if it is Japanese</source>
         <translation>%1はUTF-8ではなく、CP932の日本語でもないようです。「CSV UTF-8」で保存するか、日本語の場合はdataset.import.encodingをCP932にしてください</translation>
     </message>
+    <message>
+        <source>%1 is on a file system without working file locks; choose a folder on another one</source>
+        <translation>%1はファイルロックが機能しないファイルシステム上にあります。別のファイルシステムのフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>Invited, but not connected: %1. Start their nodes, or name the PCs of the study in nodes.hosts.</source>
+        <translation>招待済みで未接続のPCがあります：%1。ノードを起動するか、導入評価に使うPCをnodes.hostsで指定してください。</translation>
+    </message>
+    <message>
+        <source>A study on several PCs needs at least two nodes with their own data, and a scenario that trains on a dataset.path.</source>
+        <translation>複数台のPCでの導入評価には、データを持つ2台以上のノードと、dataset.pathで学習するシナリオが必要です。</translation>
+    </message>
+    <message>
+        <source>Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; memory_mb %6; share_lone_model %7</source>
+        <translation>拠点ポリシー：controllers %1、min_batch %2、min_steps %3、columns %4、label_columns %5、memory_mb %6、share_lone_model %7</translation>
+    </message>
+    <message>
+        <source>%1 has not finished a run of the study with all other PCs. See the node&apos;s output on that PC, and resume the study.</source>
+        <translation>%1は、導入評価の実行を他のすべてのPCとともに完了できませんでした。そのPCでノードの出力を確認し、導入評価を再開してください。</translation>
+    </message>
+    <message>
+        <source>%1 no longer has the tests of this study, or its data have changed. Start its node with the same data and --out folder as before, or start a new study.</source>
+        <translation>%1にこの導入評価のテスト結果がないか、データが変更されています。前回と同じデータと--outフォルダーでノードを起動するか、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>%1 does not send or test this model (policy.share_lone_model in its node.json).</source>
+        <translation>%1は、このモデルの送信やテストを行いません（node.jsonのpolicy.share_lone_model）。</translation>
+    </message>
+    <message>
+        <source>Fewer than half of the models that %1 sent have arrived. If its link is too slow, raise workers.step_ms, or communicate less often.</source>
+        <translation>%1が送ったモデルは、半分も届いていません。回線が遅い場合は、workers.step_msを大きくするか、通信の頻度を下げてください。</translation>
+    </message>
+    <message>
+        <source>The replies of the PCs do not fit together. If the data of a site have changed, start a new study.</source>
+        <translation>各PCの応答が一致しません。拠点のデータを変更した場合は、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>Another run has been started on these PCs. Resume the study when it has ended.</source>
+        <translation>これらのPCで別の実行が開始されました。終了してから導入評価を再開してください。</translation>
+    </message>
+    <message>
+        <source>All runs of the study have diverged. Lower training.learning_rate.</source>
+        <translation>導入評価のすべての学習が発散しました。training.learning_rateを下げてください。</translation>
+    </message>
+    <message>
+        <source>%1 has left the study. Start its node, and resume the study.</source>
+        <translation>%1が導入評価から離脱しました。ノードを起動し、導入評価を再開してください。</translation>
+    </message>
+    <message>
+        <source>There are %1 ranks, but this run can use at most %2. Each rank needs a worker.</source>
+        <translation>ランクが%1個ありますが、この実行で使えるのは%2個までです。各ランクにワーカーが1つ以上必要です。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 differ in their settings, data or type of processor.</source>
+        <translation>%1と%2で、設定、データ、またはプロセッサーの種類が異なります。</translation>
+    </message>
+    <message>
+        <source>The run in %1 has already ended.</source>
+        <translation>%1の実行はすでに終了しています。</translation>
+    </message>
+    <message>
+        <source>The run starts again. The unfinished attempt was moved to %1.</source>
+        <translation>最初から実行し直します。未完了の実行は%1に移動しました。</translation>
+    </message>
+    <message>
+        <source>%1 does not hold a study on several PCs, or it is damaged.</source>
+        <translation>%1は複数台のPCでの導入評価のフォルダーではないか、壊れています。</translation>
+    </message>
+    <message>
+        <source>This model has stayed in the run folders of the nodes. Models that were trained alone leave them only if every site sets policy.share_lone_model.</source>
+        <translation>このモデルは各ノードの結果フォルダーにあります。単独モデルは、全拠点がpolicy.share_lone_modelを設定した場合にのみ取得できます。</translation>
+    </message>
+    <message>
+        <source>The test on other sites’ parts was not made. It needs every site’s consent (policy.share_lone_model).</source>
+        <translation>他拠点の部品でのテストは未実施です。全拠点の同意（policy.share_lone_model）が必要です。</translation>
+    </message>
+    <message>
+        <source>All-reduce beats gossip: %1, for %2 of traffic instead of %3.</source>
+        <translation>All-reduceはゴシップより良い結果です（%1）。通信量は%3に対して%2です。</translation>
+    </message>
+    <message>
+        <source>Judging by all-reduce: %1</source>
+        <translation>All-reduceの結果から判断しています。%1</translation>
+    </message>
+    <message>
+        <source>Gain of all-reduce over together</source>
+        <translation>共同に対するAll-reduceの改善</translation>
+    </message>
+    <message>
+        <source>All-reduce</source>
+        <translation>All-reduce</translation>
+    </message>
+    <message>
+        <source>Each site trained and tested on its own PC, and sent only models and counts. All-reduce, which averages the models after every step, stands in for centralized training. The results hold only for products, equipment and defects like those in these data.</source>
+        <translation>各拠点が自分のPCで学習とテストを行い、モデルと件数だけを送りました。集約学習の代わりに、毎ステップでモデルを平均するAll-reduceを使っています。結果は、このデータと同様の製品、設備、不良にのみ当てはまります。</translation>
+    </message>
+    <message>
+        <source>Prices that were entered after the start change the costs and the verdict, but not the thresholds. Pictures and warnings about the data come from this PC only; check the data of the other sites there.</source>
+        <translation>開始後に入力した単価で費用と結論は変わりますが、判定しきい値は変わりません。画像とデータの警告は、このPCのものだけです。他の拠点のデータは、その拠点で確認してください。</translation>
+    </message>
+    <message>
+        <source>This program was built without the Excel export. Export a CSV table instead.</source>
+        <translation>このプログラムはExcel出力なしでビルドされています。代わりにCSV形式で保存してください。</translation>
+    </message>
+    <message>
+        <source>All-reduce:</source>
+        <translation>All-reduce：</translation>
+    </message>
+    <message>
+        <source>All sites average their models after every step. This stands in for centralized training, because the data cannot be copied to one place.</source>
+        <translation>全拠点が毎ステップでモデルを平均します。データを1か所に集められないため、集約学習の代わりに使います。</translation>
+    </message>
+    <message>
+        <source>All sites used the same test set, so the rows are not added up.</source>
+        <translation>すべての拠点が同じテストデータを使ったため、各行は合計していません。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7021,6 +7125,18 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>In this run, each PC uses its own data. First drop the images for testing the model on this window, and click “Open in the Lab”.</source>
         <translation>この実行では、各PCがそれぞれのデータを使います。先にモデルのテスト用の画像をこのウィンドウにドロップし、「ラボで開く」をクリックしてください。</translation>
+    </message>
+    <message>
+        <source>Run the study on these PCs</source>
+        <translation>これらのPCで導入評価を実行</translation>
+    </message>
+    <message>
+        <source>Each PC trains and tests on its own data, and sends only models and counts.</source>
+        <translation>各PCが自分のデータで学習とテストを行い、モデルと件数だけを送ります。</translation>
+    </message>
+    <message>
+        <source>Ready for the study. Every node must have been started with --data.</source>
+        <translation>導入評価を開始できます。すべてのノードを--data付きで起動しておいてください。</translation>
     </message>
 </context>
 <context>
@@ -7900,6 +8016,14 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>About %1 minutes</source>
         <translation>約%1分</translation>
+    </message>
+    <message>
+        <source>Several PCs…</source>
+        <translation>複数台のPC…</translation>
+    </message>
+    <message>
+        <source>Runs the study on the PCs of several sites. Each keeps its data; these are this PC&apos;s.</source>
+        <translation>複数拠点のPCで導入評価を行います。データは持ち出しません。表示中のデータは、このPCの分です。</translation>
     </message>
 </context>
 <context>
@@ -9166,6 +9290,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Training…</source>
         <translation>学習しています…</translation>
+    </message>
+    <message>
+        <source>Training on several PCs…</source>
+        <translation>複数台のPCで学習中…</translation>
     </message>
 </context>
 <context>
