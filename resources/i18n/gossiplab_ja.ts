@@ -8736,7 +8736,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Cancel</source>
-        <translation>中断</translation>
+        <translation>キャンセル</translation>
     </message>
     <message>
         <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>

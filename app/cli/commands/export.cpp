@@ -66,7 +66,7 @@ Result<StudyArm> armToExport(const Study& study, const std::string& name)
     if (arms.contains(name)) {
         return arms.at(name);
     }
-    if (const std::optional<StudyArm> recommended = recommendedArm(study); recommended && name.empty()) {
+    if (const std::optional<StudyArm> recommended = armToExport(study); recommended && name.empty()) {
         return *recommended;
     }
     return error("%1. Choose --model alone, together or centralized",

@@ -107,6 +107,9 @@ int printStudy(const std::string& folder, const StudyArguments& arguments)
 
 int studyCommand(StudyArguments arguments)
 {
+    if (const Result<void> checked = checkStudyPrices(arguments.prices); !checked) {
+        return printDiagnostic(checked.error().str(), kExitBadInput);
+    }
     const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
     const auto print = [&arguments](const ExperimentOutcome&, const std::string& folder) {
         return printStudy(folder, arguments);

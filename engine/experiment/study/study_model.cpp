@@ -30,7 +30,7 @@ void addOperatingPoints(StudyModel& model, const DefectScores& scores, double ch
     for (const double threshold : thresholds) {
         const InspectionErrors errors = scores.errorsAt(threshold);
         OperatingPoint point{threshold, {errors.misses, pieces.defects}, {errors.falseAlarms, pieces.good}, {}};
-        if (pieces.defects > 0 && pieces.good > 0) {
+        if (!model.site && pieces.defects > 0 && pieces.good > 0) {  // A site's share of the volume is unknown.
             point.yearlyCost = yearlyCost(prices, point.missed.rate(), point.falseAlarms.rate());
         }
         if (threshold == chosen) {

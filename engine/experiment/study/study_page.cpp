@@ -91,14 +91,16 @@ StudyPage::Chart studyRateChart(const Study& study, bool isOwn)
 StudyPage::Chart studyCostChart(const Study& study)
 {
     StudyPage::Chart chart;
-    chart.title = {GOSSIP_TEXT("Cost of errors per year"), {}};
+    // The costs are those of the test that the headline speaks of.
+    const bool isOwn = study.verdict != StudyVerdict::togetherIfDefectsSpread;
+    chart.title = {isOwn ? GOSSIP_TEXT("Cost of errors per year") : GOSSIP_TEXT("Cost per year if defects spread"), {}};
     chart.caption = {GOSSIP_TEXT("Missed defects and false alarms"), {}};
     if (const std::optional<double> today = todaysYearlyCost(study.prices)) {
         chart.caption = {GOSSIP_TEXT("Today’s inspection: %1"), {roundedAmount(*today, study.prices.currency)}};
     }
     for (const StudyArm arm : kStudyArms) {
         StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(arm));
-        if (const TestResult* result = chartedResult(study, arm, true); result != nullptr && result->yearlyCost) {
+        if (const TestResult* result = chartedResult(study, arm, isOwn); result != nullptr && result->yearlyCost) {
             bar.value = *result->yearlyCost;
             bar.text = roundedAmount(bar.value.mean, study.prices.currency);
         }
@@ -129,16 +131,20 @@ std::vector<StudyPage::SiteRow> studySiteRows(const Study& study)
 {
     const auto& alone = study.arm(StudyArm::local).bySite;
     const auto& together = study.arm(StudyArm::gossip).bySite;
-    const auto countText = [](const Proportion& errors) {
-        return errors.total == 0
-                   ? LocalizedText{"%1", {"–"}}
-                   : LocalizedText{GOSSIP_TEXT("%1 out of %2"), {formatCount(errors.count), formatCount(errors.total)}};
+    const auto countText = [&study](const StudySiteResult& site) {
+        return LocalizedText{
+            study.data.goodClass ? GOSSIP_TEXT("%1 out of %2 (%3)") : GOSSIP_TEXT("%1 out of %2"),
+            {formatCount(site.errors.count), formatCount(site.errors.total), formatCount(site.falseAlarms.count)}};
+    };
+    const auto errorRates = [](const StudySiteResult& site) {
+        return (site.errors.total > 0 ? site.errors.rate() : 0.0) +
+               (site.falseAlarms.total > 0 ? site.falseAlarms.rate() : 0.0);
     };
     std::vector<StudyPage::SiteRow> rows;
     std::vector<double> gains;
     for (std::size_t site = 0; site < std::min(alone.size(), together.size()); ++site) {
-        rows.push_back({study.data.sites[site], countText(alone[site].errors), countText(together[site].errors)});
-        gains.push_back(alone[site].errors.total == 0 ? 0.0 : alone[site].errors.rate() - together[site].errors.rate());
+        rows.push_back({study.data.sites[site], countText(alone[site]), countText(together[site])});
+        gains.push_back(errorRates(alone[site]) - errorRates(together[site]));
     }
     const auto best = std::ranges::max_element(gains);
     if (study.verdict == StudyVerdict::together && best != gains.end() && *best > 0.0) {
@@ -188,9 +194,9 @@ StudyPage studyPage(const Study& study)
     page.foundTitle = {hasDefects ? GOSSIP_TEXT("Found only together") : GOSSIP_TEXT("Right only together"), {}};
     page.missedTitle = {hasDefects ? GOSSIP_TEXT("Still missed") : GOSSIP_TEXT("Still wrong"), {}};
     if (!study.data.hasSimulatedSites) {
-        page.sitesTitle = {GOSSIP_TEXT("Who gains"), {}};
+        page.sitesTitle = {hasDefects ? GOSSIP_TEXT("Who gains: misses (false alarms), first seed") : GOSSIP_TEXT("Who gains: errors, first seed"), {}};
         page.siteColumns[0] = {GOSSIP_TEXT("Site"), {}};
-        page.siteColumns[1] = {hasDefects ? GOSSIP_TEXT("Missed alone") : GOSSIP_TEXT("Wrong alone"), {}};
+        page.siteColumns[1] = {wording::armLabel(StudyArm::local), {}};
         page.siteColumns[2] = {wording::armLabel(StudyArm::gossip), {}};
         page.sites = studySiteRows(study);
     }

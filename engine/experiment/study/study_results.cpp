@@ -250,6 +250,7 @@ Result<void> storeStudyJson(const Study& study, const std::string& folder)
 
 Result<Study> readStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices)
 {
+    GOSSIP_TRY(checkStudyPrices(prices.value_or(ProductionAssumptions())));
     const Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
     GOSSIP_TRY(outcome);
     return computeStudy(*outcome, folder, prices);

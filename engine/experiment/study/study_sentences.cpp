@@ -139,10 +139,10 @@ LocalizedText notUsableHeadline(const Study& study)
 {
     const TestResult& best = betterResult(study);
     if (costsMoreThanToday(study, best)) {
-        return {GOSSIP_TEXT("Alone or together, errors cost more than today’s inspection: at best %1 a year."),
+        return {GOSSIP_TEXT("Keep today’s inspection: alone or together, the models’ errors would cost more, at best %1 a year."),
                 {roundedAmount(best.yearlyCost->mean, study.prices.currency)}};
     }
-    return {GOSSIP_TEXT("Alone or together, the models are not good enough: at best %1."), {quality(best)}};
+    return {GOSSIP_TEXT("Alone or together, the models are not good enough: the better has %1."), {quality(best)}};
 }
 
 LocalizedText spreadHeadline(const Study& study)
@@ -152,7 +152,7 @@ LocalizedText spreadHeadline(const Study& study)
     return {isUndecided ? GOSSIP_TEXT("On other sites’ parts, training together %1. Own parts are undecided.")
             : own->high < 0.0
                 ? GOSSIP_TEXT("On other sites’ parts, training together %1. On own parts it is slightly worse.")
-                : GOSSIP_TEXT("On other sites’ parts, training together %1. On own parts it gains little."),
+                : GOSSIP_TEXT("On other sites’ parts, training together %1. On own parts it makes little difference."),
             {gainClause(study, *study.arm(StudyArm::local).other, *study.arm(StudyArm::gossip).other, false)}};
 }
 
@@ -213,8 +213,8 @@ LocalizedText verdictExplanation(const Study& study)
                                           : LocalizedText{GOSSIP_TEXT("Centralized training would not do either."), {}};
         return joined(first, isAboveZero(study.ownGain) ? ownGainSentence(study) : likelyGainSentence(study));
     case StudyVerdict::togetherIfDefectsSpread:
-        first = {study.data.goodClass ? GOSSIP_TEXT("It pays off if their defects can appear at your site.")
-                                      : GOSSIP_TEXT("It pays off if their kinds of parts can appear at your site."),
+        first = {study.data.goodClass ? GOSSIP_TEXT("This matters if their defects can appear at your site.")
+                                      : GOSSIP_TEXT("This matters if their kinds of parts can appear at your site."),
                  {}};
         break;
     case StudyVerdict::alone:

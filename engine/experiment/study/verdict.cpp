@@ -110,4 +110,23 @@ std::optional<StudyArm> recommendedArm(const Study& study)
     return usesAllData ? StudyArm::centralized : named;
 }
 
+std::optional<StudyArm> armToExport(const Study& study)
+{
+    const bool isOpenSimulation = study.verdict == StudyVerdict::open && study.data.hasSimulatedSites;
+    return isOpenSimulation && study.isCentralizedUsable ? StudyArm::centralized : recommendedArm(study);
+}
+
+Result<void> checkStudyPrices(const ProductionAssumptions& prices)
+{
+    if (!prices.isBlank() &&
+        std::min({prices.partsPerMonth, prices.defectsPerThousand, prices.missPrice, prices.falseAlarmPrice}) <= 0.0) {
+        return error(GOSSIP_TEXT("Costs need four numbers above 0: the parts per month, the defect rate, and the costs "
+                                 "of a missed defect and of a false alarm."));
+    }
+    if (prices.todaysMonthlyCost.has_value() != prices.todaysMissRate.has_value()) {
+        return error(GOSSIP_TEXT("Give both the cost and the miss rate of today’s inspection, or neither."));
+    }
+    return {};
+}
+
 }  // namespace gossip

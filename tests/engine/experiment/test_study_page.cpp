@@ -111,7 +111,7 @@ void TestStudyPage::togetherShowsTheGainAndWhoGains()
     QCOMPARE(barsOf(page.charts[1]), "58 %, 7 %, 6 %");
     QCOMPARE(page.charts[0].axisMax, page.charts[1].axisMax);
     QCOMPARE(barsOf(page.charts[2]), "¥25 million, ¥10 million, ¥9 million");
-    QCOMPARE(english(page.sites[2].alone), "8 out of 20");
+    QVERIFY(english(page.sites[2].alone).startsWith("8 out of 20 ("));
     QVERIFY(page.sites[2].gainsMost && !page.sites[1].gainsMost);
     QVERIFY(english(page.nextStep).endsWith("starting in Bangkok."));
     QCOMPARE(barsOf(studyPage(sampleStudy({.hasGoodClass = false})).charts[0]), "81 %, 93 %, 94 %");
@@ -148,14 +148,14 @@ void TestStudyPage::checkDataSaysWhatToFix()
 void TestStudyPage::notUsableSaysWhetherCentralizedWouldDo()
 {
     Study study = sampleStudy({.verdict = StudyVerdict::notUsable, .hasPrices = true});
-    QVERIFY(english(studyPage(study).headline).contains("not good enough: at best 45 % missed defects"));
+    QVERIFY(english(studyPage(study).headline).contains("not good enough: the better has 45 % missed defects"));
     QCOMPARE(english(studyPage(study).explanation),
              "Centralized training would not do either. Training together cuts missed defects from 58 % to 45 %.");
     study.isCentralizedUsable = true;
     QVERIFY(english(studyPage(study).explanation).startsWith("Centralized training may do"));
     study.prices.todaysMonthlyCost = 1e6;
     study.prices.todaysMissRate = 0.01;
-    QVERIFY(english(studyPage(study).headline).contains("more than today’s inspection: at best ¥56 million"));
+    QVERIFY(english(studyPage(study).headline).contains("would cost more, at best ¥56 million"));
     QCOMPARE(english(studyPage(study).charts[2].caption), "Today’s inspection: ¥13 million");
 }
 
@@ -165,7 +165,9 @@ void TestStudyPage::aGainOnOtherPartsComesWithTheResultOnOwnParts()
     QCOMPARE(english(studyPage(study).headline), "On other sites’ parts, training together cuts missed defects from "
                                                  "58 % to 7 %. Own parts are undecided.");
     study.ownGain = sampleEstimate(0.005, -0.01, 0.02);
-    QVERIFY(english(studyPage(study).headline).endsWith("On own parts it gains little."));
+    const Study priced = sampleStudy({.verdict = StudyVerdict::togetherIfDefectsSpread, .hasPrices = true});
+    QCOMPARE(studyPage(priced).charts[2].bars[0].value.mean, priced.arm(StudyArm::local).other->yearlyCost->mean);
+    QVERIFY(english(studyPage(study).headline).endsWith("On own parts it makes little difference."));
 }
 
 void TestStudyPage::aloneIsEnoughOrBetter()

@@ -49,8 +49,17 @@ private Q_SLOTS:
     {
         const PriceDialog dialog({});
         QVERIFY(applied(dialog)->isBlank());
-        field(dialog, "Today's miss rate").setText("0");
-        QVERIFY(applied(dialog)->todaysMissRate == 0.0);
+        const PriceDialog priced({5.0, 5000.0, 20.0, 1e5, 6e5, 0.07, "EUR"});
+        field(priced, "Today's miss rate").setText("0");
+        QVERIFY(applied(priced)->todaysMissRate == 0.0);
+    }
+
+    void pricesWithoutADefectRateAreRefused()
+    {
+        const PriceDialog dialog({5.0, 5000.0, 20.0, 1e5});
+        field(dialog, "Defect rate").clear();
+        QVERIFY(!applied(dialog));
+        QVERIFY(user::visibleText(dialog).contains("Costs need four numbers"));
     }
 
     void numbersAreReadAsPeopleTypeThem()
@@ -84,7 +93,11 @@ private Q_SLOTS:
         language.setChoice("ja");
         const PriceDialog dialog({});
         QCOMPARE(user::visibleText(dialog).split(u'\n').count("円"), 3);
+        for (const char* name : {"Parts per month", "Defect rate"}) {
+            field(dialog, name).setText("5");
+        }
         field(dialog, "Cost of a missed defect").setText("5000");
+        field(dialog, "Cost of a false alarm").setText("20");
         const ProductionAssumptions yen = *applied(dialog);
         QCOMPARE(yen.currency, std::string("JPY"));
         language.setChoice("en");

@@ -56,7 +56,8 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
         return tile;
     }
     // The most probable class is named only where it does not contradict the decision.
-    tile.caption << QString::fromStdString(datasets::verdictText(prediction)) << percentText(prediction.defectScore, 0);
+    tile.caption << QString::fromStdString(datasets::verdictText(prediction))
+                 << PredictionPanel::tr("defect score %1").arg(percentText(prediction.defectScore, 0));
     if (prediction.verdict == datasets::Verdict::defect && result.classNames[label] != result.rule.goodClass) {
         tile.caption << name;
     }

@@ -12,7 +12,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kTileImageSide(64);
-constexpr Px kTileWidth(96);
+constexpr Px kTileWidth(108);
 constexpr Px kTileHeight(126);
 constexpr std::size_t kTilesInOneRow = 5;
 

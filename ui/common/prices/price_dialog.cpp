@@ -5,6 +5,7 @@
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 
+#include <gossip/experiment/study.h>
 #include <gossip/run_store/prices_file.h>
 
 #include <QDialogButtonBox>
@@ -30,7 +31,7 @@ struct PriceField {
 constexpr std::array kPriceFields{
     PriceField{PriceUnit::none, QT_TRANSLATE_NOOP("gossip::ui::PriceDialog", "Parts per month"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceDialog",
-                                 "How many parts are inspected per month. It is needed for the cost per year.")},
+                                 "How many parts all sites together inspect per month.")},
     PriceField{PriceUnit::percent, QT_TRANSLATE_NOOP("gossip::ui::PriceDialog", "Defect rate"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceDialog",
                                  "The share of defective parts on your line. It is needed for the cost per year. "
@@ -159,7 +160,12 @@ void PriceDialog::accept()
     }
     const QString typed = m_currency->text().simplified();
     const QString currency = typed.isEmpty() ? usualCurrency() : typed;
-    Q_EMIT entered(pricesOfValues(values, currency == u"円" ? QStringLiteral("JPY") : currency));
+    const ProductionAssumptions prices = pricesOfValues(values, currency == u"円" ? QStringLiteral("JPY") : currency);
+    if (const Result<void> checked = checkStudyPrices(prices); !checked) {
+        m_refusal->setText(engineText(checked.error()));
+        return;
+    }
+    Q_EMIT entered(prices);
     QDialog::accept();
 }
 

@@ -23,7 +23,7 @@ const StudyModel* ModelChoice::model() const
     if (chosen != models.end()) {
         return &*chosen;
     }
-    return !models.empty() && recommendedArm(*m_session.study()) ? &models.front() : nullptr;
+    return !models.empty() && armToExport(*m_session.study()) ? &models.front() : nullptr;
 }
 
 std::size_t ModelChoice::pointIndex() const

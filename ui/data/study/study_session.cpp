@@ -164,7 +164,7 @@ Result<void> StudySession::readFolder(const std::string& folder, const std::opti
     }
     contents.pictures = readStudyPictures(*read, folder);
     for (const StudyArm arm : kStudyArms) {
-        if (recommendedArm(*read).value_or(arm) == arm && !read->arm(arm).hasDiverged) {
+        if (armToExport(*read).value_or(arm) == arm && !read->arm(arm).hasDiverged) {
             const Result<std::vector<StudyModel>> ofArm = readStudyModels(*read, folder, arm);
             GOSSIP_TRY(ofArm);
             contents.models.insert(contents.models.end(), ofArm->begin(), ofArm->end());

@@ -126,6 +126,13 @@ struct Study {
 /// Returns the arm whose models the verdict says to use, or nullopt if it names none.
 std::optional<StudyArm> recommendedArm(const Study& study);
 
+/// Returns the arm whose models are exported unless the user chooses: the recommended one or, where the sites are
+/// simulated and the verdict is open, the centralized one.
+std::optional<StudyArm> armToExport(const Study& study);
+
+/// Fails if \p prices are given only in part, because the missing numbers would have to be invented.
+Result<void> checkStudyPrices(const ProductionAssumptions& prices);
+
 /// Reads a study folder, which may be incomplete or being written, and computes the results. Blocks for up to a few
 /// seconds.
 /// \param prices  If unset, the prices that are stored in the folder are used.
