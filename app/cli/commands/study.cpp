@@ -164,6 +164,9 @@ int studyOnPcsCommand(const StudyArguments& arguments)
 
 int studyCommand(StudyArguments arguments)
 {
+    if (const Result<void> checked = checkStudyPrices(arguments.prices); !checked) {
+        return printDiagnostic(checked.error().str(), kExitBadInput);
+    }
     if (!arguments.cluster.memberFile.empty() || isStudyOnPcs(arguments.path)) {
         return studyOnPcsCommand(arguments);
     }

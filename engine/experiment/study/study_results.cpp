@@ -192,6 +192,7 @@ Result<void> storeStudyJson(const Study& study, const std::string& folder)
 
 Result<Study> readStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices)
 {
+    GOSSIP_TRY(checkStudyPrices(prices.value_or(ProductionAssumptions())));
     if (isStudyOnPcs(folder)) {
         return computeSiteStudy(folder, prices);
     }
