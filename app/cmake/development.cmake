@@ -8,8 +8,8 @@ set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/GossipLab)
 
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/engine/include/gossip DESTINATION ${header_folder} COMPONENT development)
 # The public headers of datasets. They are included by the same paths as in the source tree.
-foreach(header catalog/catalog.h catalog/inspect.h common/import_report.h common/load_progress.h import/import.h
-        inference/predictor.h)
+foreach(header catalog/catalog.h catalog/inspect.h common/import_report.h common/load_progress.h common/manifest.h
+        import/import.h inference/predictor.h io/image_files.h)
     cmake_path(GET header PARENT_PATH module)
     install(FILES ${PROJECT_SOURCE_DIR}/datasets/${header} DESTINATION ${header_folder}/datasets/${module} COMPONENT development)
 endforeach()

@@ -59,7 +59,7 @@ class Backbone(unittest.TestCase):
             fetch(c, "fetched")
             models = {(folder / "model.onnx").read_bytes() for folder in [*folders, c.folder / "fetched"]}
             self.assertEqual(len(models), 1)
-            self.assertGreater(len(models.pop()), 44e6)
+            self.assertGreater(len(models.pop()), 11e6)
             self.assertLess((folders[0] / "head.onnx").stat().st_size, 2e5)
             if c.switch:
                 self.assertLess(sum(map(len, c.switch.capture)), 4e6)

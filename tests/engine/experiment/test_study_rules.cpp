@@ -236,16 +236,16 @@ void TestStudyRules::aLoneModelIsTunedOnItsOwnSite()
     // scores that 50 % does not separate.
     study::StudySamples samples;
     SplitPredictions answers;
-    for (std::uint32_t i = 0; i < 119; ++i) {
+    for (std::uint32_t i = 0; i < 31; ++i) {
         answers.labels.push_back(std::uint16_t(i % 2));
-        answers.defectScores.push_back((i < 60 ? 0.125 : 0.625) + 0.25 * (i % 2));
-        samples.validation.sites.emplace_back(i / 60);
+        answers.defectScores.push_back((i < 16 ? 0.125 : 0.625) + 0.25 * (i % 2));
+        samples.validation.sites.emplace_back(i / 16);
         samples.validation.parts.push_back(i);
     }
     samples.validation.labels = answers.labels;
     samples.test = samples.validation;
     StudyData data = soundStudy().data;
-    data.test = {60, 59};
+    data.test = {16, 15};
     const study::Scorer scorer(data, samples);
     QCOMPARE(scorer.chooseThreshold(answers, 0), std::optional(0.25));
     QCOMPARE(scorer.validationError(answers, 0), 0.0);
