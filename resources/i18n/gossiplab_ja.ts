@@ -5063,7 +5063,7 @@
     </message>
     <message>
         <source>The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow only non-commercial research and education. Those terms may apply to the weights too, so check before commercial use.</source>
-        <translation>重みはApache-2.0で公開されていますが、学習に使われたImageNetの利用は、非商用の研究と教育に限られています。この条件が重みにも及ぶ可能性があるため、商用で利用する前にご確認ください。</translation>
+        <translation>事前学習済みモデルはApache-2.0ライセンスで公開されていますが、学習に使われたImageNetの利用は、非商用の研究と教育に限られています。この条件がモデルにも及ぶ可能性があるため、商用で利用する前にご確認ください。</translation>
     </message>
     <message>
         <source>%1 cannot be opened. Check that it exists and that you may read it.</source>
@@ -5803,7 +5803,7 @@
     </message>
     <message>
         <source>%1 sites, %2. No site has seen all of them.</source>
-        <translation>%1拠点、%2です。すべてがそろっている拠点はありません。</translation>
+        <translation>%1拠点、%2です。全種類がそろった拠点はありません。</translation>
     </message>
     <message>
         <source>%1 sites, %2. Not every site has seen all of them.</source>
@@ -5891,7 +5891,7 @@
     </message>
     <message>
         <source>Each site trains on its own rows. Without sites, they are simulated.</source>
-        <translation>各拠点は自分の行で学習します。拠点がない場合は、仮想の拠点に分けます。</translation>
+        <translation>各拠点は自拠点のデータで学習します。拠点がない場合は、仮想の拠点に分けます。</translation>
     </message>
     <message>
         <source>Yes</source>
@@ -5991,7 +5991,7 @@
     </message>
     <message>
         <source>Are these columns known before the class is: %1?</source>
-        <translation>次の列の値は、クラスが決まる前に分かりますか：%1？</translation>
+        <translation>%1の値は、判定の前に分かりますか？</translation>
     </message>
     <message>
         <source>They give the class away. If they are filled in afterward, the model is useless in production.</source>
@@ -6179,11 +6179,11 @@
     </message>
     <message>
         <source>Out of %2 defects · false alarms %1</source>
-        <translation>不良%2件で評価 · 過検出 %1</translation>
+        <translation>不良%2件で評価 · 過検出は上から %1</translation>
     </message>
     <message>
         <source>If they appear at your site · false alarms %1</source>
-        <translation>自拠点でも発生する場合 · 過検出 %1</translation>
+        <translation>自拠点でも発生する場合 · 過検出は上から %1</translation>
     </message>
     <message>
         <source>Out of %1 samples · guessing gives %2</source>
@@ -6246,18 +6246,6 @@
         <translation>共同学習でも誤判定した例</translation>
     </message>
     <message>
-        <source>Who gains</source>
-        <translation>拠点別の効果</translation>
-    </message>
-    <message>
-        <source>Missed alone</source>
-        <translation>見逃し：単独</translation>
-    </message>
-    <message>
-        <source>Wrong alone</source>
-        <translation>誤判定：単独</translation>
-    </message>
-    <message>
         <source>A study needs test samples of the classes that the sites train on, with both good parts and defects among them. Add such samples to the test set.</source>
         <translation>各拠点が学習するクラスのテストデータが必要で、良品と不良品の両方を含む必要があります。テストデータに追加してください。</translation>
     </message>
@@ -6307,7 +6295,7 @@
     </message>
     <message>
         <source>Training together probably brings between %1 and %2 a year.</source>
-        <translation>共同学習による年間費用の変化は、%1から%2までの範囲と見込まれます。</translation>
+        <translation>単独と比べた共同学習の年間費用は、%1から%2までの範囲と見込まれます。</translation>
     </message>
     <message>
         <source>The likely gain from training together is %1 to %2 points, averaged over misses and false alarms.</source>
@@ -6318,24 +6306,12 @@
         <translation>共同学習による改善幅は、%1～%2ポイントと見込まれます。</translation>
     </message>
     <message>
-        <source>Alone or together, errors cost more than today’s inspection: at best %1 a year.</source>
-        <translation>単独でも共同でも、誤判定の費用は年間%1以上となり、現在の検査を上回ります。</translation>
-    </message>
-    <message>
-        <source>Alone or together, the models are not good enough: at best %1.</source>
-        <translation>単独でも共同でも、実用水準に届きません。良いほうでも%1です。</translation>
-    </message>
-    <message>
         <source>On other sites’ parts, training together %1. Own parts are undecided.</source>
         <translation>他拠点の製品では、共同学習により%1。自拠点の製品での効果は、まだ判断できません。</translation>
     </message>
     <message>
         <source>On other sites’ parts, training together %1. On own parts it is slightly worse.</source>
         <translation>他拠点の製品では、共同学習により%1。自拠点の製品では、やや悪化します。</translation>
-    </message>
-    <message>
-        <source>On other sites’ parts, training together %1. On own parts it gains little.</source>
-        <translation>他拠点の製品では、共同学習により%1。自拠点の製品での効果はほとんどありません。</translation>
     </message>
     <message>
         <source>Too early to tell: missed defects are %1 alone and %2 together.</source>
@@ -6384,14 +6360,6 @@
     <message>
         <source>Centralized training would not do either.</source>
         <translation>1か所に集約して学習しても不十分です。</translation>
-    </message>
-    <message>
-        <source>It pays off if their defects can appear at your site.</source>
-        <translation>他拠点の不良が自拠点でも起こりうるなら、導入する価値があります。</translation>
-    </message>
-    <message>
-        <source>It pays off if their kinds of parts can appear at your site.</source>
-        <translation>他拠点と同じ種類の製品を自拠点でも扱うなら、導入する価値があります。</translation>
     </message>
     <message>
         <source>Training together gives %1.</source>
@@ -6777,6 +6745,50 @@
         <source>All sites used the same test set, so the rows are not added up.</source>
         <translation>すべての拠点が同じテストデータを使ったため、各行は合計していません。</translation>
     </message>
+    <message>
+        <source>Cost per year if defects spread</source>
+        <translation>不良が広がった場合の年間費用</translation>
+    </message>
+    <message>
+        <source>%1 out of %2 (%3)</source>
+        <translation>%2件中%1件（%3件）</translation>
+    </message>
+    <message>
+        <source>Who gains: misses (false alarms), first seed</source>
+        <translation>拠点別の見逃し（過検出）：1回目の試行</translation>
+    </message>
+    <message>
+        <source>Who gains: errors, first seed</source>
+        <translation>拠点別の誤判定：1回目の試行</translation>
+    </message>
+    <message>
+        <source>Keep today’s inspection: alone or together, the models’ errors would cost more, at best %1 a year.</source>
+        <translation>現時点では導入を推奨しません。単独でも共同でも、誤判定の費用が年間%1以上となり、現在の検査より高くつきます。</translation>
+    </message>
+    <message>
+        <source>Alone or together, the models are not good enough: the better has %1.</source>
+        <translation>単独でも共同でも、実用水準に届きません。良いほうでも%1です。</translation>
+    </message>
+    <message>
+        <source>On other sites’ parts, training together %1. On own parts it makes little difference.</source>
+        <translation>他拠点の製品では、共同学習により%1。自拠点の製品では、ほとんど差がありません。</translation>
+    </message>
+    <message>
+        <source>This matters if their defects can appear at your site.</source>
+        <translation>他拠点の不良が自拠点でも起こりうるなら、この差が効いてきます。</translation>
+    </message>
+    <message>
+        <source>This matters if their kinds of parts can appear at your site.</source>
+        <translation>他拠点と同じ種類の製品を自拠点でも扱うなら、この差が効いてきます。</translation>
+    </message>
+    <message>
+        <source>Costs need four numbers above 0: the parts per month, the defect rate, and the costs of a missed defect and of a false alarm.</source>
+        <translation>費用の計算には、月間の検査数、不良率、見逃し1件の費用、過検出1件の費用の4つが必要です。いずれも0より大きい値を入力してください。</translation>
+    </message>
+    <message>
+        <source>Give both the cost and the miss rate of today’s inspection, or neither.</source>
+        <translation>現在の検査の費用と見逃し率は、両方を入力するか、両方を空欄にしてください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -6935,7 +6947,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>mark as good</source>
-        <translation>良品に指定</translation>
+        <translation>良品にする</translation>
     </message>
     <message>
         <source>%1 is the good class</source>
@@ -8778,16 +8790,16 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Only the first %1 are shown.</source>
         <translation>最初の%1件のみ表示しています。</translation>
     </message>
+    <message>
+        <source>defect score %1</source>
+        <translation>不良スコア %1</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::PriceDialog</name>
     <message>
         <source>Parts per month</source>
-        <translation>月間の検査数</translation>
-    </message>
-    <message>
-        <source>How many parts are inspected per month. It is needed for the cost per year.</source>
-        <translation>1か月に検査する個数です。年間費用の計算に必要です。</translation>
+        <translation>月間の検査数（全拠点）</translation>
     </message>
     <message>
         <source>Defect rate</source>
@@ -8865,6 +8877,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>%1: “%2” was not accepted. Enter a number from 0 to %3.</source>
         <translation>%1：「%2」は使えません。0から%3までの数を入力してください。</translation>
+    </message>
+    <message>
+        <source>How many parts all sites together inspect per month.</source>
+        <translation>全拠点の合計で、1か月に検査する製品の数です。</translation>
     </message>
 </context>
 <context>

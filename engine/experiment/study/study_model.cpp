@@ -19,11 +19,12 @@ namespace {
 constexpr std::size_t kSliderSteps = 100;
 constexpr std::size_t kMaxSiteNameInFile = 40;
 
-OperatingPoint operatingPoint(double threshold, Proportion missed, Proportion falseAlarms,
+/// A lone model gets no cost, because its site's share of the volume is unknown.
+OperatingPoint operatingPoint(const StudyModel& model, double threshold, Proportion missed, Proportion falseAlarms,
                               const ProductionAssumptions& prices)
 {
     OperatingPoint point{threshold, missed, falseAlarms, {}};
-    if (missed.total > 0 && falseAlarms.total > 0) {
+    if (!model.site && missed.total > 0 && falseAlarms.total > 0) {
         point.yearlyCost = yearlyCost(prices, missed.rate(), falseAlarms.rate());
     }
     return point;
@@ -43,8 +44,8 @@ void addOperatingPoints(StudyModel& model, const DefectScores& scores, double ch
         if (threshold == chosen) {
             model.chosenIndex = model.curve.size();
         }
-        model.curve.push_back(
-            operatingPoint(threshold, {errors.misses, pieces.defects}, {errors.falseAlarms, pieces.good}, prices));
+        model.curve.push_back(operatingPoint(model, threshold, {errors.misses, pieces.defects},
+                                             {errors.falseAlarms, pieces.good}, prices));
     }
 }
 
@@ -94,7 +95,8 @@ Result<std::vector<StudyModel>> modelsFromSites(const Study& study, const std::s
         }
         model.errors = sum.errors;
         if (study.data.goodClass) {
-            model.curve = {operatingPoint(result.models[i].threshold, sum.errors, sum.falseAlarms, study.prices)};
+            model.curve = {
+                operatingPoint(model, result.models[i].threshold, sum.errors, sum.falseAlarms, study.prices)};
         }
     }
     return models;

@@ -200,7 +200,9 @@ StudyPage studyPage(const Study& study)
     page.foundTitle = {hasDefects ? GOSSIP_TEXT("Found only together") : GOSSIP_TEXT("Right only together"), {}};
     page.missedTitle = {hasDefects ? GOSSIP_TEXT("Still missed") : GOSSIP_TEXT("Still wrong"), {}};
     if (!study.data.hasSimulatedSites) {
-        page.sitesTitle = {hasDefects ? GOSSIP_TEXT("Who gains: misses (false alarms), first seed") : GOSSIP_TEXT("Who gains: errors, first seed"), {}};
+        page.sitesTitle = {hasDefects ? GOSSIP_TEXT("Who gains: misses (false alarms), first seed")
+                                      : GOSSIP_TEXT("Who gains: errors, first seed"),
+                           {}};
         page.siteColumns[0] = {GOSSIP_TEXT("Site"), {}};
         page.siteColumns[1] = {wording::armLabel(study, StudyArm::local), {}};
         page.siteColumns[2] = {wording::armLabel(study, StudyArm::gossip), {}};

@@ -139,8 +139,10 @@ LocalizedText notUsableHeadline(const Study& study)
 {
     const TestResult& best = betterResult(study);
     if (costsMoreThanToday(study, best)) {
-        return {GOSSIP_TEXT("Keep today’s inspection: alone or together, the models’ errors would cost more, at best %1 a year."),
-                {roundedAmount(best.yearlyCost->mean, study.prices.currency)}};
+        return {
+            GOSSIP_TEXT(
+                "Keep today’s inspection: alone or together, the models’ errors would cost more, at best %1 a year."),
+            {roundedAmount(best.yearlyCost->mean, study.prices.currency)}};
     }
     return {GOSSIP_TEXT("Alone or together, the models are not good enough: the better has %1."), {quality(best)}};
 }

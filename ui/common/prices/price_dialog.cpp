@@ -30,8 +30,7 @@ struct PriceField {
 };
 constexpr std::array kPriceFields{
     PriceField{PriceUnit::none, QT_TRANSLATE_NOOP("gossip::ui::PriceDialog", "Parts per month"),
-               QT_TRANSLATE_NOOP("gossip::ui::PriceDialog",
-                                 "How many parts all sites together inspect per month.")},
+               QT_TRANSLATE_NOOP("gossip::ui::PriceDialog", "How many parts all sites together inspect per month.")},
     PriceField{PriceUnit::percent, QT_TRANSLATE_NOOP("gossip::ui::PriceDialog", "Defect rate"),
                QT_TRANSLATE_NOOP("gossip::ui::PriceDialog",
                                  "The share of defective parts on your line. It is needed for the cost per year. "
