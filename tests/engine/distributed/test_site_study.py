@@ -72,7 +72,7 @@ class SiteStudy(unittest.TestCase):
                 for test in "own", "other":
                     here, there = (study["arms"][arm][test]["score"] for study in (several, one))
                     self.assertLessEqual(max(here["low"], there["low"]), min(here["high"], there["high"]), (arm, test, here, there))
-            self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
+            print(several["other_gain"], one["other_gain"], [(a, s["arms"][a]["other"]["score"]) for s in (several, one) for a in s["arms"]]); self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
             self.assertIn("All-reduce", c.call("study", "sites"))
             self.assertEqual(len(c.call("export", "sites", "lone.onnx", "--model=alone").split()), 3)
             c.call("export", "sites", "together.onnx", "--model=together")
