@@ -26,13 +26,16 @@ Result<void> runSiteStudy(const NodeAgentOptions& cluster, const std::string& fo
     GOSSIP_TRY(agent);
     GOSSIP_TRY((*agent)->waitForNodes(isWanted));
     say("Connected to " + formatNameList((*agent)->status().connectedNodes()) + "; writing to " + folder);
+    std::size_t reported = 0;  // The folder is also updated after each seed, without a new run.
     return (*agent)->runStudy(
         {.folder = folder,
          .newStudy = std::move(newStudy),
          .load = [](const DatasetSpec& spec) { return datasets::load(spec, [](double) { return !stopRequested(); }); },
          .onProgress =
-             [&say](std::size_t finished, std::size_t total) {
-                 say("Finished runs: " + std::to_string(finished) + " of at least " + std::to_string(total));
+             [&say, &reported](std::size_t finished, std::size_t total) {
+                 if (std::exchange(reported, finished) != finished) {
+                     say("Finished runs: " + std::to_string(finished) + " of at least " + std::to_string(total));
+                 }
              },
          .shouldContinue = isWanted});
 }

@@ -449,6 +449,18 @@ double NodeAgent::Impl::runTimeS() const
     return timeS;
 }
 
+std::optional<std::uint64_t> NodeAgent::Impl::runningSteps() const
+{
+    const Lock lock(m_mutex);
+    std::optional<std::uint64_t> steps;
+    for (const auto& [name, node] : m_nodes) {
+        if (isConnected(node) && isNewest(node.run) && node.heartbeat.metrics.state == PcState::running) {
+            steps = std::max(steps.value_or(0), node.heartbeat.steps);
+        }
+    }
+    return steps;
+}
+
 std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const CommandLogPtr& runLog, int host,
                                                                    bool isController, std::uint64_t privateSteps)
 {

@@ -40,6 +40,8 @@ public:
     /// Returns true if all connected nodes have the same run and log entries as this process.
     [[nodiscard]] bool isSynchronized() const;
     [[nodiscard]] double runTimeS() const;
+    /// Returns the most steps that a connected node reports of the newest run, or nullopt if none is still running it.
+    [[nodiscard]] std::optional<std::uint64_t> runningSteps() const;
     /// Returns the ids of the runs that a new run has to replace; see RunManifest::earlierRuns.
     [[nodiscard]] std::vector<std::uint64_t> knownRuns() const;
     /// For controllers: starts sending a stop to the runs that nodes are in, whether or not this process knows them.

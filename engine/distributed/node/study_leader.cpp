@@ -7,12 +7,16 @@
 #include <gossip/backbone/pretrained.h>
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <utility>
 
 namespace gossip::distributed {
 
 namespace {
+
+/// A run may go without a step for this multiple of `nodes.dead_after_s`. It covers slow links and the end of a run.
+constexpr double kStudyStallFactor = 10.0;
 
 Error implausibleReplyError()
 {
@@ -339,7 +343,17 @@ Result<std::vector<std::string>> StudyLeader::askAll(StudyQuestion question,
     m_impl.studies().ask(std::move(calls));
     std::vector<std::string> bodies;
     Result<void> outcome;
+    const double stallLimitS = kStudyStallFactor * m_sites.scenario.nodes.deadAfterS;
+    std::optional<std::uint64_t> steps;
+    double progressS = transport::steadyS();
     const auto isSettled = [&] {
+        if (const auto before = std::exchange(steps, m_impl.runningSteps()); !steps || steps != before) {
+            progressS = transport::steadyS();
+        } else if (transport::steadyS() - progressS > stallLimitS) {
+            outcome = error(GOSSIP_TEXT("A run of the study has made no progress for %1 s. Check the output of the "
+                                        "nodes and the connections between them, and resume the study."),
+                            {std::to_string(std::llround(stallLimitS))});
+        }
         const std::vector<StudyExchange::Progress> all = m_impl.studies().progress();
         for (std::size_t site = 0; site < all.size(); ++site) {
             const auto& [answer, heardS] = all[site];

@@ -42,6 +42,7 @@ private:
     void stopOwnRun();
 
     /// Sends every site the request that \p fill completes for it, and returns the bodies of the replies by site.
+    /// Fails if a site leaves, or if the nodes are in a run that makes no progress.
     Result<std::vector<std::string>> askAll(StudyQuestion question,
                                             const std::function<void(std::size_t site, Call&)>& fill = {});
     [[nodiscard]] const std::string& siteName(std::size_t site) const { return m_sites.data.sites[site]; }

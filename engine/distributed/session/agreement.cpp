@@ -305,6 +305,11 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
                      {kDefaultBackbone});
     }
     dropSimulatedSettings(scenario);
+    // Even a perfect network returns a message whose receiver has not begun the run or still takes its private steps.
+    // Workers that wait for that message without a timeout would never continue.
+    if (findProtocol(scenario.protocol.id)->reliable && effectiveTimeout(scenario.protocol) == 0.0) {
+        scenario.network.delivery = Delivery::protocolDefault;
+    }
     // The scenario that an import proposes is named after the file or folder.
     if (const std::string file = std::filesystem::path(scenario.dataset.path).filename().string();
         !file.empty() && (scenario.name == file || scenario.name == file.substr(0, file.find('.')))) {

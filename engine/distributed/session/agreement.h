@@ -14,9 +14,9 @@ namespace gossip::distributed {
 
 /// Returns the scenario in the form that is sent to the nodes: on the distributed clock, without a simulated network,
 /// with `nodes.hosts` filled in, and with everything that names a file removed. If its protocol runs on one PC only,
-/// the error gives the --set option that helps. \param pcs  Names of the PCs to assign workers to, unless the scenario
-/// already names hosts. If the worker groups and the PCs match one to one by name, each group goes to its PC. Otherwise
-/// the PCs get contiguous blocks of equal size.
+/// the error gives the --set option that helps. A protocol that waits without a timeout gets reliable delivery.
+/// \param pcs  Names of the PCs to assign workers to, unless the scenario already names hosts. If the worker groups and
+/// the PCs match one to one by name, each group goes to its PC. Otherwise the PCs get contiguous blocks of equal size.
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs);
 
 /// Computes the profile of one PC's dataset, which was loaded with \p import. It may be sent to other PCs if

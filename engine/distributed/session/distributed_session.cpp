@@ -5,6 +5,7 @@
 #include "run/evaluation_interval.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace gossip::distributed {
 
@@ -458,6 +459,8 @@ void DistributedSession::fillHeartbeat(Heartbeat& heartbeat) const
 {
     const Lock lock(m_mutex);
     heartbeat.timeS = m_run ? m_run->scheduler.now() : 0.0;
+    const std::vector<std::uint64_t> steps = m_run ? cluster().directory().steps() : std::vector<std::uint64_t>();
+    heartbeat.steps = std::accumulate(steps.begin(), steps.end(), std::uint64_t{0});
     heartbeat.metrics.exchangeBytes = m_channel.bytesSent();
     heartbeat.metrics.measuringBytes = m_sender.bytes;
 }

@@ -64,7 +64,7 @@ public:
     void abandon();
     /// Gives the end of the run only a few more seconds to wait for the other PCs, because this node is shutting down.
     void hurry();
-    /// Fills in the run time and the byte counters of \p heartbeat.
+    /// Fills in the run time, the steps and the byte counters of \p heartbeat.
     void fillHeartbeat(Heartbeat& heartbeat) const;
     /// Adds the clock offsets and modeled byte counts to \p pcs and stores a copy for pcs().
     void completePcStatus(std::vector<PcStatus>& pcs);

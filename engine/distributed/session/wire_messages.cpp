@@ -56,7 +56,7 @@ static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.us
 static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
 static void serialize(Archive&, DuplicateNode&) {}
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
-    v.listDigest); }
+    v.listDigest, v.steps); }
 static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer, v.signature); }
 static void serialize(Archive& a, Push& v) { a(v.number, v.oldestUnacknowledged, v.message, v.cut); }
 static void serialize(Archive& a, Fence& v) { a(v.number); }

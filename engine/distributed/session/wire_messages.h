@@ -38,6 +38,7 @@ struct Heartbeat {
     double timeS = 0.0;
     bool isStopped = false;        ///< CommandLog::isStopped() of that run.
     std::uint64_t listDigest = 0;  ///< MemberList::digest of the process's member list.
+    std::uint64_t steps = 0;       ///< The steps of all workers in that run, as far as the process knows.
 };
 
 /// The numbers in one column of one PC's training rows, rounded so that no cell can be recovered from them.

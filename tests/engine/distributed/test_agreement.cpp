@@ -9,6 +9,7 @@
 #include <gossip/backbone/backbone.h>
 #include <gossip/core/philox.h>
 #include <gossip/distributed/run_start.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/scenario/parser.h>
 
 #include <QDir>
@@ -82,6 +83,21 @@ private Q_SLOTS:
             settings.push_back(each.toStdString());
         }
         QVERIFY(makeDistributedScenario(*parseScenario(json, settings), pcs));
+    }
+
+    void noMessageIsDroppedThatIsAwaitedForever()
+    {
+        const auto isResent = [](const std::vector<std::string>& settings) {
+            const std::string json = R"({"schema_version": 1, "network": {"delivery": "best-effort"}})";
+            const Scenario sent = *makeDistributedScenario(*parseScenario(json, settings), {"A", "B"});
+            return isReliable(sent.network.delivery, sent.protocol);
+        };
+        for (const std::string id : {"allreduce", "local-sgd", "d-psgd", "gossip-pga", "diloco"}) {
+            QVERIFY2(isResent({"protocol.id=" + id}), id.c_str());
+        }
+        QVERIFY(isResent({"protocol.id=push-sum", "protocol.timeout_s=0"}));
+        QVERIFY(!isResent({"protocol.id=push-sum", "protocol.timeout_s=1"}));
+        QVERIFY(!isResent({"protocol.id=gosgd"}));
     }
 
     void notesSayWhatDiffersFromTheScenario()

@@ -9,7 +9,7 @@ import lan
 from lan import Cluster, until
 
 SIDE = 16
-DEFECTS = {"A": ("scratch", 2), "B": ("scratch", 7), "C": ("dent", 12)}  # The class and the first of its bright rows.
+DEFECTS = {"A": ("scratch", 2), "B": ("scratch", 7), "C": ("dent", 12)}  # The class and the first of its striped rows.
 SETTINGS = [f"--set={each}" for each in (
     "model.id=softmax", "stop.steps=300", "training.learning_rate=0.01", f"dataset.import.size=[{SIDE},{SIDE}]",
     "training.augment.flip=false", "training.augment.flip_vertical=false", "training.augment.shift=0")]
@@ -17,26 +17,34 @@ JOIN = "--join=plant.net/owner.member"
 
 
 def write_site(folder, site):
-    """Writes noisy images. Each site has its defects in other rows. Returns the pixels of the defects."""
+    """Writes noisy images. Each site has its defects in other rows. Returns the pixels of the defects.
+
+    A defect keeps the mean brightness. Otherwise a lone model finds most defects of the other sites by that alone.
+    """
     chance, (defect, row), images = random.Random(site), DEFECTS[site], []
     for name in "good", defect:
         (folder / site / name).mkdir(parents=True)
         for number in range(100):
-            pixels = bytes(chance.randrange(140) + (100 if name == defect and 0 <= i // SIDE - row < 2 else 0) for i in range(SIDE * SIDE))
+            stripes = [(-70, 70)[i % 2] if name == defect and 0 <= i // SIDE - row < 2 else 0 for i in range(SIDE * SIDE)]
+            pixels = bytes(chance.randrange(70, 186) + stripe for stripe in stripes)
             (folder / site / name / f"canary{chance.getrandbits(40):x}.pgm").write_bytes(b"P5 %d %d 255\n" % (SIDE, SIDE) + pixels)
             images += [pixels] if name == defect else []
     return images
 
 
-def start_sites(c, consenting):
-    """Gives each PC its own folder with its member file, policy and data. Returns the defects by site."""
+def start_sites(c, consenting, late=""):
+    """Gives each PC its own folder with its member file, policy and data. Returns the defects by site.
+
+    The sites in `late` keep their models private for more steps than the others, so they refuse the first messages.
+    """
     images = {}
     for site in DEFECTS:
         images[site] = write_site(c.folder / "all", site)
         home = c.folder / f"home-{site}"
         home.mkdir()
         (c.folder / f"{site}.member").rename(home / f"{site}.member")
-        (home / "node.json").write_text(json.dumps({"data": f"../all/{site}", "policy": {"share_lone_model": site in consenting}}))
+        policy = {"share_lone_model": site in consenting, "min_steps": 40 if site in late else 20}
+        (home / "node.json").write_text(json.dumps({"data": f"../all/{site}", "policy": policy}))
         c.node(site, member=f"home-{site}/{site}")
     wait_for_nodes(c)
     return images
@@ -72,7 +80,7 @@ class SiteStudy(unittest.TestCase):
                 for test in "own", "other":
                     here, there = (study["arms"][arm][test]["score"] for study in (several, one))
                     self.assertLessEqual(max(here["low"], there["low"]), min(here["high"], there["high"]), (arm, test, here, there))
-            print(several["other_gain"], one["other_gain"], [(a, s["arms"][a]["other"]["score"]) for s in (several, one) for a in s["arms"]]); self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
+            self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
             self.assertIn("All-reduce", c.call("study", "sites"))
             self.assertEqual(len(c.call("export", "sites", "lone.onnx", "--model=alone").split()), 3)
             c.call("export", "sites", "together.onnx", "--model=together")
@@ -89,7 +97,7 @@ class SiteStudy(unittest.TestCase):
 
     def test_it_resumes_and_keeps_lone_models_without_consent(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
-            start_sites(c, consenting="AC")
+            start_sites(c, consenting="AC", late="B")  # All-reduce must wait for B.
             leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *c.finding(), *SETTINGS, "--seeds=1", "--out=sites"],
                                cwd=c.folder, stdout=subprocess.DEVNULL)
             until(lambda: len(finished_runs(c)) >= 4 or leader.poll() is not None, "four runs", 180)
@@ -115,6 +123,15 @@ class SiteStudy(unittest.TestCase):
                 fetched = {line["run"] for line in lines if line["request"] == "study-model"}
                 self.assertFalse(fetched & {str(run) for run in before[:3]})
                 self.assertGreaterEqual(len(fetched), 6)
+
+    def test_a_run_without_progress_ends_it(self):
+        with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
+            start_sites(c, consenting="")
+            stuck = ["--set=workers.step_ms=60000", "--set=nodes.dead_after_s=2.5"]
+            why = " ".join(c.call("study", "all/A", JOIN, *c.finding(), *SETTINGS, *stuck, "--out=sites", code=1).split())
+            self.assertIn("no progress for 25 s", why)
+            self.assertIn("resume the study", why)
+            until(lambda: all(pc["state"] != "running" for pc in c.status().values()), "the run to be stopped")
 
 
 if __name__ == "__main__":
