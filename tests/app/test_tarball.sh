@@ -10,7 +10,7 @@ fail() { echo "FAIL: $*" >&2; exit 1; }
 for tool in patchelf dpkg-query Xvfb xwininfo pdftotext; do
     command -v $tool >/dev/null || skip "$tool is missing"
 done
-if [[ $EUID -ne 0 ]] || ! unshare --mount --pid --fork true; then
+if [[ $EUID -ne 0 ]] || ! unshare --mount --pid --fork --mount-proc true; then
     skip "only root can make a chroot"
 fi
 # In namespaces of its own, the test leaves neither mounts nor processes behind. /dev/shm may forbid execution.
