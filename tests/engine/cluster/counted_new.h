@@ -36,6 +36,11 @@ void* operator new(std::size_t bytes)
 {
     return counted(bytes, alignof(std::max_align_t));
 }
+/// std::stable_sort() uses this form. A sanitizer would otherwise supply its own, which does not match the deletion.
+void* operator new(std::size_t bytes, const std::nothrow_t&) noexcept
+{
+    return counted(bytes, alignof(std::max_align_t));
+}
 void* operator new(std::size_t bytes, std::align_val_t alignment)
 {
     return counted(bytes, std::size_t(alignment));
