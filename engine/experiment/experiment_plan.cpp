@@ -40,7 +40,10 @@ Result<void> switchProtocol(Json& document, const Json& id)
     GOSSIP_TRY(base);
     if (base->protocol.id != id.get<std::string>()) {
         base->protocolOverrides.clear();  // They are applied after the arm's values, which may remove some.
-        document["protocol"] = scenario::documentOf(scenario::withProtocol(*base, id.get<std::string>()))["protocol"];
+        const Json switched = scenario::documentOf(scenario::withProtocol(*base, id.get<std::string>()));
+        document["protocol"] = switched.at("protocol");
+        // Each protocol has its own default. With that of gossip, all-reduce would stall at the first lost message.
+        document["network"]["delivery"] = switched.at("network").at("delivery");
     }
     return {};
 }

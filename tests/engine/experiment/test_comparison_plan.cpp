@@ -16,6 +16,7 @@ class TestComparisonPlan : public QObject {
 private Q_SLOTS:
     void armsAreAllCombinationsThatDiffer();
     void listedArmsKeepTheirNames();
+    void everyProtocolGetsItsOwnDelivery();
     void randomArmsStayInTheirRange();
     void aValueForAllProtocolsReplacesTheirOverrides();
     void pathsAreRelativeToTheFile();
@@ -44,6 +45,17 @@ void TestComparisonPlan::listedArmsKeepTheirNames()
     QCOMPARE(plan.arms.at(1).name, std::string("server"));
     QCOMPARE(plan.runs.at(1).name, std::string("easgd-1"));
     QCOMPARE(trialScenario(plan, plan.runs[1])->protocol.parameters.at("tau"), 7.0);
+}
+
+void TestComparisonPlan::everyProtocolGetsItsOwnDelivery()
+{
+    const auto deliveries = [](const std::string& more) {
+        const ExperimentPlan plan = planOf(smallComparison(R"("protocols": ["gosgd", "allreduce"])" + more));
+        return std::pair(trialScenario(plan, plan.runs[0])->network.delivery,
+                         trialScenario(plan, plan.runs[1])->network.delivery);
+    };
+    QVERIFY(deliveries("") == std::pair(Delivery::protocolDefault, Delivery::protocolDefault));
+    QVERIFY(deliveries(R"(, "vary": {"network.delivery": ["best-effort"]})").second == Delivery::bestEffort);
 }
 
 void TestComparisonPlan::randomArmsStayInTheirRange()
