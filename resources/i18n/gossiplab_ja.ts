@@ -6789,6 +6789,10 @@
         <source>Give both the cost and the miss rate of today’s inspection, or neither.</source>
         <translation>現在の検査の費用と見逃し率は、両方を入力するか、両方を空欄にしてください。</translation>
     </message>
+    <message>
+        <source>A run of the study has made no progress for %1 s. Check the output of the nodes and the connections between them, and resume the study.</source>
+        <translation>導入評価の実行が%1秒間進んでいません。ノードの出力とノード間の接続を確認し、導入評価を再開してください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
