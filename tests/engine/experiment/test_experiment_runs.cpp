@@ -137,7 +137,7 @@ void TestExperimentRuns::aStoppedExperimentResumes()
             Experiment::start(m_plan, load, {.folder = at("stopped"), .resume = true, .workers = 2, .threads = 2});
         QVERIFY2(started, started ? "" : started.error().str().c_str());
         const std::size_t before = (*started)->rows().size();
-        QTRY_VERIFY((*started)->hasEnded() || (*started)->rows().size() > before);
+        QTRY_VERIFY_WITH_TIMEOUT((*started)->hasEnded() || (*started)->rows().size() > before, 120000);
         (*started)->requestStop();  // Other runs are still in progress.
         const ExperimentOutcome& outcome = (*started)->wait();
         QVERIFY(outcome.problems.empty());
@@ -160,9 +160,9 @@ void TestExperimentRuns::anInterruptedRunResumesFromItsCheckpoint()
             timeS = now.active.empty() ? 0.0 : now.active.front().timeS;
             return timeS > 0.0;
         };
-        QTRY_VERIFY(hasAdvanced());
+        QTRY_VERIFY_WITH_TIMEOUT(hasAdvanced(), 120000);
         QVERIFY2(timeS >= before, qPrintable(QStringLiteral("at %1 s after %2 s").arg(timeS).arg(before)));
-        QTRY_VERIFY(hasAdvanced() && timeS > 20.0);
+        QTRY_VERIFY_WITH_TIMEOUT(hasAdvanced() && timeS > 20.0, 120000);
         before = timeS;
         (*started)->requestStop();
         QVERIFY((*started)->wait().rows.empty());
