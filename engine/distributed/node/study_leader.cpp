@@ -347,7 +347,7 @@ Result<std::vector<std::string>> StudyLeader::askAll(StudyQuestion question,
     std::optional<std::uint64_t> steps;
     double progressS = transport::steadyS();
     const auto isSettled = [&] {
-        if (const auto before = std::exchange(steps, m_impl.runningSteps()); !steps || steps != before) {
+        if (const auto before = std::exchange(steps, m_impl.runningSteps()); steps != before) {
             progressS = transport::steadyS();
         } else if (transport::steadyS() - progressS > stallLimitS) {
             outcome = error(GOSSIP_TEXT("A run of the study has made no progress for %1 s. Check the output of the "

@@ -202,9 +202,10 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
         observer.report.final.source = report->final.source;
     } else if (request &&
                (request->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
-        // Only observers take cuts. A sketch reveals a small model, so other nodes get none of one on private data.
+        // Only observers take cuts. A sketch reveals a small model, so on private data it goes only where models may.
+        const bool mayHaveModels = observes && spec().evaluation == Evaluator::observer;
         recordCut(observes ? request->cut : 0);
-        m_snapshots->answerRequest(from.process, *request, observes || m_role.privateSteps == 0);
+        m_snapshots->answerRequest(from.process, *request, mayHaveModels || m_role.privateSteps == 0);
     } else if (request || !isHost) {
         refusal = kNotAllowed;
     } else if (report && isValid(*host, *report)) {

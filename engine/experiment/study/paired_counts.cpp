@@ -104,7 +104,7 @@ Tally tally(const std::vector<std::uint16_t>& labels, const std::vector<std::uin
 bool addCounts(CountedSamples& counted, const CountTable& table, std::size_t site, std::size_t classes)
 {
     for (const CountRow& row : table) {
-        if (row.size() < 2 || (row.size() - 1) % (counted.models.size() + 1) != 0) {
+        if (row.size() < 2 || row.front() == 0 || (row.size() - 1) % (counted.models.size() + 1) != 0) {
             return false;
         }
         for (std::uint32_t part = 0; part < row.front(); ++part) {
