@@ -109,11 +109,9 @@ void TestRunFaults::timelineActsAtItsTimes()
     loss.loss = 1.0;
     loss.forS = 0.1;
     scenario.faults = {crash, loss};
-    scenario.stop.seconds = 0.5;
     const auto run = startRun(scenario);
-    run->wait();
     Watcher watcher(*run);
-    watcher.until([] { return true; });
+    QVERIFY(watcher.until([&] { return watcher.saw("rejoined") && watcher.saw("network-end"); }));
     const auto timeOf = [&](const std::string& kind) {
         const auto found = std::find_if(watcher.events.begin(), watcher.events.end(),
                                         [&](const Event& e) { return eventKindName(e) == kind; });
@@ -124,7 +122,6 @@ void TestRunFaults::timelineActsAtItsTimes()
     QVERIFY(timeOf("crash-end") >= timeOf("crash") + 0.1);
     QVERIFY(timeOf("network") >= 0.15);
     QVERIFY(timeOf("network-end") >= timeOf("network") + 0.1);
-    QVERIFY(watcher.saw("rejoined"));
 }
 
 void TestRunFaults::withAllWorkersCrashedTheRunIsStalled()
