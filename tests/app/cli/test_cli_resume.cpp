@@ -334,10 +334,14 @@ void TestCliResume::aFolderIsLockedWhileBeingWritten()
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder + QStringLiteral("/scenario.json")), kPatienceMs);
         const QString owner =
             QStringLiteral("is being written by gossiplab-cli (process %1, since ").arg(first.processId());
-        for (const QStringList& second : {run, compare, run + QStringList{QStringLiteral("--resume")}}) {
+        for (const QStringList& second : {run, run + QStringList{QStringLiteral("--resume")}}) {
             const Ended refused = cli(second);
             QCOMPARE(refused.code, 2);
-            QVERIFY2(refused.err.contains(owner), qPrintable(refused.err));
+            // A comparison has no single owner, because further processes may join it.
+            QVERIFY2(command == compare || refused.err.contains(owner), qPrintable(refused.err));
+        }
+        if (command == run) {
+            QCOMPARE(cli(compare).code, 2);
         }
         first.kill();
         QVERIFY(first.waitForFinished());
