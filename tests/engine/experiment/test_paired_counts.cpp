@@ -142,8 +142,8 @@ private Q_SLOTS:
 
     void impossibleCountsAreRefused()
     {
-        const std::vector<std::vector<std::uint32_t>> rows{
-            {}, {1}, {1, 0}, {0, 0, 0}, {1, 0, 0, 0}, {1, 2, 0}, {1, 0, 50}, {4'000'000'000U, 0, 0}};
+        const std::vector<std::vector<std::uint32_t>> rows{{},           {1},       {1, 0},     {0, 0, 0},
+                                                           {1, 0, 0, 0}, {1, 2, 0}, {1, 0, 50}, {4'000'000'000U, 0, 0}};
         for (const std::vector<std::uint32_t>& row : rows) {
             CountedSamples counted{{}, std::vector<Answers>(1)};
             QVERIFY(!addCounts(counted, CountTable(1, row), 0, 2));
