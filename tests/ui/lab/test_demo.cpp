@@ -23,6 +23,9 @@ using namespace gossip::ui;
 using user::kPatienceMs;
 
 /// Gives the demo as an impatient presenter would. test_demo_story checks its numbers over many seeds.
+/// A scene is real training, which takes minutes under a sanitizer.
+constexpr int kSceneMs = 10 * kPatienceMs;
+
 class TestDemo : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -56,18 +59,18 @@ private Q_SLOTS:
         user::click(page, "Next (Space)");
         user::click(page, "Next (Space)");
         QCOMPARE(page.session().scene(), DemoSession::Scene::alone);  // The factories first finish training alone.
-        QTRY_COMPARE_WITH_TIMEOUT(page.session().scene(), DemoSession::Scene::together, kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(page.session().scene(), DemoSession::Scene::together, kSceneMs);
         QVERIFY(page.session().levelAlone()->y() < 65.0);
         QVERIFY(lab.selected()->momentAt(page.session().levelAlone()->x() - 1.0).status.messagesSent == 0);
-        QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0 && wrongTiles() == 0, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0 && wrongTiles() == 0, kSceneMs);
 
         user::click(page, "Next (Space)");
         user::click(page, "Cut the link to Factory B");
         user::click(page, "Stop the PC of Factory C");
-        QTRY_VERIFY_WITH_TIMEOUT(score() < 80.0 && wrongTiles() > 0, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(score() < 80.0 && wrongTiles() > 0, kSceneMs);
         user::click(page, "Reconnect Factory B");
         user::click(page, "Restart the PC of Factory C");
-        QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0, kSceneMs);
 
         user::click(page, "Next (Space)");
         const QString result = user::visibleText(page);
@@ -77,7 +80,7 @@ private Q_SLOTS:
             QVERIFY2(result.contains(caveat), caveat);
         }
         QVERIFY(user::findIn<QAbstractButton>(page, "Prices…") == nullptr);
-        QTRY_VERIFY_WITH_TIMEOUT(!page.session().pictures().foundOnlyTogether.empty(), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!page.session().pictures().foundOnlyTogether.empty(), kSceneMs);
         const QSignalSpy ownData(&page, &DemoPage::ownDataRequested);
         user::click(page, "Try your own images");
         QCOMPARE(ownData.size(), 1);

@@ -2,6 +2,7 @@
 #include "tests/ui/support/user.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
+#include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/settings/settings_sheet.h"
 
@@ -146,6 +147,7 @@ private:
         QTest::keyClick(&edit, Qt::Key_Return);
     }
 
+    ThemeStore m_themes;
     QTemporaryDir m_runs;
     DatasetLoader m_loader;
     std::unique_ptr<LabSession> m_lab;
