@@ -17,6 +17,7 @@ dependencies:
   - fmt
   - gsl
   - libarchive
+  - libiconv
   - libcurl
   - libonnx
   - libpng

@@ -11,7 +11,7 @@ gossip_datasets_module(common
     MODULES gossip_core gossip_spec gossip_scenario)
 gossip_datasets_module(io
     MODULES gossip_core gossip_spec gossip_datasets_common
-    LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
+    LIBRARIES LibArchive::LibArchive EXPAT::EXPAT Iconv::Iconv gossip::utf8proc)
 gossip_datasets_module(builtin
     MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io)
 gossip_datasets_module(tables tables/formats

@@ -19,6 +19,7 @@ find_package(TBB REQUIRED)
 find_package(Threads REQUIRED)
 find_package(TIFF 4.5 REQUIRED)
 find_package(ZLIB REQUIRED)
+find_package(Iconv REQUIRED)   # It is part of glibc, but conda-forge has a library of its own.
 
 # Defines the target gossip::<name> for a library that has no usable CMake package.
 function(gossip_import_library name header)
