@@ -2,6 +2,7 @@
 #include <gossip/experiment/study_page.h>
 
 #include "experiment/study/study_sentences.h"
+#include "experiment/study/verdict.h"
 
 #include <gossip/backbone/pretrained.h>
 #include <gossip/core/format.h>
@@ -69,7 +70,7 @@ StudyPage::Chart studyRateChart(const Study& study, bool isOwn)
         falseAlarms += result != nullptr && result->falseAlarms ? wording::roundedPercent(result->falseAlarms->mean)
                                                                 : std::string("–");
     }
-    const std::string count = formatCount(wording::decidingSamples(study.data));
+    const std::string count = formatCount(study::decidingSamples(study.data));
     if (study.data.goodClass) {
         chart.title = {GOSSIP_TEXT("Missed defects"), {}};
         chart.caption = {isOwn ? GOSSIP_TEXT("Out of %2 defects · false alarms %1")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/study/study_sentences.h"
 
+#include "experiment/study/verdict.h"
+
 #include <gossip/core/format.h>
 #include <gossip/experiment/study_page.h>
 #include <gossip/metrics/cost_estimate.h>
@@ -12,9 +14,6 @@
 namespace gossip::wording {
 
 namespace {
-
-/// Below this number, a narrow interval does not show that there is no gain.
-constexpr std::uint64_t kFewDecidingSamples = 20;
 
 std::uint64_t sampleTotal(const std::vector<std::uint64_t>& counts)
 {
@@ -124,9 +123,7 @@ bool hasComparison(const Study& study)
 /// Requires hasComparison().
 const TestResult& betterResult(const Study& study)
 {
-    const TestResult& alone = study.arm(StudyArm::local).own;
-    const TestResult& together = study.arm(StudyArm::gossip).own;
-    return alone.score.mean > together.score.mean ? alone : together;
+    return study.arm(study::betterOfAloneAndTogether(study)).own;
 }
 
 bool costsMoreThanToday(const Study& study, const TestResult& result)
@@ -150,7 +147,8 @@ LocalizedText notUsableHeadline(const Study& study)
 LocalizedText spreadHeadline(const Study& study)
 {
     const std::optional<ConfidenceInterval>& own = study.ownGain.interval;
-    const bool isUndecided = !own || own->high >= study.margin || decidingSamples(study.data) < kFewDecidingSamples;
+    const bool isUndecided =
+        !own || own->high >= study.margin || study::decidingSamples(study.data) < study::kMinDecidingSamples;
     return {isUndecided ? GOSSIP_TEXT("On other sites’ parts, training together %1. Own parts are undecided.")
             : own->high < 0.0
                 ? GOSSIP_TEXT("On other sites’ parts, training together %1. On own parts it is slightly worse.")
@@ -329,11 +327,6 @@ LocalizedText joined(const LocalizedText& first, const LocalizedText& second)
         return first.text.empty() ? second : first;
     }
     return {GOSSIP_TEXT("%1 %2"), {first, second}};
-}
-
-std::uint64_t decidingSamples(const StudyData& data)
-{
-    return sampleTotal(data.test) - (data.goodClass ? data.test[std::size_t(*data.goodClass)] : 0);
 }
 
 LocalizedText headline(const Study& study)

@@ -15,8 +15,6 @@ const char* armLabel(const Study& study, StudyArm arm);
 std::string roundedPercent(double rate);
 /// Puts two texts one after the other. Either may be empty.
 LocalizedText joined(const LocalizedText& first, const LocalizedText& second);
-/// Returns the number of test defects or, without a good class, of all test samples.
-std::uint64_t decidingSamples(const StudyData& data);
 
 LocalizedText headline(const Study& study);
 LocalizedText explanation(const Study& study);

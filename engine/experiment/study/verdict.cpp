@@ -10,19 +10,11 @@ namespace gossip {
 namespace {
 
 constexpr double kMaxUsableErrorRate = 0.2;
-constexpr std::uint64_t kMinDefectsForAlone = 20;
 constexpr double kMaxSamplesToDecide = 1e9;
 
 double lowerEnd(const Estimate& estimate)
 {
     return estimate.interval ? estimate.interval->low : estimate.mean;
-}
-
-/// Without a good class, every test sample counts.
-std::uint64_t testDefectsOf(const StudyData& data)
-{
-    const std::uint64_t all = std::accumulate(data.test.begin(), data.test.end(), std::uint64_t(0));
-    return all - (data.goodClass ? data.test[std::size_t(*data.goodClass)] : 0);
 }
 
 bool someSiteLacksAClass(const StudyData& data)
@@ -35,7 +27,15 @@ bool isGainThatMatters(const std::optional<ConfidenceInterval>& gain, double mar
     return gain && gain->low > 0.0 && gain->high >= margin;
 }
 
-StudyArm betterOfAloneAndTogether(const Study& study)
+}  // namespace
+
+std::uint64_t study::decidingSamples(const StudyData& data)
+{
+    const std::uint64_t all = std::accumulate(data.test.begin(), data.test.end(), std::uint64_t(0));
+    return all - (data.goodClass ? data.test[std::size_t(*data.goodClass)] : 0);
+}
+
+StudyArm study::betterOfAloneAndTogether(const Study& study)
 {
     const StudyArmResult& alone = study.arm(StudyArm::local);
     const StudyArmResult& together = study.arm(StudyArm::gossip);
@@ -43,8 +43,6 @@ StudyArm betterOfAloneAndTogether(const Study& study)
         together.hasDiverged || (!alone.hasDiverged && alone.own.score.mean > together.own.score.mean);
     return isAloneBetter ? StudyArm::local : StudyArm::gossip;
 }
-
-}  // namespace
 
 bool study::isUsable(const Study& study, StudyArm arm)
 {
@@ -80,7 +78,7 @@ StudyVerdict study::verdictOf(const Study& study)
         return StudyVerdict::togetherIfDefectsSpread;
     }
     const bool lacksEvidence =
-        testDefectsOf(study.data) < kMinDefectsForAlone || (!study.otherGain && someSiteLacksAClass(study.data));
+        decidingSamples(study.data) < kMinDecidingSamples || (!study.otherGain && someSiteLacksAClass(study.data));
     return own->high < study.margin && !lacksEvidence ? StudyVerdict::alone : StudyVerdict::open;
 }
 
@@ -92,9 +90,9 @@ std::optional<std::uint64_t> study::samplesToDecide(const Study& study, const Es
     if (!gain.interval || overSeeds.mean - lowerEnd(overSeeds) >= neededHalfWidth) {
         return std::nullopt;
     }
-    const auto tested = double(testDefectsOf(study.data));
+    const auto tested = double(decidingSamples(study.data));
     const double ratio = (gain.mean - gain.interval->low) / neededHalfWidth;
-    const double more = std::ceil(std::max(tested * ratio * ratio, double(kMinDefectsForAlone))) - tested;
+    const double more = std::ceil(std::max(tested * ratio * ratio, double(kMinDecidingSamples))) - tested;
     return more > 0.0 && more < kMaxSamplesToDecide ? std::optional(std::uint64_t(more)) : std::nullopt;
 }
 

@@ -9,6 +9,15 @@
 /// The rules that engine/docs/comparisons.md states under "The verdict". All functions are pure.
 namespace gossip::study {
 
+/// With fewer decidingSamples(), a narrow interval does not show that there is no gain.
+inline constexpr std::uint64_t kMinDecidingSamples = 20;
+
+/// Returns the number of test defects or, without a good class, of all test samples.
+std::uint64_t decidingSamples(const StudyData& data);
+
+/// Compares the two on own parts. An arm that has diverged loses.
+StudyArm betterOfAloneAndTogether(const Study& study);
+
 /// Returns true if \p arm beats chance on own parts, and is not clearly beyond the limit.
 bool isUsable(const Study& study, StudyArm arm);
 
