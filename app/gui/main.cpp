@@ -40,7 +40,7 @@ void describeArguments(QCommandLineParser& arguments)
         {{QStringLiteral("manual"), QCoreApplication::translate("main", "Write the manual as HTML to FOLDER and exit."),
           QStringLiteral("FOLDER")},
          {QStringLiteral("lesson"),
-          QCoreApplication::translate("main", "Start a lesson, given by its name (such as 06-gossip) or its folder."),
+          QCoreApplication::translate("main", "Start a lesson, given by its name (such as 04-gossip) or its folder."),
           QStringLiteral("ID")}});
     arguments.addPositionalArgument(
         QStringLiteral("path"),

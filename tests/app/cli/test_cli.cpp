@@ -335,8 +335,8 @@ void TestCli::aRunIsExportedAsCsvWithoutAnIncompleteLine()
 
 void TestCli::lessonsAreListedAndValidated()
 {
-    QVERIFY(cli({"list", "lessons"}).out.contains("06-gossip"));
-    QVERIFY(cli({"list", "lessons", GOSSIP_SOURCE_DIR "/resources/lessons/03-push"}).out.contains("is valid"));
+    QVERIFY(cli({"list", "lessons"}).out.contains("04-gossip"));
+    QVERIFY(cli({"list", "lessons", GOSSIP_SOURCE_DIR "/resources/lessons/03-push-sum"}).out.contains("is valid"));
     QVERIFY(QDir().mkdir(QStringLiteral("empty-lesson")));
     QCOMPARE(cli({"list", "lessons", "empty-lesson"}).code, 2);
     QCOMPARE(cli({"list", "lessons", "--typical"}).code, 2);

@@ -300,7 +300,7 @@ void TestCliProcess::installedItFindsItsScenariosWithoutTheSources()
     const Ended installed = runProgram(
         QStringLiteral("cmake"), {"--install", GOSSIP_BIN_DIR "/..", "--prefix", "there", "--component", "command"});
     QVERIFY2(installed.code == 0, qPrintable(installed.err + installed.out));
-    QVERIFY(QDir(QStringLiteral("there/share/gossiplab/lessons/06-gossip")).exists(QStringLiteral("ja.md")));
+    QVERIFY(QDir(QStringLiteral("there/share/gossiplab/lessons/04-gossip")).exists(QStringLiteral("ja.md")));
     QVERIFY(QDir().rename(QStringLiteral("there"), QStringLiteral("elsewhere")));
     const QString moved = QStringLiteral("elsewhere/bin/gossiplab-cli");
     QVERIFY(!contentOf(moved).contains(GOSSIP_SOURCE_DIR "/resources"));

@@ -62,7 +62,7 @@ void TestFuzzLesson::damagedFoldersAreRefusedOrSound()
     };
     std::map<std::string, std::string> valid;
     for (const std::string& name : kFiles) {
-        QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/lessons/06-gossip/") + QString::fromStdString(name));
+        QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/lessons/04-gossip/") + QString::fromStdString(name));
         QVERIFY(file.open(QIODevice::ReadOnly));
         write(name, valid[name] = file.readAll().toStdString());
     }

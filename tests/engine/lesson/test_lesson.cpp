@@ -74,7 +74,7 @@ void TestLesson::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     for (const char* name : {"lesson.json", "scenario.json", "en.md", "ja.md"}) {
-        write(QLatin1String(name), contentOf(shipped(QStringLiteral("06-gossip/") + QLatin1String(name))));
+        write(QLatin1String(name), contentOf(shipped(QStringLiteral("04-gossip/") + QLatin1String(name))));
     }
 }
 

@@ -130,13 +130,13 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     };
     row("02-topologies/ring", 0.1, "02-topologies/star");
     row("02-topologies/shortcuts", 0.1, "02-topologies/ring");
-    row("03-push/weights", 0.1, "03-push/middle");
-    row("06-gossip/rarely", 0.5, "06-gossip/often");
-    row("07-waiting/good", 4.0, "07-waiting/bad");  // In seconds, like the next two.
-    row("07-waiting/server", 4.0, "07-waiting/bad");
-    row("07-waiting/gossip", 4.0, "07-waiting/bad");
-    row("08-failures/waits", 0.5, "08-failures/goes-on");
-    row("08-failures/slow", 0.5, "08-failures/goes-on");
+    row("03-push-sum/weights", 0.1, "03-push-sum/middle");
+    row("04-gossip/rarely", 0.5, "04-gossip/often");
+    row("05-waiting/good", 4.0, "05-waiting/bad");  // In seconds, like the next two.
+    row("05-waiting/server", 4.0, "05-waiting/bad");
+    row("05-waiting/gossip", 4.0, "05-waiting/bad");
+    row("06-failures/waits", 0.5, "06-failures/goes-on");
+    row("06-failures/slow", 0.5, "06-failures/goes-on");
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()

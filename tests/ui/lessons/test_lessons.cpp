@@ -150,7 +150,7 @@ void TestLessons::aStudentGoesThroughALesson()
 void TestLessons::aStoppedRunGivesNoAnswer()
 {
     LessonRig rig;
-    rig.begin("01-averages");
+    rig.begin("01-averaging");
     rig.click("Less than 1 %");
     rig.click("Start");
     QTRY_VERIFY_WITH_TIMEOUT(rig.lab.runInProgress() != nullptr, user::kPatienceMs);
@@ -163,7 +163,7 @@ void TestLessons::aStoppedRunGivesNoAnswer()
 void TestLessons::anAccuracyIsGuessedWithASlider()
 {
     LessonRig rig;
-    rig.begin("06-gossip");
+    rig.begin("04-gossip");
     QVERIFY(!rig.isEnabled("Start"));
     QTest::keyClick(&user::control<QSlider>(*rig.page, "Your prediction"), Qt::Key_PageUp);
     QVERIFY(rig.shows("Your prediction: " + percentText(0.1, 0)));
@@ -179,8 +179,8 @@ void TestLessons::leavingRestoresTheLab()
     LessonRig rig;
     QCOMPARE(rig.lab.setField("workers.count", "5"), QString());
     const std::string experiment = toJson(rig.lab.experiment());
-    rig.begin("01-averages");
-    rig.begin("03-push");
+    rig.begin("01-averaging");
+    rig.begin("03-push-sum");
     rig.click("Leave lesson");
     QVERIFY(rig.strip->isHidden());
     QCOMPARE(toJson(rig.lab.experiment()), experiment);
@@ -192,7 +192,7 @@ void TestLessons::leavingRestoresTheLab()
 void TestLessons::anotherExperimentEndsTheLesson()
 {
     LessonRig rig;
-    rig.begin("01-averages");
+    rig.begin("01-averaging");
     rig.lab.load(*parseScenario(R"({"name": "other", "workload": "averaging"})"));
     QVERIFY(!rig.session.isActive());
     QCOMPARE(rig.lab.settings().name, std::string("other"));
