@@ -33,8 +33,7 @@ int exportPdf(const std::string& folder, const std::string& file, const std::str
 {
     return writeDocument(file, language, [&]() -> Result<report::Document> {
         const bool isStudy = experimentKindOf(folder) == ExperimentKind::study;
-        Result<report::ImageGrid> images =
-            options.study.hasPictures && !isStudy ? imagesOf(folder) : report::ImageGrid();
+        Result<report::ImageGrid> images = options.study.hasImages && !isStudy ? imagesOf(folder) : report::ImageGrid();
         GOSSIP_TRY(images);
         return report::buildReport(folder, {.prices = options.prices,
                                             .line = options.line,
@@ -48,7 +47,7 @@ int exportPdf(const std::string& folder, const std::string& file, const std::str
 
 void addPdfOptions(CLI::App& command, PdfOptions& options)
 {
-    command.add_flag("--images", options.study.hasPictures,
+    command.add_flag("--images", options.study.hasImages,
                      "For a PDF: include examples of test images; anyone who gets the report can see them");
     command.add_option("--title", options.study.title, "For a study's PDF: the title (default: the study's question)");
     command.add_option("--author", options.study.author, "For a study's PDF: the author");

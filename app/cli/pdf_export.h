@@ -15,7 +15,7 @@ namespace gossip::cli {
 
 /// The options of `export` that apply only to PDF reports.
 struct PdfOptions {
-    report::StudyReportOptions study;  ///< Its `hasPictures` applies to every kind of report.
+    report::StudyReportOptions study;  ///< Its `hasImages` applies to every kind of report.
     Prices prices;
     ProductionAssumptions line;  ///< Terms of the production line, in the same currency as `prices`.
 };

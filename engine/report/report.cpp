@@ -330,7 +330,7 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
     if (experimentKindOf(folder) == ExperimentKind::study) {
         const Result<Study> study = readStudyAtPrices(folder, options.line);
         GOSSIP_TRY(study);
-        return buildStudyReport(*study, options.study.hasPictures ? readStudyPictures(*study, folder) : StudyPictures(),
+        return buildStudyReport(*study, options.study.hasImages ? readStudyImages(*study, folder) : StudyImages(),
                                 options);
     }
     if (isComparisonFolder(folder)) {

@@ -115,7 +115,7 @@ LocalizedText studyQuestion()
     return {GOSSIP_TEXT("Is training together by gossip worth it?"), {}};
 }
 
-Document buildStudyReport(const Study& study, StudyPictures pictures, const Options& options)
+Document buildStudyReport(const Study& study, StudyImages images, const Options& options)
 {
     Document document;
     if (!options.study.title.empty()) {
@@ -127,7 +127,7 @@ Document buildStudyReport(const Study& study, StudyPictures pictures, const Opti
     document.date = formatLocalDate(std::chrono::system_clock::now());
     document.scenario = study.scenario;
     document.studyPage = abridgedPage(study);
-    document.studyPictures = std::move(pictures);
+    document.studyImages = std::move(images);
     document.sections.push_back(gossipExplanation(study.data));
     Section evidence{{GOSSIP_TEXT("Evidence and assumptions"), {}}, {}};
     for (const LocalizedText& sentence : document.studyPage->evidence) {

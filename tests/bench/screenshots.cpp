@@ -127,7 +127,7 @@ std::vector<QPixmap> captureDemo(MainWindow& window, const QString& look)
     waitForRunTime(demo.lab(), demo.lab().selected()->latest().status.timeS + 8.0);
     capture(window, QStringLiteral("demo4") + look);
     user::click(window, next);
-    waitUntil([&] { return !demo.pictures().foundOnlyTogether.empty(); });
+    waitUntil([&] { return !demo.images().foundOnlyTogether.empty(); });
     capture(window, QStringLiteral("demo5") + look);
     return frames;
 }
@@ -192,7 +192,7 @@ void captureYourData(MainWindow& window, const QString& look)
     capture(window, QStringLiteral("use") + look);
 }
 
-/// The demo fills the screen, so the screen itself must have the size of the picture.
+/// The demo fills the screen, so the screen itself must have the size of the screenshot.
 void useOffscreenDisplay(QTemporaryFile& configuration, const QSize& size)
 {
     const QString json = QStringLiteral(R"({"screens": [{"name": "main", "width": %1, "height": %2}]})");

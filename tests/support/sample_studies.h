@@ -134,10 +134,10 @@ inline Study sampleStudy(const SampleStudyKind& kind = {})
     return study;
 }
 
-/// Returns three gray pictures for each row.
-inline StudyPictures sampleStudyPictures()
+/// Returns three gray images for each row.
+inline StudyImages sampleStudyImages()
 {
-    const StudyPicture gray{{1, 8, 8}, std::vector<std::uint8_t>(64, 128)};
+    const StudyImage gray{{1, 8, 8}, std::vector<std::uint8_t>(64, 128)};
     return {{gray, gray, gray}, {gray, gray, gray}};
 }
 

@@ -109,7 +109,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     setMinimumWidth(m_isStudy ? kStudyReportDialogWidth : kReportDialogWidth);
     m_language->setObjectName(QStringLiteral("reportLanguage"));
     m_format->setObjectName(QStringLiteral("reportKind"));
-    m_includeImages->setObjectName(QStringLiteral("reportPictures"));
+    m_includeImages->setObjectName(QStringLiteral("reportImages"));
     m_generateButton->setObjectName(QStringLiteral("reportMake"));
     m_saveButton->setObjectName(QStringLiteral("reportSave"));
     m_openButton->setObjectName(QStringLiteral("reportOpen"));

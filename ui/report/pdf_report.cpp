@@ -89,7 +89,7 @@ private:
         if (!page.status.text.empty()) {
             addText(m_language.text(page.status), {.color = QStringLiteral("slowText")}, 5.0);
         }
-        for (LayoutItem& item : layoutStudyPanels(page, m_document.studyPictures, kPageContentWidth, m_language)) {
+        for (LayoutItem& item : layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language)) {
             m_items.push_back(std::move(item));
         }
         if (!page.nextStep.text.empty()) {

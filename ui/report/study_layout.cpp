@@ -2,7 +2,7 @@
 #include "ui/report/study_layout.h"
 
 #include "ui/report/figures.h"
-#include "ui/report/study_picture.h"
+#include "ui/report/study_painting.h"
 
 #include <QLineF>
 #include <QPainter>
@@ -66,7 +66,7 @@ void drawModelArrow(const QLineF& line, PainterCanvas& canvas)
 
 }  // namespace
 
-std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyPictures& pictures, double width,
+std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImages& images, double width,
                                           const ReportLanguage& language)
 {
     std::vector<StudyPanel> panels;
@@ -83,9 +83,9 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyPict
         panels.push_back({language.text(page.sitesTitle), {}, paint});
     }
     for (const bool areFound : {true, false}) {
-        const std::vector<StudyPicture>& row = areFound ? pictures.foundOnlyTogether : pictures.stillMissed;
+        const std::vector<StudyImage>& row = areFound ? images.foundOnlyTogether : images.stillMissed;
         const auto paint = [&row, areFound](QPainter& painter, const QRectF& rect) {
-            paintStudyPictures(painter, rect, row, areFound);
+            paintStudyImages(painter, rect, row, areFound);
         };
         if (!row.empty()) {
             panels.push_back({language.text(areFound ? page.foundTitle : page.missedTitle), {}, paint});

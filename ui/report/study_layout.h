@@ -9,8 +9,8 @@
 /// Lays out the graphics of a study's report. The items refer to the arguments, which must outlive them.
 namespace gossip::ui {
 
-/// Lays out the charts, the sites and the pictures of a study's page, two in a row.
-std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyPictures& pictures, double width,
+/// Lays out the charts, the sites and the images of a study's page, two in a row.
+std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImages& images, double width,
                                           const ReportLanguage& language);
 
 LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language);

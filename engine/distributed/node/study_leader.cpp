@@ -306,9 +306,9 @@ Result<void> StudyLeader::collectCounts()
         if (images && counts->order.size() == images->test.count()) {
             m_sites.ownSite = site;
             m_sites.ownOrder = std::move(counts->order);
-            m_sites.pictured = study::picturedSamples(m_sites.data, {images->test.labels, {}, {}});
-            GOSSIP_TRY(platform::writeFileAtomically(m_options.folder + "/" + study::kPicturesFile,
-                                                     study::picturesFile(*images, m_sites.pictured)));
+            m_sites.copied = study::samplesToCopy(m_sites.data, {images->test.labels, {}, {}});
+            GOSSIP_TRY(platform::writeFileAtomically(m_options.folder + "/" + study::kImagesFile,
+                                                     study::imagesFile(*images, m_sites.copied)));
         }
     }
     return save();

@@ -22,7 +22,7 @@ void Conclusion::addModels(StudyArm arm, std::uint64_t seed, const std::vector<T
     }
 }
 
-void Conclusion::conclude(const std::vector<std::size_t>& pictured)
+void Conclusion::conclude(const std::vector<std::size_t>& copied)
 {
     m_study.margin = m_scorer.margin();
     m_study.chanceScore = m_scorer.chanceScore();
@@ -39,7 +39,7 @@ void Conclusion::conclude(const std::vector<std::size_t>& pictured)
             result.other = m_scorer.resultOf(m_errors[{arm, Parts::other}]);
         }
     }
-    compareArms(pictured);
+    compareArms(copied);
 }
 
 /// Returns an empty estimate if either arm has diverged.
@@ -50,7 +50,7 @@ Estimate Conclusion::gainOf(StudyArm first, StudyArm second, Parts parts) const
                : m_scorer.gainOf(m_errors.at({first, parts}), m_errors.at({second, parts}));
 }
 
-void Conclusion::compareArms(const std::vector<std::size_t>& pictured)
+void Conclusion::compareArms(const std::vector<std::size_t>& copied)
 {
     m_study.ownGain = gainOf(StudyArm::gossip, StudyArm::local, Parts::own);
     m_study.centralizedLead = gainOf(StudyArm::centralized, StudyArm::gossip, Parts::own);
@@ -67,16 +67,16 @@ void Conclusion::compareArms(const std::vector<std::size_t>& pictured)
     }
     if (isCompared) {
         chooseShownSamples(m_study.verdict == StudyVerdict::togetherIfDefectsSpread ? Parts::other : Parts::own,
-                           pictured);
+                           copied);
     }
 }
 
-void Conclusion::chooseShownSamples(Parts parts, const std::vector<std::size_t>& pictured)
+void Conclusion::chooseShownSamples(Parts parts, const std::vector<std::size_t>& copied)
 {
     constexpr std::size_t kShownSamples = 3;
     const SampleValues& alone = m_errors[{StudyArm::local, parts}][m_study.seeds.front()];
     const SampleValues& together = m_errors[{StudyArm::gossip, parts}][m_study.seeds.front()];
-    for (const std::size_t sample : pictured) {
+    for (const std::size_t sample : copied) {
         const bool isMissed = together[sample] > 0.0;
         std::vector<std::size_t>& shown = isMissed ? m_study.stillMissed : m_study.foundOnlyTogether;
         if ((isMissed || alone[sample] > 0.0) && shown.size() < kShownSamples) {

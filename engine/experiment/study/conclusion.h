@@ -28,13 +28,13 @@ public:
     /// Call this for every seed of every arm that has not diverged.
     /// \param models  One per site, or one for all.
     void addModels(StudyArm arm, std::uint64_t seed, const std::vector<TestedModel>& models);
-    /// \param pictured  The indices of the test samples that can be shown.
-    void conclude(const std::vector<std::size_t>& pictured);
+    /// \param copied  The indices of the test samples that can be shown.
+    void conclude(const std::vector<std::size_t>& copied);
 
 private:
     [[nodiscard]] Estimate gainOf(StudyArm first, StudyArm second, Parts parts) const;
-    void compareArms(const std::vector<std::size_t>& pictured);
-    void chooseShownSamples(Parts parts, const std::vector<std::size_t>& pictured);
+    void compareArms(const std::vector<std::size_t>& copied);
+    void chooseShownSamples(Parts parts, const std::vector<std::size_t>& copied);
 
     Study& m_study;
     const Scorer& m_scorer;

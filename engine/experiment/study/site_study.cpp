@@ -45,17 +45,17 @@ void describeSiteArm(const SiteStudy& sites, StudyArm arm, Study& study)
     }
 }
 
-/// Maps the counted samples that this PC has a picture of to their indices in its own test set.
-std::map<std::size_t, std::size_t> ownPictures(const SiteStudy& sites, const SplitSamples& test)
+/// Maps the counted samples whose images this PC has copied to their indices in its own test set.
+std::map<std::size_t, std::size_t> ownImages(const SiteStudy& sites, const SplitSamples& test)
 {
-    std::map<std::size_t, std::size_t> pictures;
+    std::map<std::size_t, std::size_t> images;
     const auto first = std::size_t(std::ranges::find(test.sites, sites.ownSite) - test.sites.begin());
     for (std::size_t i = 0; i < sites.ownOrder.size() && first + i < test.sites.size(); ++i) {
-        if (std::ranges::count(sites.pictured, std::size_t(sites.ownOrder[i])) > 0) {
-            pictures[first + i] = sites.ownOrder[i];
+        if (std::ranges::count(sites.copied, std::size_t(sites.ownOrder[i])) > 0) {
+            images[first + i] = sites.ownOrder[i];
         }
     }
-    return pictures;
+    return images;
 }
 
 /// Adds the scores and the verdict to \p study. Returns false if the counts are invalid.
@@ -83,14 +83,14 @@ bool scoreSiteCounts(const SiteStudy& sites, Study& study)
             ofRun.clear();
         }
     }
-    const std::map<std::size_t, std::size_t> pictures = ownPictures(sites, samples.test);
-    std::vector<std::size_t> pictured;
-    for (const auto& [sample, ownIndex] : pictures) {
-        pictured.push_back(sample);
+    const std::map<std::size_t, std::size_t> images = ownImages(sites, samples.test);
+    std::vector<std::size_t> copied;
+    for (const auto& [sample, ownIndex] : images) {
+        copied.push_back(sample);
     }
-    conclusion.conclude(pictured);
+    conclusion.conclude(copied);
     for (std::vector<std::size_t>* shown : {&study.foundOnlyTogether, &study.stillMissed}) {
-        std::ranges::transform(*shown, shown->begin(), [&](std::size_t sample) { return pictures.at(sample); });
+        std::ranges::transform(*shown, shown->begin(), [&](std::size_t sample) { return images.at(sample); });
     }
     return true;
 }

@@ -45,10 +45,10 @@ struct SiteStudy {
     std::vector<SiteRun> runs;
     std::size_t countedSeeds = 0;    ///< How many of `seeds` are covered by `counts`.
     std::vector<CountTable> counts;  ///< By site, for countedModels().
-    /// The site whose test images this PC has, their Tally::order, and the indices of those in kPicturesFile.
+    /// The site whose test images this PC has, their Tally::order, and the indices of those in kImagesFile.
     std::optional<std::size_t> ownSite;
     std::vector<std::uint32_t> ownOrder;
-    std::vector<std::size_t> pictured;
+    std::vector<std::size_t> copied;
 
     /// Returns the run with these settings, or null.
     [[nodiscard]] const SiteRun* findRun(StudyArm arm, std::uint64_t seed, double learningRate) const;

@@ -184,7 +184,7 @@ void siteStudyFields(JsonArchive& json, study::SiteStudy& sites)
     json.field("counts", sites.counts);
     json.field("own_site", sites.ownSite);
     json.field("own_order", sites.ownOrder);
-    json.field("pictured", sites.pictured);
+    json.field("copied", sites.copied);
 
     const std::size_t count = sites.data.sites.size();
     json.require("data", sites.data.isOnSeveralPcs && count <= std::size_t(kMaxMembers));

@@ -177,8 +177,8 @@ Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& dat
     GOSSIP_TRY(plan);
     auto files = std::make_shared<ExperimentPlan::Files>();
     (*files)[study::kSamplesFile] = study::samplesCsv(described->samples, *data);
-    if (const auto pictured = study::picturedSamples(described->data, described->samples.test); !pictured.empty()) {
-        (*files)[study::kPicturesFile] = study::picturesFile(*data, pictured);
+    if (const auto copied = study::samplesToCopy(described->data, described->samples.test); !copied.empty()) {
+        (*files)[study::kImagesFile] = study::imagesFile(*data, copied);
     }
     plan->attachments = std::move(files);
     return plan;

@@ -77,7 +77,7 @@ public:
         for (const StudyArm arm : kStudyArms) {
             GOSSIP_TRY(readArm(arm));
         }
-        m_conclusion.conclude(study::picturedSamples(m_study.data, m_folder.samples.test));
+        m_conclusion.conclude(study::samplesToCopy(m_study.data, m_folder.samples.test));
         return std::move(m_study);
     }
 

@@ -13,7 +13,7 @@
 namespace gossip::study {
 
 inline constexpr const char* kSamplesFile = "samples.csv";
-inline constexpr const char* kPicturesFile = "pictures.bin";
+inline constexpr const char* kImagesFile = "images.bin";
 
 /// The samples of one split. Each vector has one entry per sample.
 struct SplitSamples {
@@ -37,8 +37,8 @@ std::optional<StudySamples> readSamples(const std::string& folder, const StudyDa
 
 /// Returns the indices of the test images that can be shown: a bounded number of defects, or of any images without a
 /// good class. There are none for a table.
-std::vector<std::size_t> picturedSamples(const StudyData& data, const SplitSamples& test);
-/// Returns the contents of kPicturesFile, which holds the test images with the indices \p samples.
-std::string picturesFile(const Dataset& data, const std::vector<std::size_t>& samples);
+std::vector<std::size_t> samplesToCopy(const StudyData& data, const SplitSamples& test);
+/// Returns the contents of kImagesFile, which holds the test images with the indices \p samples.
+std::string imagesFile(const Dataset& data, const std::vector<std::size_t>& samples);
 
 }  // namespace gossip::study

@@ -448,7 +448,7 @@ std::vector<LocalizedText> evidence(const Study& study)
                          "hold only for products, equipment and defects like those in these data."),
              {}});
         sentences.push_back({GOSSIP_TEXT("Prices that were entered after the start change the costs and the verdict, "
-                                         "but not the thresholds. Pictures and warnings about the data come from this "
+                                         "but not the thresholds. Images and warnings about the data come from this "
                                          "PC only; check the data of the other sites there."),
                              {}});
     } else {

@@ -88,7 +88,7 @@ class SiteStudy(unittest.TestCase):
 
             # The links are encrypted, so what the receivers have stored is searched too.
             led, wire = contents(c.folder / "sites"), b"".join(packets)
-            self.assertTrue(any(pixels in led for pixels in images["A"]), "the pictures of the owner's PC")
+            self.assertTrue(any(pixels in led for pixels in images["A"]), "the images of the owner's PC")
             for text in led, wire:
                 self.assertFalse(b"canary" in text)
             for site, others in ("A", [wire]), ("B", [wire, led]), ("C", [wire, led]):

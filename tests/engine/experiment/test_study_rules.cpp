@@ -97,7 +97,7 @@ private Q_SLOTS:
     void photosOfOnePartCountAsOne();
     void intervalsCoverWhenPartsHaveSeveralPhotos();
     void aLoneModelIsTunedOnItsOwnSite();
-    void picturesAreSmallCopiesOfDefects();
+    void exampleImagesAreSmallCopiesOfDefects();
 };
 
 void TestStudyRules::theGainsDecideAmongTheLastFourVerdicts()
@@ -253,7 +253,7 @@ void TestStudyRules::aLoneModelIsTunedOnItsOwnSite()
     QCOMPARE(scorer.validationError(answers, 1), 0.5);
 }
 
-void TestStudyRules::picturesAreSmallCopiesOfDefects()
+void TestStudyRules::exampleImagesAreSmallCopiesOfDefects()
 {
     Dataset data;
     data.shape = {3, 224, 100};
@@ -262,21 +262,21 @@ void TestStudyRules::picturesAreSmallCopiesOfDefects()
         data.test.pixels.insert(data.test.pixels.end(), data.shape.size(), std::uint8_t(brightness));
     }
     Study study = soundStudy();
-    const std::vector<std::size_t> pictured = study::picturedSamples(study.data, study::samplesOf(data, {}).test);
-    QCOMPARE(pictured, (std::vector<std::size_t>{1, 2}));
+    const std::vector<std::size_t> copied = study::samplesToCopy(study.data, study::samplesOf(data, {}).test);
+    QCOMPARE(copied, (std::vector<std::size_t>{1, 2}));
     study.foundOnlyTogether = {2};
     study.stillMissed = {1};
 
     const QTemporaryDir root;
     const std::string folder = root.path().toStdString();
-    std::ofstream(folder + "/pictures.bin", std::ios::binary) << study::picturesFile(data, pictured);
-    for (const StudyPictures& pictures : {studyPictures(study, data), readStudyPictures(study, folder)}) {
-        QVERIFY(pictures.foundOnlyTogether.at(0).shape == (ImageShape{3, 112, 50}));
-        QVERIFY(pictures.foundOnlyTogether.at(0).pixels == std::vector<std::uint8_t>(3 * 112 * 50, 30));
-        QCOMPARE(int(pictures.stillMissed.at(0).pixels.back()), 20);
+    std::ofstream(folder + "/images.bin", std::ios::binary) << study::imagesFile(data, copied);
+    for (const StudyImages& images : {studyImages(study, data), readStudyImages(study, folder)}) {
+        QVERIFY(images.foundOnlyTogether.at(0).shape == (ImageShape{3, 112, 50}));
+        QVERIFY(images.foundOnlyTogether.at(0).pixels == std::vector<std::uint8_t>(3 * 112 * 50, 30));
+        QCOMPARE(int(images.stillMissed.at(0).pixels.back()), 20);
     }
-    std::ofstream(folder + "/pictures.bin", std::ios::binary) << "1 3 100000 100000\n";
-    QVERIFY(readStudyPictures(study, folder).stillMissed.empty());
+    std::ofstream(folder + "/images.bin", std::ios::binary) << "1 3 100000 100000\n";
+    QVERIFY(readStudyImages(study, folder).stillMissed.empty());
 }
 
 QTEST_GUILESS_MAIN(TestStudyRules)

@@ -80,7 +80,7 @@ private Q_SLOTS:
             QVERIFY2(result.contains(caveat), caveat);
         }
         QVERIFY(user::findIn<QAbstractButton>(page, "Prices…") == nullptr);
-        QTRY_VERIFY_WITH_TIMEOUT(!page.session().pictures().foundOnlyTogether.empty(), kSceneMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!page.session().images().foundOnlyTogether.empty(), kSceneMs);
         const QSignalSpy ownData(&page, &DemoPage::ownDataRequested);
         user::click(page, "Try your own images");
         QCOMPARE(ownData.size(), 1);

@@ -267,7 +267,7 @@ void TestReportFiles::theDialogGeneratesAReport()
     source.dataset = stripes();
     auto* dialog = new ReportDialog(source, nullptr);
     dialog->findChild<QComboBox*>(QStringLiteral("reportLanguage"))->setCurrentIndex(0);
-    dialog->findChild<QCheckBox*>(QStringLiteral("reportPictures"))->setChecked(true);
+    dialog->findChild<QCheckBox*>(QStringLiteral("reportImages"))->setChecked(true);
     dialog->show();
     const auto* open = dialog->findChild<QPushButton*>(QStringLiteral("reportOpen"));
     QVERIFY(!open->isVisible());
@@ -290,7 +290,7 @@ void TestReportFiles::aReportOfNumbersHasNoImages()
     source.folder = runIn(dir, scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
         "stop": {"steps": 400}})"));
     ReportDialog dialog(source, nullptr);
-    dialog.findChild<QCheckBox*>(QStringLiteral("reportPictures"))->setChecked(true);
+    dialog.findChild<QCheckBox*>(QStringLiteral("reportImages"))->setChecked(true);
     const QString path = dir.filePath(QStringLiteral("numbers.pdf"));
     dialog.generate(path);
     QTRY_VERIFY(!dialog.isBusy());

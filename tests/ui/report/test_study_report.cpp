@@ -97,7 +97,7 @@ private Q_SLOTS:
     void initTestCase();
     void thePageComesFirstThenGossipThenTheEvidence();
     void fourPagesSufficeForAnyData();
-    void theCommandAddsPicturesOnlyOnRequest();
+    void theCommandAddsImagesOnlyOnRequest();
     void givenPricesReplaceTheStoredOnes();
     void amountsAreSaidAsInJapanese();
     void theDateIsLocal();
@@ -147,7 +147,7 @@ void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
 {
     for (const StudyVerdict verdict : kAllStudyVerdicts) {
         const Study study = sampleStudy({.verdict = verdict, .hasPrices = true});
-        const report::Document document = report::buildStudyReport(study, sampleStudyPictures(), {});
+        const report::Document document = report::buildStudyReport(study, sampleStudyImages(), {});
         for (const char* code : {"en", "ja"}) {
             const QString pdf = write(document, "report.pdf", code);
             const QStringList pages = pagesOf(pdf);
@@ -172,13 +172,13 @@ void TestStudyReport::fourPagesSufficeForAnyData()
         const std::string name = QString(letter).repeated(500).toStdString();
         report::Options options;
         options.study = {.title = name, .author = name, .company = name};
-        const report::Document document = report::buildStudyReport(largeStudy(name), sampleStudyPictures(), options);
+        const report::Document document = report::buildStudyReport(largeStudy(name), sampleStudyImages(), options);
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
         QVERIFY2(pages.size() <= 4, qPrintable(QString::number(pages.size())));
     }
 }
 
-void TestStudyReport::theCommandAddsPicturesOnlyOnRequest()
+void TestStudyReport::theCommandAddsImagesOnlyOnRequest()
 {
     const QString path = m_dir.filePath("command.pdf");
     const QStringList command{"export", m_path, path, "--language", "en"};

@@ -5,7 +5,7 @@
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/report/study_picture.h"
+#include "ui/report/study_painting.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
@@ -21,8 +21,8 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kStudyChartTextSize(13);
-constexpr Px kStudyPicturesHeight(108);
-constexpr Px kStudyPicturesWidth(336);
+constexpr Px kStudyImagesHeight(108);
+constexpr Px kStudyImagesWidth(336);
 
 enum StudyGridRow { kChartTitleRow, kCaptionRow, kBarsRow, kBlockTitleRow, kBlockContentRow };
 
@@ -43,12 +43,12 @@ private:
     Painter m_draw;
 };
 
-/// \param pictures  Must outlive the widget.
-QWidget* makeStudyPictureRow(const std::vector<StudyPicture>& pictures, bool areFound)
+/// \param images  Must outlive the widget.
+QWidget* makeStudyImageRow(const std::vector<StudyImage>& images, bool areFound)
 {
-    return new StudyGraphic([&pictures, areFound](QPainter& painter, QRectF area) {
-        area.setWidth(std::min(area.width(), double(kStudyPicturesWidth)));
-        paintStudyPictures(painter, area, pictures, areFound, theme().dark);
+    return new StudyGraphic([&images, areFound](QPainter& painter, QRectF area) {
+        area.setWidth(std::min(area.width(), double(kStudyImagesWidth)));
+        paintStudyImages(painter, area, images, areFound, theme().dark);
     });
 }
 
@@ -126,8 +126,8 @@ StudyView::StudyView()
     for (std::size_t index = 0; index < m_charts.size(); ++index) {
         m_charts[index] = makeChartColumn(index);
     }
-    m_blocks = {Block{makePlainLabel({}), makeStudyPictureRow(m_pictures.foundOnlyTogether, true)},
-                Block{makePlainLabel({}), makeStudyPictureRow(m_pictures.stillMissed, false)},
+    m_blocks = {Block{makePlainLabel({}), makeStudyImageRow(m_images.foundOnlyTogether, true)},
+                Block{makePlainLabel({}), makeStudyImageRow(m_images.stillMissed, false)},
                 Block{makePlainLabel({}), m_sites}};
 
     connect(m_prices, &QPushButton::clicked, this, &StudyView::pricesRequested);
@@ -159,10 +159,10 @@ StudyView::ChartColumn StudyView::makeChartColumn(std::size_t index)
     return made;
 }
 
-void StudyView::setPage(const StudyPage& page, const StudyPictures& pictures, const QString& status)
+void StudyView::setPage(const StudyPage& page, const StudyImages& images, const QString& status)
 {
     m_page = page;
-    m_pictures = pictures;
+    m_images = images;
     m_headline->setText(engineText(page.headline));
     showStudyText(m_explanation, engineText(page.explanation));
     showStudyText(m_status, status.isEmpty() ? engineText(page.status) : status);
@@ -232,8 +232,8 @@ void StudyView::refreshCharts()
 /// The blocks that have something to show move to the left.
 void StudyView::refreshBlocks()
 {
-    const std::array titles = {m_pictures.foundOnlyTogether.empty() ? QString() : engineText(m_page.foundTitle),
-                               m_pictures.stillMissed.empty() ? QString() : engineText(m_page.missedTitle),
+    const std::array titles = {m_images.foundOnlyTogether.empty() ? QString() : engineText(m_page.foundTitle),
+                               m_images.stillMissed.empty() ? QString() : engineText(m_page.missedTitle),
                                m_page.sites.empty() ? QString() : engineText(m_page.sitesTitle)};
     m_sites->setText(studySitesHtml(m_page));
     m_sites->setAlignment(Qt::AlignLeft | Qt::AlignTop);
@@ -249,7 +249,7 @@ void StudyView::refreshBlocks()
         showStudyText(block.title, titles[index]);
         if (block.content != m_sites) {
             block.content->setAccessibleName(titles[index]);
-            block.content->setFixedHeight(kStudyPicturesHeight.rounded());
+            block.content->setFixedHeight(kStudyImagesHeight.rounded());
             m_grid->setAlignment(block.content, Qt::AlignTop);
         }
         block.content->setVisible(!titles[index].isEmpty());

@@ -14,7 +14,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// Shows a StudyPage with its pictures. The page "Your data" and the guided demo each have one. It is updated in place,
+/// Shows a StudyPage with its images. The page "Your data" and the guided demo each have one. It is updated in place,
 /// so that the focus and the unfolded evidence outlast the results of a running study.
 class StudyView : public QWidget {
     Q_OBJECT
@@ -22,7 +22,7 @@ public:
     StudyView();
 
     /// \param status  If it is not empty, it replaces StudyPage::status.
-    void setPage(const StudyPage& page, const StudyPictures& pictures, const QString& status = {});
+    void setPage(const StudyPage& page, const StudyImages& images, const QString& status = {});
     /// Shows only two sentences, for the time before the first result.
     void setQuestion(const QString& headline, const QString& explanation);
     /// Shows the link "Prices…" with the chart of the costs, or in its place.
@@ -32,7 +32,7 @@ Q_SIGNALS:
     void pricesRequested();
 
 private:
-    /// A title above a picture or a table.
+    /// A title above an image or a table.
     struct Block {
         QLabel* title;
         QWidget* content;
@@ -51,7 +51,7 @@ private:
     void refreshEvidence();
 
     StudyPage m_page;
-    StudyPictures m_pictures;
+    StudyImages m_images;
     bool m_offersPrices = false;
     bool m_showsEvidence = false;
     QLabel* m_headline;

@@ -57,7 +57,7 @@ void StudyScreen::refresh()
     const StudySession& shown = m_session.study();
     const bool hasResults = shown.hasResults();
     if (hasResults) {
-        m_view->setPage(studyPage(*shown.study()), shown.pictures());
+        m_view->setPage(studyPage(*shown.study()), shown.images());
     } else if (shown.isActive() || shown.study()) {
         m_view->setQuestion(tr("Is gossip worth it on your data?"),
                             tr("The study trains each site alone, all sites together, and one centralized model. A "

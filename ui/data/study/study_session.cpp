@@ -211,7 +211,7 @@ Result<void> StudySession::readFolder(const std::string& folder, const std::opti
     if (read->seeds.empty()) {
         return {};
     }
-    contents.pictures = readStudyPictures(*read, folder);
+    contents.images = readStudyImages(*read, folder);
     for (const StudyArm arm : kStudyArms) {
         if (armToExport(*read).value_or(arm) == arm && !read->arm(arm).hasDiverged) {
             const Result<std::vector<StudyModel>> ofArm = readStudyModels(*read, folder, arm);

@@ -34,7 +34,7 @@ public:
     [[nodiscard]] ExperimentController& experiment() { return m_experiment; }
     /// Returns the results so far. Unset until the folder has been read for the first time.
     [[nodiscard]] const std::optional<Study>& study() const { return m_contents.study; }
-    [[nodiscard]] const StudyPictures& pictures() const { return m_contents.pictures; }
+    [[nodiscard]] const StudyImages& images() const { return m_contents.images; }
     /// Returns the models that the verdict names, or those of all arms if it names none.
     [[nodiscard]] const std::vector<StudyModel>& models() const { return m_contents.models; }
     [[nodiscard]] bool hasResults() const { return study() && !study()->seeds.empty(); }
@@ -69,7 +69,7 @@ Q_SIGNALS:
 private:
     struct Contents {
         std::optional<Study> study;
-        StudyPictures pictures;
+        StudyImages images;
         std::vector<StudyModel> models;
     };
     static Result<void> readFolder(const std::string& folder, const std::optional<ProductionAssumptions>& newPrices,

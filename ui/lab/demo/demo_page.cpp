@@ -241,7 +241,7 @@ void DemoPage::refreshResult()
     if (!m_demo.study()) {
         return Q_EMIT failed(engineText(m_demo.study().error()));
     }
-    m_result->setPage(studyPage(*m_demo.study()), m_demo.pictures(),
+    m_result->setPage(studyPage(*m_demo.study()), m_demo.images(),
                       tr("The images are synthetic, the prices are examples, and this result was computed in advance. "
                          "Each factory’s test parts are next month’s production, with every kind of defect."));
 }

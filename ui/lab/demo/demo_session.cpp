@@ -26,18 +26,18 @@ DemoSession::DemoSession(DatasetLoader& loader, const Scenario& together, QObjec
     m_lab.load(datasets::demoScenario(together));
     connect(&m_lab, &LabSession::updated, this, &DemoSession::watchTrainingAlone);
     if (m_study) {
-        loadPictures();
+        loadImages();
     }
 }
 
 /// The shared loader is not used, because it holds one dataset, which the run needs.
-void DemoSession::loadPictures()
+void DemoSession::loadImages()
 {
     m_loading.startCancelable([this, shipped = *m_study](const std::stop_token& stop) -> BackgroundJob::Completion {
         const Result<DatasetPtr> images =
             datasets::load(shipped.scenario.dataset, [&stop](double) { return !stop.stop_requested(); });
-        return [this, made = images ? studyPictures(shipped, **images) : StudyPictures()] {
-            m_pictures = made;
+        return [this, made = images ? studyImages(shipped, **images) : StudyImages()] {
+            m_images = made;
             Q_EMIT changed();
         };
     });

@@ -30,15 +30,15 @@ public:
     /// Returns the time and the score, from 0 to 100, at which the factories ended training alone.
     [[nodiscard]] std::optional<QPointF> levelAlone() const { return m_levelAlone; }
     [[nodiscard]] const Result<Study>& study() const { return m_study; }
-    /// Returns the pictures of study(). They are made in the background, and changed() announces them.
-    [[nodiscard]] const StudyPictures& pictures() const { return m_pictures; }
+    /// Returns the images of study(). They are made in the background, and changed() announces them.
+    [[nodiscard]] const StudyImages& images() const { return m_images; }
 
 Q_SIGNALS:
     void changed();
     void finished();  ///< The presenter has advanced past the last scene.
 
 private:
-    void loadPictures();
+    void loadImages();
     void watchTrainingAlone();
 
     LabSession m_lab;
@@ -47,7 +47,7 @@ private:
     bool m_isWaiting = false;
     std::optional<QPointF> m_levelAlone;
     Result<Study> m_study;
-    StudyPictures m_pictures;
+    StudyImages m_images;
     BackgroundJob m_loading;  // Declared last, so that its task ends before the other members are destroyed.
 };
 

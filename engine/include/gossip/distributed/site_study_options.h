@@ -28,7 +28,7 @@ struct NewSiteStudy {
 struct SiteStudyOptions {
     std::string folder;
     std::optional<NewSiteStudy> newStudy;  ///< If set, the folder must be new or empty. Otherwise its study resumes.
-    /// Loads this PC's images. If they are those of a site, the study shows pictures of them. It may fail.
+    /// Loads this PC's images. If they are those of a site, the study shows some of them. It may fail.
     std::function<Result<DatasetPtr>(const DatasetSpec&)> load;
     /// Called whenever the folder has been updated, with the number of finished runs and the fewest runs in all.
     std::function<void(std::size_t finished, std::size_t total)> onProgress;

@@ -151,20 +151,20 @@ std::string studyJson(const Study& study);
 Result<Study> parseStudyJson(const std::string& text);
 
 /// A test image: C × H × W pixels, planar.
-struct StudyPicture {
+struct StudyImage {
     ImageShape shape;
     std::vector<std::uint8_t> pixels;
 };
 
 /// The images of Study::foundOnlyTogether and Study::stillMissed. There are none for a table.
-struct StudyPictures {
-    std::vector<StudyPicture> foundOnlyTogether;
-    std::vector<StudyPicture> stillMissed;
+struct StudyImages {
+    std::vector<StudyImage> foundOnlyTogether;
+    std::vector<StudyImage> stillMissed;
 };
 
-/// Returns the pictures of \p study from its \p data, which must be the data that it was made with.
-StudyPictures studyPictures(const Study& study, const Dataset& data);
+/// Returns the images of \p study from its \p data, which must be the data that it was made with.
+StudyImages studyImages(const Study& study, const Dataset& data);
 /// Returns them from the small copies in the study's folder. There are none if these cannot be read.
-StudyPictures readStudyPictures(const Study& study, const std::string& folder);
+StudyImages readStudyImages(const Study& study, const std::string& folder);
 
 }  // namespace gossip

@@ -37,7 +37,7 @@ struct StudyPage {
     LocalizedText status;                 ///< Says that the result is provisional, or that the data are synthetic.
     std::optional<StudyArm> recommended;  ///< The bar to emphasize.
     std::vector<Chart> charts;            ///< Own parts, other sites' parts and cost, as far as they exist.
-    LocalizedText foundTitle;             ///< The titles of the two rows of StudyPictures.
+    LocalizedText foundTitle;             ///< The titles of the two rows of StudyImages.
     LocalizedText missedTitle;
     LocalizedText sitesTitle;
     std::array<LocalizedText, 3> siteColumns;

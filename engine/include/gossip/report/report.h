@@ -113,7 +113,7 @@ struct Document {
     Scenario scenario;  ///< The resolved scenario, embedded in the report file as provenance.
     /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
     std::optional<StudyPage> studyPage = {};
-    StudyPictures studyPictures = {};
+    StudyImages studyImages = {};
     std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.
 };
 
@@ -127,7 +127,7 @@ struct StudyReportOptions {
     std::string title;
     std::string author;
     std::string company;
-    bool hasPictures = false;  ///< Shows test images on page 1, which then leave this computer with the report.
+    bool hasImages = false;  ///< Shows test images on page 1, which then leave this computer with the report.
 };
 
 /// Inputs to a report that the folder does not contain.

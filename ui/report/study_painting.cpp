@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/report/study_picture.h"
+#include "ui/report/study_painting.h"
 
 #include "ui/report/image_grid_layout.h"
 
@@ -44,16 +44,16 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
     painter.restore();
 }
 
-void paintStudyPictures(QPainter& painter, const QRectF& rect, const std::vector<StudyPicture>& pictures, bool areFound,
-                        bool isDark)
+void paintStudyImages(QPainter& painter, const QRectF& rect, const std::vector<StudyImage>& images, bool areFound,
+                      bool isDark)
 {
     const double side = std::min(rect.height(), rect.width() / 3.12);
     const QColor color = reportColor(areFound ? QStringLiteral("running") : QStringLiteral("failed"), isDark);
     // The marks are drawn in a circle of radius 1, because a font may lack their glyphs.
     const QList<QLineF> check{{-0.45, 0.0, -0.1, 0.35}, {-0.1, 0.35, 0.45, -0.35}};
     const QList<QLineF> cross{{-0.35, -0.35, 0.35, 0.35}, {-0.35, 0.35, 0.35, -0.35}};
-    for (std::size_t i = 0; i < std::min<std::size_t>(pictures.size(), 3); ++i) {
-        const QImage image = planarImage(pictures[i].pixels, pictures[i].shape);
+    for (std::size_t i = 0; i < std::min<std::size_t>(images.size(), 3); ++i) {
+        const QImage image = planarImage(images[i].pixels, images[i].shape);
         const QRectF box(rect.topLeft() + QPointF(1.06 * side * double(i), 0.0),
                          QSizeF(image.size()).scaled(side, side, Qt::KeepAspectRatio));
         painter.save();

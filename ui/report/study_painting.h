@@ -30,9 +30,9 @@ inline constexpr double kStudyChartHeight = 8.0;
 void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart,
                      std::optional<StudyArm> recommended, const StudyPaintStyle& style);
 
-/// Paints up to three \p pictures side by side, each with a check mark if \p areFound, and otherwise with a cross.
+/// Paints up to three \p images side by side, each with a check mark if \p areFound, and otherwise with a cross.
 /// They fill \p rect if it is about three times as wide as high.
-void paintStudyPictures(QPainter& painter, const QRectF& rect, const std::vector<StudyPicture>& pictures, bool areFound,
-                        bool isDark = false);
+void paintStudyImages(QPainter& painter, const QRectF& rect, const std::vector<StudyImage>& images, bool areFound,
+                      bool isDark = false);
 
 }  // namespace gossip::ui
