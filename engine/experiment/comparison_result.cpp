@@ -310,9 +310,6 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
     for (const ChosenTrials& chosen : chosenTrials(outcome.plan, outcome.rows)) {
         result.arms.push_back(measureArm(outcome, chosen, folder, evidence.emplace_back()));
     }
-    for (const TrialResult& row : outcome.rows) {
-        result.wallSeconds += row.wallS.value_or(0.0);
-    }
     const std::vector<std::size_t> order = rankedArms(result, evidence);
     if (!order.empty()) {
         result.leader = order.front();

@@ -182,7 +182,6 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     const auto [bottleneck, busyS] = busiestOf(summary.busySByNode, scenario);
     row.bottleneckNode = bottleneck;
     row.bottleneckShare = shareOfTime(busyS, last.timeS);
-    row.wallS = summary.wallSeconds;
 }
 
 }  // namespace experiment

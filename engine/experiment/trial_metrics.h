@@ -48,8 +48,7 @@ inline constexpr std::array kMetricColumns = {
     MetricColumn{"waited_s", columnValue<&TrialResult::waitedS>},
     MetricColumn{"waited_share", columnValue<&TrialResult::waitedShare>},
     MetricColumn{"bottleneck_share", columnValue<&TrialResult::bottleneckShare>},
-    MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestNodeBytes>},
-    MetricColumn{"wall_s", columnValue<&TrialResult::wallS>}};
+    MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestNodeBytes>}};
 
 /// Returns a row that has no measurements yet.
 TrialResult emptyRow(const ExperimentPlan& plan, std::size_t run, TrialResult::State state);

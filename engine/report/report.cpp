@@ -263,8 +263,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                                           .machine = run ? run->files.machine : "",
                                           .commandLine = "gossiplab-cli compare experiment.json",
                                           .isSingleProtocol = false,
-                                          .wallSeconds = result.wallSeconds,
-                                          .hasSeveralRuns = true,
                                           .armRows = armSettingRows(result)}));
     addSection(document, limitationsSection({.scenario = scenario,
                                              .run = run ? &*run : nullptr,

@@ -75,7 +75,6 @@ struct ReproductionInfo {
     std::string commandLine;  ///< Shell command that repeats the experiment.
     bool isSingleProtocol = true;
     double wallSeconds = 0.0;
-    bool hasSeveralRuns = false;
     /// The effective settings of the arms of a comparison, shown in place of the scenario's values.
     std::vector<Table::Row> armRows = {};
 };

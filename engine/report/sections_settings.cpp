@@ -143,8 +143,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
         add(GOSSIP_TEXT("Computer"), verbatim(reproduction.machine));
     }
     if (reproduction.wallSeconds > 0.0) {
-        add(reproduction.hasSeveralRuns ? GOSSIP_TEXT("Wall-clock time, all runs") : GOSSIP_TEXT("Wall-clock time"),
-            {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
+        add(GOSSIP_TEXT("Wall-clock time"), {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
     }
     if (!origin.rows.empty()) {
         section.blocks.emplace_back(std::move(origin));

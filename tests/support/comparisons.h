@@ -4,7 +4,9 @@
 #include <gossip/experiment/experiment_plan.h>
 
 #include <QByteArray>
-#include <QByteArrayList>
+#include <QDir>
+#include <QFile>
+#include <QMap>
 #include <QTest>
 
 #include <string>
@@ -49,14 +51,15 @@ inline ExperimentPlan planOf(const std::string& json)
     return *plan;
 }
 
-/// Returns an experiment's table without its last column, the only one that depends on wall-clock time.
-inline QByteArray withoutWallTime(const QByteArray& csv)
+/// Returns the contents of the files directly in an experiment's \p folder, by name.
+inline QMap<QString, QByteArray> resultFiles(const QString& folder)
 {
-    QByteArrayList lines = csv.split('\n');
-    for (QByteArray& line : lines) {
-        line.truncate(std::max<qsizetype>(0, line.lastIndexOf(',')));
+    QMap<QString, QByteArray> files;
+    for (const QFileInfo& each : QDir(folder).entryInfoList(QDir::Files)) {
+        QFile file(each.filePath());
+        files[each.fileName()] = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
-    return lines.join('\n');
+    return files;
 }
 
 }  // namespace gossip::test

@@ -125,9 +125,8 @@ void TestCliCompare::processesShareATunedComparisonAndSurviveAKill()
         QTRY_VERIFY_WITH_TIMEOUT(process.state() == QProcess::NotRunning, kProgramTimeoutMs);
         QVERIFY2(&process == &processes[0] || process.exitCode() == 0, process.readAllStandardError().constData());
     }
-    QCOMPARE(withoutWallTime(contentOf(at("shared/runs.csv"))), withoutWallTime(contentOf(at("alone/runs.csv"))));
     QVERIFY(!contentOf(at("alone/comparison.csv")).isEmpty());
-    QCOMPARE(contentOf(at("shared/comparison.csv")), contentOf(at("alone/comparison.csv")));
+    QCOMPARE(resultFiles(at("shared")), resultFiles(at("alone")));
 }
 
 void TestCliCompare::aFolderWithoutLocksIsRefused()
@@ -259,7 +258,7 @@ void TestCliCompare::killedAgainAndAgainItEndsAsIfNeverKilled()
     QVERIFY(killed == kills);
     const Ended last = runProgram(program(), again);
     QVERIFY2(last.code == 0, qPrintable(last.err));
-    QVERIFY2(withoutWallTime(contentOf(at("killed/runs.csv"))) == withoutWallTime(contentOf(at("whole/runs.csv"))),
+    QVERIFY2(contentOf(at("killed/runs.csv")) == contentOf(at("whole/runs.csv")),
              qPrintable(QStringLiteral("seed %1").arg(seed)));
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/comparisons.h"
 #include "tests/support/programs.h"
 
 #include <QFileInfo>
@@ -7,6 +8,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <array>
 #include <random>
 
 namespace test_cli_study {
@@ -20,6 +22,7 @@ private Q_SLOTS:
     void initTestCase();
     void theAnswerNamesTheSitesAndCountsTheTraffic();
     void theFolderIsPrintedAgainAndEqualsItsJson();
+    void processesThatShareItWriteTheSameFiles();
     void itsRunsAreExportedAsCsv();
     void theRecommendedModelIsExported();
     void withoutARecommendationTheUserChoosesTheModel();
@@ -76,6 +79,21 @@ void TestCliStudy::theFolderIsPrintedAgainAndEqualsItsJson()
     QCOMPARE(cli({"study", m_study, "--resume", "--quiet"}).out, m_answer);
     QCOMPARE(cli({"study", m_study, "--json"}).out.toUtf8(), contentOf(m_study + "/study.json"));
     QCOMPARE(jsonFile(m_study + "/study.json")["seeds"].toArray(), (QJsonArray{1, 2, 3, 4, 5}));
+}
+
+void TestCliStudy::processesThatShareItWriteTheSameFiles()
+{
+    const QString shared = m_folder.filePath("shared");
+    std::array<QProcess, 3> processes;
+    for (QProcess& process : processes) {
+        process.start(program(), {"study", m_table, "--set", "stop.steps=900", "--out", shared, "--jobs", "1"});
+    }
+    for (QProcess& process : processes) {
+        QTRY_VERIFY_WITH_TIMEOUT(process.state() == QProcess::NotRunning, kProgramTimeoutMs);
+        QVERIFY2(process.exitCode() == 0, process.readAllStandardError().constData());
+    }
+    QVERIFY(resultFiles(shared).contains("study.csv") && resultFiles(shared).contains("study.json"));
+    QCOMPARE(resultFiles(shared), resultFiles(m_study));
 }
 
 void TestCliStudy::itsRunsAreExportedAsCsv()

@@ -108,7 +108,7 @@ Result<Scenario> armScenario(const Scenario& scenario, const std::string& protoc
 /// runs.csv, comparison.csv and every run's own CSV files, by path below the comparison folder.
 CsvFiles filesOfComparison(const std::string& folder, const std::vector<std::string>& runs)
 {
-    CsvFiles files{{"runs.csv", withoutWallTime(contentOf(folder + "/runs.csv"))},
+    CsvFiles files{{"runs.csv", contentOf(folder + "/runs.csv")},
                    {"comparison.csv", contentOf(folder + "/comparison.csv")}};
     for (const std::string& run : runs) {
         for (const auto& [name, content] : csvFiles(folder + "/runs/" + run)) {

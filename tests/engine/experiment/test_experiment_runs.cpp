@@ -24,7 +24,6 @@ namespace test_experiment_runs {
 using namespace gossip;
 using gossip::test::planOf;
 using gossip::test::smallComparison;
-using gossip::test::withoutWallTime;
 
 namespace {
 
@@ -72,7 +71,7 @@ private:
     }
     [[nodiscard]] QByteArray table(const QString& folder) const
     {
-        return withoutWallTime(gossip::test::contentOf(at(folder) + "/runs.csv"));
+        return gossip::test::contentOf(at(folder) + "/runs.csv");
     }
 
     QTemporaryDir m_folder;

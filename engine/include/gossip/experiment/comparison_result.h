@@ -43,8 +43,7 @@ struct ComparisonResult {
     bool isComplete = false;
     LocalizedText verdict;  ///< One sentence about the score or, for workloads without data, the consensus distance.
     std::optional<std::size_t> leader;  ///< The arm with the best mean among those that compete.
-    bool hasWinner = false;    ///< True if the leader has no warning and is significantly better than all its rivals.
-    double wallSeconds = 0.0;  ///< Real time, summed over all runs.
+    bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
 
     [[nodiscard]] bool isTraining() const { return plan.firstScenario.workload == Workload::training; }
     [[nodiscard]] bool matchesTraffic() const;

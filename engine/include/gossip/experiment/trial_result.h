@@ -75,7 +75,6 @@ struct TrialResult {
     /// The node whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
     std::string bottleneckNode;
     std::optional<double> bottleneckShare;  ///< Fraction of the training time for which that resource was in use.
-    std::optional<double> wallS;  ///< Real time. This is the only metric that depends on the computer and its load.
 
     /// Returns true if the run has ended by itself, and was not stopped by the user.
     [[nodiscard]] bool isDone() const { return state == State::ended && outcome != RunState::stopped; }
