@@ -56,9 +56,12 @@ StudyPage abridgedPage(const Study& study)
 }
 
 /// Returns the name of the data. It omits the path, because the user's folder structure is private.
-TextArgument studyDataName(const Scenario& scenario, const Options& options)
+TextArgument studyDataName(const Study& study, const Options& options)
 {
-    const DatasetSpec& data = scenario.dataset;
+    if (study.data.isOnSeveralPcs && !study.scenario.title.empty()) {
+        return study.scenario.title.begin()->second;  // It names the sites, whereas the path is that of one of them.
+    }
+    const DatasetSpec& data = study.scenario.dataset;
     if (data.path.empty()) {
         return options.datasetLabel != nullptr ? translatable(options.datasetLabel(data)) : data.id;
     }
@@ -121,7 +124,7 @@ Document buildStudyReport(const Study& study, StudyImages images, const Options&
     if (!options.study.title.empty()) {
         document.title = {{"en", truncateForDisplay(options.study.title, kMaxStudyTitleLength)}};
     }
-    document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study.scenario, options)}};
+    document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study, options)}};
     document.conditions = bylineOf(options.study);
     document.question = studyQuestion();
     document.date = formatLocalDate(std::chrono::system_clock::now());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/data_page.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/data_session.h"
@@ -143,7 +144,10 @@ QString DataPage::sourcePath() const
 QString DataPage::sourceText() const
 {
     const ImportSession& import = m_session.importSession();
-    const QString name = QFileInfo(QDir::cleanPath(sourcePath())).fileName();
+    const std::optional<Study>& study = m_session.study().study();
+    // The result of a study on several PCs is about more than this PC's data.
+    const bool isOfPcs = study && study->data.isOnSeveralPcs && m_session.step() != DataSession::Step::check;
+    const QString name = isOfPcs ? scenarioTitle(study->scenario) : QFileInfo(QDir::cleanPath(sourcePath())).fileName();
     QStringList parts(fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxSourceNameWidth.rounded()));
     const auto addCounts = [&parts](std::size_t sites, qulonglong samples, bool isTable) {
         if (sites > 1) {
@@ -152,13 +156,13 @@ QString DataPage::sourceText() const
         parts << (isTable ? tr("%1 rows") : tr("%1 images")).arg(QLocale().toString(samples));
     };
     qulonglong used = 0;
-    if (import.found() && import.failure().isEmpty()) {
+    if (!isOfPcs && import.found() && import.failure().isEmpty()) {
         const datasets::ImportReport& report = import.found()->report;
         for (const datasets::ClassReport& each : report.classes) {
             used += each.training + each.validation + each.test;
         }
         addCounts(report.sites.size(), used, report.layout.kind == datasets::SourceKind::table);
-    } else if (const std::optional<Study>& study = m_session.study().study()) {
+    } else if (study) {
         std::vector<std::vector<std::uint64_t>> splits = study->data.training;
         splits.insert(splits.end(), {study->data.validation, study->data.test});
         for (const std::vector<std::uint64_t>& byClass : splits) {

@@ -78,25 +78,20 @@ void DataSession::startStudy()
     setStep(Step::result);
 }
 
-/// The user may open other data or another study before the PCs are connected, so both offers check that.
 void DataSession::offerStudyOnPcs()
 {
     const auto start = [this, found = m_import.found()](std::shared_ptr<NodeAgent> agent, const Scenario& scenario) {
-        if (!m_study.isActive() && m_import.found() == found) {
-            m_study.startOnPcs(std::move(agent),
-                               {scenario, found->data, datasets::doubtsAbout(found->report, scenario.dataset)});
-            setStep(Step::result);
-        }
+        m_study.startOnPcs(std::move(agent),
+                           {scenario, found->data, datasets::doubtsAbout(found->report, scenario.dataset)});
+        setStep(Step::result);
     };
     Q_EMIT pcsRequested({m_import.scenario(), m_import.found()->data, start});
 }
 
 void DataSession::offerToResumeOnPcs()
 {
-    const auto resume = [this, folder = m_study.folder()](std::shared_ptr<NodeAgent> agent, const Scenario&) {
-        if (!m_study.isActive() && m_study.folder() == folder) {
-            m_study.resumeOnPcs(std::move(agent));
-        }
+    const auto resume = [this](std::shared_ptr<NodeAgent> agent, const Scenario&) {
+        m_study.resumeOnPcs(std::move(agent));
     };
     Q_EMIT pcsRequested({m_study.study()->scenario, nullptr, resume});
 }

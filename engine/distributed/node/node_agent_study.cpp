@@ -7,6 +7,7 @@
 #include "distributed/node/study_leader.h"
 
 #include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
 #include <gossip/distributed/run_start.h>
 
 #include <filesystem>
@@ -15,6 +16,8 @@
 namespace gossip {
 
 namespace {
+
+constexpr std::size_t kMaxSitesTitleLength = 40;
 
 /// Returns \p given as a study trains it on the PCs \p sites: each gets one worker, with the steps of a worker so far.
 Scenario scenarioForSites(const Scenario& given, const std::vector<std::string>& sites)
@@ -31,9 +34,12 @@ Scenario scenarioForSites(const Scenario& given, const std::vector<std::string>&
     scenario.nodes = given.nodes;
     scenario.nodes.minPeers = 0;
     scenario.nodes.hosts.clear();
+    std::string names;
     for (const std::string& site : sites) {
         scenario.nodes.hosts.emplace_back(site, std::vector{int(scenario.nodes.hosts.size())});
+        names += (names.empty() ? "" : ", ") + site;
     }
+    scenario.title = {{"en", truncateForDisplay(names, kMaxSitesTitleLength)}};  // The name is of this PC's data only.
     return scenario;
 }
 

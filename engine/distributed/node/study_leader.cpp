@@ -221,7 +221,7 @@ Result<void> StudyLeader::chooseThresholds(const std::vector<RunDescription>& de
     const study::Scorer atPrices(m_sites.data, samples, m_sites.thresholdPrices);
     const study::Scorer withoutPrices(m_sites.data, samples);  // As on one PC, prices do not choose learning rates.
     for (std::size_t site = 0; site < siteCount(); ++site) {
-        const study::Owner owner = run.arm == StudyArm::local ? study::Owner(site) : std::nullopt;
+        const study::Owner owner = study::ownerOf(run.arm, site);
         const std::optional<double> tuned = atPrices.chooseThreshold(validation, owner);
         run.hasTunedThresholds = run.hasTunedThresholds && tuned.has_value();
         run.thresholds[site] = tuned.value_or(run.thresholds[site]);
@@ -249,9 +249,9 @@ Result<std::vector<MessageBody>> StudyLeader::fetchModels(const study::SiteRun& 
             return implausibleReplyError();
         }
         if (run.seed == m_sites.seeds.front() && (isAlone || site == 0)) {
-            const study::Owner owner = isAlone ? study::Owner(site) : std::nullopt;
             GOSSIP_TRY(platform::writeFileAtomically(
-                study::siteModelPath(m_options.folder, std::to_string(run.id), owner), (*files)[site]));
+                study::siteModelPath(m_options.folder, std::to_string(run.id), study::ownerOf(run.arm, site)),
+                (*files)[site]));
         }
     }
     return parameters;

@@ -17,7 +17,10 @@ void Conclusion::addModels(StudyArm arm, std::uint64_t seed, const std::vector<T
         const TestedModel& model = models[models.size() == 1 ? 0 : site];
         m_study.arms[std::size_t(arm)].bySite.push_back(m_scorer.countErrors(model.answers, model.threshold, site));
     }
-    if (models.size() > 1) {
+    // On several PCs, the lone models answer other sites' samples only with consent, and only at their own thresholds.
+    const bool asksSharedModel =
+        arm == StudyArm::gossip && m_study.data.isOnSeveralPcs && m_study.data.goodClass && !m_study.disagreeingSite;
+    if (models.size() > 1 || asksSharedModel) {
         m_study.disagreeingSite = m_scorer.disagreeingSite(models);
     }
 }

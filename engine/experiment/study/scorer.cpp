@@ -244,16 +244,19 @@ StudySiteResult Scorer::countErrors(const SplitPredictions& test, double thresho
     return result;
 }
 
-Owner Scorer::disagreeingSite(const std::vector<TestedModel>& loneModels) const
+Owner Scorer::disagreeingSite(const std::vector<TestedModel>& models) const
 {
+    const bool isShared = models.size() == 1;
     const SplitSamples& test = m_samples.test;
     Owner worst;
     double highestError = 1.0 - kDisagreeingHits / (m_data.goodClass ? 2.0 : double(m_data.classes.size()));
-    for (std::size_t site = 0; site < loneModels.size(); ++site) {
+    for (std::size_t site = 0; site < m_data.sites.size(); ++site) {
         // The plain threshold is used, because a tuned one can hide that a model has learned the opposite.
-        const auto rate = balancedError(loneModels[site].answers, InspectionRule().threshold, [&](std::size_t i) {
-            return test.sites[i] != site && (m_data.goodClass || m_data.training[site][test.labels[i]] > 0);
-        });
+        const auto rate =
+            balancedError(models[isShared ? 0 : site].answers, InspectionRule().threshold, [&](std::size_t i) {
+                return (test.sites[i] == site) == isShared &&
+                       (m_data.goodClass || m_data.training[site][test.labels[i]] > 0);
+            });
         const double atLeast = rate ? wilsonInterval(rate->value, effectiveParts(*rate, test.parts)).low : 0.0;
         if (atLeast > highestError) {
             highestError = atLeast;

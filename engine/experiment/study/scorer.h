@@ -22,6 +22,12 @@ enum class Parts { own, other };
 /// The site that a lone model belongs to, or nullopt for a model that all sites share.
 using Owner = std::optional<std::size_t>;
 
+/// Returns the owner of the model that \p site uses in \p arm.
+inline Owner ownerOf(StudyArm arm, std::size_t site)
+{
+    return arm == StudyArm::local ? Owner(site) : std::nullopt;
+}
+
 /// The answers of a model to the test samples, with its decision rule.
 struct TestedModel {
     SplitPredictions answers;
@@ -40,6 +46,8 @@ public:
     /// Returns true if the test has good parts and defects or, without a good class, any sample. The functions that
     /// score a test require this.
     [[nodiscard]] bool canTest(Parts parts) const { return classesIn(parts) >= (m_data.goodClass ? 2U : 1U); }
+    /// Returns the share of the miss rate in the score, which is all that thresholds take from the prices.
+    [[nodiscard]] double missWeight() const { return m_weights.empty() ? 0.0 : m_weights[1]; }
     [[nodiscard]] double margin() const;
     [[nodiscard]] double chanceScore() const;
 
@@ -62,7 +70,8 @@ public:
     /// Returns the defect scores of the owner's samples in \p split. Requires a good class.
     [[nodiscard]] DefectScores ownScores(const SplitPredictions& answers, const SplitSamples& split, Owner owner) const;
     /// Returns the site whose lone model is clearly worse than guessing on the other sites' samples, if there is one.
-    [[nodiscard]] Owner disagreeingSite(const std::vector<TestedModel>& loneModels) const;
+    /// Given only the shared model, it returns the site on whose samples that model is clearly worse than guessing.
+    [[nodiscard]] Owner disagreeingSite(const std::vector<TestedModel>& models) const;
 
 private:
     void divideUnsitedSamples(std::size_t label);

@@ -9,6 +9,7 @@
 #include <gossip/scenario/parser.h>
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 #include <map>
 #include <system_error>
@@ -23,16 +24,11 @@ constexpr const char* kSiteScenarioFile = "/site-scenario.json";
 constexpr const char* kThresholdPricesFile = "/threshold-prices.json";
 constexpr std::size_t kMaxSiteCountsBytes = 128'000'000;
 
-std::size_t modelsPerSeed(const SiteStudy& sites, StudyArm arm)
-{
-    return arm == StudyArm::local ? sites.data.sites.size() : 1;
-}
-
 /// Fills in what the runs say about an arm, apart from its scores.
 void describeSiteArm(const SiteStudy& sites, StudyArm arm, Study& study)
 {
     StudyArmResult& result = study.arms[std::size_t(arm)];
-    const std::size_t models = modelsPerSeed(sites, arm);
+    const std::size_t models = sites.data.modelCount(arm);
     for (std::size_t site = 0; site < models; ++site) {
         result.learningRates.push_back(sites.tunedRate(arm, site));
     }
@@ -74,6 +70,8 @@ bool scoreSiteCounts(const SiteStudy& sites, Study& study)
     if (countByClass(samples.test, classes) != sites.data.test || !scorer.canTest(Parts::own)) {
         return false;
     }
+    const double chosenAt = Scorer(sites.data, samples, sites.thresholdPrices).missWeight();
+    study.thresholdsFitPrices = std::abs(scorer.missWeight() - chosenAt) < 1e-9;
     Conclusion conclusion(study, scorer, sites.isCrossTested());
     std::vector<TestedModel> ofRun;
     for (std::size_t i = 0; i < models.size(); ++i) {
@@ -126,7 +124,7 @@ std::vector<const SiteRun*> SiteStudy::countedRuns(StudyArm arm) const
 {
     std::vector<const SiteRun*> all;
     for (std::size_t seed = 0; seed < countedSeeds; ++seed) {
-        for (std::size_t site = 0; site < modelsPerSeed(*this, arm); ++site) {
+        for (std::size_t site = 0; site < data.modelCount(arm); ++site) {
             all.push_back(tunedRun(arm, seeds[seed], site));
         }
     }

@@ -26,15 +26,6 @@ Result<StudyFolder> StudyFolder::open(const std::string& folder, const StudyData
     return StudyFolder{folder, described, std::move(*read)};
 }
 
-std::vector<Owner> StudyFolder::owners(StudyArm arm) const
-{
-    std::vector<Owner> all(arm == StudyArm::local ? data.sites.size() : 1);
-    for (std::size_t site = 0; arm == StudyArm::local && site < all.size(); ++site) {
-        all[site] = site;
-    }
-    return all;
-}
-
 std::string StudyFolder::runFolder(const std::string& run) const
 {
     return (std::filesystem::path(path) / "runs" / run).string();
@@ -51,7 +42,7 @@ Result<std::vector<ModelPredictions>> StudyFolder::readModels(const std::string&
         (data.goodClass && first.test.defectScores.empty())) {
         return foreignRunError(runFolder(run));
     }
-    models->resize(owners(arm).size());  // The models before the final averaging do not count.
+    models->resize(data.modelCount(arm));  // The models before the final averaging do not count.
     return models;
 }
 
@@ -68,7 +59,7 @@ Result<TunedRates> tunedRates(const StudyFolder& folder, const ExperimentPlan& p
     TunedRates rates;
     std::vector<std::vector<double>> lowestErrors;
     for (const StudyArm arm : kStudyArms) {
-        rates.emplace_back(folder.owners(arm).size(), firstRate);
+        rates.emplace_back(folder.data.modelCount(arm), firstRate);
         lowestErrors.emplace_back(rates.back().size(), std::numeric_limits<double>::infinity());
     }
     if (!chosenTrials(plan, rows).front().isTuned) {
@@ -82,9 +73,8 @@ Result<TunedRates> tunedRates(const StudyFolder& folder, const ExperimentPlan& p
         }
         const Result<std::vector<ModelPredictions>> models = folder.readModels(run.name, StudyArm(run.arm));
         GOSSIP_TRY(models);
-        const std::vector<Owner> owners = folder.owners(StudyArm(run.arm));
-        for (std::size_t i = 0; i < owners.size(); ++i) {
-            const double errorRate = scorer.validationError((*models)[i].validation, owners[i]);
+        for (std::size_t i = 0; i < models->size(); ++i) {
+            const double errorRate = scorer.validationError((*models)[i].validation, ownerOf(StudyArm(run.arm), i));
             if (errorRate < lowestErrors[run.arm][i]) {
                 lowestErrors[run.arm][i] = errorRate;
                 rates[run.arm][i] = *run.learningRate;

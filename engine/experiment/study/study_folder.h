@@ -29,10 +29,8 @@ struct StudyFolder {
     static Result<StudyFolder> open(const std::string& folder, const ExperimentPlan& plan);
     static Result<StudyFolder> open(const std::string& folder, const StudyData& described);
 
-    /// Returns the owners of the models of \p arm: each site, or nullopt for the one shared model.
-    [[nodiscard]] std::vector<Owner> owners(StudyArm arm) const;
     [[nodiscard]] std::string runFolder(const std::string& run) const;
-    /// Returns the answers of the models in a run of \p arm, in the order of owners().
+    /// Returns the answers of the models in a run of \p arm, one per site or one for all.
     [[nodiscard]] Result<std::vector<ModelPredictions>> readModels(const std::string& run, StudyArm arm) const;
 };
 

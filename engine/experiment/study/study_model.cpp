@@ -74,11 +74,11 @@ std::string siteNameForFile(const std::string& site, std::size_t index)
 Result<std::vector<StudyModel>> modelsFromSites(const Study& study, const std::string& folder, StudyArm arm)
 {
     const StudyArmResult& result = study.arm(arm);
-    std::vector<StudyModel> models(arm == StudyArm::local ? study.data.sites.size() : 1);
+    std::vector<StudyModel> models(study.data.modelCount(arm));
     for (std::size_t i = 0; i < models.size(); ++i) {
         StudyModel& model = models[i];
         model.arm = arm;
-        model.site = arm == StudyArm::local ? study::Owner(i) : std::nullopt;
+        model.site = study::ownerOf(arm, i);
         model.path = study::siteModelPath(folder, result.models[i].run, model.site);
         if (std::error_code ignored; !std::filesystem::exists(model.path, ignored)) {
             return error(GOSSIP_TEXT("This model has stayed in the run folders of the nodes. Models that were trained "
@@ -107,7 +107,7 @@ Result<std::vector<StudyModel>> modelsFromSites(const Study& study, const std::s
 Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::string& folder, StudyArm arm)
 {
     const std::vector<StudyModelSource>& sources = study.arm(arm).models;
-    if (sources.size() < (arm == StudyArm::local ? study.data.sites.size() : 1)) {
+    if (sources.size() < study.data.modelCount(arm)) {
         return error(GOSSIP_TEXT("This model does not exist, because its training has not finished or has diverged."));
     }
     if (study.data.isOnSeveralPcs) {
@@ -115,16 +115,15 @@ Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::s
     }
     const Result<study::StudyFolder> files = study::StudyFolder::open(folder, study.data);
     GOSSIP_TRY(files);
-    const std::vector<study::Owner> owners = files->owners(arm);
     const study::Scorer scorer(files->data, files->samples);
-    std::vector<StudyModel> models(owners.size());
-    for (std::size_t i = 0; i < owners.size(); ++i) {
+    std::vector<StudyModel> models(study.data.modelCount(arm));
+    for (std::size_t i = 0; i < models.size(); ++i) {
         const Result<std::vector<ModelPredictions>> answers = files->readModels(sources[i].run, arm);
         GOSSIP_TRY(answers);
         const SplitPredictions& test = (*answers)[i].test;
         StudyModel& model = models[i];
         model.arm = arm;
-        model.site = owners[i];
+        model.site = study::ownerOf(arm, i);
         model.path =
             files->runFolder(sources[i].run) + (model.site ? "/worker-" + std::to_string(i) + ".onnx" : "/model.onnx");
         model.errors = scorer.countErrors(test, sources[i].threshold, model.site).errors;

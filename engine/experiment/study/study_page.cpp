@@ -156,18 +156,24 @@ std::vector<StudyPage::SiteRow> studySiteRows(const Study& study)
 
 LocalizedText studyStatusText(const Study& study)
 {
-    const LocalizedText provisional{GOSSIP_TEXT("Provisional result, after %1 of %2 seeds."),
-                                    {std::to_string(study.seeds.size()), std::to_string(kStudySeeds)}};
-    const LocalizedText synthetic{GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."),
-                                  {}};
-    const LocalizedText untested{GOSSIP_TEXT("The test on other sites’ parts was not made. It needs every site’s "
-                                             "consent (policy.share_lone_model)."),
-                                 {}};
-    const bool lacksConsent =
-        study.data.isOnSeveralPcs && !study.arm(StudyArm::local).hasDiverged && !study.arm(StudyArm::local).other;
-    return wording::joined(wording::joined(study.isProvisional() ? provisional : LocalizedText(),
-                                           lacksConsent ? untested : LocalizedText()),
-                           study.data.doubts.isSynthetic ? synthetic : LocalizedText());
+    LocalizedText status;
+    const auto addIf = [&status](bool holds, const LocalizedText& sentence) {
+        status = holds ? wording::joined(status, sentence) : status;
+    };
+    addIf(study.isProvisional(), {GOSSIP_TEXT("Provisional result, after %1 of %2 seeds."),
+                                  {std::to_string(study.seeds.size()), std::to_string(kStudySeeds)}});
+    addIf(!study.thresholdsFitPrices,
+          {GOSSIP_TEXT("The thresholds were not chosen at these prices, so the costs may be too high. Repeat the study "
+                       "with these prices before you decide."),
+           {}});
+    const StudyArmResult& alone = study.arm(StudyArm::local);
+    addIf(study.data.isOnSeveralPcs && !alone.hasDiverged && !alone.other,
+          {GOSSIP_TEXT("The test on other sites’ parts was not made, and the lone models stay at their sites, because "
+                       "not every site consents (policy.share_lone_model)."),
+           {}});
+    addIf(study.data.doubts.isSynthetic,
+          {GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."), {}});
+    return status;
 }
 
 }  // namespace

@@ -20,14 +20,9 @@ namespace gossip {
 
 namespace {
 
-std::string studyFilePath(const std::string& folder, const char* name)
-{
-    return (std::filesystem::path(folder) / name).string();
-}
-
 Result<ProductionAssumptions> storedPrices(const std::string& folder)
 {
-    const std::string path = studyFilePath(folder, "prices.json");
+    const std::string path = folder + "/prices.json";
     std::error_code ignored;
     return std::filesystem::exists(path, ignored) ? readPricesFile(path) : ProductionAssumptions();
 }
@@ -133,7 +128,6 @@ private:
     Result<std::vector<study::TestedModel>> readModels(StudyArm arm, std::uint64_t seed)
     {
         const std::vector<const TrialResult*> rows = rowsOf(arm, seed);
-        const std::vector<study::Owner> owners = m_folder.owners(arm);
         std::map<std::string, std::vector<ModelPredictions>> byRun;  // Several sites may use the same run.
         std::vector<study::TestedModel> models;
         for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -146,7 +140,8 @@ private:
                 }
                 byRun[run] = std::move(*all);
             }
-            const std::optional<double> tuned = m_scorer.chooseThreshold(byRun[run][i].validation, owners[i]);
+            const std::optional<double> tuned =
+                m_scorer.chooseThreshold(byRun[run][i].validation, study::ownerOf(arm, i));
             m_study.hasTunedThresholds = m_study.hasTunedThresholds && tuned.has_value();
             models.push_back({std::move(byRun[run][i].test), tuned.value_or(InspectionRule().threshold)});
             m_study.arms[std::size_t(arm)].models.push_back({run, models.back().threshold});
@@ -183,11 +178,6 @@ Result<Study> computeSiteStudy(const std::string& folder, const std::optional<Pr
     return error(GOSSIP_TEXT("%1 does not hold a study on several PCs, or it is damaged."), {folder});
 }
 
-Result<void> storeStudyJson(const Study& study, const std::string& folder)
-{
-    return platform::writeFileAtomically(studyFilePath(folder, "study.json"), studyJson(study));
-}
-
 }  // namespace
 
 Result<Study> readStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices)
@@ -205,8 +195,8 @@ Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumpti
 {
     Result<Study> study = readStudy(folder, prices);
     GOSSIP_TRY(study);
-    GOSSIP_TRY(platform::writeFileAtomically(studyFilePath(folder, "prices.json"), pricesJson(prices)));
-    GOSSIP_TRY(storeStudyJson(*study, folder));
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/prices.json", pricesJson(prices)));
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/study.json", studyJson(*study)));
     return study;
 }
 
@@ -214,7 +204,7 @@ Result<void> study::writeStudyFile(const ExperimentOutcome& outcome, const std::
 {
     const Result<Study> study = computeStudy(outcome, folder, {});
     GOSSIP_TRY(study);
-    return storeStudyJson(*study, folder);
+    return platform::writeFileAtomically(folder + "/study.json", studyJson(*study));
 }
 
 }  // namespace gossip

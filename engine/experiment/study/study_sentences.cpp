@@ -15,11 +15,6 @@ namespace gossip::wording {
 
 namespace {
 
-std::uint64_t sampleTotal(const std::vector<std::uint64_t>& counts)
-{
-    return std::accumulate(counts.begin(), counts.end(), std::uint64_t(0));
-}
-
 bool isAboveZero(const Estimate& difference)
 {
     return difference.interval && difference.interval->low > 0.0;
@@ -408,7 +403,8 @@ std::vector<LocalizedText> evidence(const Study& study)
         {GOSSIP_TEXT("The test has %1 samples of %2 parts, which no model was trained or tuned on. Bars are means over "
                      "the seeds (%3), and lines are 95 % intervals over seeds and parts. Examples and counts use the "
                      "first seed."),
-         {formatCount(sampleTotal(data.test)), formatCount(data.testParts), std::to_string(study.seeds.size())}}};
+         {formatCount(std::reduce(data.test.begin(), data.test.end())), formatCount(data.testParts),
+          std::to_string(study.seeds.size())}}};
     if (!data.hasSimulatedSites) {
         sentences.push_back({GOSSIP_TEXT("“Own parts” tests each site’s model on that site’s samples, so a large site "
                                          "counts more. “Other sites’ parts” tests it on the samples of the others."),
@@ -447,9 +443,8 @@ std::vector<LocalizedText> evidence(const Study& study)
                          "which averages the models after every step, stands in for centralized training. The results "
                          "hold only for products, equipment and defects like those in these data."),
              {}});
-        sentences.push_back({GOSSIP_TEXT("Prices that were entered after the start change the costs and the verdict, "
-                                         "but not the thresholds. Images and warnings about the data come from this "
-                                         "PC only; check the data of the other sites there."),
+        sentences.push_back({GOSSIP_TEXT("Images and warnings about the data come from this PC only, and labels that "
+                                         "differ between sites can go unnoticed. Check the data at each site."),
                              {}});
     } else {
         sentences.push_back(

@@ -24,7 +24,8 @@ constexpr double kThreshold = 0.437;  // It lies within a step of the reported s
 /// Two sites with two photos of each part, and models with random scores.
 class Example {
 public:
-    explicit Example(bool isCrossTested)
+    /// \param invertsSiteB  If true, the shared models take the good parts of B for defects, and the reverse.
+    explicit Example(bool isCrossTested, bool invertsSiteB = false)
     {
         sites.data = {.isOnSeveralPcs = true,
                       .sites = {"A", "B"},
@@ -46,7 +47,7 @@ public:
                 sites.runs.push_back({sites.runs.size(), arm, seed, 0.1, false, isCrossTested, true, 0.0,
                                       std::vector(kSites, kThreshold), std::vector(kSites, 0.0)});
                 for (std::size_t i = 0; i < (arm == StudyArm::local ? kSites : 1); ++i) {
-                    models[{arm, seed}].push_back(randomModel());
+                    models[{arm, seed}].push_back(randomModel(invertsSiteB && arm != StudyArm::local));
                 }
             }
         }
@@ -70,11 +71,13 @@ public:
     std::map<std::pair<StudyArm, std::uint64_t>, std::vector<TestedModel>> models;
 
 private:
-    TestedModel randomModel()
+    TestedModel randomModel(bool invertsSiteB)
     {
         TestedModel model{{samples.test.labels, samples.test.labels, {}}, kThreshold};
         for (const std::uint16_t label : samples.test.labels) {
-            model.answers.defectScores.push_back(0.3 * label + double(m_random() % 700) / 1000.0);
+            const double score = 0.3 * label + double(m_random() % 700) / 1000.0;
+            const bool isInverted = invertsSiteB && model.answers.defectScores.size() >= kSamplesPerSite;
+            model.answers.defectScores.push_back(isInverted ? 1.0 - label : score);
         }
         return model;
     }
@@ -131,6 +134,34 @@ private Q_SLOTS:
             QCOMPARE(page.charts.front().bars.back().label.str(), std::string("All-reduce"));
             QCOMPARE(page.status.str().find("was not made") == std::string::npos, isCrossTested);
         }
+    }
+
+    void thePageSaysIfTheThresholdsWereChosenAtOtherPrices()
+    {
+        Example example(true);
+        ProductionAssumptions prices;
+        const auto warns = [&] {
+            const StudyPage page = studyPage(*studyOf(example.sites, prices));
+            return page.status.str().find("not chosen at these prices") != std::string::npos;
+        };
+        QVERIFY(!warns());
+        prices.partsPerMonth = 1000.0;
+        prices.defectsPerThousand = 10.0;
+        prices.missPrice = 5000.0;
+        prices.falseAlarmPrice = 10.0;
+        QVERIFY(warns());
+        example.sites.thresholdPrices = prices;
+        prices.partsPerMonth = 3000.0;  // The volume does not move a threshold.
+        QVERIFY(!warns());
+        prices.missPrice = 500.0;
+        QVERIFY(warns());
+    }
+
+    void aSiteWithOppositeLabelsIsNamedWithoutTheLoneModels()
+    {
+        QVERIFY(!studyOf(Example(false).sites, {})->disagreeingSite);
+        const StudyPage page = studyPage(*studyOf(Example(false, true).sites, {}));
+        QVERIFY(page.explanation.str().starts_with("The labels of B disagree"));
     }
 
     void countsDoNotShowTheOrderOfTheSamples()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the steps "Result" and "Use the model" in the window, on a tiny dataset.
 #include "datasets/inference/predictor.h"
+#include "tests/support/node_thread.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
@@ -8,6 +9,7 @@
 #include "ui/common/recent_files.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/study/study_view.h"
+#include "ui/lab/cluster/cluster_dialog.h"
 
 #include <gossip/experiment/study_page.h>
 
@@ -80,7 +82,7 @@ private Q_SLOTS:
     void nothingBelongsToOtherData();
     void thePageTheTrialAndTheExportDecideAlike();
     void watchingTrainsTheGossipArm();
-    void theDataOfOneSiteOfferAStudyOnSeveralPcs();
+    void aStudyRunsOnSeveralPcs();
 
 private:
     [[nodiscard]] MainWindow& window() { return *m_rig.window; }
@@ -91,7 +93,7 @@ private:
     [[nodiscard]] QString resultText() { return user::visibleText(*window().findChild<StudyView*>()); }
     [[nodiscard]] bool shows(const QString& text) { return user::visibleText(window()).contains(text); }
     void click(const QString& name) { user::click(window(), name); }
-    void dropImages();
+    void dropImages(const QString& subfolder = {});
     void openStudy(const QString& folder);
     [[nodiscard]] QString copyOfStudy(const QString& name) const;
     void enterPrices();
@@ -130,9 +132,9 @@ void TestStudyScreen::initTestCase()
 }
 
 /// Drops the images and shortens the proposed training, which a user would not need to do.
-void TestStudyScreen::dropImages()
+void TestStudyScreen::dropImages(const QString& subfolder)
 {
-    dropFiles(*m_rig.window, {images()});
+    dropFiles(*m_rig.window, {images() + subfolder});
     auto* import = &m_rig.window->sessions().yourData.importSession();
     QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
     while (!import->canStart()) {
@@ -443,15 +445,51 @@ void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
     QVERIFY(!shows("Set by hand"));
 }
 
-void TestStudyScreen::theDataOfOneSiteOfferAStudyOnSeveralPcs()
+/// The study is canceled after its first seed, because the others would only take time.
+void TestStudyScreen::aStudyRunsOnSeveralPcs()
 {
-    dropFiles(window(), {images() + QStringLiteral("/A")});
-    QTRY_VERIFY_WITH_TIMEOUT(yourData().importSession().canStart(), kPatienceMs);
-    click(QStringLiteral("Several PCs…"));
-    auto* start = user::findIn<QAbstractButton>(window(), QStringLiteral("Run the study on these PCs"));
-    QVERIFY(start != nullptr && start->isVisible());
-    QVERIFY(!start->isEnabled());  // No PC is connected.
-    start->window()->hide();
+    const QString start = "Run the study on these PCs";
+    dropImages("/A");
+    QVERIFY(yourData().importSession().setOverride("stop.steps", "150"));
+    click("Several PCs…");
+    QVERIFY(!user::control<QPushButton>(window(), start).isEnabled());  // No PC is connected.
+    auto* dialog = window().findChild<ClusterDialog*>();
+    dialog->createCluster(m_folder.filePath("plant.net"));
+    for (const char* file : {"A.member", "B.member"}) {
+        dialog->invite(m_folder.filePath(file));
+        QTRY_VERIFY_WITH_TIMEOUT(user::control<QPushButton>(*dialog, "Invite a PC…").isEnabled(), kPatienceMs);
+    }
+    const auto path = [this](const char* name) { return m_folder.filePath(name).toStdString(); };
+    const test::NodeThread a(path("A.member"), {}, {}, path("parts/A"));
+    const test::NodeThread b(path("B.member"), {a.address}, {}, path("parts/B"));
+    QTest::keyClicks(&user::control<QLineEdit>(*dialog, "Address of a PC"), QString::fromStdString(a.address) + u'\r');
+    QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
+    click(start);
+    QVERIFY(shows("Training on several PCs…"));
+
+    m_rig.language().setChoice("ja");
+    processPendingEvents();
+    m_rig.language().setChoice("en");
+    QTRY_VERIFY_WITH_TIMEOUT(session().hasResults() || !session().isActive(), kPatienceMs);
+    QCOMPARE(session().failure(), QString());
+    click("Cancel");
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    QVERIFY(shows("A, B · 2 sites · 240 images") && shows("Provisional result") && shows("was not made"));
+    QVERIFY(user::findIn<QPushButton>(window(), "Watch it train") == nullptr);
+    enterPrices();
+    QVERIFY(shows("not chosen at these prices"));
+    click("Use the model");
+    user::choose(window(), "Model", "The model trained by all-reduce");
+    QVERIFY(QFile::exists(exportTo("from-pcs")));
+
+    click("2 Result");
+    click("Resume");
+    QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
+    click(start);
+    QVERIFY(shows("Training on several PCs…"));
+    click("Cancel");
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    QCOMPARE(session().failure(), QString());
 }
 
 void TestStudyScreen::watchingTrainsTheGossipArm()

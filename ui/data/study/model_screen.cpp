@@ -61,7 +61,9 @@ QString ModelScreen::modelName(const StudyModel& model) const
         return tr("The model that %1 trained alone")
             .arg(QString::fromStdString(m_session.study()->data.sites[*model.site]));
     }
-    return model.arm == StudyArm::gossip ? tr("The model trained together") : tr("The centralized model");
+    return model.arm == StudyArm::gossip            ? tr("The model trained together")
+           : m_session.study()->data.isOnSeveralPcs ? tr("The model trained by all-reduce")
+                                                    : tr("The centralized model");
 }
 
 QString ModelScreen::explanationText() const

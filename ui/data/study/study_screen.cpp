@@ -56,18 +56,22 @@ void StudyScreen::refresh()
 {
     const StudySession& shown = m_session.study();
     const bool hasResults = shown.hasResults();
+    const bool isOnPcs = shown.study() ? shown.study()->data.isOnSeveralPcs : shown.isActiveOnPcs();
     if (hasResults) {
         m_view->setPage(studyPage(*shown.study()), shown.images());
     } else if (shown.isActive() || shown.study()) {
-        m_view->setQuestion(tr("Is gossip worth it on your data?"),
-                            tr("The study trains each site alone, all sites together, and one centralized model. A "
-                               "first result appears once each has been trained."));
+        m_view->setQuestion(
+            tr("Is gossip worth it on your data?"),
+            isOnPcs ? tr("A first result appears once the PCs have trained alone, by gossip and by all-reduce.")
+                    : tr("The study trains each site alone, all sites together, and one centralized model. A "
+                         "first result appears once each has been trained."));
     } else {
         m_view->setQuestion(shown.failure().isEmpty() ? tr("Reading the study…") : QString(), {});
     }
     m_view->setOffersPrices(hasResults && shown.study()->data.goodClass);
     m_failure->setText(shown.failure());
     m_failure->setVisible(!shown.failure().isEmpty());
+    m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());
     m_repeat->setVisible(m_session.canRepeatFromScratch());
     m_use->setEnabled(m_session.lastStep() == DataSession::Step::use);

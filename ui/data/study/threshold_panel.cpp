@@ -107,6 +107,7 @@ void ThresholdPanel::refreshSlider()
     const QString threshold = percentText(curve[m_choice.pointIndex()].threshold);
     const bool isByHand = m_choice.thresholdByHand().has_value();
     const QSignalBlocker blocker(m_slider);
+    m_slider->setVisible(curve.size() > 1);  // A study on several PCs has counted at one threshold only.
     m_slider->setRange(0, int(curve.size()) - 1);
     m_slider->setValue(int(m_choice.pointIndex()));
     m_slider->setAccessibleDescription(threshold);

@@ -50,6 +50,10 @@ ClusterDialog* ClusterDialog::showFor(LabSession& lab, QWidget* window, std::opt
 {
     auto* dialog = window->findChild<ClusterDialog*>();
     dialog = dialog ? dialog : new ClusterDialog(lab, window);
+    if (study) {
+        dialog->hide();  // The modality of a visible dialog cannot change.
+    }
+    dialog->setModal(study.has_value());  // The data and the settings of the study must stay as they were offered.
     dialog->m_study = std::move(study);
     dialog->setTexts();
     dialog->show();
@@ -273,7 +277,8 @@ void ClusterDialog::refresh()
     m_problems->setVisible(!problems.isEmpty());
 
     const RunSession& run = m_lab.control();
-    const bool mayWatch = !run.isActive() && status.roles.observer && !status.connectedNodes().empty();
+    const bool mayObserve = status.roles.observer && !status.connectedNodes().empty();
+    const bool isFree = m_study ? !run.isDistributed() : !run.isActive() && !status.isRunning;
     for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
         widget->setEnabled(!run.isDistributed());
     }
@@ -281,9 +286,9 @@ void ClusterDialog::refresh()
     m_grantsControl->setVisible(isOwner());
     m_report->setVisible(!m_report->text().isEmpty());
     m_revoke->setEnabled(m_invite->isEnabled() && selectedNode());  // A revocation is repeated to get it confirmed.
-    m_start->setEnabled(mayWatch && status.roles.controller && (m_study || !status.isRunning) && !m_loading.isBusy());
-    m_watch->setEnabled(mayWatch && status.run);
-    m_saveResult->setEnabled(status.roles.observer && !status.connectedNodes().empty());
+    m_start->setEnabled(mayObserve && status.roles.controller && isFree && !m_loading.isBusy());
+    m_watch->setEnabled(mayObserve && !run.isActive() && status.run);
+    m_saveResult->setEnabled(mayObserve);
     m_leave->setEnabled(run.isDistributed());
     const QPushButton* next = !m_agent             ? m_create
                               : status.pcs.empty() ? m_invite

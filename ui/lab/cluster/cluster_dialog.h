@@ -28,7 +28,7 @@ class ClusterDialog : public QDialog {
     Q_OBJECT
 public:
     /// Shows and raises the dialog of \p window, creating it on first use. \p lab must outlive it.
-    /// \param study  If set, the start button starts this study instead of the Lab's scenario.
+    /// \param study  If set, the dialog is modal, and starts this study instead of the Lab's scenario.
     static ClusterDialog* showFor(LabSession& lab, QWidget* window, std::optional<StudyOffer> study = {});
 
     // The actions of the buttons, once a file has been chosen.

@@ -45,6 +45,9 @@ struct StudyData {
     std::vector<std::uint64_t> test;
     std::uint64_t testParts = 0;
     DataDoubts doubts;
+
+    /// Returns how many models \p arm trains with each seed.
+    [[nodiscard]] std::size_t modelCount(StudyArm arm) const { return arm == StudyArm::local ? sites.size() : 1; }
 };
 
 /// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, with a validation set,
@@ -102,6 +105,8 @@ struct Study {
     bool isComplete = false;
     /// False if some model uses 50 % because it has too few good or defective validation samples.
     bool hasTunedThresholds = false;
+    /// False if they were chosen at prices that weigh the errors differently. On one PC they always follow the prices.
+    bool thresholdsFitPrices = true;
     std::array<StudyArmResult, kStudyArms.size()> arms;
 
     // The rest are differences of scores and what follows from them.
