@@ -120,7 +120,7 @@ void LabControls::addChoices()
                            "possible, and gives the same result every time."));
     connect(m_clock, &QComboBox::activated, this,
             [this] { set("clock", jsonString(m_clock->currentData().toString())); });
-    addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Horizontal);
+    addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Vertical);
 }
 
 void LabControls::fillProtocols()
@@ -171,11 +171,15 @@ ValueSlider* LabControls::addSlider(const QString& name, const std::string& key,
 
 void LabControls::addSliders()
 {
-    m_sliderHeading = addHeading(tr("Change while it runs"));
-    addSlider(tr("Gossip probability"), "protocol.probability",
-              {0.0, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 1.0}, compactPercentText);
+    // Workers that count rounds together cannot agree on another length of a round while they run.
     addSlider(tr("Steps between rounds"), "protocol.tau", {1, 2, 3, 5, 10, 20, 50, 100, 200, 500},
               [](double steps) { return fixedText(steps, 0); });
+    m_sliderHeading = addHeading(tr("Change while it runs"));
+    std::vector<double> probabilities = {0.0, 0.005};
+    for (int percent = 1; percent <= 100; ++percent) {
+        probabilities.push_back(percent / 100.0);
+    }
+    addSlider(tr("Gossip probability"), "protocol.probability", probabilities, compactPercentText);
     m_rows[LabControl::loss] =
         addSlider(tr("Message loss"), "network.loss",
                   {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, compactPercentText);
@@ -250,17 +254,16 @@ void LabControls::refresh()
         m_sliders.at("protocol." + parameter)
             ->setVisible(isShown(LabControl::exchangeRate) && next.protocol.parameters.contains(parameter));
     }
-    bool hasSlider = false;
+    bool hasLiveSlider = false;
     for (const auto& [key, slider] : m_sliders) {
         if (!slider->isHidden()) {
             slider->showValue(QString::fromStdString(fieldValue(next, key)).toDouble());
-            hasSlider = true;
+            hasLiveSlider |= key != "protocol.tau";
         }
     }
-    m_sliderHeading->setVisible(hasSlider);
+    m_sliderHeading->setVisible(hasLiveSlider);
     m_faultHeading->setVisible(isShown(LabControl::faults));
 
-    // Workers that count rounds together cannot agree on another length of a round while they run.
     const bool isFixed = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
     for (QWidget* fixed :
          std::initializer_list<QWidget*>{m_example, m_protocol, m_workers, m_clock, m_sliders.at("protocol.tau")}) {

@@ -119,6 +119,7 @@ void LabPage::setLessonView(const std::optional<LessonView>& view)
     m_sidebar->setVisible(!view || !view->controls.empty());
     m_runRow->setVisible(!view);
     m_map->setLinksEditable(view && view->areLinksEditable);
+    m_charts->setObservedMetric(view ? view->observed : std::string());
     m_runBar->setStartBlocker(view ? view->startBlocker : QString());
     refresh();
 }

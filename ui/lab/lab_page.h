@@ -9,6 +9,7 @@
 
 #include <optional>
 #include <set>
+#include <string>
 
 class QPushButton;
 class QScrollArea;
@@ -36,6 +37,7 @@ public:
     struct LessonView {
         std::set<LabControl> controls;  ///< The others are hidden. If it is empty, so is the left column.
         bool areLinksEditable = false;
+        std::string observed;  ///< See LessonStep::observed.
         QString startBlocker;  ///< If not empty, the reason why no run can be started yet.
     };
     /// Narrows the page to what a lesson needs and hides the list of runs, or shows everything again.

@@ -28,7 +28,7 @@ ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::f
       m_slider(new QSlider(Qt::Horizontal, this))
 {
     m_slider->setRange(0, int(m_values.size()) - 1);
-    m_slider->setPageStep(1);
+    m_slider->setPageStep(std::max(1, int(m_values.size()) / 10));
     m_slider->setAccessibleName(name);
     auto* nameLabel = new QLabel(name);
     setRole(nameLabel, "muted");

@@ -30,9 +30,9 @@ void LessonSession::begin(const Lesson& lesson)
     m_lesson = lesson;
     m_stepIndex = 0;
     m_progress.assign(lesson.steps.size(), StepProgress());
-    m_lab.load(step().scenario);
+    m_lab.load(step().scenario);   // Runs from before the lesson must not appear on its charts.
     m_lab.control().setPace(1.0);  // At full speed, a simulated run would be over before it could be watched.
-    Q_EMIT changed();
+    goToStep(0);
     Q_EMIT begun();
 }
 
@@ -54,11 +54,7 @@ void LessonSession::forgetLesson()
 void LessonSession::goToStep(std::size_t index)
 {
     m_stepIndex = index;
-    if (isRunning()) {
-        m_lab.load(step().scenario);  // The run must not count as a result of the new step.
-    } else {
-        m_lab.setSettings(step().scenario);  // The earlier runs stay on the charts for comparison.
-    }
+    m_lab.loadLessonStep(int(index) + 1, step().scenario);
     Q_EMIT changed();
 }
 

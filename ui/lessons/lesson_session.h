@@ -51,7 +51,7 @@ public:
     /// Returns false during a run, and once the answer to the question is known.
     [[nodiscard]] bool canGuess() const;
     void setGuess(int guess);
-    /// Loads the experiment of another step. A run in progress is stopped.
+    /// Loads the experiment of another step. A run in progress is stopped and gives no result.
     void goToStep(std::size_t index);
 
 Q_SIGNALS:

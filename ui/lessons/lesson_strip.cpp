@@ -195,6 +195,7 @@ void LessonStrip::narrowLab()
                                                                      {"bandwidth", LabControl::bandwidth},
                                                                      {"faults", LabControl::faults}};
     LabPage::LessonView view;
+    view.observed = m_session.step().observed;
     for (const std::string& name : m_session.step().controls) {
         if (name == "links") {
             view.areLinksEditable = true;

@@ -225,7 +225,7 @@ void TestTopologyRuns::pushGapsRankTopologiesAsRunsDo()
 void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate_data()
 {
     QTest::addColumn<QString>("id");
-    for (const char* id : {"ring", "torus", "star", "exponential", "erdos-renyi"}) {
+    for (const char* id : {"ring", "torus", "star", "exponential", "erdos-renyi", "edges"}) {
         QTest::newRow(id) << id;
     }
 }
@@ -235,6 +235,12 @@ void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate()
     QFETCH(QString, id);
     Scenario scenario = scenarioOf("d-psgd", {}, Workload::averaging, 3, 16, 60);
     scenario.topology.id = id.toStdString();
+    if (id == QStringLiteral("edges")) {  // A ring with two links across it, as a student would draw them.
+        scenario.topology.edges = {{0, 8}, {8, 0}, {4, 12}, {12, 4}};
+        for (int i = 0; i < 16; ++i) {
+            scenario.topology.edges.insert(scenario.topology.edges.end(), {{i, (i + 1) % 16}, {(i + 1) % 16, i}});
+        }
+    }
     scenario = *checkScenario(scenario);  // with the topology's own defaults
     const auto predicted = predictedContraction(scenario);
     QVERIFY(predicted);

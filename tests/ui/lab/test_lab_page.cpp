@@ -113,6 +113,34 @@ private Q_SLOTS:
         QTRY_COMPARE(runs().item(0, 1)->text(), "loss 100 %");
     }
 
+    void theGossipProbabilityCanBeAnyWholePercentage()
+    {
+        QCOMPARE(m_lab->setField("protocol.probability", "0.2"), QString());
+        auto& slider = user::control<QSlider>(*m_page, "Gossip probability");
+        QTest::keyClick(&slider, Qt::Key_Left);
+        QTest::keyClick(&slider, Qt::Key_Left);
+        QTRY_COMPARE(m_lab->settings().protocol.parameters.at("probability"), 0.18);
+    }
+
+    void onlyLiveSlidersFollowTheirHeading()
+    {
+        user::choose(*m_page, "Protocol", "Local SGD");
+        const auto topOf = [this](const QWidget& widget) { return widget.mapTo(m_page.get(), QPoint()).y(); };
+        const auto& heading = user::control<QLabel>(*m_page, "Change while it runs");
+        const auto& rounds = user::control<QSlider>(*m_page, "Steps between rounds");
+        QTRY_VERIFY(topOf(rounds) < topOf(heading));
+        startAndWaitForAScore();
+        QVERIFY(!rounds.isEnabled());
+    }
+
+    void theClockHasRoomForItsJapaneseName()
+    {
+        constexpr int kArrowAndPadding = 48;
+        const auto& clock = user::control<QComboBox>(*m_page, "Clock");
+        QTRY_VERIFY(clock.width() >=
+                    clock.fontMetrics().horizontalAdvance(QString("シミュレーション")) + kArrowAndPadding);
+    }
+
     void restoringEndsTheFaultsAndKeepsTheSettings()
     {
         startAndWaitForAScore();

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/lesson_catalog.h"
+#include "tests/support/programs.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/format.h"
 #include "ui/common/language.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/charts/time_chart.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/map/cluster_map.h"
 #include "ui/lab/session/lab_session.h"
@@ -15,12 +17,17 @@
 
 #include <gossip/scenario/parser.h>
 
+#include <QDir>
+#include <QFileDialog>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QSlider>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimer>
 
 namespace test_lessons {
 
@@ -29,11 +36,47 @@ using namespace gossip::ui;
 
 namespace {
 
+constexpr const char* kGraphsScenario = R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
+    "workload_options": {"dimension": 1, "start": "ramp"}, "workers": {"count": 8, "step_ms": 100},
+    "protocol": {"id": "d-psgd"}, "topology": {"id": "ring"}, "stop": {"seconds": 2}, "recording": {"every_s": 0.25}})";
+constexpr const char* kGraphsSteps = R"({"schema_version": 1, "steps": [
+    {"id": "ring", "observe": "differences_left", "limits": [0.9]},
+    {"id": "star", "do": {"topology.id": "star"}, "observe": "differences_left", "limits": [0.9]},
+    {"id": "complete", "do": {"topology.id": "complete"}},
+    {"id": "weights", "do": {"protocol.id": "gosgd", "protocol.probability": 0.5}, "observe": "mean_error",
+     "limits": [0.9]},
+    {"id": "steps", "observe": "steps_done", "limits": [0.9]},
+    {"id": "try", "controls": ["links"], "observe": "differences_left", "limits": [0.9]}]})";
+constexpr const char* kTrainingScenario = R"({"schema_version": 1, "dataset": {"id": "stripes"}, "clock": "simulated",
+    "model": {"id": "softmax"}, "protocol": {"id": "gosgd"}, "stop": {"seconds": 1}})";
+constexpr const char* kTrainingSteps = R"({"schema_version": 1, "steps": [
+    {"id": "guess", "observe": "accuracy_mean"}, {"id": "try", "controls": ["probability"]}]})";
+
+QByteArray stepText(const QByteArray& id, bool hasChoices, const QByteArray& ending = {})
+{
+    return "## " + id + "\n\nWatch.\n\n### ask\n\nHow much remains?\n\n" + (hasChoices ? "- Less\n- More\n\n" : "") +
+           ending + "\n\n";
+}
+
+/// Adds a lesson to the user's own, so that the tests do not depend on the wording of the bundled ones.
+void writeLesson(const char* id, const QByteArray& scenario, const QByteArray& steps, const QByteArray& text)
+{
+    const QDir folder(QString::fromStdString((datasets::userLessonsFolder() / id).string()));
+    QVERIFY(folder.mkpath("."));
+    for (const auto& [name, content] :
+         {std::pair("scenario.json", scenario), std::pair("lesson.json", steps), std::pair("en.md", text)}) {
+        QFile file(folder.filePath(name));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(content);
+    }
+}
+
 /// The Lab with a lesson strip, as the main window puts them together.
 struct LessonRig {
     LessonRig()
     {
-        lab.load(*parseScenario(R"({"name": "before", "workload": "averaging"})"));
+        lab.load(*parseScenario(R"({"name": "before", "workload": "averaging", "clock": "simulated",
+                                    "workers": {"step_ms": 100}, "stop": {"seconds": 1}})"));
         page = std::make_unique<LabPage>(lab);
         strip = new LessonStrip(session, *page);
         page->resize(1366, 720);
@@ -46,6 +89,27 @@ struct LessonRig {
     [[nodiscard]] bool isEnabled(const QString& name) const
     {
         return user::control<QAbstractButton>(*page, name).isEnabled();
+    }
+
+    [[nodiscard]] ClusterMap& map() const { return user::control<ClusterMap>(*page, "Map of the workers"); }
+    [[nodiscard]] const ChartContent& chart(const QString& name) const
+    {
+        return user::control<TimeChart>(*page, name).content();
+    }
+    [[nodiscard]] QStringList labelsOf(const QString& chartName) const
+    {
+        QStringList labels;
+        for (const ChartContent::Line& line : chart(chartName).lines) {
+            labels << line.label;
+        }
+        labels.removeAll(QString());
+        return labels;
+    }
+    void clickWorkers(const std::vector<int>& workers) const
+    {
+        for (const int worker : workers) {
+            QTest::mouseClick(&map(), Qt::LeftButton, {}, map().nodeRect(worker).center().toPoint());
+        }
     }
 
     /// Clicks Start and waits for the end of the run, which goes at full speed.
@@ -74,6 +138,11 @@ private Q_SLOTS:
     void init() { m_language->setChoice("en"); }
     void theListStartsALesson();
     void aStudentGoesThroughALesson();
+    void theGapFollowsTheGraph();
+    void linksCanBeEditedByKeyboardButNotCutApart();
+    void workersShowTheirWeights();
+    void everyStepStaysOnTheChart();
+    void theWorksheetAndTheAnswerKeyAreSaved();
     void aStoppedRunGivesNoAnswer();
     void anAccuracyIsGuessedWithASlider();
     void leavingRestoresTheLab();
@@ -93,6 +162,15 @@ void TestLessons::initTestCase()
     setRunsFolder(m_folder.filePath("runs"));
     m_themes = std::make_unique<ThemeStore>();
     m_language = std::make_unique<Language>();
+    qputenv("XDG_DATA_HOME", m_folder.filePath("data").toUtf8());
+    writeLesson("graphs", kGraphsScenario, kGraphsSteps,
+                "# Graphs\n\nA summary.\n\n" + stepText("ring", true, "### explain\n\n{differences_left} is left.") +
+                    stepText("star", true, "### explain\n\nCompare with {ring} on the ring.") +
+                    stepText("complete", false) + stepText("weights", true) + stepText("steps", true) +
+                    stepText("try", true, "### answer\n\nLink opposite workers."));
+    writeLesson("training", kTrainingScenario, kTrainingSteps,
+                "# Training\n\nA summary.\n\n" + stepText("guess", false, "### explain\n\nIt learns.") +
+                    stepText("try", false));
 }
 
 void TestLessons::theListStartsALesson()
@@ -101,75 +179,179 @@ void TestLessons::theListStartsALesson()
     const LessonsPage list(rig.session);
     const QSignalSpy begun(&rig.session, &LessonSession::begun);
     QVERIFY(rig.strip->isHidden());
-    user::click(list, "Start lesson: Topology and the spectral gap");
+    user::click(list, "Start lesson: Graphs");
     QCOMPARE(begun.size(), 1);
-    QVERIFY(rig.shows("Topology and the spectral gap · Step 1 of 4"));
+    QVERIFY(rig.shows("Graphs · Step 1 of 6"));
 }
 
 void TestLessons::aStudentGoesThroughALesson()
 {
     LessonRig rig;
-    rig.begin("02-topologies");
+    rig.begin("graphs");
     QVERIFY(!rig.isEnabled("Start"));
     QVERIFY(!rig.isEnabled("Next"));
-    QVERIFY(!user::findIn<QSlider>(*rig.page, "Gossip probability"));
-    rig.click("10 % to 30 %");
+    QVERIFY(!user::findIn<QSlider>(*rig.page, "Latency"));
+    rig.click("Less");
     QVERIFY(rig.runToEnd());
     QVERIFY(rig.shows("Your prediction was correct."));
-    QVERIFY(!rig.isEnabled("Less than 10 %"));
+    QVERIFY(!rig.isEnabled("More"));
     const QString onRing = QString::fromStdString(formatLessonValue("differences_left", *rig.session.measured()));
 
     rig.click("Next");
     QVERIFY(!rig.isEnabled("Start"));
-    rig.click("Less than 10 %");
+    rig.click("More");
     QVERIFY(rig.runToEnd());
-    QVERIFY(rig.shows("The correct answer is \"More than 30 %\"."));
-    QVERIFY(rig.shows("against " + onRing + " on the ring"));
-    QCOMPARE(rig.lab.runs().size(), std::size_t(2));
+    QVERIFY(rig.shows("The correct answer is \"Less\"."));
+    QVERIFY(rig.shows("Compare with " + onRing + " on the ring"));
 
     rig.click("Back");
-    QVERIFY(rig.shows(onRing + " remains."));
-    rig.click("Next");
-    rig.click("Next");
-    rig.click("Less than 10 %");
-    QVERIFY(rig.runToEnd());
-    rig.click("Next");
-
-    auto& map = user::control<ClusterMap>(*rig.page, "Map of the workers");
-    for (const int worker : {0, 8, 4, 12}) {
-        QTest::mouseClick(&map, Qt::LeftButton, {}, map.nodeRect(worker).center().toPoint());
+    QVERIFY(rig.shows(onRing + " is left."));
+    for (int step = 1; step < 6; ++step) {
+        rig.click("Next");
     }
-    QCOMPARE(map.links().size(), std::size_t(18));
     QVERIFY(!user::findIn<QPushButton>(*rig.page, "Model answer"));
     QVERIFY(rig.runToEnd());
-    QVERIFY(*rig.session.measured() < 0.17);  // The plain ring leaves more with every seed.
     QVERIFY(rig.isEnabled("Model answer"));
     QVERIFY(!rig.isEnabled("Next"));
+}
+
+void TestLessons::theGapFollowsTheGraph()
+{
+    LessonRig rig;
+    rig.begin("graphs");
+    QVERIFY(rig.shows("Spectral gap 1 − |λ₂| = 0.195"));  // On a ring, it is (2/3)(1 − cos 2π/n).
+    rig.session.goToStep(1);
+    QVERIFY(rig.shows("|λ₂| = 0.125"));  // On a star, it is 1/n.
+    rig.session.goToStep(2);
+    QVERIFY(rig.shows("|λ₂| = 1"));
+    rig.session.goToStep(3);
+    QVERIFY(!rig.shows("Spectral gap"));  // GoSGD does not apply this matrix.
+
+    rig.session.goToStep(5);
+    rig.clickWorkers({0, 4, 1, 5, 2, 6, 3, 7});
+    QVERIFY(rig.shows("|λ₂| = 0.5"));  // The eigenvalues are now (1 + 2 cos πk/4 + (−1)ᵏ)/4.
+    QCOMPARE(rig.lab.settings().topology.edges.size(), std::size_t(24));
+    QVERIFY(rig.runToEnd());
+    QVERIFY(*rig.session.measured() < 0.001);  // Each of more than ten steps at least halves the distance.
+}
+
+void TestLessons::linksCanBeEditedByKeyboardButNotCutApart()
+{
+    LessonRig rig;
+    rig.begin("graphs");
+    rig.session.goToStep(5);
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Right, Qt::Key_Return}) {
+        QTest::keyClick(&rig.map(), key);
+    }
+    QVERIFY(!rig.map().links().contains({0, 1}));
+    QVERIFY(rig.shows("|λ₂| = 0.0507"));  // On a path, it is (2/3)(1 − cos π/n).
+
+    const QSignalSpy failed(rig.page.get(), &LabPage::failed);
+    rig.clickWorkers({4, 5});
+    QVERIFY(failed.value(0).value(0).toString().contains("spectral gap is 0"));
+    QCOMPARE(rig.map().links().size(), std::size_t(7));
+}
+
+void TestLessons::workersShowTheirWeights()
+{
+    LessonRig rig;
+    rig.begin("graphs");
+    rig.session.goToStep(2);
+    QVERIFY(rig.runToEnd());
+    QVERIFY(rig.map().describe(0).filter("Weight").isEmpty());
+    rig.click("Next");
+    QVERIFY(rig.runToEnd());
+    for (const WorkerRow& row : rig.lab.selected()->summary->final.workers) {
+        const double shown = rig.map().describe(row.worker).filter("Weight w: ").value(0).section(": ", 1).toDouble();
+        QVERIFY(std::abs(shown / *row.sumWeight - 1.0) < 0.05);
+    }
+}
+
+void TestLessons::everyStepStaysOnTheChart()
+{
+    LessonRig rig;
+    QVERIFY(rig.runToEnd());
+    rig.begin("graphs");
+    QVERIFY(rig.chart("Consensus distance").lines.empty());
+    const QStringList charts = {"Consensus distance", "Consensus distance", "Parameter divergence",
+                                "Mean of the values", "Steps per worker",   "Consensus distance"};
+    for (int step = 0; step < 6; ++step) {
+        rig.session.goToStep(std::size_t(step));
+        rig.session.setGuess(0);
+        QVERIFY(rig.runToEnd());
+        QVERIFY(!rig.chart(charts[step]).lines.empty());
+    }
+    QVERIFY(rig.runToEnd());  // Another attempt replaces the first.
+
+    rig.click("Back");
+    QCOMPARE(rig.labelsOf("Steps per worker"),
+             QStringList({"Step 1", "Step 2", "Step 3", "Step 4", "Step 5", "Step 6"}));
+    const std::vector<ChartContent::Line> lines = rig.chart("Steps per worker").lines;
+    for (const ChartContent::Line& line : lines) {
+        QVERIFY(std::ranges::count(lines, line.pen, &ChartContent::Line::pen) == 1);
+    }
+
+    rig.lab.control().setPace(0.1);
+    rig.click("Start");
+    QTRY_VERIFY_WITH_TIMEOUT(rig.lab.runInProgress() != nullptr, user::kPatienceMs);
+    rig.session.goToStep(4);  // Only the run that is cut short goes.
+    QCOMPARE(rig.labelsOf("Steps per worker"), QStringList({"Step 1", "Step 2", "Step 3", "Step 4", "Step 6"}));
+}
+
+void TestLessons::theWorksheetAndTheAnswerKeyAreSaved()
+{
+    LessonRig rig;
+    const LessonsPage list(rig.session);
+    for (const QString& sheet : QStringList{"Worksheet", "Answer key"}) {
+        const QString path = m_folder.filePath(sheet + ".pdf");
+        QTimer typist;
+        connect(&typist, &QTimer::timeout, [&path] {
+            if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+                dialog->findChild<QLineEdit*>()->setText(path);
+                static_cast<QDialog*>(dialog)->accept();
+            }
+        });
+        typist.start(10);
+        user::click(list, sheet + ": Graphs");
+        QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(list).contains("Saved to " + path), user::kPatienceMs);
+    }
+    if (QStandardPaths::findExecutable("pdftotext").isEmpty()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the sheets are not read back");
+    }
+    const auto textOf = [this](const char* name) {
+        return test::runProgram("pdftotext", {"-raw", m_folder.filePath(name), "-"}).out.simplified();
+    };
+    const QString worksheet = textOf("Worksheet.pdf");
+    const QString key = textOf("Answer key.pdf");
+    QVERIFY(worksheet.contains("Question 6") && worksheet.contains("How much remains?"));
+    QVERIFY(!worksheet.contains("on the ring") && !worksheet.contains("opposite"));
+    QVERIFY(key.contains("% on the ring") && key.contains("Link opposite workers."));
 }
 
 void TestLessons::aStoppedRunGivesNoAnswer()
 {
     LessonRig rig;
-    rig.begin("01-averaging");
-    rig.click("Less than 1 %");
+    rig.begin("graphs");
+    rig.click("Less");
+    rig.lab.control().setPace(0.1);
     rig.click("Start");
     QTRY_VERIFY_WITH_TIMEOUT(rig.lab.runInProgress() != nullptr, user::kPatienceMs);
     rig.click("Stop");
     QTRY_VERIFY_WITH_TIMEOUT(rig.shows("gives no answer"), user::kPatienceMs);
-    QVERIFY(rig.shows("How much of the initial consensus distance"));
+    QVERIFY(rig.shows("How much remains?"));
     QVERIFY(!rig.isEnabled("Next"));
 }
 
 void TestLessons::anAccuracyIsGuessedWithASlider()
 {
     LessonRig rig;
-    rig.begin("04-gossip");
+    rig.begin("training");
     QVERIFY(!rig.isEnabled("Start"));
     QTest::keyClick(&user::control<QSlider>(*rig.page, "Your prediction"), Qt::Key_PageUp);
     QVERIFY(rig.shows("Your prediction: " + percentText(0.1, 0)));
     QVERIFY(rig.isEnabled("Start"));
 
-    rig.session.goToStep(3);
+    rig.session.goToStep(1);
     QVERIFY(user::findIn<QSlider>(*rig.page, "Gossip probability"));
     QVERIFY(!user::findIn<QSlider>(*rig.page, "Latency"));
 }
@@ -179,8 +361,8 @@ void TestLessons::leavingRestoresTheLab()
     LessonRig rig;
     QCOMPARE(rig.lab.setField("workers.count", "5"), QString());
     const std::string experiment = toJson(rig.lab.experiment());
-    rig.begin("01-averaging");
-    rig.begin("03-push-sum");
+    rig.begin("graphs");
+    rig.begin("training");
     rig.click("Leave lesson");
     QVERIFY(rig.strip->isHidden());
     QCOMPARE(toJson(rig.lab.experiment()), experiment);
@@ -192,7 +374,7 @@ void TestLessons::leavingRestoresTheLab()
 void TestLessons::anotherExperimentEndsTheLesson()
 {
     LessonRig rig;
-    rig.begin("01-averaging");
+    rig.begin("graphs");
     rig.lab.load(*parseScenario(R"({"name": "other", "workload": "averaging"})"));
     QVERIFY(!rig.session.isActive());
     QCOMPARE(rig.lab.settings().name, std::string("other"));

@@ -8,6 +8,7 @@
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace gossip::ui {
@@ -19,6 +20,16 @@ constexpr int kMaxCurvePoints = 300;  // The cost of Qt Charts grows with every 
 QPen curvePen(const QColor& color, double width, Qt::PenStyle style = Qt::SolidLine)
 {
     return {color, width, style, Qt::FlatCap, Qt::BevelJoin};
+}
+
+/// No two of the first twenty steps have the same pen, and neighbors differ in their dashes as well as in color.
+QPen lessonStepPen(int step)
+{
+    const Theme& look = theme();
+    const std::array colors = {look.allReduce, look.server, look.localSgd, look.isolated, look.pooled};
+    const std::array styles = {Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};
+    const auto index = std::size_t(step - 1);
+    return curvePen(colors[index % colors.size()], 1.6, styles[index % styles.size()]);
 }
 
 /// Returns the duration of a run that is limited only by time, and otherwise 0.
@@ -60,6 +71,16 @@ void ChartContents::addCurve(ChartContent& content, const SeriesBuffer& curve, c
     }
 }
 
+QString ChartContents::labelOf(const LabRun& run) const
+{
+    if (m_lab.isInLesson()) {
+        return tr("Step %1").arg(run.number);
+    }
+    return &run == m_selected.get()
+               ? tr("#%1").arg(run.number)
+               : tr("#%1 %2").arg(run.number).arg(RunTexts::shortDifference(run, m_lab.experiment()));
+}
+
 ChartContent ChartContents::withOtherRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve,
                                           bool isLabeled) const
 {
@@ -67,14 +88,22 @@ ChartContent ChartContents::withOtherRuns(ChartContent::Scale scale, SeriesBuffe
     content.scale = scale;
     for (const LabRunPtr& run : m_lab.runs()) {
         if (run != m_selected) {
-            const QString label =
-                isLabeled ? tr("#%1 %2").arg(run->number).arg(RunTexts::shortDifference(*run, m_lab.experiment()))
-                          : QString();
-            addCurve(content, run->curves().*curve, curvePen(theme().resting, 1.2), label);
+            const QPen pen = m_lab.isInLesson() ? lessonStepPen(run->number) : curvePen(theme().resting, 1.2);
+            addCurve(content, run->curves().*curve, pen, isLabeled ? labelOf(*run) : QString());
         }
     }
     for (ChartContent::Line& line : content.lines) {
-        line.isBackground = true;
+        line.hasKey = isLabeled && m_lab.isInLesson();
+        line.isBackground = !line.hasKey;
+    }
+    return content;
+}
+
+ChartContent ChartContents::allRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve) const
+{
+    ChartContent content = withOtherRuns(scale, curve, true);
+    if (m_selected) {
+        addCurve(content, m_selected->curves().*curve, curvePen(theme().primary, 2.4), labelOf(*m_selected));
     }
     return content;
 }
@@ -100,7 +129,7 @@ ChartContent ChartContents::scores() const
         addCurve(content, curves.averagedScore, curvePen(theme().primary, 0.8),
                  curves.averagedScore.newest() ? label : QString());
     }
-    addCurve(content, curves.score, curvePen(theme().primary, 2.4), tr("#%1").arg(m_selected->number));
+    addCurve(content, curves.score, curvePen(theme().primary, 2.4), labelOf(*m_selected));
     return content;
 }
 

@@ -9,7 +9,8 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// Decides what the Lab's charts show: the selected run in color, and the other runs in gray behind it.
+/// Decides what the Lab's charts show: the selected run in color, and the other runs in gray behind it. In a
+/// lesson, each of the other runs has the color and the dashes of its step.
 class ChartContents {
     Q_DECLARE_TR_FUNCTIONS(ChartContents)
 public:
@@ -19,6 +20,8 @@ public:
     [[nodiscard]] ChartContent values() const;  ///< Takes the place of the scores for workloads without data.
     [[nodiscard]] ChartContent losses() const;
     [[nodiscard]] ChartContent divergences() const;
+    /// Returns one labeled line per run.
+    [[nodiscard]] ChartContent allRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve) const;
 
     /// Appends one line for each unbroken stretch of \p curve. The last gets the label.
     static void addCurve(ChartContent& content, const SeriesBuffer& curve, const QPen& pen, const QString& label = {});
@@ -26,6 +29,7 @@ public:
     static double axisEndAfter(double timeS);
 
 private:
+    [[nodiscard]] QString labelOf(const LabRun& run) const;
     [[nodiscard]] ChartContent withOtherRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve,
                                              bool isLabeled) const;
 

@@ -12,6 +12,8 @@
 #include <QBoxLayout>
 #include <QLabel>
 
+#include <map>
+
 namespace gossip::ui {
 
 namespace {
@@ -48,10 +50,13 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
       m_lossTitle(makeChartTitle({}, tr("The mean cross-entropy of the workers’ models. Lower is better."))),
       m_divergenceTitle(makeChartTitle({}, tr("The consensus distance: how far the workers’ parameters are from their "
                                               "mean. Gossip pulls them together."))),
+      m_observedTitle(makeChartTitle({}, {})),
       m_lossPanel(new QWidget),
+      m_lowerRow(new QWidget),
       m_main(new TimeChart(tr("Accuracy"), kCurveLabelWidth)),
       m_loss(new TimeChart(tr("Loss"), 0)),
-      m_divergence(new TimeChart(tr("Parameter divergence"), 0))
+      m_divergence(new TimeChart(tr("Parameter divergence"), 0)),
+      m_observed(new TimeChart({}, kCurveLabelWidth))
 {
     auto* lossColumn = new QVBoxLayout(m_lossPanel);
     lossColumn->setContentsMargins({});
@@ -60,7 +65,8 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
     auto* divergenceColumn = new QVBoxLayout;
     divergenceColumn->addWidget(m_divergenceTitle);
     divergenceColumn->addWidget(m_divergence, 1);
-    auto* lowerRow = new QHBoxLayout;
+    auto* lowerRow = new QHBoxLayout(m_lowerRow);
+    lowerRow->setContentsMargins({});
     lowerRow->setSpacing(6);
     lowerRow->addWidget(m_lossPanel, 1);
     lowerRow->addLayout(divergenceColumn, 1);
@@ -70,8 +76,10 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
     column->addWidget(m_headline);
     column->addWidget(m_main, 7);
     column->addSpacing(8);
-    column->addLayout(lowerRow, 5);
-    for (const TimeChart* chart : {m_main, m_loss, m_divergence}) {
+    column->addWidget(m_lowerRow, 5);
+    column->addWidget(m_observedTitle);
+    column->addWidget(m_observed, 8);
+    for (const TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
         connect(chart, &TimeChart::timePicked, this, &LabCharts::timePicked);
     }
 }
@@ -90,8 +98,34 @@ void LabCharts::refresh(std::optional<double> momentS)
     m_main->setContent(isTraining ? contents.scores() : contents.values());
     m_loss->setContent(contents.losses());
     m_divergence->setContent(contents.divergences());
-    for (TimeChart* chart : {m_main, m_loss, m_divergence}) {
+    refreshObserved(contents);
+    for (TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
         chart->setCursorTime(momentS);
+    }
+}
+
+void LabCharts::refreshObserved(const ChartContents& contents)
+{
+    using Scale = ChartContent::Scale;
+    struct Course {
+        QString title;
+        Scale scale;
+        SeriesBuffer LabCurves::*curve;
+    };
+    const std::map<std::string, Course> courses = {
+        {"differences_left", {tr("Consensus distance"), Scale::logarithmic, &LabCurves::divergence}},
+        {"mean_error", {tr("Mean of the values"), Scale::linear, &LabCurves::valueMean}},
+        {"steps_done", {tr("Steps per worker"), Scale::linear, &LabCurves::stepsPerWorker}},
+        {"traffic_share", {tr("Data sent (MB)"), Scale::linear, &LabCurves::megabytesSent}}};
+    const bool isShown = courses.contains(m_observedMetric);
+    m_lowerRow->setVisible(!isShown);
+    m_observedTitle->setVisible(isShown);
+    m_observed->setVisible(isShown);
+    if (isShown) {
+        const Course& course = courses.at(m_observedMetric);
+        m_observed->setAccessibleName(course.title);
+        m_observedTitle->setText(titleHtml(*m_observed, std::nullopt));
+        m_observed->setContent(contents.allRuns(course.scale, course.curve));
     }
 }
 

@@ -6,11 +6,13 @@
 #include <QWidget>
 
 #include <optional>
+#include <string>
 
 class QLabel;
 
 namespace gossip::ui {
 
+class ChartContents;
 class LabSession;
 class TimeChart;
 
@@ -23,21 +25,29 @@ public:
     /// Shows the session's runs as they are now.
     /// \param momentS  The time that the user points at, or nullopt for the present.
     void refresh(std::optional<double> momentS);
+    /// Names the metric that a lesson asks about; see LessonStep::observed. Unless it is empty or can be read from the
+    /// accuracy, one chart of its course in all runs replaces the two lower charts at the next refresh().
+    void setObservedMetric(const std::string& metric) { m_observedMetric = metric; }
 
 Q_SIGNALS:
     void timePicked(std::optional<double> timeS);  ///< See TimeChart::timePicked().
 
 private:
+    void refreshObserved(const ChartContents& contents);
     [[nodiscard]] QString headline(const Record* record) const;
 
     const LabSession& m_lab;
     QLabel* m_headline;
     QLabel* m_lossTitle;
     QLabel* m_divergenceTitle;
+    QLabel* m_observedTitle;
     QWidget* m_lossPanel;
+    QWidget* m_lowerRow;
     TimeChart* m_main;
     TimeChart* m_loss;
     TimeChart* m_divergence;
+    TimeChart* m_observed;
+    std::string m_observedMetric;
 };
 
 }  // namespace gossip::ui

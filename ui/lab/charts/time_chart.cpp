@@ -259,7 +259,12 @@ void TimeChart::drawLineLabels(QPainter& painter) const
     const std::vector<double> centers = placeLabels(wanted, row, plotRect().top() + row / 3.0, plotRect().bottom());
     for (std::size_t i = 0; i < centers.size(); ++i) {
         const QPen& pen = labeled[i]->pen;
-        const double left = positionOf(labeled[i]->points.back()).x() + scaled(6.0);
+        double left = positionOf(labeled[i]->points.back()).x() + scaled(6.0);
+        if (labeled[i]->hasKey) {
+            painter.setPen(QPen(pen.color(), scaled(pen.widthF()), pen.style(), Qt::FlatCap));
+            painter.drawLine(QLineF(left, centers[i], left + scaled(20.0), centers[i]));
+            left += scaled(23.0);
+        }
         const QRectF place(left, centers[i] - row, viewport()->width() - left, 2.0 * row);
         painter.setFont(uiFont(int(kChartTextSize * m_magnification), pen.widthF() > 1.0));
         painter.setPen(pen.color() == theme().primary ? theme().primary : theme().muted);

@@ -21,6 +21,7 @@ struct ChartContent {
         QPen pen;
         QString label;  ///< Written at the end of the line. If labels collide, those of later lines have priority.
         bool isBackground = false;  ///< If true, the line may leave the chart instead of flattening the others.
+        bool hasKey = false;  ///< If true, a sample of the pen precedes the label, for lines that end close together.
     };
     enum class Scale { percent, linear, logarithmic };
 

@@ -18,6 +18,7 @@ namespace {
 
 constexpr int kMapFrameMs = 33;
 constexpr std::uint64_t kMaxDrawnLinks = 260;  // Directed links; all those of 16 workers.
+constexpr int kMaxWorkersForGap = 128;
 
 }  // namespace
 
@@ -64,6 +65,7 @@ void ClusterMap::findLinks(double timeS)
     const Scenario& scenario = m_lab.shownScenario();
     const int workers = effectiveWorkerCount(scenario);
     m_links.clear();
+    m_gap.reset();
     m_topologyChanges = scenario.topologyChangeCountAt(timeS);
     if (int(m_layout.nodes.size()) > workers) {
         for (int worker = 0; worker < workers && std::uint64_t(workers) <= kMaxDrawnLinks / 2; ++worker) {
@@ -74,7 +76,12 @@ void ClusterMap::findLinks(double timeS)
     const Result<Topology> topology = Topology::make(
         m_topologyChanges == 0 ? scenario.topology : scenario.topologyChanges[m_topologyChanges - 1].topology, workers,
         scenario.seed);
-    if (topology && topology->linkCount() <= kMaxDrawnLinks && findProtocol(scenario.protocol.id)->exchanges) {
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    const bool onlyMixes = scenario.workload == Workload::averaging && protocol.mixing == MixingModel::neighbors;
+    if (onlyMixes && topology && topology->period() == 1 && workers <= kMaxWorkersForGap) {
+        m_gap = spectralGap(*topology).gap;
+    }
+    if (topology && topology->linkCount() <= kMaxDrawnLinks && protocol.exchanges) {
         for (int worker = 0; worker < workers; ++worker) {
             for (const int peer : topology->out(worker)) {
                 m_links.insert(std::minmax(worker, peer));

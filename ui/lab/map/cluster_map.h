@@ -35,6 +35,9 @@ public:
     [[nodiscard]] QStringList describe(int node) const { return m_nodes.describe(node, moment()); }
     /// Returns the links of the topology, as pairs with the lower number first. It is empty if there are too many.
     [[nodiscard]] const std::set<std::pair<int, int>>& links() const { return m_links; }
+    /// Returns 1 − |λ₂| of the mixing matrix if it alone decides how fast the workers agree: they only average, and
+    /// apply the same matrix in every step. It is also nullopt if there are too many workers to compute it at once.
+    [[nodiscard]] std::optional<double> gap() const { return m_gap; }
 
 Q_SIGNALS:
     void nodeActivated(int node);  ///< By a click, or by the arrow keys and Return.
@@ -62,6 +65,7 @@ private:
     NodePainter m_nodes;
     MapLayout m_layout;
     std::set<std::pair<int, int>> m_links;
+    std::optional<double> m_gap;
     std::size_t m_topologyChanges = 0;  ///< How many of the scenario's changes m_links includes.
     std::optional<double> m_momentS;
     std::optional<int> m_marked;

@@ -22,12 +22,17 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
       m_map(new ClusterMap(lab)),
+      m_gap(makeRoleLabel(QStringLiteral("title"), this)),
       m_caption(makeRoleLabel(QStringLiteral("muted"), this))
 {
-    m_caption->setWordWrap(false);
-    m_caption->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    for (QLabel* label : {m_gap, m_caption}) {
+        label->setWordWrap(false);
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    }
+    m_gap->setToolTip(tr("The fraction by which each step shrinks the slowest mode of the consensus distance."));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
+    column->addWidget(m_gap);
     column->addWidget(m_map, 1);
     column->addWidget(m_caption);
     connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
@@ -38,6 +43,8 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
 void MapPanel::refresh(std::optional<double> momentS)
 {
     m_map->refresh(momentS);
+    m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
+    m_gap->setVisible(m_map->gap().has_value());
     m_caption->setText(caption(momentS));
 }
 
@@ -100,7 +107,9 @@ void MapPanel::pickLinkEnd(int worker)
         return;
     }
     std::set<std::pair<int, int>> links = m_map->links();
-    if (const std::pair<int, int> link = std::minmax(*first, worker); links.erase(link) == 0) {
+    const std::pair<int, int> link = std::minmax(*first, worker);
+    const bool isRemoved = links.erase(link) > 0;
+    if (!isRemoved) {
         links.insert(link);
     }
     Scenario edited = m_lab.settings();
@@ -110,6 +119,10 @@ void MapPanel::pickLinkEnd(int worker)
     }
     if (const Result<Scenario> checked = checkScenario(edited)) {
         m_lab.setSettings(*checked);
+    } else if (isRemoved) {
+        Q_EMIT failed(
+            tr("This link stays: without it the graph is disconnected, its spectral gap is 0, and the workers "
+               "never agree. Add another link first."));
     } else {
         Q_EMIT failed(engineText(checked.error()));
     }

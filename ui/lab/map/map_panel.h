@@ -33,6 +33,7 @@ private:
 
     LabSession& m_lab;
     ClusterMap* m_map;
+    QLabel* m_gap;
     QLabel* m_caption;
     bool m_areLinksEditable = false;
     std::optional<int> m_firstLinkEnd;

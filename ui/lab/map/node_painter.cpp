@@ -104,7 +104,11 @@ NodePainter::Look NodePainter::lookOf(int node, const LabMoment* moment) const
         look.scored = &moment->scored->workers[index];
         look.number = percentText(scoreOf(*look.scored, m_scenario.evaluation.metric), 0);
     } else if (moment->measured && index < moment->measured->workers.size() && moment->measured->workers[index].value) {
-        look.number = numberText(moment->measured->workers[index].value, 2);
+        const WorkerRow& row = moment->measured->workers[index];
+        look.number = numberText(row.value, 2);
+        if (row.sumWeight) {
+            look.weight = numberText(row.sumWeight, *row.sumWeight < 0.01 ? 2 : 3);  // Leading zeros take room.
+        }
     }
     return look;
 }
@@ -181,6 +185,7 @@ void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nam
                               const Look& look) const
 {
     constexpr double kMinDiameterForText = 30.0;
+    constexpr double kMinDiameterForWeight = 50.0;
     const bool isHealthy = look.trouble.isEmpty();
     const bool isServer = node == effectiveWorkerCount(m_scenario);
     // The circle fills like a gauge as the worker's score rises.
@@ -201,8 +206,14 @@ void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nam
     } else if (place.width() >= kMinDiameterForText) {
         painter.setFont(unscaledFont(int(place.width() / (isServer ? 4.4 : 3.7)), true));
         painter.setPen(theme().ink);
-        painter.drawText(place, Qt::AlignCenter,
+        const bool hasWeight = !look.weight.isEmpty() && place.width() >= kMinDiameterForWeight;
+        const double shift = hasWeight ? place.height() / 7.0 : 0.0;
+        painter.drawText(place.translated(0.0, -shift), Qt::AlignCenter,
                          isServer ? RunTexts::nodeTitle(m_scenario, m_scenario.workers.count) : look.number);
+        if (hasWeight) {
+            painter.setFont(unscaledFont(int(place.width() / 5.5)));
+            painter.drawText(place.translated(0.0, shift), Qt::AlignCenter, QStringLiteral("w %1").arg(look.weight));
+        }
     }
     if (nameHeight > 0.0 && !isServer) {
         const QString name = workerText(m_scenario, node);
@@ -227,6 +238,9 @@ QStringList NodePainter::describe(int node, const LabMoment* moment) const
     if (!look.number.isEmpty()) {
         lines << tr("%1: %2").arg(isTraining ? metricTitleText(m_scenario.evaluation.metric) : tr("Value"),
                                   look.number);
+    }
+    if (!look.weight.isEmpty()) {
+        lines << tr("Weight w: %1").arg(look.weight);
     }
     if (isTraining) {
         lines << tr("Training loss: %1").arg(numberText(worker.trainLoss));

@@ -36,6 +36,7 @@ private:
     struct Look {
         const WorkerRow* scored = nullptr;  ///< Null if the node has no current score.
         QString number;
+        QString weight;   ///< The sum-weight that goes with a plain number. Empty if the protocol has none.
         QString trouble;  ///< Empty if the node is healthy.
         QColor color;     ///< Of the outline.
         bool isDown = false;

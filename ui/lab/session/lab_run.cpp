@@ -2,6 +2,7 @@
 #include "ui/lab/session/lab_run.h"
 
 #include <gossip/metrics/primary_metric.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <cmath>
@@ -70,7 +71,10 @@ void LabRun::addMeasurements(const Record& record)
     if (row.consensusDistance) {
         m_curves.divergence.append(row.timeS, *row.consensusDistance > 0.0 ? *row.consensusDistance : NAN);
     }
+    m_curves.stepsPerWorker.append(row.timeS, double(row.steps) / effectiveWorkerCount(scenario));
+    m_curves.megabytesSent.append(row.timeS, double(row.bytesSent) / 1e6);
     if (scenario.workload != Workload::training) {
+        m_curves.valueMean.append(row.timeS, row.valueMean.value_or(NAN));
         const std::size_t count = std::min(kMaxValueCurves, record.workers.size());
         m_curves.values.resize(count);
         for (std::size_t i = 0; i < count; ++i) {

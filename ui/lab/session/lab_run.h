@@ -30,6 +30,9 @@ struct LabCurves {
     SeriesBuffer trainLoss;
     SeriesBuffer testLoss;
     SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
+    SeriesBuffer stepsPerWorker;
+    SeriesBuffer megabytesSent;
+    SeriesBuffer valueMean;  ///< See MetricsRow::valueMean.
     /// For workloads without data: the values of at most 32 evenly spaced workers, and the mean of all at the start.
     std::vector<SeriesBuffer> values;
     std::optional<double> trueMean;
@@ -41,7 +44,7 @@ struct LabCurves {
 /// Threading: GUI thread only. A background task may use copies of `engine`, `dataset`, `scenario` and `folder`.
 class LabRun {
 public:
-    int number = 0;     ///< Counts from 1 within one experiment.
+    int number = 0;     ///< Counts from 1 within one experiment. In a lesson, it is the number of the step.
     Scenario scenario;  ///< As the run started.
     QString folder;
     DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.

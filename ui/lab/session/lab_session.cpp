@@ -78,8 +78,16 @@ void LabSession::load(const Scenario& scenario)
     m_control.clearFailure();
     m_active.reset();
     m_runs.clear();
+    m_lessonStep = 0;
     m_experiment = scenario;
     setSettings(scenario);
+}
+
+void LabSession::loadLessonStep(int step, const Scenario& scenario)
+{
+    restore({scenario, scenario, snapshot().runs});
+    m_lessonStep = step;
+    Q_EMIT runsChanged();
 }
 
 void LabSession::openFolder(const QString& folder)
@@ -184,6 +192,7 @@ void LabSession::onStarted()
     const bool isFromFolder = m_control.engineRun() == nullptr;
     if (isFromFolder) {
         m_runs.clear();
+        m_lessonStep = 0;
         m_experiment = m_settings = m_control.scenario();
         Q_EMIT settingsChanged();
     }
@@ -193,7 +202,10 @@ void LabSession::onStarted()
     m_active->folder = m_control.folder();
     m_active->dataset = m_control.dataset();
     m_active->engine = m_control.engineRun();
-    if (m_runs.size() == kMaxRuns) {
+    if (isInLesson()) {
+        m_active->number = m_lessonStep;
+        std::erase_if(m_runs, [this](const LabRunPtr& run) { return run->number == m_lessonStep; });
+    } else if (m_runs.size() == kMaxRuns) {
         m_runs.erase(m_runs.begin());
     }
     m_runs.push_back(m_active);

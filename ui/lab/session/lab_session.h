@@ -19,13 +19,17 @@ namespace gossip::ui {
 class LabSession : public QObject {
     Q_OBJECT
 public:
-    static constexpr std::size_t kMaxRuns = 4;
+    static constexpr std::size_t kMaxRuns = 4;  ///< A lesson keeps one run per step instead.
 
     /// \param loader  Must outlive the session.
     explicit LabSession(DatasetLoader& loader, QObject* parent = nullptr);
 
     /// Begins another experiment. The active run is stopped and saved, and the earlier runs are forgotten.
     void load(const Scenario& scenario);
+    /// Like load(), but the runs that have ended stay. Until the next load(), each new run gets the number \p step,
+    /// which counts from 1, and replaces the earlier run of that step.
+    void loadLessonStep(int step, const Scenario& scenario);
+    [[nodiscard]] bool isInLesson() const { return m_lessonStep > 0; }
     /// Like load(), and then shows the run in \p folder. Errors are reported by RunSession::failed().
     void openFolder(const QString& folder);
     /// An experiment that is set aside, for example during a lesson.
@@ -87,6 +91,7 @@ private:
     Scenario m_experiment;
     Scenario m_settings;
     std::vector<LabRunPtr> m_runs;
+    int m_lessonStep = 0;  ///< 0 outside a lesson.
     LabRunPtr m_selected;
     std::shared_ptr<LabRun> m_active;    ///< Receives the updates. Null if they belong to an earlier experiment.
     std::function<void()> m_nextAction;  ///< Waits for the active run to end.
