@@ -80,7 +80,6 @@ bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outb
             worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
             m_nodes.steps.end();
             m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
-            m_nodes.listener.onLoss({nowS, worker.id, loss});
             if (worker.isPrivate()) {
                 --worker.privateStepsLeft;
             } else {

@@ -16,7 +16,6 @@ public:
     virtual ~ClusterListener() = default;
     virtual void onEvent(const Event& event) = 0;
     virtual void onMessage(const MessageTrace& trace) = 0;
-    virtual void onLoss(const LossSample& sample) = 0;
 };
 
 /// A timer that a protocol has set.

@@ -10,26 +10,17 @@
 
 namespace gossip {
 
-/// Undoes an earlier command exactly: the faults that it started end, and those that it ended become active again.
-struct UndoCommand {
-    std::uint64_t number = 0;
-};
-
 /// Ends the listed faults (by FaultInstance::id) if they are still active.
 struct EndFaults {
     std::vector<std::uint64_t> faultIds;
 };
 
-/// Ends all faults and revives all workers.
-struct RestoreAll {};
-
 /// An intervention in a run in progress.
-using Command = std::variant<Fault, UndoCommand, EndFaults, RestoreAll>;
+using Command = std::variant<Fault, EndFaults>;
 
-/// A Command as submitted to a scheduler, with its number and time.
+/// A Command as submitted to a scheduler, with its time.
 struct PostedCommand {
     Command action;
-    std::uint64_t number = 0;  ///< Identifies the command for UndoCommand; 0 if it will never be undone.
     /// In a distributed run, the time at which the command takes effect, identical in all processes and never ahead of
     /// the clock. Nullopt means now.
     std::optional<double> atS = {};

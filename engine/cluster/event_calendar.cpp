@@ -60,15 +60,10 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     }
 }
 
-void EventCalendar::setTimeline(const std::vector<Fault>& faults, Ticks now)
+void EventCalendar::addTimeline(const std::vector<Fault>& faults)
 {
-    m_queue.remove(
-        [now](const SimEvent& entry) { return EventType(entry.kind) == EventType::timeline && entry.time > now; });
-    std::erase_if(m_timeline, [now](const auto& entry) { return entry.first > now; });
     for (const Fault& fault : faults) {
-        if (toTicks(fault.atS) > now) {
-            addTimelineEntry(toTicks(fault.atS), fault);
-        }
+        addTimelineEntry(toTicks(fault.atS), fault);
     }
 }
 

@@ -36,7 +36,6 @@ enum class EventType : std::uint32_t {
 class EventCalendar {
 public:
     static constexpr Ticks kNever = std::numeric_limits<Ticks>::max();
-    static constexpr Ticks kBeforeAll = -1;
 
     /// \param cluster  The cluster to which the messages and faults belong.
     explicit EventCalendar(const Cluster& cluster) : m_cluster(cluster) {}
@@ -50,11 +49,9 @@ public:
     void add(Ticks time, EventType kind, Flight&& flight) { add(time, kind, storeFlight(std::move(flight))); }
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
+    void addTimeline(const std::vector<Fault>& faults);
     /// Schedules the expiry of those faults in \p begun that have a duration.
     void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
-    /// Replaces the future part of the timeline with \p faults, ignoring those whose time has passed. Entries due
-    /// exactly at \p now are kept.
-    void setTimeline(const std::vector<Fault>& faults, Ticks now);
 
     [[nodiscard]] Ticks nextTime() const { return m_queue.isEmpty() ? kNever : m_queue.top().time; }
     /// Returns true if no event remains other than the time limit.
@@ -136,7 +133,7 @@ struct UnlockedCalendarAccess {
 template <class With>
 void apply(const PostedCommand& command, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
 {
-    const ActiveFaults::Change change = cluster.lifecycle().apply(command, nowS, outbox);
+    const ActiveFaults::Change change = cluster.lifecycle().apply(command.action, nowS, outbox);
     withCalendar([&](EventCalendar& calendar) { calendar.scheduleExpiries(change.begun, toTicks(nowS)); });
 }
 

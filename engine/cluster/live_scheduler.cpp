@@ -61,7 +61,7 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
         const Lock lock(m_mutex);
         LiveScheduler::serialize(*options.saved);
     } else {
-        m_calendar.setTimeline(setup.scenario.faults, EventCalendar::kBeforeAll);
+        m_calendar.addTimeline(setup.scenario.faults);
     }
     if (setup.scenario.stop.seconds > 0.0) {
         m_calendar.addTimeLimit(setup.scenario.stop.seconds);
@@ -89,7 +89,7 @@ void LiveScheduler::start()
     if (m_mode == Mode::fresh) {
         finishInstant();
         if (m_mode == Mode::fresh) {  // No other thread has started or paused the run meanwhile.
-            startRunning(Mode::running);
+            startRunning();
         }
     }
 }
@@ -105,20 +105,7 @@ void LiveScheduler::resume()
 {
     const Lock lock(m_mutex);
     finishInstant();
-    startRunning(Mode::running);
-}
-
-void LiveScheduler::singleStep()
-{
-    const Lock lock(m_mutex);
-    finishInstant();
-    if (m_mode == Mode::stepping) {
-        return;
-    }
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        m_schedules[std::size_t(worker)].mayStep = m_cluster.isAlive(worker) && m_cluster.isLocal(worker);
-    }
-    startRunning(Mode::stepping);
+    startRunning();
 }
 
 /// Waits until the events due at the stopped clock's instant (above all, the start of the timeline) have been handled,
@@ -130,12 +117,12 @@ void LiveScheduler::finishInstant()
     }
 }
 
-void LiveScheduler::startRunning(Mode mode)
+void LiveScheduler::startRunning()
 {
     if (m_end != ClusterEnd::none) {
         return;
     }
-    m_mode = mode;
+    m_mode = Mode::running;
     m_clock.start();
     reschedulePacedWorkers();
     scheduleAll();
@@ -155,13 +142,6 @@ void LiveScheduler::post(PostedCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));
-    m_wake.notifyAll();
-}
-
-void LiveScheduler::setTimeline(const std::vector<Fault>& faults)
-{
-    const Lock lock(m_mutex);
-    m_calendar.setTimeline(faults, nowTicks());
     m_wake.notifyAll();
 }
 
@@ -246,21 +226,6 @@ bool LiveScheduler::ended() const
 {
     const Lock lock(m_mutex);
     return m_end != ClusterEnd::none && m_running == 0;
-}
-
-double LiveScheduler::paceShare() const
-{
-    const Lock lock(m_mutex);
-    double sum = 0.0;
-    int count = 0;
-    for (int worker = 0; m_stepS > 0.0 && worker < m_cluster.workers(); ++worker) {
-        const WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-        if (entry.intervalS > 0.0 && entry.phase != WorkerPhase::idle && m_cluster.slowFactor(worker) <= 1.0) {
-            sum += std::min(1.0, m_stepS / entry.intervalS);
-            ++count;
-        }
-    }
-    return count > 0 ? sum / count : 1.0;
 }
 
 // --- Control thread: timed events ---
@@ -393,7 +358,6 @@ void LiveScheduler::checkEnd()
     if (m_end == ClusterEnd::none && m_mode == Mode::running && !m_options.waitWhenStalled && cannotProgress()) {
         m_end = ClusterEnd::stalled;
     }
-    closeStepIfDone();
 }
 
 bool LiveScheduler::cannotProgress() const
@@ -408,41 +372,19 @@ bool LiveScheduler::isStalled() const
     return cannotProgress();
 }
 
-void LiveScheduler::closeStepIfDone()
-{
-    if (m_mode != Mode::stepping || m_running > 0) {
-        return;
-    }
-    bool someWait = false;
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        const bool open =
-            m_schedules[std::size_t(worker)].mayStep && m_cluster.isAlive(worker) && !m_cluster.reachedLimit();
-        if (open && m_cluster.isRunnable(worker)) {
-            return;
-        }
-        someWait = someWait || open;
-    }
-    if (someWait && m_calendar.mayDeliverMessage()) {
-        return;
-    }
-    m_mode = Mode::paused;
-    m_clock.stop();
-}
-
 // --- Pool threads: scheduling, steps and other jobs ---
 
 void LiveScheduler::schedule(int worker)
 {
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    const bool open = m_mode == Mode::running || (m_mode == Mode::stepping && entry.mayStep);
-    if (entry.phase != WorkerPhase::idle || !open || m_quiescing || m_end != ClusterEnd::none ||
+    if (entry.phase != WorkerPhase::idle || m_mode != Mode::running || m_quiescing || m_end != ClusterEnd::none ||
         !m_cluster.isRunnable(worker)) {
         return;
     }
     entry.phase = WorkerPhase::waiting;
     entry.suspendedS = entry.startedS < 0.0 ? 0.0 : m_clock.now() - entry.startedS - entry.computeS;
     const double dueS = entry.startedS < 0.0 ? 0.0 : entry.startedS + minStepInterval(worker);
-    if (m_mode == Mode::running && dueS > m_clock.now()) {
+    if (dueS > m_clock.now()) {
         m_calendar.add(toTicks(dueS), EventType::stepDue, std::uint32_t(worker));
         m_wake.notifyAll();
     } else {
@@ -451,7 +393,7 @@ void LiveScheduler::schedule(int worker)
 }
 
 /// Reschedules the workers that are waiting for their next step time. They may be due earlier now, because they were
-/// sped up or a single step was requested.
+/// sped up.
 void LiveScheduler::reschedulePacedWorkers()
 {
     for (const int worker : m_calendar.takeStepsDue()) {
@@ -524,13 +466,11 @@ bool LiveScheduler::tryStartStep(int worker)
 {
     const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    const bool open = m_mode == Mode::running || (m_mode == Mode::stepping && entry.mayStep);
-    if (!open || m_quiescing || m_end != ClusterEnd::none) {
+    if (m_mode != Mode::running || m_quiescing || m_end != ClusterEnd::none) {
         entry.phase = WorkerPhase::idle;
         return false;
     }
     entry.phase = WorkerPhase::running;
-    entry.mayStep = false;
     ++m_running;
     const double nowS = m_clock.now();
     if (entry.startedS >= 0.0) {
@@ -565,8 +505,7 @@ void LiveScheduler::runStep(int worker)
     if (ticket && !stepped) {
         scheduleAll();  // Any worker may now take over the dropped step.
     }
-    const bool last = m_running == 0 && (m_quiescing || m_mode == Mode::stepping || m_cluster.reachedLimit() ||
-                                         !m_cluster.anyWorkerCanStep());
+    const bool last = m_running == 0 && (m_quiescing || m_cluster.reachedLimit() || !m_cluster.anyWorkerCanStep());
     if (last || !stepped) {
         checkEnd();
         m_wake.notifyAll();

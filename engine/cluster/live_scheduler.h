@@ -44,10 +44,8 @@ public:
     void start() override;
     void pause() override;
     void resume() override;
-    void singleStep() override;
     void requestStop() override;
     void post(PostedCommand command) override;
-    void setTimeline(const std::vector<Fault>& faults) override;
     void setPace(double) override {}  // The live clock always runs in real time.
     void enqueue(Job job) override;
     void advance(double untilS) override;
@@ -64,8 +62,6 @@ public:
     [[nodiscard]] ClusterEnd endReason() const override;
     [[nodiscard]] bool isStalled() const override;
     [[nodiscard]] bool ended() const override;
-    /// Measured over the paced workers' recent steps.
-    [[nodiscard]] double paceShare() const override;
 
     // --- Called by the Transport on its own thread ---
 
@@ -81,7 +77,7 @@ public:
     void setClockStopped(bool stopped);
 
 private:
-    enum class Mode { fresh, running, paused, stepping };
+    enum class Mode { fresh, running, paused };
     enum class WorkerPhase { idle, waiting, running };  ///< Not scheduled, scheduled, or running on a thread.
 
     struct WorkerSchedule {
@@ -92,7 +88,6 @@ private:
         /// not make a worker look slow.
         double intervalS = 0.0;
         double computeS = 0.0;  ///< Duration of the latest step.
-        bool mayStep = false;   ///< True if the worker has not yet taken its turn in a single step.
     };
     void onRunnable(int worker) override;
     void scheduleResend(ModelMessage message, double atS) override;
@@ -100,7 +95,7 @@ private:
     void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
     void finishInstant() GOSSIP_REQUIRES(m_mutex);
-    void startRunning(Mode mode) GOSSIP_REQUIRES(m_mutex);
+    void startRunning() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isClockStopped() const GOSSIP_REQUIRES(m_mutex)
     {
         return m_mode == Mode::fresh || m_mode == Mode::paused;
@@ -124,7 +119,6 @@ private:
     [[nodiscard]] double minStepInterval(int worker) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool cannotProgress() const GOSSIP_REQUIRES(m_mutex);
     void checkEnd() GOSSIP_REQUIRES(m_mutex);
-    void closeStepIfDone() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
     bool tryStartStep(int worker);
     nn::ExecutionSlot* slotOfThisThread();

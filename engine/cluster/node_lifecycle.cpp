@@ -17,30 +17,15 @@ namespace {
 constexpr double kRejoinTimeoutS = 1.0;  // Used if the protocol has no timeout.
 // Generous, because a new process has no useful state of its own.
 constexpr double kMinDistributedRejoinTimeoutS = 10.0;
-constexpr std::size_t kMaxUndoHistory = 1000;  // Number of commands that can still be undone.
 
 }  // namespace
 
-ActiveFaults::Change NodeLifecycle::apply(const PostedCommand& command, double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::apply(const Command& command, double nowS, Outbox& outbox)
 {
-    ActiveFaults::Change change;
-    if (const Fault* fault = std::get_if<Fault>(&command.action)) {
-        change = injectFault(*fault, nowS, outbox);
-    } else if (const UndoCommand* earlier = std::get_if<UndoCommand>(&command.action)) {
-        change = undo(earlier->number, nowS, outbox);
-    } else if (const EndFaults* some = std::get_if<EndFaults>(&command.action)) {
-        change = expire(some->faultIds, nowS, outbox);
-    } else {
-        change = restoreAll(nowS, outbox);
+    if (const Fault* fault = std::get_if<Fault>(&command)) {
+        return injectFault(*fault, nowS, outbox);
     }
-    if (command.number > 0) {
-        const Lock lock(m_nodes.faultChangeMutex);
-        m_undoHistory.emplace_back(command.number, change);
-        if (m_undoHistory.size() > kMaxUndoHistory) {
-            m_undoHistory.pop_front();
-        }
-    }
-    return change;
+    return expire(std::get<EndFaults>(command).faultIds, nowS, outbox);
 }
 
 /// Changes the active faults with \p mutate, which also logs the change, and then updates all nodes.
@@ -73,50 +58,12 @@ ActiveFaults::Change NodeLifecycle::expire(const std::vector<std::uint64_t>& ids
 {
     const auto end = [&](ActiveFaults& all) {
         ActiveFaults::Change change = all.end(ids, nowS);
-        logChange(all, change);
+        for (const std::uint64_t id : change.ended) {
+            m_nodes.listener.onEvent(makeFaultEndEvent(*all.find(id)));
+        }
         return change;
     };
     return changeFaults(end, {}, nowS, outbox);
-}
-
-ActiveFaults::Change NodeLifecycle::undo(std::uint64_t number, double nowS, Outbox& outbox)
-{
-    ActiveFaults::Change earlier;
-    {
-        const Lock lock(m_nodes.faultChangeMutex);
-        for (auto& [each, change] : m_undoHistory) {
-            if (each == number) {
-                earlier = std::exchange(change, {});  // A command can be undone only once.
-            }
-        }
-    }
-    const auto revert = [&](ActiveFaults& all) {
-        ActiveFaults::Change change = all.undo(earlier, nowS);
-        logChange(all, change);
-        return change;
-    };
-    return changeFaults(revert, {}, nowS, outbox);
-}
-
-ActiveFaults::Change NodeLifecycle::restoreAll(double nowS, Outbox& outbox)
-{
-    const auto endAll = [&](ActiveFaults& all) {
-        ActiveFaults::Change change = all.endAll(nowS);
-        logChange(all, change);
-        return change;
-    };
-    ActiveFaults::Change change = changeFaults(endAll, {}, nowS, outbox);
-    Fault rejoin;
-    rejoin.kind = FaultKind::rejoin;
-    for (const auto& worker : m_nodes.replicas) {
-        if (worker->state == ReplicaState::diverged) {
-            rejoin.workers.push_back(m_nodes.scenarioId(worker->id));
-        }
-    }
-    if (!rejoin.workers.empty()) {
-        (void)injectFault(rejoin, nowS, outbox);
-    }
-    return change;
 }
 
 void NodeLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
@@ -154,16 +101,6 @@ void NodeLifecycle::adoptModels(double nowS, Outbox& outbox)
 {
     const Lock changing(m_nodes.faultChangeMutex);
     syncNodesWithFaults({}, nowS, outbox);
-}
-
-void NodeLifecycle::logChange(const ActiveFaults& now, const ActiveFaults::Change& change)
-{
-    for (const std::uint64_t id : change.ended) {
-        m_nodes.listener.onEvent(makeFaultEndEvent(*now.find(id)));
-    }
-    for (const std::uint64_t id : change.begun) {
-        m_nodes.listener.onEvent(makeFaultResumeEvent(*now.find(id)));
-    }
 }
 
 /// Crashes the live nodes that are now down and rejoins those that no longer are.

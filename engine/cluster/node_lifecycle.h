@@ -6,7 +6,6 @@
 
 #include <atomic>
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <vector>
 
@@ -21,7 +20,7 @@ public:
     /// Applies and logs a command.
     /// \return The faults that started and ended. The caller must later call expire() for those that started with a
     /// duration (`forS`).
-    ActiveFaults::Change apply(const PostedCommand& command, double nowS, Outbox& outbox);
+    ActiveFaults::Change apply(const Command& command, double nowS, Outbox& outbox);
     /// Immediately ends those of the faults \p ids that are still active, and returns which ended.
     ActiveFaults::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
     /// Handles a timed-out state request: if the node is still rejoining, asks the next peer.
@@ -52,9 +51,6 @@ private:
     template <class Act>
     ActiveFaults::Change changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS, Outbox& outbox);
     ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
-    ActiveFaults::Change undo(std::uint64_t number, double nowS, Outbox& outbox);
-    ActiveFaults::Change restoreAll(double nowS, Outbox& outbox);
-    void logChange(const ActiveFaults& now, const ActiveFaults::Change& change);
     void syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
     void takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
     void rejoin(Replica& replica, double nowS, Outbox& outbox);
@@ -66,9 +62,6 @@ private:
     Nodes& m_nodes;
     std::atomic<bool> m_isAway{false};
     std::atomic<bool> m_skipStateRequests{false};
-    /// The most recent commands, by number.
-    std::deque<std::pair<std::uint64_t, ActiveFaults::Change>>
-        m_undoHistory GOSSIP_GUARDED_BY(m_nodes.faultChangeMutex);
 };
 
 }  // namespace gossip

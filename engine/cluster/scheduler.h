@@ -33,18 +33,14 @@ public:
     virtual ~Scheduler() = default;
     [[nodiscard]] Cluster& cluster() { return m_cluster; }
 
-    /// Starts the run, unless it has already been paused or single-stepped.
+    /// Starts the run, unless it has already been paused.
     virtual void start() = 0;
     /// Prevents further steps from starting. isPaused() becomes true once the clock has stopped.
     virtual void pause() = 0;
     virtual void resume() = 0;
-    /// Lets every live worker take one step, then pauses.
-    virtual void singleStep() = 0;
     /// Prevents further steps from starting. Does not block; ended() becomes true shortly afterward.
     virtual void requestStop() = 0;
     virtual void post(PostedCommand command) = 0;
-    /// Replaces the future part of the timeline with \p faults, ignoring those whose time has passed.
-    virtual void setTimeline(const std::vector<Fault>& faults) = 0;
     /// Sets the number of virtual seconds per real second; 0 means as fast as possible. The live clock ignores it.
     virtual void setPace(double timesRealTime) = 0;
     virtual void enqueue(Job job) = 0;
@@ -72,8 +68,6 @@ public:
     /// Returns true if no worker can step and no message in flight or timeline entry would change that.
     [[nodiscard]] virtual bool isStalled() const = 0;
     [[nodiscard]] virtual bool ended() const = 0;  ///< True if endReason() is set and no step is in progress.
-    /// Returns the recent ratio of achieved to requested pace, or 1 if no pace was requested.
-    [[nodiscard]] virtual double paceShare() const = 0;
 
 protected:
     explicit Scheduler(const ClusterSetup& setup) : m_cluster(setup, *this) {}

@@ -33,7 +33,7 @@ SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_pt
         SimulatedScheduler::serialize(*options.saved);
         m_mayHaveEnded = true;
     } else {
-        m_calendar.setTimeline(setup.scenario.faults, EventCalendar::kBeforeAll);
+        m_calendar.addTimeline(setup.scenario.faults);
     }
     for (WorkerSchedule& slot : m_schedules) {
         drawJitter(slot);
@@ -108,11 +108,6 @@ bool SimulatedScheduler::endsNow()
 /// Returns true if time may advance to \p next, or to \p until if that is earlier.
 bool SimulatedScheduler::mayAdvanceTime(Ticks next, Ticks until)
 {
-    if (m_inTurns && !m_clockStopped && turnsAreOver()) {
-        const Lock lock(m_mutex);
-        m_mode = m_mode == Mode::stepping && !m_singleStepRequested ? Mode::paused : m_mode;
-        m_clockStopped = true;
-    }
     // Retransmissions that cannot succeed do not advance time.
     if (m_clockStopped || m_calendar.isIdle() || m_stalled) {
         waitForRequest(kTimeSlice);
@@ -137,7 +132,7 @@ ClusterEnd SimulatedScheduler::currentEndReason() const
 
 bool SimulatedScheduler::cannotProgress() const
 {
-    const bool stuck = m_calendar.isIdle() && !m_inTurns && !m_clockStopped;
+    const bool stuck = m_calendar.isIdle() && !m_clockStopped;
     return (stuck || (!m_cluster.anyWorkerCanStep() && !m_calendar.mayDeliverMessage())) &&
            !m_calendar.hasPendingFaultEvents();
 }
@@ -187,16 +182,11 @@ void SimulatedScheduler::startStep(int worker)
 {
     WorkerSchedule& slot = m_schedules[std::size_t(worker)];
     slot.phase = WorkerPhase::idle;
-    if (m_inTurns && slot.turn != Turn::open) {
-        return;
-    }
     const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, now(), m_outbox);
     if (!ticket) {
-        slot.turn = Turn::none;
         return;
     }
     slot.phase = WorkerPhase::stepping;
-    slot.turn = slot.turn == Turn::open ? Turn::inProgress : Turn::none;
     slot.ticket.incarnation = ticket->incarnation;
     m_pool.add(*ticket);
     if (m_cluster.hasSpeedTrace()) {
@@ -219,7 +209,6 @@ void SimulatedScheduler::endStep(int worker, bool dropped)
     }
     const bool stepped = m_cluster.finishStep(slot.ticket, loss, now(), m_outbox);
     slot.phase = WorkerPhase::idle;
-    slot.turn = Turn::none;
     m_mayHaveEnded = m_mayHaveEnded || !stepped || m_cluster.reachedLimit() || !m_cluster.anyWorkerCanStep();
     if (!stepped) {
         schedule(worker);
@@ -264,8 +253,7 @@ void SimulatedScheduler::flushOutbox()
 void SimulatedScheduler::schedule(int worker)
 {
     WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-    const bool open = !m_inTurns || slot.turn == Turn::open;
-    if (slot.phase == WorkerPhase::idle && open && m_cluster.isRunnable(worker)) {
+    if (slot.phase == WorkerPhase::idle && m_cluster.isRunnable(worker)) {
         slot.phase = WorkerPhase::starting;
         m_calendar.addLast(EventType::stepStart, std::uint32_t(worker));
     }
@@ -340,20 +328,6 @@ void SimulatedScheduler::resume()
 {
     const Lock lock(m_mutex);
     m_mode = Mode::running;
-    m_singleStepRequested = false;
-    m_stopAcknowledged = false;
-    m_hasRequests = true;
-    m_wake.notifyAll();
-}
-
-void SimulatedScheduler::singleStep()
-{
-    const Lock lock(m_mutex);
-    if (m_mode == Mode::stepping) {
-        return;
-    }
-    m_singleStepRequested = true;
-    m_mode = Mode::stepping;
     m_stopAcknowledged = false;
     m_hasRequests = true;
     m_wake.notifyAll();
@@ -371,14 +345,6 @@ void SimulatedScheduler::post(PostedCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));
-    m_hasRequests = true;
-    m_wake.notifyAll();
-}
-
-void SimulatedScheduler::setTimeline(const std::vector<Fault>& faults)
-{
-    const Lock lock(m_mutex);
-    m_newTimeline = faults;
     m_hasRequests = true;
     m_wake.notifyAll();
 }
@@ -403,61 +369,25 @@ ClusterEnd SimulatedScheduler::endReason() const
     return m_end;
 }
 
-double SimulatedScheduler::paceShare() const
-{
-    const Lock lock(m_mutex);
-    return m_paceShare;
-}
-
 void SimulatedScheduler::pollRequests()
 {
     if (!m_hasRequests.exchange(false)) {
         return;
     }
-    const bool stoodStill = m_clockStopped || m_inTurns;
-    bool turns = false;
-    applyNewTimeline();
+    const bool stoodStill = m_clockStopped;
     {
         const Lock lock(m_mutex);
         std::move(m_commands.begin(), m_commands.end(), std::back_inserter(m_pendingCommands));
         m_commands.clear();
         m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != ClusterEnd::none;
-        turns = std::exchange(m_singleStepRequested, false);
-        m_inTurns = m_mode == Mode::stepping || (m_mode == Mode::paused && m_inTurns);
         m_paceNow = m_pace;
     }
     m_mayHaveEnded = m_mayHaveEnded || m_stalled;
     m_paceSince = Steady::now();
     m_paceFrom = m_now.load();
-    if (turns) {
-        beginTurns();
-    } else if (stoodStill && !m_clockStopped && !m_inTurns) {
+    if (stoodStill && !m_clockStopped) {
         scheduleAll();
     }
-}
-
-/// Gives every live worker a turn. A suspended worker takes its turn as soon as it is resumed.
-void SimulatedScheduler::beginTurns()
-{
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-        const Turn turn = m_cluster.isAlive(worker) ? Turn::open : Turn::none;
-        slot.turn = slot.phase == WorkerPhase::stepping ? Turn::inProgress : turn;
-        schedule(worker);
-    }
-}
-
-bool SimulatedScheduler::turnsAreOver() const
-{
-    bool someWait = false;
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-        if (slot.turn == Turn::inProgress || (slot.turn == Turn::open && m_cluster.isRunnable(worker))) {
-            return false;
-        }
-        someWait = someWait || (slot.turn == Turn::open && m_cluster.isAlive(worker));
-    }
-    return !someWait || !m_calendar.mayDeliverMessage();
 }
 
 /// Returns true if real time has caught up with \p goal. Otherwise moves the visible clock toward it and waits briefly.
@@ -471,10 +401,6 @@ bool SimulatedScheduler::keepsPace(Ticks goal)
     const double lateS = passed.count() - dueS;
     if (lateS >= 0.0 && lateS < kMaxPaceLagS) {
         return true;
-    }
-    {
-        const Lock lock(m_mutex);
-        m_paceShare = lateS > 0.0 ? dueS / passed.count() : 1.0;
     }
     if (lateS > 0.0) {
         m_paceSince = Steady::now();
@@ -497,22 +423,8 @@ void SimulatedScheduler::waitForRequest(std::chrono::duration<double> timeout)
 
 // --- checkpoints ---
 
-void SimulatedScheduler::applyNewTimeline()
-{
-    std::optional<std::vector<Fault>> timeline;
-    {
-        const Lock lock(m_mutex);
-        timeline = std::exchange(m_newTimeline, std::nullopt);
-    }
-    if (timeline) {
-        m_calendar.setTimeline(*timeline, m_now);
-        m_mayHaveEnded = true;
-    }
-}
-
 void SimulatedScheduler::runQuiesced(const std::function<void()>& callback)
 {
-    applyNewTimeline();   // The callback must see the new timeline.
     m_pool.computeAll();  // advance() returns only between instants.
     callback();
 }

@@ -10,7 +10,6 @@
 #include <atomic>
 #include <chrono>
 #include <deque>
-#include <optional>
 #include <vector>
 
 namespace gossip {
@@ -29,10 +28,8 @@ public:
     void start() override;
     void pause() override;
     void resume() override;
-    void singleStep() override;
     void requestStop() override;
     void post(PostedCommand command) override;
-    void setTimeline(const std::vector<Fault>& faults) override;
     void setPace(double timesRealTime) override;
     void enqueue(Job job) override { m_pool.enqueue(std::move(job)); }
     void advance(double untilS) override;
@@ -48,22 +45,17 @@ public:
     [[nodiscard]] ClusterEnd endReason() const override;
     [[nodiscard]] bool isStalled() const override { return m_stalled && !m_cluster.anyWorkerCanStep(); }
     [[nodiscard]] bool ended() const override { return endReason() != ClusterEnd::none; }
-    [[nodiscard]] double paceShare() const override;
     /// Returns the future events. Call only between calls of advance().
     [[nodiscard]] const EventCalendar& calendar() const { return m_calendar; }
 
 private:
-    enum class Mode { fresh, running, paused, stepping };
+    enum class Mode { fresh, running, paused };
     enum class WorkerPhase : std::uint8_t { idle, starting, stepping };
     using Steady = std::chrono::steady_clock;
     static constexpr std::chrono::milliseconds kTimeSlice{10};  ///< advance() returns after this much real time.
 
-    /// A worker's progress in a single step: finished, not yet started, or in progress.
-    enum class Turn : std::uint8_t { none, open, inProgress };
-
     struct WorkerSchedule {
         WorkerPhase phase = WorkerPhase::idle;
-        Turn turn = Turn::none;
         /// Identifies the latest step, so that the end event of a dropped step is ignored.
         std::uint32_t stepNumber = 0;
         StepTicket ticket = {};
@@ -96,9 +88,6 @@ private:
     [[nodiscard]] ClusterEnd currentEndReason() const;
     [[nodiscard]] bool cannotProgress() const;
     void pollRequests();
-    void applyNewTimeline();
-    void beginTurns();
-    [[nodiscard]] bool turnsAreOver() const;
     bool keepsPace(Ticks goal);
     void waitForRequest(std::chrono::duration<double> timeout);
 
@@ -113,7 +102,6 @@ private:
     std::vector<WorkerSchedule> m_schedules;
     Outbox m_outbox;
     std::deque<PostedCommand> m_pendingCommands;  // Applied between this instant and the next.
-    bool m_inTurns = false;                       // Set by a single step: a worker starts only if its turn is open.
     bool m_clockStopped = true;
     bool m_mayHaveEnded = false;
     bool m_timeIsOver = false;
@@ -130,11 +118,8 @@ private:
     ClusterEnd m_end GOSSIP_GUARDED_BY(m_mutex) = ClusterEnd::none;
     bool m_stopAcknowledged GOSSIP_GUARDED_BY(m_mutex) =
         false;  // The advancing thread has seen that the clock is stopped.
-    bool m_singleStepRequested GOSSIP_GUARDED_BY(m_mutex) = false;
     double m_pace GOSSIP_GUARDED_BY(m_mutex) = 0.0;
-    double m_paceShare GOSSIP_GUARDED_BY(m_mutex) = 1.0;
     std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
-    std::optional<std::vector<Fault>> m_newTimeline GOSSIP_GUARDED_BY(m_mutex);
     std::atomic<bool> m_hasRequests{true};  // Set whenever another thread changes a guarded field above.
 };
 

@@ -189,78 +189,16 @@ ActiveFaults::Change ActiveFaults::end(const std::vector<std::uint64_t>& ids, do
     return change;
 }
 
-ActiveFaults::Change ActiveFaults::endAll(double nowS)
-{
-    Change change;
-    endIf([](const Fault&) { return true; }, nowS, change);
-    refresh();
-    return change;
-}
-
-ActiveFaults::Change ActiveFaults::reactivate(const std::vector<std::uint64_t>& ids, double nowS)
-{
-    Change change;
-    for (const std::uint64_t id : ids) {
-        const auto found =
-            std::find_if(m_all.begin(), m_all.end(), [id](const FaultInstance& d) { return d.id == id; });
-        if (found == m_all.end() || found->isActive()) {
-            continue;
-        }
-        FaultInstance next{m_lastId + 1, found->fault};
-        next.continues = id;
-        next.fault.atS = nowS;
-        if (next.fault.forS) {
-            next.fault.forS = found->fault.atS + *found->fault.forS - nowS;
-        }
-        if (next.fault.forS.value_or(1.0) > 0.0) {
-            m_lastId = next.id;
-            m_all.insert(found + 1, next);  // Keep the old position, and thus the old precedence.
-            change.begun.push_back(next.id);
-        }
-    }
-    refresh();
-    return change;
-}
-
-ActiveFaults::Change ActiveFaults::undo(const Change& change, double nowS)
-{
-    // Faults that the change started may since have been ended and reactivated under new IDs.
-    std::vector<std::uint64_t> itsOwn;
-    for (const std::size_t place : m_activeIndices) {
-        if (stemsFrom(m_all[place], change.begun)) {
-            itsOwn.push_back(m_all[place].id);
-        }
-    }
-    Change undone = end(itsOwn, nowS);
-    undone.begun = reactivate(change.ended, nowS).begun;
-    return undone;
-}
-
-bool ActiveFaults::stemsFrom(const FaultInstance& instance, const std::vector<std::uint64_t>& ids) const
-{
-    const FaultInstance* at = &instance;
-    while (at != nullptr && std::find(ids.begin(), ids.end(), at->id) == ids.end()) {
-        at = at->continues > 0 ? find(at->continues) : nullptr;
-    }
-    return at != nullptr;
-}
-
 ActiveFaults::Change ActiveFaults::replay(const Event& event)
 {
     if (!event.fault) {
         return {};
     }
-    switch (event.phase) {
-    case Event::Phase::begins: {
-        const std::optional<Fault> fault = restrictedToExistingNodes(*event.fault);
-        return fault ? apply(*fault, event.timeS) : Change();
-    }
-    case Event::Phase::ends:
+    if (event.phase == Event::Phase::ends) {
         return end({event.id}, event.timeS);
-    case Event::Phase::resumes:
-        return reactivate({event.resumedId}, event.timeS);
     }
-    return {};
+    const std::optional<Fault> fault = restrictedToExistingNodes(*event.fault);
+    return fault ? apply(*fault, event.timeS) : Change();
 }
 
 std::optional<Fault> ActiveFaults::restrictedToExistingNodes(const Fault& fault) const
@@ -315,7 +253,6 @@ void ActiveFaults::endFor(FaultKind kind, const std::vector<int>& workers, doubl
         }
         FaultInstance part = instance;
         part.id = ++m_lastId;
-        part.continues = instance.id;
         part.endedS = nowS;
         part.fault.workers.assign(over, touched.end());
         touched.erase(over, touched.end());

@@ -20,13 +20,12 @@ namespace {
 constexpr int kNodeIndexLimit = 1'000'000;
 constexpr std::string_view kServerSubject = "server";
 constexpr std::string_view kNetworkSubject = "network";
+constexpr std::string_view kFaultEndSuffix = "-end";
 
-constexpr std::array<std::pair<EventKind, std::string_view>, 18> kEventKindNames = {
+constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames = {
     {{EventKind::started, "started"},
      {EventKind::paused, "paused"},
      {EventKind::resumed, "resumed"},
-     {EventKind::step, "step"},
-     {EventKind::replanned, "replanned"},
      {EventKind::finished, "finished"},
      {EventKind::stopped, "stopped"},
      {EventKind::stalled, "stalled"},
@@ -40,10 +39,6 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 18> kEventKindNames
      {EventKind::pcDead, "pc-dead"},
      {EventKind::pcCut, "pc-cut"},
      {EventKind::pcHealed, "pc-healed"}}};
-
-/// The suffixes of a fault event's kind, by phase.
-constexpr std::array<std::pair<Event::Phase, std::string_view>, 2> kPhaseSuffixes = {
-    {{Event::Phase::ends, "-end"}, {Event::Phase::resumes, "-again"}}};
 
 using OptionalFaultField = std::optional<double> Fault::*;
 constexpr std::array<std::pair<std::string_view, OptionalFaultField>, 5> kOptionalFaultFields = {
@@ -118,7 +113,7 @@ std::string formatFaultSettings(const Fault& fault)
     return detail;
 }
 
-Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id, std::uint64_t resumedId)
+Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id)
 {
     Event event;
     event.timeS = timeS;
@@ -128,13 +123,9 @@ Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::
     if (id > 0) {
         appendDetail(event.detail, "id", std::to_string(id));
     }
-    if (resumedId > 0) {
-        appendDetail(event.detail, "continues", std::to_string(resumedId));
-    }
     event.fault = fault;
     event.phase = phase;
     event.id = id;
-    event.resumedId = resumedId;
     return event;
 }
 
@@ -208,9 +199,9 @@ bool readSetting(std::string_view key, std::string_view value, Event& event, Fau
         fault.mode = mode.value_or(fault.mode);
         return mode.has_value();
     }
-    if (key == "id" || key == "continues") {
+    if (key == "id") {
         const auto id = parseEventInteger<std::uint64_t>(value);
-        (key == "id" ? event.id : event.resumedId) = id.value_or(0);
+        event.id = id.value_or(0);
         return id.has_value();
     }
     const auto number = parseCsvNumber(value);
@@ -233,11 +224,9 @@ bool readSetting(std::string_view key, std::string_view value, Event& event, Fau
 /// Returns \p event as a fault event, or nullopt if \p name is not that of a fault event or a field is malformed.
 std::optional<Event> parseFaultEvent(Event event, std::string_view name)
 {
-    for (const auto& [phase, suffix] : kPhaseSuffixes) {
-        if (name.ends_with(suffix)) {
-            name.remove_suffix(suffix.size());
-            event.phase = phase;
-        }
+    if (name.ends_with(kFaultEndSuffix)) {
+        name.remove_suffix(kFaultEndSuffix.size());
+        event.phase = Event::Phase::ends;
     }
     const std::optional<FaultKind> kind = findFaultKind(name);
     if (!kind) {
@@ -263,8 +252,8 @@ std::string eventKindName(const Event& event)
         return event.kind == EventKind::unknown ? event.unknownKind : eventKindName(event.kind);
     }
     std::string name = faultKindInfo(event.fault->kind).name;
-    for (const auto& [phase, suffix] : kPhaseSuffixes) {
-        name += phase == event.phase ? suffix : "";
+    if (event.phase == Event::Phase::ends) {
+        name += kFaultEndSuffix;
     }
     return name;
 }
@@ -288,19 +277,14 @@ bool isPcEvent(const Event& event)
 
 Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id)
 {
-    Event event = makeFaultEvent(fault, nowS, Event::Phase::begins, id, 0);
+    Event event = makeFaultEvent(fault, nowS, Event::Phase::begins, id);
     event.fault->atS = nowS;
     return event;
 }
 
 Event makeFaultEndEvent(const FaultInstance& fault)
 {
-    return makeFaultEvent(fault.fault, fault.endedS, Event::Phase::ends, fault.id, 0);
-}
-
-Event makeFaultResumeEvent(const FaultInstance& fault)
-{
-    return makeFaultEvent(fault.fault, fault.fault.atS, Event::Phase::resumes, fault.id, fault.continues);
+    return makeFaultEvent(fault.fault, fault.endedS, Event::Phase::ends, fault.id);
 }
 
 Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int> from)

@@ -7,8 +7,6 @@
 
 namespace gossip {
 
-namespace {}  // namespace
-
 void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer)
 {
     const int least = hasServer ? kServerNode : 0;
@@ -32,7 +30,7 @@ void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer)
 void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int nodes, bool hasServer)
 {
     archive.sequence(instances, [&](FaultInstance& each) {
-        archive(each.id, each.continues);
+        archive(each.id);
         const bool isActive = archive.flag(each.isActive());
         double endedS = isActive ? 0.0 : each.endedS;
         archive.seconds(endedS);

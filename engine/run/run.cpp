@@ -7,7 +7,6 @@
 #include "run/run_impl.h"
 
 #include <gossip/core/process.h>
-#include <gossip/scenario/parser.h>
 
 #include <new>
 #include <system_error>
@@ -57,11 +56,6 @@ void Run::resume()
     m_impl->submit(FlowCommand::resume);
 }
 
-void Run::singleStep()
-{
-    m_impl->submit(FlowCommand::step);
-}
-
 void Run::requestStop()
 {
     m_impl->submit(FlowCommand::stop);
@@ -89,35 +83,16 @@ void Run::setPace(double timesRealTime)
     m_impl->m_scheduler->setPace(timesRealTime);
 }
 
-std::uint64_t Run::post(const Fault& command)
+void Run::post(const Fault& command)
 {
-    const std::optional<Fault> fitted = m_impl->m_cluster.activeFaults()->restrictedToExistingNodes(command);
-    return fitted ? m_impl->submit(*fitted) : 0;
+    if (const std::optional<Fault> fitted = m_impl->m_cluster.activeFaults()->restrictedToExistingNodes(command)) {
+        m_impl->submit(*fitted);
+    }
 }
 
-std::uint64_t Run::undo(std::uint64_t number)
+void Run::endFaults(const std::vector<std::uint64_t>& faultIds)
 {
-    return m_impl->submit(UndoCommand{number});
-}
-
-std::uint64_t Run::endFaults(const std::vector<std::uint64_t>& faultIds)
-{
-    return m_impl->submit(EndFaults{faultIds});
-}
-
-std::uint64_t Run::restoreAll()
-{
-    return m_impl->submit(RestoreAll());
-}
-
-Result<void> Run::setTimeline(const std::vector<Fault>& faults)
-{
-    Scenario changed = m_impl->m_setup.scenario;
-    changed.faults = faults;
-    Result<Scenario> checked = checkScenario(changed);
-    GOSSIP_TRY(checked);
-    const bool isTaken = m_impl->submit(std::move(checked->faults)) != 0;
-    return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member has view-only access."));
+    m_impl->submit(EndFaults{faultIds});
 }
 
 void Run::drain(RunUpdate& update)
@@ -129,7 +104,6 @@ void Run::drain(RunUpdate& update)
     update.status = m_impl->m_cluster.status(nowS);
     update.status.state = state;
     update.status.timeS = nowS;
-    update.status.paceRatio = m_impl->m_scheduler->paceShare();
 }
 
 const Summary& Run::wait()
@@ -150,14 +124,6 @@ bool Run::hasEnded() const
 const Scenario& Run::scenario() const
 {
     return m_impl->m_setup.scenario;
-}
-
-Scenario Run::recordedScenario() const
-{
-    Scenario planned = m_impl->m_setup.scenario;
-    planned.faults = m_impl->timeline();
-    const FaultHistory acted = m_impl->m_updates.faultHistory();
-    return withFaults(planned, acted.timeline(*m_impl->m_cluster.activeFaults()), m_impl->m_scheduler->now());
 }
 
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)

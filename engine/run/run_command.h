@@ -5,14 +5,13 @@
 
 #include <cstdint>
 #include <variant>
-#include <vector>
 
 namespace gossip {
 
 /// Commands that control the progress of a run. `stop` and `reached` (the target accuracy) end it.
-enum class FlowCommand : std::uint8_t { pause, resume, step, stop, reached };
+enum class FlowCommand : std::uint8_t { pause, resume, stop, reached };
 
-/// Anything that can be asked of a run while it executes. A list of faults replaces the fault timeline.
-using RunCommand = std::variant<Command, FlowCommand, std::vector<Fault>>;
+/// Anything that can be asked of a run while it executes.
+using RunCommand = std::variant<Command, FlowCommand>;
 
 }  // namespace gossip

@@ -46,8 +46,8 @@ public:
         ClusterListener& listener;
         const LostWeightLedger& ledger;
         const RunSetup& setup;
-        /// Applies the command with the given id, which takes effect at run time `atS`.
-        std::function<void(std::uint64_t id, double atS, const RunCommand& command)> apply;
+        /// Applies a command that takes effect at run time `atS`.
+        std::function<void(double atS, const RunCommand& command)> apply;
     };
 
     virtual ~RunCoordinator() = default;
@@ -71,9 +71,8 @@ public:
 
     /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
     virtual void join() = 0;
-    /// Issues a command to all PCs, including this one.
-    /// \return The id of the command, or 0 if it was not accepted.
-    virtual std::uint64_t issueCommand(RunCommand command) = 0;
+    /// Issues a command to all PCs, including this one. It is ignored if this member may not issue it.
+    virtual void issueCommand(RunCommand command) = 0;
     /// Returns true if a connected observer evaluates all models, so that this node does not have to.
     [[nodiscard]] virtual bool isEvaluatedElsewhere() const = 0;
     /// Requests models or sketches from the other processes, unless a request is pending. Returns nullopt while the

@@ -2,7 +2,6 @@
 #include "run/run_impl.h"
 
 #include "cluster/live_scheduler.h"
-#include "network/fault_state.h"
 
 #include <gossip/run_store/run_files.h>
 
@@ -28,7 +27,6 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const 
       m_writesPredictions(options.writesPredictions),
       m_writesLoneModels(options.writesLoneModels),
       m_writesBackbone(options.writesBackbone),
-      m_timeline(m_setup.scenario.faults),
       m_horizonS(options.horizonS)
 {
     m_scheduler->setPace(options.pace);
@@ -40,12 +38,6 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const 
 void Run::Impl::serialize(Archive& archive, std::vector<std::uint64_t>& commandIds)
 {
     archive(m_recorder);
-    m_updates.serialize(archive, m_cluster.workers(), m_cluster.server().has_value());
-    constexpr bool kMayNameServer = true;  // A timeline may name a server that this protocol does not have.
-    const Lock lock(m_timelineMutex);
-    archive.sequence(m_timeline, [&](Fault& fault) {
-        serializeFault(archive, fault, m_setup.scenario.workers.count, kMayNameServer);
-    });
     if (m_coordinator) {
         archive(commandIds);
     }
@@ -109,10 +101,9 @@ std::optional<NodeShare> Run::Impl::localShareOf(const RunOptions& options)
 void Run::Impl::launch(bool resumed)
 {
     if (m_coordinator) {
-        m_coordinator->attach(
-            {static_cast<LiveScheduler&>(*m_scheduler), m_updates, m_ledger, m_setup,
-             [this](std::uint64_t id, double atS, const RunCommand& command) { apply(id, atS, command); }},
-            {m_savedCommandIds.begin(), m_savedCommandIds.end()});
+        m_coordinator->attach({static_cast<LiveScheduler&>(*m_scheduler), m_updates, m_ledger, m_setup,
+                               [this](double atS, const RunCommand& command) { apply(atS, command); }},
+                              {m_savedCommandIds.begin(), m_savedCommandIds.end()});
     }
     m_controlThread = std::jthread([this, resumed] { controlLoop(resumed); });
 }
@@ -253,29 +244,26 @@ void Run::Impl::leave()
     m_changed.notifyAll();
 }
 
-std::uint64_t Run::Impl::submit(RunCommand command)
+void Run::Impl::submit(RunCommand command)
 {
     if (m_coordinator) {
-        return m_coordinator->issueCommand(std::move(command));
+        m_coordinator->issueCommand(std::move(command));
+    } else {
+        apply(0.0, command);
     }
-    const std::uint64_t number = ++m_commands;
-    apply(number, 0.0, command);
-    return number;
 }
 
-void Run::Impl::apply(std::uint64_t id, double atS, const RunCommand& command)
+void Run::Impl::apply(double atS, const RunCommand& command)
 {
     if (const Command* posted = std::get_if<Command>(&command)) {
         const Fault* fault = std::get_if<Fault>(posted);
         const std::optional<Fault> fitted =
             fault ? m_cluster.activeFaults()->restrictedToExistingNodes(*fault) : std::nullopt;
         if (fitted || !fault) {
-            m_scheduler->post({fitted ? *fitted : *posted, id, m_coordinator ? std::optional(atS) : std::nullopt});
+            m_scheduler->post({fitted ? *fitted : *posted, m_coordinator ? std::optional(atS) : std::nullopt});
         }
-    } else if (const auto* flow = std::get_if<FlowCommand>(&command)) {
-        apply(*flow);
     } else {
-        setTimeline(std::get<std::vector<Fault>>(command));
+        apply(std::get<FlowCommand>(command));
     }
 }
 
@@ -288,9 +276,6 @@ void Run::Impl::apply(FlowCommand flow)
     case FlowCommand::resume:
         logRun(EventKind::resumed);
         return m_scheduler->resume();
-    case FlowCommand::step:
-        logRun(EventKind::step);
-        return m_scheduler->singleStep();
     case FlowCommand::stop:
         return leave();
     case FlowCommand::reached:
@@ -301,20 +286,6 @@ void Run::Impl::apply(FlowCommand flow)
 void Run::Impl::logRun(EventKind kind, const std::string& detail)
 {
     m_updates.onEvent({m_scheduler->now(), kind, "run", detail});
-}
-
-std::vector<Fault> Run::Impl::timeline() const
-{
-    const Lock lock(m_timelineMutex);
-    return m_timeline;
-}
-
-void Run::Impl::setTimeline(std::vector<Fault> faults)
-{
-    m_scheduler->setTimeline(applicableFaults(faults, m_setup.effective));
-    logRun(EventKind::replanned);
-    const Lock lock(m_timelineMutex);
-    m_timeline = std::move(faults);
 }
 
 RunState Run::Impl::stateNow() const

@@ -52,9 +52,8 @@ struct Run::Impl {
     double waitAtHorizon();
     void leave();
     /// Issues an instruction to the whole run, across all of its processes.
-    /// \return The instruction's number, or 0 if it was not accepted.
-    std::uint64_t submit(RunCommand command);
-    void apply(std::uint64_t id, double atS, const RunCommand& command);
+    void submit(RunCommand command);
+    void apply(double atS, const RunCommand& command);
     void apply(FlowCommand flow);
     [[nodiscard]] bool hasReachedTarget() const;
     [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
@@ -79,8 +78,6 @@ struct Run::Impl {
     [[nodiscard]] Result<io::TrainedModel> modelOf(ModelChoice choice, const InspectionRule& rule) const;
     [[nodiscard]] Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options) const;
     [[nodiscard]] RunState stateNow() const;
-    [[nodiscard]] std::vector<Fault> timeline() const;
-    void setTimeline(std::vector<Fault> faults);
 
     std::shared_ptr<RunCoordinator> m_coordinator;  // Null unless the run is distributed.
     RunSetup m_setup;
@@ -97,10 +94,6 @@ struct Run::Impl {
     bool m_writesBackbone;
     std::vector<std::uint64_t> m_savedCommandIds;  // See RunCoordinator::attach().
 
-    mutable Mutex m_timelineMutex;  // No other lock is acquired while this one is held.
-    // The planned faults, including past ones; initially the scenario's.
-    std::vector<Fault> m_timeline GOSSIP_GUARDED_BY(m_timelineMutex);
-
     mutable Mutex m_mutex;
     ConditionVariable m_changed;                         // Notified when any field guarded by m_mutex changes.
     double m_horizonS GOSSIP_GUARDED_BY(m_mutex);        // The clock does not advance beyond this time.
@@ -111,7 +104,6 @@ struct Run::Impl {
     std::optional<ClusterResult> m_clusterResult GOSSIP_GUARDED_BY(m_mutex);
     Summary m_summary;  // Written by the control thread before it sets m_hasEnded.
     std::atomic<bool> m_stopRequested{false};
-    std::atomic<std::uint64_t> m_commands{0};
     std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };
 

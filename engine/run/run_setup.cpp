@@ -250,6 +250,19 @@ Result<void> checkScheduleFitsRun(const ScheduleSpec& schedule, double runEpochs
     return {};
 }
 
+/// Returns those of \p faults that have a target in the scenario \p running.
+std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)
+{
+    const ActiveFaults none(running, findProtocol(running.protocol.id)->hasServer);
+    std::vector<Fault> fitted;
+    for (const Fault& fault : faults) {
+        if (auto kept = none.restrictedToExistingNodes(fault)) {
+            fitted.push_back(std::move(*kept));
+        }
+    }
+    return fitted;
+}
+
 }  // namespace
 
 std::vector<std::uint32_t> exampleSamples(const Dataset& dataset)
@@ -329,30 +342,6 @@ double runMemoryBytes(const RunSetup& setup, int workers)
     constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.
     const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
     return models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
-}
-
-std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)
-{
-    const ActiveFaults none(running, findProtocol(running.protocol.id)->hasServer);
-    std::vector<Fault> fitted;
-    for (const Fault& fault : faults) {
-        if (auto kept = none.restrictedToExistingNodes(fault)) {
-            fitted.push_back(std::move(*kept));
-        }
-    }
-    return fitted;
-}
-
-Scenario withFaults(const Scenario& scenario, std::vector<Fault> applied, double nowS)
-{
-    Scenario recorded = scenario;
-    for (const Fault& planned : scenario.faults) {
-        if (planned.atS > nowS) {
-            applied.push_back(planned);
-        }
-    }
-    recorded.faults = std::move(applied);
-    return recorded;
 }
 
 }  // namespace gossip

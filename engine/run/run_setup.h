@@ -50,12 +50,4 @@ double runMemoryBytes(const RunSetup& setup, int workers);
 Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
                             const std::optional<NodeShare>& share = {}, const io::InitialModel& initial = {});
 
-/// Returns those of \p faults that have a target in the scenario \p running (see
-/// ActiveFaults::restrictedToExistingNodes()).
-std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running);
-
-/// Returns the scenario with a timeline that consists of the faults \p applied up to \p nowS, followed by those planned
-/// for later.
-Scenario withFaults(const Scenario& scenario, std::vector<Fault> applied, double nowS);
-
 }  // namespace gossip

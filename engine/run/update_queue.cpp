@@ -7,7 +7,6 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kLossCapacity = 16384;  // About 4 s of output on a fast computer.
 constexpr std::size_t kMessageCapacity = 4096;
 
 }  // namespace
@@ -17,7 +16,6 @@ void UpdateQueue::onEvent(const Event& event)
     const Lock lock(m_mutex);
     m_events.push_back(event);
     m_unwritten.push_back(event);
-    m_faults.record(event);
 }
 
 void UpdateQueue::onMessage(const MessageTrace& trace)
@@ -25,18 +23,6 @@ void UpdateQueue::onMessage(const MessageTrace& trace)
     const Lock lock(m_mutex);
     if (m_messages.size() < kMessageCapacity) {
         m_messages.push_back(trace);
-    } else {
-        ++m_messagesSkipped;
-    }
-}
-
-void UpdateQueue::onLoss(const LossSample& sample)
-{
-    const Lock lock(m_mutex);
-    if (m_losses.size() < kLossCapacity) {
-        m_losses.push_back(sample);
-    } else {
-        ++m_lossesSkipped;
     }
 }
 
@@ -68,36 +54,14 @@ void UpdateQueue::drain(RunUpdate& update)
     update.delta.previews = std::exchange(m_previews, {});
     update.delta.events = std::exchange(m_events, {});
     // Swap so that the buffers are reused and the steady state needs no allocation.
-    update.delta.losses.clear();
     update.delta.messages.clear();
-    update.delta.losses.swap(m_losses);
     update.delta.messages.swap(m_messages);
-    update.delta.lossesSkipped = m_lossesSkipped;
-    update.delta.messagesSkipped = m_messagesSkipped;
 }
 
 std::vector<Event> UpdateQueue::takeUnwrittenEvents()
 {
     const Lock lock(m_mutex);
     return std::exchange(m_unwritten, {});
-}
-
-FaultHistory UpdateQueue::faultHistory() const
-{
-    const Lock lock(m_mutex);
-    return m_faults;
-}
-
-void UpdateQueue::serialize(Archive& archive, int nodes, bool hasServer)
-{
-    archive.section("fault record");
-    const Lock lock(m_mutex);
-    m_faults.serialize(archive, nodes, hasServer);
-    if (archive.isLoading()) {
-        for (const Event& event : m_events) {  // The live clock may already have produced events.
-            m_faults.record(event);
-        }
-    }
 }
 
 }  // namespace gossip

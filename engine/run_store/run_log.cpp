@@ -61,9 +61,7 @@ bool endsRun(EventKind kind)
 
 level_enum levelOf(const Event& event)
 {
-    return event.kind == EventKind::step                                            ? level_enum::debug
-           : event.kind == EventKind::diverged || event.kind == EventKind::rejected ? level_enum::warn
-                                                                                    : level_enum::info;
+    return event.kind == EventKind::diverged || event.kind == EventKind::rejected ? level_enum::warn : level_enum::info;
 }
 
 }  // namespace

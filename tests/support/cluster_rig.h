@@ -26,7 +26,6 @@ public:
         const std::lock_guard lock(m_mutex);
         traces.push_back(trace);
     }
-    void onLoss(const LossSample&) override {}
     std::size_t eventsSoFar()
     {
         const std::lock_guard lock(m_mutex);

@@ -3,6 +3,7 @@
 
 #include <gossip/network/active_faults.h>
 
+#include <cstdint>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -27,6 +28,15 @@ inline std::shared_ptr<const ActiveFaults> activeFaultsOf(const NetworkSpec& net
         all->apply(fault, 0.0);
     }
     return all;
+}
+
+inline std::vector<std::uint64_t> activeIdsOf(const ActiveFaults& faults)
+{
+    std::vector<std::uint64_t> ids;
+    for (const FaultInstance& each : faults.active()) {
+        ids.push_back(each.id);
+    }
+    return ids;
 }
 
 /// Returns the commands that end all faults of a cluster and restart every crashed node.

@@ -48,7 +48,7 @@ inline Fault randomLiveFault(RandomStream& random, bool server)
     return fault;
 }
 
-/// Posts \p faults random faults at random intervals, mixed with pauses and single steps.
+/// Posts \p faults random faults at random intervals, mixed with pauses.
 inline void postRandomFaults(Run& run, RandomStream& random, int faults, bool server)
 {
     RunUpdate update;
@@ -56,7 +56,6 @@ inline void postRandomFaults(Run& run, RandomStream& random, int faults, bool se
         run.post(randomLiveFault(random, server));
         if (random.below(20) == 0) {
             run.pause();
-            run.singleStep();
         }
         run.resume();
         run.drain(update);

@@ -29,7 +29,7 @@ std::string claimedName(const std::string& name)
 
 std::string commandName(const RunCommand& command)
 {
-    constexpr std::array kFlowNames{"pause", "resume", "step", "stop", "target-reached"};
+    constexpr std::array kFlowNames{"pause", "resume", "stop", "target-reached"};
     if (const auto* flow = std::get_if<FlowCommand>(&command)) {
         return kFlowNames[std::size_t(*flow)];
     }
@@ -37,7 +37,7 @@ std::string commandName(const RunCommand& command)
     if (const auto* fault = std::get_if<Fault>(action)) {
         return std::string("fault ") + faultKindInfo(fault->kind).name;
     }
-    return action == nullptr ? "timeline" : std::holds_alternative<UndoCommand>(*action) ? "undo" : "end-faults";
+    return "end-faults";
 }
 
 }  // namespace

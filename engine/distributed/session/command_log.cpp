@@ -132,9 +132,7 @@ Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
     }
     LogEntry entry = signedEntry;
     Result<void> checked;
-    if (auto* timeline = std::get_if<std::vector<Fault>>(&entry.command)) {
-        checked = validateFaults(*timeline);
-    } else if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
+    if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
         checked = validateFaults({fault, 1});
     }
     GOSSIP_TRY(checked);
@@ -173,7 +171,7 @@ bool CommandLog::isPaused() const
     const Lock lock(m_mutex);
     for (auto entry = m_entries.rbegin(); entry != m_entries.rend(); ++entry) {
         if (const FlowCommand* flow = std::get_if<FlowCommand>(&entry->command)) {
-            return *flow == FlowCommand::pause || *flow == FlowCommand::step;
+            return *flow == FlowCommand::pause;
         }
     }
     return false;

@@ -151,16 +151,15 @@ void DistributedSession::setPhase(SessionPhase phase)
 
 // --- Running ---
 
-std::uint64_t DistributedSession::issueCommand(RunCommand command)
+void DistributedSession::issueCommand(RunCommand command)
 {
     const Lock lock(m_mutex);
     if (!m_run || m_run->scheduler.endReason() != ClusterEnd::none || !m_role.isController) {
-        return 0;
+        return;
     }
-    const Result<std::uint64_t> id = m_commandLog->issue(m_run->scheduler.now(), std::move(command));
+    (void)m_commandLog->issue(m_run->scheduler.now(), std::move(command));
     applyNewEntries();
     m_wire->wake();
-    return id ? *id : 0;
 }
 
 void DistributedSession::applyNewEntries()
@@ -171,7 +170,7 @@ void DistributedSession::applyNewEntries()
         if (m_run->scheduler.endReason() == ClusterEnd::none && (flow || m_appliedIds.insert(entry.id).second)) {
             m_isStopped = flow && *flow >= FlowCommand::stop;
             m_run->scheduler.catchUp(entry.atS);
-            m_run->apply(entry.id, entry.atS, entry.command);
+            m_run->apply(entry.atS, entry.command);
         }
     }
 }

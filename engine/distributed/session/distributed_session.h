@@ -42,7 +42,7 @@ public:
     [[nodiscard]] std::set<std::uint64_t> appliedCommandIds() const override;
     void detach() override;
     void join() override;
-    std::uint64_t issueCommand(RunCommand command) override;
+    void issueCommand(RunCommand command) override;
     [[nodiscard]] bool isEvaluatedElsewhere() const override;
     std::optional<RemoteSnapshot> pollSnapshot() override;
     void drain() override;

@@ -60,7 +60,6 @@ void DistributedSession::forwardToObservers(const RunDelta& delta)
                          [this](const MessageTrace& trace) { return holds(m_role.host, trace.from); });
     if (!m_observers.empty()) {
         appendUpToLimit(m_pendingDetails.events, events);
-        appendUpToLimit(m_pendingDetails.losses, delta.losses);
         appendUpToLimit(m_pendingDetails.messages, messages);
     }
 }
@@ -169,8 +168,6 @@ bool DistributedSession::isValid(int host, const ObserverDetails& details) const
                   [&](const Event& event) {
                       return isWorkerEvent(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));
                   }) &&
-           all_of(details.losses,
-                  [&](const LossSample& step) { return isItsWorker(step.worker) && isValidMessageTime(step.timeS); }) &&
            all_of(details.messages, [&](const MessageTrace& trace) {
                return isNode(trace.from) && isNode(trace.to) && isValidMessageTime(trace.sentS) &&
                       isValidMessageTime(trace.arrivesS);
@@ -333,9 +330,6 @@ void DistributedSession::forwardToListener(const ObserverDetails& details)
     for (const Event& event : details.events) {
         listener.onEvent(event.counted ? makeCountedEvent(nowS, *event.worker, *event.counted)
                                        : makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
-    }
-    for (const LossSample& sample : details.losses) {
-        listener.onLoss(sample);
     }
     for (const MessageTrace& trace : details.messages) {
         listener.onMessage(trace);

@@ -25,7 +25,6 @@ static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.de
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
 static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.width); }
-static void serialize(Archive& a, LossSample& v) { a(v.timeS, v.worker, v.loss); }
 static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request, v.ageSteps); }
@@ -33,10 +32,8 @@ static void serialize(Archive& a, NodeReport& v) { a(v.node, v.state, v.suspende
     v.inbox, v.weight, v.probability); }
 static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes, v.refused); }
-static void serialize(Archive&, RestoreAll&) {}
 // Only the English text of an argument is sent, so every argument that is received is literal.
 static void serialize(Archive& a, TextArgument& v) { std::string english = v.str(); a(a.isLoading() ? v.text : english); }
-static void serialize(Archive& a, UndoCommand& v) { a(v.number); }
 static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
 
 }  // namespace gossip
@@ -64,7 +61,7 @@ static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
 static void serialize(Archive& a, Offer& v) { a(v.number); }
 static void serialize(Archive& a, Grant& v) { a(v.number); }
 static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByNode, v.accuracies, v.rejected,
-    v.events, v.losses, v.messages); }
+    v.events, v.messages); }
 static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.contributors, v.modelChecksum,
     v.counts); }
 static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }

@@ -162,8 +162,7 @@ struct ObserverDetails {
     std::vector<std::uint64_t> bytesByNode;
     std::map<int, WorkerAccuracies> accuracies;  ///< For each of the sender's workers, on the sender's own test set.
     std::uint64_t rejected = 0;
-    std::vector<Event> events;  ///< Events, losses and messages cover the time since the last report.
-    std::vector<LossSample> losses;
+    std::vector<Event> events;  ///< Events and messages cover the time since the last report.
     std::vector<MessageTrace> messages;
 };
 

@@ -29,7 +29,6 @@ private:
     struct NullListener : ClusterListener {
         void onEvent(const Event&) override {}
         void onMessage(const MessageTrace&) override {}
-        void onLoss(const LossSample&) override {}
     };
     const Scenario m_scenario;
     const std::shared_ptr<const WorkFactory> m_work;

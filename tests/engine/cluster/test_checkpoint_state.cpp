@@ -418,7 +418,7 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     corruption.kind = FaultKind::corrupt;
     corruption.mode = CorruptMode::noise;
     faults.apply(corruption, 3.0);
-    faults.undo(faults.endAll(4.0), 5.0);
+    faults.end(faults.apply(slowness({1}, 2.0), 4.0).begun, 5.0);
     ArrayPool arrays(2);
     ModelMessage message;
     message.from = 2;
@@ -447,7 +447,7 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     again.restore(loaded);
     QVERIFY(again.all() == faults.all());
     QCOMPARE(again.slowFactor(2), 9.0);
-    again.undo(later, 6.0);
+    again.end(later.begun, 6.0);
     QCOMPARE(again.slowFactor(2), 4.0);
     QVERIFY(again.corruption(1) == CorruptMode::noise);
     QVERIFY(!again.corruption(0));

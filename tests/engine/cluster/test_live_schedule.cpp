@@ -147,7 +147,6 @@ void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep_data()
     QTest::addColumn<Begin>("begin");
     QTest::newRow("start") << Begin(&LiveScheduler::start);
     QTest::newRow("resume") << Begin(&LiveScheduler::resume);
-    QTest::newRow("single step") << Begin(&LiveScheduler::singleStep);
 }
 
 void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep()
@@ -232,15 +231,11 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds_data()
     QTest::addColumn<Wake>("wake");
     QTest::newRow("not slow any more") << Wake(
         [](LiveScheduler& live) { live.post({faultOf(FaultKind::slow, {0}, 1.0)}); });
-    QTest::newRow("all restored") << Wake([](LiveScheduler& live) { live.post({RestoreAll()}); });
+    QTest::newRow("fault ended") << Wake([](LiveScheduler& live) { live.post({EndFaults{{1}}}); });
     QTest::newRow("crashed and back") << Wake([](LiveScheduler& live) {
         live.post({faultOf(FaultKind::slow, {0}, 1.0)});
         live.post({faultOf(FaultKind::crash, {0})});
         live.post({faultOf(FaultKind::rejoin, {0})});
-    });
-    QTest::newRow("single step") << Wake([](LiveScheduler& live) {
-        live.pause();
-        live.singleStep();
     });
 }
 

@@ -23,17 +23,6 @@ namespace test_simulated_clock {
 using namespace gossip;
 using namespace gossip::test;
 
-namespace {
-
-Fault planned(double timeS, FaultKind kind, int worker)
-{
-    Fault fault = faultOf(kind, {worker});
-    fault.atS = timeS;
-    return fault;
-}
-
-}  // namespace
-
 /// Tests the simulated clock: event times are exact, and the files do not depend on the computer or its load.
 class TestSimulatedClock : public QObject {
     Q_OBJECT
@@ -41,8 +30,6 @@ private Q_SLOTS:
     void filesDoNotDependOnThreadsNorOnTheRun_data();
     void filesDoNotDependOnThreadsNorOnTheRun();
     void commandsAndTheirReplayLeaveTheSameFiles();
-    void aChangedTimelineIsTheOneThatActs();
-    void aChangedTimelineOutlivesACheckpoint();
     void stepsTakeExactlyTheirTime();
     void deliveredModelsReportTheirAge();
     void aSlowFaultCountsFromTheNextStepOn();
@@ -110,69 +97,15 @@ void TestSimulatedClock::commandsAndTheirReplayLeaveTheSameFiles()
     }
     run->setPace(0.0);
     run->wait();
-    const Scenario recorded = run->recordedScenario();
-    QCOMPARE(recorded.faults.size(), std::size_t(12));
-    compare(filesOf(*parseScenario(toJson(recorded)), 1), csvFiles(folder));
-}
-
-/// A run whose timeline is changed at 2 s equals a run that had the changed timeline from the start.
-void TestSimulatedClock::aChangedTimelineIsTheOneThatActs()
-{
-    Scenario scenario = scenarioFrom(kTraining, {"stop.seconds=6"});
-    const Fault early = planned(1.0, FaultKind::crash, 2);
-    const Fault moved = planned(4.5, FaultKind::crash, 5);
-    scenario.faults = {early, planned(3.0, FaultKind::crash, 5), planned(3.0, FaultKind::crash, 6)};
-    const QTemporaryDir dir;
-    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
-    const auto run = startRun(scenario, {.folder = folder, .threads = 2, .horizonS = 2.0});
-    QVERIFY(run->runUntil(2.0));
-    Fault refused = moved;
-    refused.workers = {99};
-    QVERIFY(!run->setTimeline({refused}));
-    // Past faults are not repeated, removed faults are not applied, and new ones are.
-    const std::vector<Fault> changed{planned(1.5, FaultKind::crash, 0), planned(4.0, FaultKind::rejoin, 2), moved};
-    QVERIFY(bool(run->setTimeline(changed)));
-    (void)run->runUntil(7.0);
-    run->wait();
-    const Scenario recorded = run->recordedScenario();
-    QCOMPARE(recorded.faults.size(), std::size_t(3));
-    QCOMPARE(recorded.faults[1].atS, 4.0);
-    QCOMPARE(recorded.faults[2].workers, std::vector<int>{5});
-    scenario.faults = {early, changed[1], moved};
-    CsvFiles expected = filesOf(scenario, 1);
-    CsvFiles actual = csvFiles(folder);
-    QVERIFY(actual["events.csv"].contains("replanned"));
-    expected["events.csv"] = actual["events.csv"];  // It logs the change.
-    compare(actual, expected);
-}
-
-void TestSimulatedClock::aChangedTimelineOutlivesACheckpoint()
-{
-    Scenario scenario = simulated(Workload::averaging, 4, 0.2);
-    scenario.faults = {planned(3.0, FaultKind::crash, 1)};
-    scenario.stop = {.seconds = 1.0};
-    const QTemporaryDir dir;
-    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
-    {
-        const auto run = startRun(scenario, {.folder = folder, .threads = 1, .horizonS = 0.5});
-        QVERIFY(run->runUntil(0.5));
-        QVERIFY(bool(run->setTimeline({planned(2.0, FaultKind::crash, 3)})));
-        (void)run->runUntil(2.0);
-        run->wait();
-    }
-    scenario.stop.seconds = 4.0;
-    const auto run = startRun(scenario, {.folder = folder, .threads = 1, .resume = true});
-    QCOMPARE(run->recordedScenario().faults.back().workers, std::vector<int>{3});
-    run->wait();
     RunUpdate update;
     run->drain(update);
-    QStringList crashes;
     for (const Event& event : update.delta.events) {
-        if (eventKindName(event) == "crash") {
-            crashes << QStringLiteral("%1@%2").arg(QString::fromStdString(event.subject)).arg(event.timeS);
+        if (event.fault) {
+            scenario.faults.push_back(*event.fault);
         }
     }
-    QCOMPARE(crashes, QStringList{QStringLiteral("3@2")});
+    QCOMPARE(scenario.faults.size(), std::size_t(12));
+    compare(filesOf(*parseScenario(toJson(scenario)), 1), csvFiles(folder));
 }
 
 void TestSimulatedClock::deliveredModelsReportTheirAge()

@@ -12,14 +12,11 @@ namespace test_simulated_schedule {
 using namespace gossip;
 using namespace gossip::test;
 
-/// Tests pausing, single steps, pacing and stop conditions on the simulated clock.
+/// Tests pausing, pacing and stop conditions on the simulated clock.
 class TestSimulatedSchedule : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void pausesPaceAndDrainingChangeNothing();
-    void singleStepsAreOneStepOfEveryWorker_data();
-    void singleStepsAreOneStepOfEveryWorker();
-    void aSingleStepEndsWhenNoWorkerCanStep();
     void endsAreExact();
     void everyInstantHasOneRecord();
     void withAWatcherAStalledRunWaits();
@@ -44,79 +41,6 @@ void TestSimulatedSchedule::pausesPaceAndDrainingChangeNothing()
     CsvFiles disturbed = csvFiles(folder);
     disturbed["events.csv"] = undisturbed.at("events.csv");  // It logs the pauses.
     compare(disturbed, undisturbed);
-}
-
-void TestSimulatedSchedule::singleStepsAreOneStepOfEveryWorker_data()
-{
-    QTest::addColumn<QString>("protocol");
-    QTest::addColumn<double>("latencyMs");
-    QTest::newRow("nobody waits") << "gosgd" << 0.0;
-    QTest::newRow("all wait for all") << "allreduce" << 30.0;  // At times no worker is runnable.
-    QTest::newRow("all wait for the server") << "easgd" << 30.0;
-}
-
-void TestSimulatedSchedule::singleStepsAreOneStepOfEveryWorker()
-{
-    QFETCH(QString, protocol);
-    QFETCH(double, latencyMs);
-    Scenario scenario = simulated(Workload::averaging, 4, 0.3);
-    if (protocol != QStringLiteral("gosgd")) {
-        scenario.protocol.id = protocol.toStdString();
-        scenario.protocol.parameters.clear();
-        scenario = *checkScenario(scenario);
-    }
-    scenario.network.latencyMs = latencyMs;
-    scenario.workers.speed = {1.0, 0.25, 2.0, 1.0};
-    const auto run = startRun(scenario);
-    run->pause();
-    RunUpdate update;
-    const auto paused = [&] {
-        run->drain(update);
-        return update.status.state == RunState::paused;
-    };
-    QTRY_VERIFY(paused());
-    std::vector<std::uint64_t> before;
-    for (const WorkerStatus& status : update.status.workers) {
-        before.push_back(status.steps);
-    }
-    for (std::uint64_t step = 1; step <= 3; ++step) {
-        run->singleStep();
-        QTRY_VERIFY(paused());
-        for (std::size_t worker = 0; worker < 4; ++worker) {
-            QCOMPARE(update.status.workers[worker].steps, before[worker] + step);
-        }
-    }
-}
-
-void TestSimulatedSchedule::aSingleStepEndsWhenNoWorkerCanStep()
-{
-    Scenario scenario = simulated(Workload::averaging, 3, 0.3);
-    scenario.protocol.id = "allreduce";
-    scenario.protocol.parameters.clear();
-    scenario = *checkScenario(scenario);
-    Fault crash;
-    crash.workers = {1};
-    scenario.faults.push_back(crash);
-    auto run = Run::start(scenario, nullptr, {.folder = {}, .threads = 1, .waitWhenStalled = true});
-    QVERIFY(run);
-    RunUpdate update;
-    const auto state = [&] {
-        (*run)->drain(update);
-        return update.status.state;
-    };
-    QTRY_COMPARE(state(), RunState::stalled);  // the others wait for worker 1
-    (*run)->pause();
-    QTRY_COMPARE(state(), RunState::paused);
-    const double timeS = update.status.timeS;
-    (*run)->singleStep();
-    QTRY_COMPARE(state(), RunState::paused);
-    QCOMPARE(update.status.timeS, timeS);
-    Fault rejoin = crash;
-    rejoin.kind = FaultKind::rejoin;
-    (*run)->post(rejoin);
-    (*run)->singleStep();
-    QTRY_VERIFY(state() == RunState::paused && update.status.workers[0].steps == 2);
-    QCOMPARE(update.status.workers[2].steps, std::uint64_t(2));
 }
 
 void TestSimulatedSchedule::endsAreExact()

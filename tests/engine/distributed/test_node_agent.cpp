@@ -312,9 +312,9 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(now().steps > 40, kWaitMs);
         Fault crash;
         crash.workers = {3};
-        const std::uint64_t number = run->post(crash);
+        run->post(crash);
         QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::crashed, kWaitMs);
-        run->undo(number);
+        run->endFaults({now().faults->active().front().id});
         QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::running, kWaitMs);
         run->pause();
         std::uint64_t steps = 0;
@@ -323,8 +323,6 @@ private Q_SLOTS:
             // Nodes do not acknowledge a pause, so poll until their reported step count has stopped changing.
             QTest::qWait(1000);
         }
-        run->singleStep();
-        QTRY_COMPARE_WITH_TIMEOUT(now().steps, steps + 4, kWaitMs);
         QVERIFY(owner->resume(kAlways));
         QTRY_VERIFY_WITH_TIMEOUT(now().steps > steps + 40, kWaitMs);
         run->requestStop();
@@ -539,9 +537,7 @@ private Q_SLOTS:
                 for (const Payload& text :
                      std::vector<Payload>{Insider::report(), detailed, Heartbeat(), SnapshotRequest(),
                                           SnapshotReply{1, 2}, Ack{5, {4}}, Offer{1}, Grant{1}, Push{1, 1, "x"},
-                                          LogEntries{{random(), 0.0, fault},
-                                                     {random(), 0.0, EndFaults{{1}}},
-                                                     {random(), 0.0, std::vector{fault}}}}) {
+                                          LogEntries{{random(), 0.0, fault}, {random(), 0.0, EndFaults{{1}}}}}) {
                     for (int again = 0; again < 3; ++again) {
                         rogue.send({signedAgain(mutated(encodeEnvelope({rogue.run, text}), random),
                                                 {"B", rogue.mesh->signer()})});

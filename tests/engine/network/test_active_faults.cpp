@@ -16,6 +16,7 @@
 namespace test_active_faults {
 
 using namespace gossip;
+using test::activeIdsOf;
 using test::faultOf;
 
 namespace {
@@ -135,9 +136,6 @@ std::vector<Event> eventsOf(const ActiveFaults& now, const ActiveFaults::Change&
     for (const std::uint64_t id : change.ended) {
         events.push_back(makeFaultEndEvent(*now.find(id)));
     }
-    for (const std::uint64_t id : change.begun) {
-        events.push_back(makeFaultResumeEvent(*now.find(id)));
-    }
     return events;
 }
 
@@ -210,18 +208,6 @@ private Q_SLOTS:
         QCOMPARE(all.all()[1].endedS, 3.0);
     }
 
-    void aResumedFaultKeepsItsPrecedence()
-    {
-        ActiveFaults all(eightWorkers(), false);
-        all.apply(faultOf(FaultKind::slow, {0, 1}, 4.0), 1.0);
-        all.apply(timed(faultOf(FaultKind::slow, {1}, 2.0), 100.0), 2.0);
-        const auto normal = all.apply(faultOf(FaultKind::slow, {1}, 1.0), 3.0);
-        QCOMPARE(all.slowFactor(1), 1.0);
-        all.undo(normal, 4.0);
-        QCOMPARE(all.slowFactor(1), 2.0);
-        QCOMPARE(all.slowFactor(0), 4.0);
-    }
-
     void aSliderOutlastsATimedFaultBelowIt()
     {
         ActiveFaults all(eightWorkers(), false);
@@ -271,7 +257,7 @@ private Q_SLOTS:
         QVERIFY(!all.isPartitionedBetween(5, test::kFaultWorkers));
     }
 
-    void restoringAllLeavesTheUndisturbedScenarioAndUndoWhatWasBefore()
+    void endingAllFaultsLeavesTheUndisturbedScenario()
     {
         const std::vector<double> faultFree = effectiveSettings(ActiveFaults(eightWorkers(), true));
         for (std::uint32_t seed = 1; seed <= 300; ++seed) {
@@ -283,19 +269,10 @@ private Q_SLOTS:
                         all.end({due.id}, due.untilS());
                     }
                 }
-                const std::vector<double> before = effectiveSettings(all);
-                const Fault fault = anyFault(random);
-                const auto change = all.apply(fault, i);
-                ActiveFaults undone = all;
-                undone.undo(change, i);
-                QVERIFY2(effectiveSettings(undone) == before,
-                         qPrintable(QStringLiteral("seed %1, fault %2").arg(seed).arg(i)));
+                all.apply(anyFault(random), i);
                 ActiveFaults restored = all;
-                const auto everything = restored.endAll(i);
+                restored.end(activeIdsOf(all), i);
                 QVERIFY2(effectiveSettings(restored) == faultFree, qPrintable(QStringLiteral("seed %1").arg(seed)));
-                restored.undo(everything, i);
-                QVERIFY2(effectiveSettings(restored) == effectiveSettings(all),
-                         qPrintable(QStringLiteral("seed %1, after %2").arg(seed).arg(i)));
             }
         }
     }
@@ -316,40 +293,13 @@ private Q_SLOTS:
         QVERIFY(!all.find(old + 1));
     }
 
-    void undoingOneAfterTheOtherGoesTheWholeWayBack()
-    {
-        for (std::uint32_t seed = 1; seed <= 300; ++seed) {
-            RandomStream random(seed, RandomPurpose::exchange, 1);
-            ActiveFaults all(eightWorkers(), true);
-            std::vector<std::pair<std::vector<double>, ActiveFaults::Change>> done;
-            double nowS = 0.0;
-            for (int i = 0; i < 20; ++i) {
-                nowS += 0.01;  // nothing ends by itself meanwhile
-                const std::vector<double> before = effectiveSettings(all);
-                done.emplace_back(before, random.below(6) == 0 ? all.endAll(nowS) : all.apply(anyFault(random), nowS));
-                if (random.below(3) == 0) {  // Undo, then redo.
-                    const auto undone = all.undo(done.back().second, nowS + 0.002);
-                    QVERIFY(effectiveSettings(all) == before);
-                    done.back().second = all.undo(undone, nowS + 0.004);
-                }
-            }
-            for (auto last = done.rbegin(); last != done.rend(); ++last) {
-                all.undo(last->second, nowS += 0.01);
-                QVERIFY2(effectiveSettings(all) == last->first,
-                         qPrintable(QStringLiteral("seed %1, act %2").arg(seed).arg(done.rend() - last)));
-            }
-            QVERIFY(all.active().empty());
-        }
-    }
-
-    /// A reader of events.csv reconstructs the run's active faults, through starts, ends, undo and resumption.
+    /// A reader of events.csv reconstructs the run's active faults, through starts and ends.
     void theTextsOfEventsGiveTheSameValue()
     {
         for (std::uint32_t seed = 1; seed <= 200; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 2);
             ActiveFaults all(eightWorkers(), true);
             ActiveFaults read(eightWorkers(), true);
-            ActiveFaults::Change last;
             for (int i = 1; i <= 40; ++i) {
                 const double nowS = i / 3.0;
                 std::vector<Event> events;
@@ -361,13 +311,13 @@ private Q_SLOTS:
                     }
                 }
                 const std::uint32_t what = random.below(8);
-                if (what < 6) {
+                if (what < 7) {
                     const Fault fault = anyFault(random);
-                    last = all.apply(fault, nowS);
-                    events.push_back(makeFaultBeginEvent(fault, nowS, last.begun.empty() ? 0 : last.begun.front()));
+                    const auto change = all.apply(fault, nowS);
+                    events.push_back(makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
                 } else {
-                    last = what == 6 ? all.undo(last, nowS) : all.endAll(nowS);
-                    const std::vector<Event> newEvents = eventsOf(all, last);
+                    const auto ended = all.end(activeIdsOf(all), nowS);
+                    const std::vector<Event> newEvents = eventsOf(all, ended);
                     events.insert(events.end(), newEvents.begin(), newEvents.end());
                 }
                 for (const Event& event : events) {
@@ -384,7 +334,6 @@ private Q_SLOTS:
         for (const auto& [kind, subject, detail] :
              std::vector<std::array<const char*, 3>>{{"crash", "999999", ""},
                                                      {"crash-end", "3", "id=7"},
-                                                     {"crash-again", "3", "id=9;continues=7"},
                                                      {"link", "0>99", "loss=1"},
                                                      {"link", "server>2", "loss=1"},
                                                      {"partition", "network", "group=77"},

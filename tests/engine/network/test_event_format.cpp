@@ -19,8 +19,8 @@ private Q_SLOTS:
     {
         int next = int(EventKind::started);
         for (const std::string name :
-             {"started", "paused", "resumed", "step", "replanned", "finished", "stopped", "stalled", "failed",
-              "rejoined", "diverged", "rejected", "counted", "pc-up", "pc-silent", "pc-dead", "pc-cut", "pc-healed"}) {
+             {"started", "paused", "resumed", "finished", "stopped", "stalled", "failed", "rejoined", "diverged",
+              "rejected", "counted", "pc-up", "pc-silent", "pc-dead", "pc-cut", "pc-healed"}) {
             const Event event = parseEvent(0.0, name, "1", "");
             QCOMPARE(int(event.kind), next++);
             QCOMPARE(eventKindName(event), name);
@@ -31,7 +31,7 @@ private Q_SLOTS:
     void everyFaultKindIsReadBackInEveryPhase()
     {
         for (const FaultKindInfo& info : faultKinds()) {
-            for (const char* suffix : {"", "-end", "-again"}) {
+            for (const char* suffix : {"", "-end"}) {
                 const std::string name = info.name + std::string(suffix);
                 const Event event = parseEvent(0.0, name, "1", "id=3");
                 QCOMPARE(event.kind, EventKind::fault);

@@ -74,7 +74,6 @@ private Q_SLOTS:
     void whatOnlyImagesHaveIsRefusedForATable();
     void aChangedNumberOfATableIsAnotherDataSet();
     void pausedRunsStandStill();
-    void oneStepIsOneStepOfEveryWorker();
     void pacedWorkersKeepTheirPace();
     void divergenceFailsTheRunWithAReason();
     void centralizedTrainingIsOneWorkerWithAllData();
@@ -244,25 +243,6 @@ void TestRun::pausedRunsStandStill()
     QVERIFY(watcher.until([&] { return watcher.update.status.steps > steps + 20; }));
     QVERIFY(watcher.saw("paused"));
     QVERIFY(watcher.saw("resumed"));
-}
-
-void TestRun::oneStepIsOneStepOfEveryWorker()
-{
-    const auto run = startRun(vectors(4, 1.0, 0.2));
-    run->pause();
-    Watcher watcher(*run);
-    QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::paused; }));
-    std::vector<std::uint64_t> before;
-    for (const WorkerStatus& status : watcher.update.status.workers) {
-        before.push_back(status.steps);
-    }
-    for (std::uint64_t step = 1; step <= 3; ++step) {
-        run->singleStep();
-        QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::paused; }));
-        for (std::size_t worker = 0; worker < 4; ++worker) {
-            QCOMPARE(watcher.update.status.workers[worker].steps, before[worker] + step);
-        }
-    }
 }
 
 void TestRun::pacedWorkersKeepTheirPace()

@@ -30,8 +30,7 @@ private Q_SLOTS:
     void withAWatcherAStalledRunWaits();
     void waitingForRepliesInFlightIsNotAStall();
     void corruptParametersAreRejectedAndCounted();
-    void commandsBecomeAScenarioThatReplaysThem();
-    void aChangedTimelineActsInARunningRun();
+    void commandsActAndAreLogged();
 };
 
 void TestRunFaults::othersSurviveACrashAndARejoinerTakesAPeersParameters()
@@ -179,7 +178,7 @@ void TestRunFaults::corruptParametersAreRejectedAndCounted()
     }
 }
 
-void TestRunFaults::commandsBecomeAScenarioThatReplaysThem()
+void TestRunFaults::commandsActAndAreLogged()
 {
     const auto run = startRun(vectors(4, 1.0, 0.2));
     Watcher watcher(*run);
@@ -189,41 +188,6 @@ void TestRunFaults::commandsBecomeAScenarioThatReplaysThem()
     run->post(probability);
     QVERIFY(watcher.until([&] { return watcher.saw("crash") && watcher.saw("probability"); }));
     QCOMPARE(watcher.update.status.probability, 0.7);
-    const Scenario recorded = run->recordedScenario();
-    QCOMPARE(recorded.faults.size(), std::size_t(2));
-    const Result<Scenario> readBack = parseScenario(toJson(recorded));
-    QVERIFY2(bool(readBack), readBack ? "" : readBack.error().str().c_str());
-    QCOMPARE(readBack->faults[0].workers, std::vector<int>{1});
-    QCOMPARE(readBack->faults[1].probability, 0.7);
-}
-
-void TestRunFaults::aChangedTimelineActsInARunningRun()
-{
-    Scenario scenario = vectors(4, 1.0, 0.2);
-    const auto at = [](double timeS, int worker) {
-        Fault crash = faultOf(FaultKind::crash, {worker});
-        crash.atS = timeS;
-        return crash;
-    };
-    scenario.faults = {at(0.05, 0), at(0.8, 1)};
-    const auto run = startRun(scenario);
-    Watcher watcher(*run);
-    QVERIFY(watcher.until([&] { return watcher.saw("crash"); }));
-    QVERIFY(bool(run->setTimeline({at(0.05, 3), at(0.9, 2)})));  // The time of worker 3's fault has passed.
-    QCOMPARE(run->recordedScenario().faults.back().workers, std::vector<int>{2});
-    QVERIFY(watcher.until([&] { return watcher.update.status.timeS > 1.0; }));
-    std::vector<WorkerState> states;
-    for (const WorkerStatus& worker : watcher.update.status.workers) {
-        states.push_back(worker.state);
-    }
-    const auto crashed = WorkerState::crashed;
-    QVERIFY(states[0] == crashed);
-    QVERIFY(states[1] != crashed);
-    QVERIFY(states[2] == crashed);
-    QVERIFY(states[3] != crashed);
-    QVERIFY(watcher.saw("replanned"));
-    QVERIFY(bool(run->setTimeline({})));
-    QCOMPARE(run->recordedScenario().faults.size(), std::size_t(2));
 }
 
 QTEST_GUILESS_MAIN(TestRunFaults)

@@ -87,7 +87,7 @@ void addClocks()
 
 }  // namespace
 
-/// Tests the active faults of a run: from the timeline, from commands, after undo, and in its files.
+/// Tests the active faults of a run: from the timeline, from commands, and in its files.
 class TestRunsUnderFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -100,11 +100,9 @@ private Q_SLOTS:
     void aWatchedStallMakesNoTimePassAndEndsWithARestore();
     void aStandstillIsReportedWhileItLasts();
     void aWorkerWithOnlyDeadLinksIsAnIsland();
-    void undoRestoresThePreviousFaults();
     void oneOfSeveralFaultsCanBeEndedEarly();
-    void undoingTheRejoinOfARunningWorkerDoesNotCrashIt();
-    void recordedRunsReplayUndoneCommands_data();
-    void recordedRunsReplayUndoneCommands();
+    void theEventsOfAFolderGiveTheActiveFaults_data();
+    void theEventsOfAFolderGiveTheActiveFaults();
 };
 
 void TestRunsUnderFaults::theEndOfATimedFaultLeavesLaterOnes()
@@ -173,7 +171,7 @@ void TestRunsUnderFaults::aWatchedStallMakesNoTimePassAndEndsWithARestore()
     // Elapsed real time is under test: the clock must not count it while the run is stalled.
     QTest::qSleep(100);
     QCOMPARE(statusOf(*run).timeS, stalled.timeS);
-    run->restoreAll();
+    run->endFaults(activeIdsOf(*stalled.faults));
     QTRY_VERIFY_WITH_TIMEOUT(statusOf(*run).steps > stalled.steps + 40, 20000);
 }
 
@@ -205,32 +203,6 @@ void TestRunsUnderFaults::aWorkerWithOnlyDeadLinksIsAnIsland()
     QCOMPARE(statusOf(*run).islands, (std::vector<std::vector<int>>{{0, 1, 2, 4, 5, 6, 7}, {3}}));
 }
 
-void TestRunsUnderFaults::undoRestoresThePreviousFaults()
-{
-    const auto run = startRun(onClock(Clock::simulated, {partitionAt(1)}), {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->runUntil(2.0));
-    const std::uint64_t healed = run->post(faultOf(FaultKind::heal));
-    const std::uint64_t slowed = run->post(faultOf(FaultKind::slow, {5}, 4.0));
-    QVERIFY(run->runUntil(3.0));
-    QVERIFY(statusOf(*run).islands.size() == 1);
-    QVERIFY(statusOf(*run).faults->slowFactor(5) == 4.0);
-    const std::uint64_t restored = run->restoreAll();
-    QVERIFY(run->runUntil(4.0));
-    QVERIFY(statusOf(*run).faults->active().empty());
-    run->undo(restored);
-    QVERIFY(run->runUntil(5.0));
-    QCOMPARE(statusOf(*run).faults->slowFactor(5), 4.0);
-    run->undo(slowed);
-    const std::uint64_t apart = run->undo(healed);
-    QVERIFY(run->runUntil(6.0));
-    QVERIFY(statusOf(*run).islands.size() == 2);
-    QVERIFY(statusOf(*run).faults->slowFactor(5) == 1.0);
-    run->undo(apart);
-    run->undo(apart);  // A second undo has no effect.
-    QVERIFY(run->runUntil(7.0));
-    QCOMPARE(statusOf(*run).islands.size(), std::size_t(1));
-}
-
 void TestRunsUnderFaults::oneOfSeveralFaultsCanBeEndedEarly()
 {
     Fault dead = faultOf(FaultKind::link, {3});
@@ -240,30 +212,14 @@ void TestRunsUnderFaults::oneOfSeveralFaultsCanBeEndedEarly()
     const auto run = startRun(onClock(Clock::simulated, {dead}), {.folder = {}, .horizonS = 0.5});
     QVERIFY(run->runUntil(2.0));
     run->post(faultOf(FaultKind::slow, {5}, 4.0));
-    const std::uint64_t ended = run->endFaults({statusOf(*run).faults->active().front().id});
+    run->endFaults({statusOf(*run).faults->active().front().id});
     QVERIFY(run->runUntil(3.0));
     QCOMPARE(statusOf(*run).faults->active().size(), std::size_t(1));
     QVERIFY(!statusOf(*run).faults->hasLinkFaults());
     QVERIFY(statusOf(*run).islands.size() == 1);
-    run->undo(ended);
-    QVERIFY(run->runUntil(4.0));
-    QVERIFY(!statusOf(*run).faults->canDeliver(3, 0));
-    QVERIFY(run->runUntil(11.0));  // The restored fault keeps its original end time.
-    QVERIFY(statusOf(*run).faults->canDeliver(3, 0));
 }
 
-void TestRunsUnderFaults::undoingTheRejoinOfARunningWorkerDoesNotCrashIt()
-{
-    const auto run = startRun(onClock(Clock::simulated, {}), {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->runUntil(1.0));
-    const std::uint64_t back = run->post(faultOf(FaultKind::rejoin, {1}));
-    QVERIFY(run->runUntil(2.0));
-    run->undo(back);
-    QVERIFY(run->runUntil(3.0));
-    QCOMPARE(statusOf(*run).workers[1].state, WorkerState::running);
-}
-
-void TestRunsUnderFaults::recordedRunsReplayUndoneCommands_data()
+void TestRunsUnderFaults::theEventsOfAFolderGiveTheActiveFaults_data()
 {
     QTest::addColumn<int>("seed");
     for (int seed = 1; seed <= test::seeds(20); ++seed) {
@@ -271,9 +227,8 @@ void TestRunsUnderFaults::recordedRunsReplayUndoneCommands_data()
     }
 }
 
-/// Posts random commands, undoes some and sometimes restores everything. The folder's events must give the run's active
-/// faults, and replaying the recorded scenario must give the same files except for events.csv.
-void TestRunsUnderFaults::recordedRunsReplayUndoneCommands()
+/// Posts random commands and sometimes ends all faults.
+void TestRunsUnderFaults::theEventsOfAFolderGiveTheActiveFaults()
 {
     QFETCH(int, seed);
     RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 4);
@@ -283,17 +238,12 @@ void TestRunsUnderFaults::recordedRunsReplayUndoneCommands()
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = startRun(scenario, {.folder = folder, .threads = 1, .horizonS = 0.1});
-    std::vector<std::uint64_t> done;
     for (int i = 1; i <= 30; ++i) {
         QVERIFY(run->runUntil(0.35 * i));
-        const std::uint32_t what = random.below(8);
-        if (what < 5 || done.empty()) {
-            done.push_back(run->post(randomFault(random, true)));
-        } else if (what < 7) {
-            run->undo(done.back());
-            done.pop_back();
+        if (random.below(8) < 7) {
+            run->post(randomFault(random, true));
         } else {
-            done.push_back(run->restoreAll());
+            run->endFaults(activeIdsOf(*statusOf(*run).faults));
         }
     }
     (void)run->runUntil(13.0);
@@ -305,12 +255,6 @@ void TestRunsUnderFaults::recordedRunsReplayUndoneCommands()
         read.replay(event);
     }
     QVERIFY(read.all() == statusOf(*run).faults->all());
-
-    auto expected = csvFiles(folder);
-    auto actual = filesOf(*parseScenario(toJson(run->recordedScenario())), 1);
-    for (const char* name : {"metrics.csv", "workers.csv", "exchanges.csv"}) {
-        QVERIFY2(actual.at(name) == expected.at(name), name);
-    }
 }
 
 QTEST_GUILESS_MAIN(TestRunsUnderFaults)

@@ -73,10 +73,6 @@ QString loggedEventKindText(const Event& event)
         return EventLog::tr("Paused");
     case EventKind::resumed:
         return EventLog::tr("Resumed");
-    case EventKind::step:
-        return EventLog::tr("Advanced by one step");
-    case EventKind::replanned:
-        return EventLog::tr("Fault schedule changed");
     case EventKind::finished:
         return EventLog::tr("Run finished");
     case EventKind::stopped:

@@ -173,13 +173,6 @@ struct ServerStatus {
     int waiting = 0;  ///< Number of received messages that it has not handled yet.
 };
 
-/// The training loss of one step of one worker.
-struct LossSample {
-    double timeS = 0.0;
-    int worker = 0;
-    float loss = 0.0F;  ///< Mean cross-entropy of the mini-batch, in nats. May be NaN.
-};
-
 /// One-vs-rest precision, recall and error rates of one class.
 struct ClassScore {
     std::string name;

@@ -17,8 +17,6 @@ struct RunStatus {
     double timeS = 0.0;
     std::uint64_t steps = 0;
     double epochs = 0.0;
-    /// Achieved ÷ requested pace over the last few seconds (live clock: for the steps of paced workers).
-    double paceRatio = 1.0;
     std::vector<WorkerStatus> workers;   ///< one per worker
     std::optional<ServerStatus> server;  ///< Set only for protocols that have a server.
     /// Groups of live workers that can reach each other; a single entry if all can.
@@ -43,12 +41,8 @@ struct RunDelta {
     /// Records that wait for an evaluation, without their scores, so that loss and divergence can be shown at once.
     /// Each comes again in `records`, in a later delta.
     std::vector<Record> previews;
-    std::vector<Event> events;  ///< Never dropped.
-    /// If the queue is not drained in time, the newest samples are dropped and counted.
-    std::vector<LossSample> losses;
-    std::vector<MessageTrace> messages;  ///< Dropped and counted in the same way as `losses`.
-    std::uint64_t lossesSkipped = 0;     ///< Number of loss samples dropped since the start of the run.
-    std::uint64_t messagesSkipped = 0;   ///< Number of message traces dropped since the start of the run.
+    std::vector<Event> events;           ///< Never dropped.
+    std::vector<MessageTrace> messages;  ///< The newest are dropped if the run is not drained in time.
 };
 
 /// The current status of a run and what it has produced since the last call of Run::drain().

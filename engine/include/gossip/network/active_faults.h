@@ -22,9 +22,6 @@ struct FaultInstance {
     Fault fault;           ///< The kind, targets and settings; `atS` is the actual start time.
     double endedS = std::numeric_limits<double>::infinity();  ///< Infinite while the fault is active.
 
-    /// ID of the instance that this one reactivates, or from which it was split off to end earlier; 0 if there is none.
-    std::uint64_t continues = 0;
-
     [[nodiscard]] bool isActive() const { return endedS == std::numeric_limits<double>::infinity(); }
     /// Returns the time at which the fault ended or will expire, or infinity if it lasts until it is ended explicitly.
     [[nodiscard]] double untilS() const;
@@ -68,13 +65,6 @@ public:
     Change apply(const Fault& fault, double nowS);
     /// Ends those of \p ids that are still active.
     Change end(const std::vector<std::uint64_t>& ids, double nowS);
-    /// Ends all faults, which leaves the scenario's base settings without its timeline.
-    Change endAll(double nowS);
-    /// Reactivates ended faults for the remainder of their original duration.
-    Change reactivate(const std::vector<std::uint64_t>& ids, double nowS);
-    /// Undoes a change: ends the faults that it started and reactivates those that it ended. The result can itself be
-    /// undone.
-    Change undo(const Change& change, double nowS);
     /// Applies a recorded event; events unrelated to faults are ignored. Replaying all events of a run in order
     /// reproduces its faults.
     Change replay(const Event& event);
@@ -152,7 +142,6 @@ private:
     void set(LinkSettings& settings, const Fault& fault) const;
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Fault& fault) const;
-    [[nodiscard]] bool stemsFrom(const FaultInstance& instance, const std::vector<std::uint64_t>& ids) const;
     void begin(const Fault& fault, double nowS, Change& change);
     void endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change);
     template <class Which>

@@ -24,10 +24,8 @@ bool isPcEvent(const Event& event);
 /// Creates the event for a fault that takes effect.
 /// \param id  The id of the active fault that it started, or 0 if it started none.
 Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id);
-/// Creates the event for a fault that has expired or was undone.
+/// Creates the event for a fault that has expired or was ended by a command.
 Event makeFaultEndEvent(const FaultInstance& fault);
-/// Creates the event for a fault that resumes because its end was undone.
-Event makeFaultResumeEvent(const FaultInstance& fault);
 /// Creates a `counted` event: from now on, the worker's parameters are the average over \p counted workers (RelaySGD).
 Event makeCountedEvent(double nowS, int worker, int counted);
 

@@ -13,7 +13,7 @@ namespace gossip {
 /// What an event reports. The names in files are defined in event_format.cpp.
 enum class EventKind {
     unknown,  ///< A row of events.csv that this version cannot interpret.
-    /// A fault takes effect, ends or resumes; see Event::fault and Event::phase. A fault that another one ends
+    /// A fault takes effect or ends; see Event::fault and Event::phase. A fault that another one ends
     /// implicitly (a crash by a rejoin, a slider's value by the next value) gets no event; ActiveFaults derives that.
     fault,
 
@@ -21,8 +21,6 @@ enum class EventKind {
     started,
     paused,
     resumed,
-    step,
-    replanned,  ///< The fault schedule changed.
     finished,
     stopped,
     stalled,
@@ -46,8 +44,8 @@ enum class EventKind {
 
 /// One row of events.csv, together with its parsed meaning.
 struct Event {
-    /// A lasting fault ends when it expires or is undone, and resumes when that end is undone.
-    enum class Phase { begins, ends, resumes };
+    /// A lasting fault ends when it expires or a command ends it.
+    enum class Phase { begins, ends };
 
     double timeS = 0.0;
     EventKind kind = EventKind::unknown;
@@ -58,7 +56,6 @@ struct Event {
     std::optional<Fault> fault = {};
     Phase phase = Phase::begins;     ///< Fault events only.
     std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
-    std::uint64_t resumedId = 0;     ///< For Phase::resumes: the id of the fault whose end was undone.
     std::optional<int> worker = {};  ///< Worker events: the worker, or kServerNode for the server.
     std::optional<int> from = {};    ///< Worker events: the peer.
     /// For EventKind::counted (RelaySGD): the number of workers that the worker averages over from now on.

@@ -89,8 +89,6 @@ public:
 
     void pause();
     void resume();
-    /// Lets every live worker take one step, then pauses again.
-    void singleStep();
     /// Ends the run after the steps in flight; evaluates and writes everything. Does not block.
     void requestStop();
     /// Like requestStop(), but only for this process. A distributed run continues on the other nodes.
@@ -104,24 +102,10 @@ public:
     /// \return false if the run has ended
     bool runUntil(double untilS);
     /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
-    /// \return the command number, for undo()
-    std::uint64_t post(const Fault& command);
-    /// Exactly reverts one of the last 1,000 commands. Faults that the command started end, and faults that it ended
-    /// become active again for the time that they would still have had. Undoing a command that changed nothing has no
-    /// effect. Undo several commands in reverse order. The undo is also recorded in events.csv.
-    /// \return the number of this command; undoing it redoes the original command
-    std::uint64_t undo(std::uint64_t number);
+    void post(const Fault& command);
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
     /// already ended are ignored.
-    /// \return the command number, for undo()
-    std::uint64_t endFaults(const std::vector<std::uint64_t>& faults);
-    /// Ends all active faults and restarts all workers that are down, including diverged ones. This restores the
-    /// scenario as if no timeline entry had fired yet; future entries remain scheduled.
-    /// \return the command number, for undo()
-    std::uint64_t restoreAll();
-    /// Replaces the future part of the timeline with \p faults, skipping those whose time has passed. Logged as
-    /// "replanned". Fails without changing anything if the faults are not valid for the scenario.
-    Result<void> setTimeline(const std::vector<Fault>& faults);
+    void endFaults(const std::vector<std::uint64_t>& faults);
 
     /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
     /// delivers its earlier records and events.
@@ -133,9 +117,6 @@ public:
     [[nodiscard]] bool hasEnded() const;
     /// The scenario with every default filled in.
     [[nodiscard]] const Scenario& scenario() const;
-    /// Returns a scenario for replaying this run: its timeline holds the faults applied so far and those still
-    /// scheduled. After an undo() or restoreAll(), faults that have ended have their actual duration in `for_s`.
-    [[nodiscard]] Scenario recordedScenario() const;
 
     /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
     /// An ONNX model comes with its description, \p path + ".json", and a Python script that runs it, \p path + ".py".
