@@ -30,20 +30,19 @@ double nextMultiple(double nowS, double everyS)
     return rounded(count * everyS);
 }
 
-/// Writes the consensus metrics into \p record and returns the averaged model.
+/// Writes the consensus metrics into \p record.
 /// \param models  One per entry of \p workers; must not be empty.
-FlatArray measureConsensus(const std::vector<int>& workers, const std::vector<FlatArray>& models, Record& record)
+void measureConsensus(const std::vector<int>& workers, const std::vector<FlatArray>& models, Record& record)
 {
     std::vector<std::size_t> all(workers.size());
     std::iota(all.begin(), all.end(), std::size_t{0});
-    FlatArray mean = metrics::averageModels(models, all);
+    const FlatArray mean = metrics::averageModels(models, all);
     const metrics::Consensus consensus = metrics::consensus(models, mean);
     record.metrics.consensusDistance = consensus.distance;
     record.metrics.relativeConsensusDistance = consensus.relative;
     for (std::size_t i = 0; i < workers.size(); ++i) {
         record.workers[std::size_t(workers[i])].distanceToMean = consensus.distances[i];
     }
-    return mean;
 }
 
 /// The mean and the minimum of the values that were measured.
@@ -122,7 +121,6 @@ Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& sc
       m_folder(folder),
       m_coordinator(coordinator),
       m_target(scenario),
-      m_diagnostics(scenario, cluster, m_net.get()),
       m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
       m_usesValidation(m_data && !m_data->validationOrder.empty())
 {}
@@ -272,9 +270,7 @@ void Recorder::takeRecord(double nowS, Scope scope, std::optional<FlatArray> fin
     }
     const bool hasAllModels = snapshot.isComplete && !snapshot.living.empty();
     if (hasAllModels) {
-        const FlatArray mean = measureConsensus(snapshot.living, snapshot.parameters, pending.record);
-        pending.record.diagnostics =
-            m_diagnostics.sample(snapshot, mean, pending.record.metrics.consensusDistance, scope != Scope::none);
+        measureConsensus(snapshot.living, snapshot.parameters, pending.record);
     } else if (remote) {
         estimateFromSketches(*remote, pending.record);
     }
@@ -522,7 +518,7 @@ std::string Recorder::nameOfIsland(const std::vector<int>& island) const
 void Recorder::serialize(Archive& archive)
 {
     archive.section("recorder");
-    archive(m_target, m_consensusRate, m_diagnostics);
+    archive(m_target, m_consensusRate);
     archive.seconds(m_nextRecordS, m_nextEvaluationS, m_cooldownUntilS, m_evaluationCpuSeconds);
     archive.bounded(m_lastValidationScore, 0.0, 1.0);
     const std::shared_ptr<const BestModel> saved = best();

@@ -4,7 +4,6 @@
 #include "cluster/scheduler.h"
 #include "metrics/consensus_rate.h"
 #include "metrics/target_tracker.h"
-#include "run/diagnostics_sampler.h"
 #include "run/evaluation_job.h"
 #include "run/run_coordinator.h"
 #include "run/scored_model.h"
@@ -119,7 +118,6 @@ private:
     std::optional<RemoteSnapshot> m_remoteSnapshot;  ///< To be used by the next record.
     metrics::TargetTracker m_target;
     metrics::ConsensusRate m_consensusRate;
-    DiagnosticsSampler m_diagnostics;
     std::deque<PendingRecord> m_pending;
     double m_nextRecordS = 0.0;
     double m_nextEvaluationS = 0.0;

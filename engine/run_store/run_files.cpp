@@ -260,8 +260,7 @@ bool clearForNewRun(const std::string& folder)
         return false;
     }
     const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",   "workers.csv",
-                                        "events.csv",    "groups.csv", "exchanges.csv", "instruments.csv",
-                                        "layers.csv",    "pairs.csv",  "paths.csv",     "checkpoint"};
+                                        "events.csv",    "groups.csv", "exchanges.csv", "checkpoint"};
     std::vector<fs::path> leftovers;
     for (fs::recursive_directory_iterator entry(folder, failure), end; entry != end; entry.increment(failure)) {
         const fs::path& path = entry->path();

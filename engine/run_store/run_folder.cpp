@@ -4,7 +4,6 @@
 #include "core/files.h"
 #include "core/folder_lock.h"
 #include "run_store/csv_builder.h"
-#include "run_store/diagnostics_csv.h"
 #include "run_store/run_log.h"
 #include "run_store/run_tables.h"
 
@@ -68,8 +67,7 @@ struct RunFolder::Impl {
     std::optional<platform::FolderLock> lock;
     const LogLevel logLevel;
     std::optional<RunLog> log;  // Created after the other files.
-    std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, ledger;
-    bool hasDiagnostics = false;  // True if the scenario records diagnostics.
+    std::optional<platform::AppendFile> metrics, workers, events, groups, ledger;
     bool hasLedger = false;
     CsvBuilder csv;  // Reused to avoid an allocation per record.
     std::optional<Error> failure;
@@ -115,10 +113,6 @@ struct RunFolder::Impl {
     {
         std::vector<CsvFile> all{
             {metricsTable(), metrics}, {workersTable(), workers}, {eventsTable(), events}, {groupsTable(), groups}};
-        if (hasDiagnostics) {
-            all.emplace_back(diagnosticsTable(), instruments);
-            all.emplace_back(layersTable(), layers);
-        }
         if (hasLedger) {
             all.emplace_back(ledgerTable(), ledger);
         }
@@ -133,11 +127,7 @@ struct RunFolder::Impl {
         return {};
     }
 
-    void configure(const Scenario& resolved)
-    {
-        hasDiagnostics = resolved.recordInstruments;
-        hasLedger = resolved.clock == Clock::distributed;
-    }
+    void configure(const Scenario& resolved) { hasLedger = resolved.clock == Clock::distributed; }
 
     Result<void> createFiles(const Scenario& resolved)
     {
@@ -284,24 +274,10 @@ Result<void> RunFolder::append(const Record& record)
         result =
             m_impl->appendLines(*m_impl->ledger, ledgerTable(), {LedgerRow{*record.weights, record.metrics.timeS}});
     }
-    if (result && record.diagnostics && m_impl->hasDiagnostics) {
-        result = appendDiagnostics(*record.diagnostics);
-    }
     if (result) {
         result = m_impl->appendLines(*m_impl->metrics, metricsTable(), {record.metrics});
     }
     return m_impl->latchError(std::move(result));
-}
-
-Result<void> RunFolder::appendDiagnostics(const Diagnostics& diagnostics)
-{
-    GOSSIP_TRY(m_impl->appendLines(*m_impl->layers, layersTable(), layerRows(diagnostics)));
-    GOSSIP_TRY(m_impl->appendLines(*m_impl->instruments, diagnosticsTable(), {diagnosticsRow(diagnostics)}));
-    if (!diagnostics.trajectories) {
-        return {};
-    }
-    GOSSIP_TRY(writeFile(pairsTable().fileName, pairsTable().text(pairRows(diagnostics))));
-    return writeFile(trajectoriesTable().fileName, trajectoriesTable().text(trajectoryRows(diagnostics)));
 }
 
 Result<void> RunFolder::append(const Event& event)

@@ -44,7 +44,7 @@ public:
     ~RunFolder();
 
     /// The write positions of the append-only CSV files that the run writes, in this order: metrics.csv, workers.csv,
-    /// events.csv, groups.csv and, if enabled, instruments.csv, layers.csv and ledger.csv.
+    /// events.csv, groups.csv and, on several PCs, ledger.csv.
     using Marks = std::vector<platform::FileMark>;
     [[nodiscard]] Marks marks() const;
     /// Flushes everything appended so far to disk, so that it survives a power failure.
@@ -70,7 +70,6 @@ public:
     [[nodiscard]] bool hasSummary() const;
 
 private:
-    Result<void> appendDiagnostics(const Diagnostics& diagnostics);
     struct Impl;
     explicit RunFolder(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;

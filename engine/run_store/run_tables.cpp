@@ -144,48 +144,4 @@ const CsvTable<ExchangeRow>& exchangesTable()
     return table;
 }
 
-const CsvTable<DiagnosticsRow>& diagnosticsTable()
-{
-    static const CsvTable<DiagnosticsRow> table{
-        .fileName = "instruments.csv",
-        .columns = {{"time_s", &DiagnosticsRow::timeS},
-                    {"contraction_per_round", &DiagnosticsRow::contraction},
-                    {"predicted_contraction_per_round", &DiagnosticsRow::predictedContraction},
-                    {"mean_pair_distance", &DiagnosticsRow::meanPairDistance},
-                    {"largest_pair_distance", &DiagnosticsRow::largestPairDistance},
-                    {"path_share_shown", &DiagnosticsRow::explainedVariance}}};
-    return table;
-}
-
-const CsvTable<LayerRow>& layersTable()
-{
-    static const CsvTable<LayerRow> table{.fileName = "layers.csv",
-                                          .columns = {{"time_s", &LayerRow::timeS},
-                                                      {"layer", &LayerRow::layer},
-                                                      {"parameters", &LayerRow::parameters},
-                                                      {"consensus_distance", &LayerRow::consensusDistance}}};
-    return table;
-}
-
-const CsvTable<PairRow>& pairsTable()
-{
-    static const CsvTable<PairRow> table{.fileName = "pairs.csv",
-                                         .columns = {{"from", &PairRow::from},
-                                                     {"to", &PairRow::to},
-                                                     {"distance", &PairRow::distance},
-                                                     {"sent_per_step", &PairRow::sentPerStep},
-                                                     {"expected_per_step", &PairRow::expectedPerStep}}};
-    return table;
-}
-
-const CsvTable<TrajectoryRow>& trajectoriesTable()
-{
-    static const CsvTable<TrajectoryRow> table{.fileName = "paths.csv",
-                                               .columns = {{"time_s", &TrajectoryRow::timeS},
-                                                           {"worker", &TrajectoryRow::worker},
-                                                           {"x", &TrajectoryRow::x},
-                                                           {"y", &TrajectoryRow::y}}};
-    return table;
-}
-
 }  // namespace gossip::io

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "run_store/csv_table.h"
-#include "run_store/diagnostics_csv.h"
 
 #include <gossip/metrics/records.h>
 #include <gossip/network/events.h>
@@ -32,9 +31,5 @@ const CsvTable<EventRow>& eventsTable();
 const CsvTable<GroupRow>& groupsTable();
 const CsvTable<LedgerRow>& ledgerTable();
 const CsvTable<ExchangeRow>& exchangesTable();
-const CsvTable<DiagnosticsRow>& diagnosticsTable();
-const CsvTable<LayerRow>& layersTable();
-const CsvTable<PairRow>& pairsTable();
-const CsvTable<TrajectoryRow>& trajectoriesTable();
 
 }  // namespace gossip::io

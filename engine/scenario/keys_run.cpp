@@ -129,12 +129,6 @@ void addEvaluationKeys(Keys& keys)
         {GOSSIP_TEXT("Recording interval"), GOSSIP_TEXT("Time between two recorded rows of metrics."), "s"},
         [](auto& s) -> auto& { return s.recordingEveryS; }));
     keys.push_back(valueKey(
-        "recording.instruments", {0, 1},
-        {GOSSIP_TEXT("Record diagnostics"),
-         GOSSIP_TEXT("Writes per-layer and pairwise model distances, measured and expected mixing, and model "
-                     "trajectories to separate CSV files.")},
-        [](auto& s) -> auto& { return s.recordInstruments; }));
-    keys.push_back(valueKey(
         "evaluation.every_s", {0, 3600},
         {GOSSIP_TEXT("Evaluation interval"),
          GOSSIP_TEXT("Time between two evaluations of the models on the test set. 0 fits it to the length of the run."),

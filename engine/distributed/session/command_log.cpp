@@ -69,13 +69,13 @@ NodeShare CommandLog::shareOf(int host) const
     return share;
 }
 
-Result<void> CommandLog::validateFaults(std::span<Fault> faults) const
+Result<void> CommandLog::validateFault(Fault& fault) const
 {
     Scenario scenario = run.scenario;
-    scenario.faults.assign(faults.begin(), faults.end());
+    scenario.faults = {fault};
     const Result<Scenario> checked = checkScenario(scenario);
     GOSSIP_TRY(checked);
-    std::copy(checked->faults.begin(), checked->faults.end(), faults.begin());
+    fault = checked->faults.front();
     return {};
 }
 
@@ -131,11 +131,9 @@ Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
                      {std::to_string(m_signedEntries.size())});
     }
     LogEntry entry = signedEntry;
-    Result<void> checked;
     if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
-        checked = validateFaults({fault, 1});
+        GOSSIP_TRY(validateFault(*fault));
     }
-    GOSSIP_TRY(checked);
     m_ids.insert(entry.id);
     m_digest += entry.id;
     m_bytes += bytes;

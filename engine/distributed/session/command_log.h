@@ -61,7 +61,7 @@ private:
         : manifest(std::move(givenManifest)),
           run(std::move(sharedRun))
     {}
-    Result<void> validateFaults(std::span<Fault> faults) const;
+    Result<void> validateFault(Fault& fault) const;
     Result<void> append(const LogEntry& signedEntry, bool hasEffect) GOSSIP_REQUIRES(m_mutex);
 
     mutable Mutex m_mutex;

@@ -69,16 +69,4 @@ void GoSgdRoundRobin::serialize(Archive& archive)
     archive(m_hopTurn, m_neighborTurn);
 }
 
-double GoSgdRoundRobin::expectedSends(const Topology& topology, int from, int to, double p)
-{
-    if (!topology.linked(from, to)) {
-        return 0.0;
-    }
-    if (!topology.isComplete()) {
-        return p / double(topology.out(from).size());
-    }
-    const int workers = topology.workers();
-    return std::has_single_bit(unsigned((to - from + workers) % workers)) ? p / exponentialHopCount(workers) : 0.0;
-}
-
 }  // namespace gossip

@@ -26,9 +26,6 @@ public:
 
     void serialize(Archive& archive) override;
 
-    /// Returns the mean number of messages from \p from to \p to per step without faults, at \p p pushes per step.
-    static double expectedSends(const Topology& topology, int from, int to, double p);
-
 private:
     std::optional<int> nextReceiver(NodeContext& context, double probability) override;
     std::optional<int> nextReachableNeighbor(const NodeContext& context);

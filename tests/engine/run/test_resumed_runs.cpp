@@ -27,7 +27,7 @@ const char* const kTraining = R"({"dataset": {"id": "stripes"}, "model": {"id": 
     "network": {"latency_ms": 7, "jitter_ms": 2, "bandwidth_mbps": 200, "loss": 0.05},
     "faults": [{"at_s": 0.2, "kind": "crash", "workers": [1], "for_s": 0.1}, {"at_s": 0.35, "kind": "slow", "workers": [0], "factor": 3, "for_s": 0.4},
                {"at_s": 0.5, "kind": "partition", "groups": [[0, 1], [2, 3, 4]], "for_s": 0.2}],
-    "recording": {"every_s": 0.1, "instruments": true}, "evaluation": {"every_s": 0.25, "samples": 100}, "checkpoint": {"every_s": 0}})";
+    "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.25, "samples": 100}, "checkpoint": {"every_s": 0}})";
 
 /// Returns the files of the run in \p folder, without the checkpoint and anything that depends on the computer.
 CsvFiles filesIn(const std::string& folder)

@@ -181,10 +181,8 @@ void TestRunFolder::filesDocumentListsEveryColumn()
     using namespace io;
     std::string trials = trialsCsv({}, {});
     trials.pop_back();
-    for (const std::string& header :
-         {metricsTable().header(), workersTable().header(), eventsTable().header(), groupsTable().header(),
-          exchangesTable().header(), diagnosticsTable().header(), layersTable().header(), pairsTable().header(),
-          trajectoriesTable().header(), trials}) {
+    for (const std::string& header : {metricsTable().header(), workersTable().header(), eventsTable().header(),
+                                      groupsTable().header(), exchangesTable().header(), trials}) {
         QVERIFY2(document.contains(QByteArray::fromStdString(header).replace(",", ", ")), header.c_str());
     }
 }
@@ -381,7 +379,6 @@ void TestRunFolder::resumingTruncatesTheLedger()
 {
     Scenario scenario;
     scenario.clock = Clock::distributed;
-    scenario.recordInstruments = true;
     const std::string path = file("").toStdString();
     Record record = someRecord();
     record.weights = WeightAccount{.living = 1.0};

@@ -101,7 +101,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                     "compression": "none", "server_ms": 0},
         "faults": [], "clock": "live",
         "stop": {"epochs": 10, "seconds": 0, "steps": 0, "target_accuracy": 0},
-        "recording": {"every_s": 0.5, "instruments": false},
+        "recording": {"every_s": 0.5},
         "evaluation": {"every_s": 0, "samples": 500, "goal": 0.8, "metric": "accuracy"},
         "checkpoint": {"every_s": 30}
     })");
@@ -147,7 +147,7 @@ void TestScenario::everyValueOfADocumentArrives()
                    {"at_s": 3, "kind": "slow", "workers": [2, 0], "factor": 4},
                    {"at_s": 4, "kind": "corrupt", "workers": [1], "mode": "noise"},
                    {"at_s": 5, "kind": "probability", "probability": 0.5}],
-        "clock": "simulated", "stop": {"epochs": 1, "seconds": 2, "steps": 3, "target_accuracy": 0.5}, "recording": {"every_s": 0.25, "instruments": true},
+        "clock": "simulated", "stop": {"epochs": 1, "seconds": 2, "steps": 3, "target_accuracy": 0.5}, "recording": {"every_s": 0.25},
         "evaluation": {"every_s": 4, "samples": 5, "goal": 0.75}, "checkpoint": {"every_s": 12}})");
     QCOMPARE(s.name, std::string("n"));
     QCOMPARE(s.seed, std::uint64_t(7));
@@ -219,7 +219,6 @@ void TestScenario::everyValueOfADocumentArrives()
     QVERIFY(s.stop.steps == 3);
     QVERIFY(s.stop.targetAccuracy == 0.5);
     QVERIFY(s.recordingEveryS == 0.25);
-    QVERIFY(s.recordInstruments);
     QVERIFY(s.evaluation.everyS == 4);
     QVERIFY(s.evaluation.samples == 5);
     QVERIFY(s.evaluation.goal == 0.75);

@@ -96,10 +96,6 @@ QMap<QString, QStringList> writtenFiles()
             {QStringLiteral("events.csv"), columnsOf(eventsTable().header())},
             {QStringLiteral("groups.csv"), columnsOf(groupsTable().header())},
             {QStringLiteral("exchanges.csv"), columnsOf(exchangesTable().header())},
-            {QStringLiteral("instruments.csv"), columnsOf(diagnosticsTable().header())},
-            {QStringLiteral("layers.csv"), columnsOf(layersTable().header())},
-            {QStringLiteral("pairs.csv"), columnsOf(pairsTable().header())},
-            {QStringLiteral("paths.csv"), columnsOf(trajectoriesTable().header())},
             {QStringLiteral("runs.csv"), columnsOf(gossip::trialsCsv({}, {}))},
             {QStringLiteral("comparison.csv"), columnsOfComparison()},
             {QStringLiteral("summary.json"), keysOfSummary()}};

@@ -89,44 +89,6 @@ struct GroupRow {
     std::optional<double> balancedAccuracy = {};  ///< The mean of the per-class recalls.
 };
 
-/// The consensus distance of the workers within one layer.
-struct LayerDistance {
-    std::string name;  ///< "layer0", "layer1", … in the order of the model.
-    std::size_t parameters = 0;
-    double distance = 0.0;  ///< Consensus distance over this layer's parameters only.
-};
-
-/// The trajectories of the models, projected onto the plane in which they vary most (see TrajectoryProjector). The
-/// plane is fitted to the whole history, so points from different projections are not comparable.
-struct TrajectoryProjection {
-    struct Point {
-        float x = 0.0F;
-        float y = 0.0F;
-    };
-    std::vector<double> timesS;
-    std::vector<Point> points;       ///< Ordered by time, then by compared worker. NaN for a worker that is down.
-    double explainedVariance = 0.0;  ///< Fraction of the total variance that lies in the plane.
-};
-
-/// Diagnostics on how the models of selected workers relate to each other at one point in time. The matrices are
-/// row-major, with one row and one column per compared worker.
-struct Diagnostics {
-    double timeS = 0.0;
-    /// The compared workers in ascending order: all workers up to 64 (fewer for very large models), otherwise an evenly
-    /// spaced subset.
-    std::vector<int> workers;
-    std::vector<LayerDistance> layers;  ///< Computed over all live workers.
-    /// Factor by which the consensus distance changed per round since the previous record. A value above 1 means that
-    /// it grew.
-    std::optional<double> contraction;
-    std::optional<double> predictedContraction;  ///< The factor that communication alone would currently achieve.
-    std::vector<float> distances;  ///< ‖xᵢ − xⱼ‖. This field and the following ones are filled only at evaluations.
-    std::vector<float> sentPerStep;  ///< Messages from row to column per step of the row's worker, since the start.
-    /// The currently expected value of sentPerStep. Empty for protocols without an exchange probability.
-    std::vector<float> expectedPerStep;
-    std::shared_ptr<const TrajectoryProjection> trajectories;
-};
-
 /// The distribution of the total sum-weight in a distributed run. The four parts add up to 1.
 struct WeightAccount {
     double living = 0.0;    ///< Held by the PCs that have replied.
@@ -141,8 +103,6 @@ struct Record {
     std::vector<WorkerRow> workers;
     std::vector<GroupRow> groups;         ///< Empty while all workers can reach each other.
     bool averagedModelAttainable = true;  ///< False if no node could have computed the average over all workers.
-    /// Set if recording.instruments is on.
-    std::shared_ptr<const Diagnostics> diagnostics = {};
     /// One row of ledger.csv. Set in distributed runs, at an observer's evaluations and at the end.
     std::optional<WeightAccount> weights = {};
 };

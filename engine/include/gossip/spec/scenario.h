@@ -97,8 +97,6 @@ struct Scenario {
     NodesSpec nodes;  ///< Used only with the distributed clock.
     StopSpec stop;
     double recordingEveryS = 0.5;
-    /// Also write the diagnostics: instruments.csv, layers.csv, pairs.csv and paths.csv.
-    bool recordInstruments = false;
     EvaluationSpec evaluation;
     double checkpointEveryS = 30.0;            ///< In real time; 0 writes a checkpoint only when the run ends.
     std::map<std::string, std::string> title;  ///< Display name, keyed by language ("en", "ja"). Defaults to `name`.

@@ -165,10 +165,6 @@ std::optional<SpectralGap> pushSpectralGap(const Topology& topology);
 /// Returns whichever of these two gaps describes \p protocol, or nullopt if neither does.
 std::optional<SpectralGap> spectralGap(const Topology& topology, const ProtocolSpec& protocol);
 
-/// Returns the expected number of messages from \p from to \p to per step, if each step is followed with probability
-/// \p p by a message to a uniformly chosen neighbor.
-double expectedSends(const Topology& topology, int from, int to, double p);
-
 /// Predicts the factor by which one step of every worker shrinks the consensus distance, for a resolved scenario in
 /// which the workers only exchange, without faults. Returns nullopt if no prediction is known for the protocol or there
 /// are more than 128 workers.
