@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/document_file.h"
 
-#include "cli/common/output.h"
-
 #ifdef GOSSIP_REPORTS
 
 #include "ui/report/report_file.h"
@@ -14,9 +12,12 @@ namespace gossip::cli {
 
 namespace {
 
-/// Determines the language from the POSIX locale variables.
-std::string systemLanguage()
+/// Returns \p language or, if it is empty, the language of the POSIX locale variables.
+std::string orSystemLanguage(const std::string& language)
 {
+    if (!language.empty()) {
+        return language;
+    }
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
         if (const char* value = std::getenv(name); value != nullptr && *value != '\0') {
             return std::string_view(value).starts_with("ja") ? "ja" : "en";
@@ -27,25 +28,15 @@ std::string systemLanguage()
 
 }  // namespace
 
-int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make)
+Result<void> writeDocument(const report::Document& document, const std::string& file, const std::string& language)
 {
-    const Result<report::Document> document = make();
-    if (!document) {
-        return printDiagnostic(document.error().str(), kExitBadInput);
-    }
-    const Result<void> written = ui::writeReport(*document, file, language.empty() ? systemLanguage() : language);
-    return written ? kExitDone : printDiagnostic(written.error().str(), kExitFailed);
-}
-
-int writeDocumentCharts(const std::string& file, const std::string& language, const report::Document& document)
-{
-    const Result<void> written = ui::writeCharts(document, file, language.empty() ? systemLanguage() : language);
-    return written ? kExitDone : printDiagnostic(written.error().str(), kExitBadInput);
+    const auto write = ui::hasReportExtension(file) ? ui::writeReport : ui::writeCharts;
+    return write(document, file, orSystemLanguage(language));
 }
 
 Result<TextTranslator> exportTranslator(const std::string& language)
 {
-    return ui::translatorFor(language.empty() ? systemLanguage() : language);
+    return ui::translatorFor(orSystemLanguage(language));
 }
 
 }  // namespace gossip::cli
@@ -54,16 +45,9 @@ Result<TextTranslator> exportTranslator(const std::string& language)
 
 namespace gossip::cli {
 
-int writeDocument(const std::string&, const std::string&, const DocumentFactory&)
+Result<void> writeDocument(const report::Document&, const std::string&, const std::string&)
 {
-    return printDiagnostic("This build cannot write reports because it has no Qt. Rebuild with GOSSIP_GUI=ON",
-                           kExitFailed);
-}
-
-int writeDocumentCharts(const std::string&, const std::string&, const report::Document&)
-{
-    return printDiagnostic("This build cannot draw charts because it has no Qt. Rebuild with GOSSIP_GUI=ON",
-                           kExitFailed);
+    return error("This build cannot write reports or charts because it has no Qt. Rebuild with GOSSIP_GUI=ON");
 }
 
 Result<TextTranslator> exportTranslator(const std::string& language)

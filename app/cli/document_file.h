@@ -4,23 +4,16 @@
 #include <gossip/export/run_export.h>
 #include <gossip/report/report.h>
 
-#include <functional>
 #include <string>
 
+/// The exports that need Qt. A language is "ja", "en", or empty for that of the system.
 namespace gossip::cli {
 
-using DocumentFactory = std::function<Result<report::Document>()>;
-
-/// Creates a document with \p make and writes it as PDF. \p make is called only if this build supports reports.
-/// \param language  "ja" or "en". If empty, the system language is used.
-/// \return The exit code.
-int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make);
-
-/// Writes the main charts of \p document as one SVG or PNG image. The rest is as for writeDocument().
-int writeDocumentCharts(const std::string& file, const std::string& language, const report::Document& document);
+/// Writes \p document as PDF or, if \p file ends in .svg or .png, its main charts as one image. Fails in a build
+/// without Qt.
+Result<void> writeDocument(const report::Document& document, const std::string& file, const std::string& language);
 
 /// Returns the translator for exportFolder(). A build without Qt has only English, and fails if Japanese is asked for.
-/// \param language  As for writeDocument().
 Result<TextTranslator> exportTranslator(const std::string& language);
 
 }  // namespace gossip::cli

@@ -27,9 +27,7 @@ namespace {
 /// Shows the progress of an experiment on stderr.
 class ExperimentProgressPrinter {
 public:
-    explicit ExperimentProgressPrinter(const Experiment& experiment)
-        : m_experiment(experiment),
-          m_status(isStderrTerminal())
+    ExperimentProgressPrinter(const Experiment& experiment, bool quiet) : m_experiment(experiment), m_status(quiet)
     {
         for (const TrialResult& row : experiment.rows()) {
             m_reportedRuns.insert(row.run);  // This run ended before the experiment was resumed.
@@ -56,7 +54,7 @@ public:
         }
         m_status.show(line + (now.secondsLeft ? ", " + formatDuration(*now.secondsLeft) + " left" : ""));
     }
-    void stopping() { m_status.show("Stopping; press Ctrl-C again to exit without saving", true); }
+    void stopping() { m_status.showStopping(); }
     void finish() { m_status.clear(); }
 
 private:
@@ -174,8 +172,8 @@ Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKi
     return outcome;
 }
 
-int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
-                  const OutcomePrinter& print)
+Result<int> runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
+                          const OutcomePrinter& print)
 {
     if (arguments.dryRun) {
         return printPlannedRuns(plan, {}, arguments);
@@ -191,23 +189,12 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
         options.folder = reservation.reserve(defaultExperimentFolder(plan));
     }
     const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(std::move(plan), load, options);
-    if (!experiment) {
-        return printDiagnostic(experiment.error().str(), signalExitCodeOr(kExitBadInput));
-    }
-    std::optional<ExperimentProgressPrinter> status;
-    if (!arguments.quiet) {
-        status.emplace(**experiment);
-    }
-    pollUntilEnded(**experiment, status, [](ExperimentProgressPrinter* shown) {
-        if (shown != nullptr) {
-            shown->update();
-        }
-    });
+    GOSSIP_TRY(experiment);
+    ExperimentProgressPrinter status(**experiment, arguments.quiet);
+    pollUntilEnded(**experiment, status, [&status] { status.update(); });
     const ExperimentOutcome& outcome = (*experiment)->wait();
-    if (status) {
-        status->update();
-        status->finish();
-    }
+    status.update();
+    status.finish();
     const int printed = print(outcome, options.folder);
     if (outcome.failure) {
         return printDiagnostic(outcome.failure->str(), kExitFailed);
@@ -229,14 +216,14 @@ int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, con
                      : printed;
 }
 
-int revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,
-                      const OutcomePrinter& print)
+Result<int> revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,
+                              const OutcomePrinter& print)
 {
     if (arguments.dryRun) {
         return printPlannedRuns(outcome.plan, outcome.rows, arguments);
     }
     return arguments.options.resume ? runExperiment(std::move(outcome.plan), arguments, load, print)
-                                    : print(outcome, arguments.options.folder);
+                                    : Result<int>(print(outcome, arguments.options.folder));
 }
 
 }  // namespace gossip::cli

@@ -42,12 +42,12 @@ using OutcomePrinter = std::function<int(const ExperimentOutcome& outcome, const
 /// \return The exit code: kExitBadInput if it could not start, and kExitFailed if a run could not be executed, the
 /// results could not be written or all runs diverged. A single diverging run is a valid result. See also
 /// signalExitCodeOr().
-int runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
-                  const OutcomePrinter& print);
+Result<int> runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,
+                          const OutcomePrinter& print);
 
 /// Handles an experiment from openExperiment(): prints it, resumes it, or lists its remaining runs, as \p arguments
 /// say. Returns the exit code.
-int revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,
-                      const OutcomePrinter& print);
+Result<int> revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,
+                              const OutcomePrinter& print);
 
 }  // namespace gossip::cli

@@ -4,15 +4,14 @@
 #include "cli/common/signals.h"
 
 #include <chrono>
-#include <optional>
 #include <thread>
 
 namespace gossip::cli {
 
 /// Blocks until a run or an experiment has ended. The first Ctrl-C asks it to stop, which \p status reports.
-/// \param onPoll  Called repeatedly with the status to update, or with null if there is none or the work is stopping.
+/// \param onPoll  Called repeatedly meanwhile.
 template <class Work, class Status, class PollCallback>
-void pollUntilEnded(Work& work, std::optional<Status>& status, const PollCallback& onPoll)
+void pollUntilEnded(Work& work, Status& status, const PollCallback& onPoll)
 {
     constexpr std::chrono::milliseconds kPoll{50};
     bool stopping = false;
@@ -20,11 +19,9 @@ void pollUntilEnded(Work& work, std::optional<Status>& status, const PollCallbac
         if (stopRequested() && !stopping) {
             stopping = true;
             work.requestStop();
-            if (status) {
-                status->stopping();
-            }
+            status.stopping();
         }
-        onPoll(status && !stopping ? &*status : nullptr);
+        onPoll();
         std::this_thread::sleep_for(kPoll);
     }
 }

@@ -86,20 +86,12 @@ std::string siteRows(const Summary& summary, const DatasetPtr& data, Metric metr
 
 std::string classTable(const std::vector<ClassScore>& classes)
 {
-    int width = 5;
+    const auto share = [](const std::optional<double>& value) { return value ? formatPercent(*value) : "-"; };
+    std::vector<TableRow> rows{{"Class", "samples", "precision", "recall"}};
     for (const ClassScore& score : classes) {
-        width = std::max(width, displayWidth(elided(score.name)));
+        rows.push_back({elided(score.name), formatCount(score.samples), share(score.precision), share(score.recall)});
     }
-    const auto share = [](const std::optional<double>& value) {
-        return padded(value ? formatPercent(*value) : "-", 12, true);
-    };
-    std::string text("\nThe exported model, by class:\n");
-    text += padded("Class", width) + "   samples   precision      recall\n";
-    for (const ClassScore& score : classes) {
-        text += padded(elided(score.name), width) + padded(formatCount(score.samples), 10, true) +
-                share(score.precision) + share(score.recall) + "\n";
-    }
-    return text;
+    return "\nThe exported model, by class:\n" + tableText(rows);
 }
 
 }  // namespace

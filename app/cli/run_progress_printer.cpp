@@ -7,7 +7,6 @@
 #include <gossip/network/event_format.h>
 
 #include <cmath>
-#include <cstdio>
 
 namespace gossip::cli {
 
@@ -17,9 +16,9 @@ constexpr double kStallWarningS = 3.0;  // Shorter standstills are ordinary wait
 
 }  // namespace
 
-RunProgressPrinter::RunProgressPrinter(const Scenario& scenario, bool terminal)
+RunProgressPrinter::RunProgressPrinter(const Scenario& scenario, bool quiet)
     : m_scenario(scenario),
-      m_status(terminal),
+      m_status(quiet),
       m_timeLeft(scenario.stop)
 {}
 
@@ -38,19 +37,6 @@ void RunProgressPrinter::update(const RunUpdate& update)
         }
     }
     m_status.show(statusText(update));
-}
-
-void RunProgressPrinter::stopping()
-{
-    m_status.show("Stopping; press Ctrl-C again to exit without saving", true);
-    if (m_status.onTerminal()) {
-        std::fputc('\n', stderr);
-    }
-}
-
-void RunProgressPrinter::finish()
-{
-    m_status.clear();
 }
 
 void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& records)

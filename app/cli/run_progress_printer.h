@@ -15,15 +15,15 @@ namespace gossip::cli {
 /// Shows the progress of a run on stderr. Each fault is printed on a line of its own. Not thread-safe.
 class RunProgressPrinter {
 public:
-    RunProgressPrinter(const Scenario& scenario, bool terminal);
+    RunProgressPrinter(const Scenario& scenario, bool quiet);
 
     /// Takes over the history of a resumed run without printing it.
     void restoreHistory(const RunUpdate& past);
     /// Prints a message on a line of its own.
     void printNote(const LocalizedText& sentence) { m_status.printLine(sentence.str()); }
     void update(const RunUpdate& update);
-    void stopping();
-    void finish();
+    void stopping() { m_status.showStopping(); }
+    void finish() { m_status.clear(); }
 
 private:
     void updateLatestEvaluation(const std::vector<Record>& records);

@@ -70,9 +70,8 @@ std::map<std::string, std::string> jsonFilesByName(const fs::path& folder)
     return files;
 }
 
-}  // namespace
-
-Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat)
+/// Reads a file or standard input. Of one that is too large, it reads just enough for the parser to detect that.
+Result<std::string> readTextFile(const std::string& path)
 {
     std::ifstream file;
     if (path != kStandardInput) {
@@ -85,7 +84,7 @@ Result<std::string> readTextFile(const std::string& path, const std::string& err
         input.read(text.data(), std::streamsize(text.size()));
     }
     if (!isOpen || input.bad()) {
-        return error(errorFormat, {path, std::generic_category().message(errno)});
+        return error(kUnreadableScenarioText, {path, std::generic_category().message(errno)});
     }
     text.resize(std::size_t(input.gcount()));
     if (text.empty() && path == kStandardInput) {
@@ -93,6 +92,8 @@ Result<std::string> readTextFile(const std::string& path, const std::string& err
     }
     return text;
 }
+
+}  // namespace
 
 std::map<std::string, std::string> builtInScenarioFiles()
 {
@@ -109,10 +110,10 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     std::error_code unreadable;
     const fs::file_status status = fs::status(nameOrPath, unreadable);
     if (nameOrPath == kStandardInput || (fs::exists(status) && !fs::is_directory(status))) {
-        return readTextFile(nameOrPath, kUnreadableScenarioText);
+        return readTextFile(nameOrPath);
     }
     if (const fs::path shipped = builtInScenarioFile(nameOrPath); !shipped.empty()) {
-        return readTextFile(shipped.string(), kUnreadableScenarioText);
+        return readTextFile(shipped.string());
     }
     if (fs::is_directory(status)) {
         return error("%1 is a folder; give a scenario file (JSON), such as the scenario.json in a run folder",
@@ -145,12 +146,10 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
     if (scenario.workload != Workload::training) {
         return DatasetPtr{};
     }
-    StatusLine status(isStderrTerminal());
+    StatusLine status(quiet || !isStderrTerminal());
     const auto progressOf = [&](const std::string& task) {
         return [&, task](double share) {
-            if (!quiet && status.onTerminal()) {
-                status.show(task + ": " + formatPercent(share));
-            }
+            status.show(task + ": " + formatPercent(share));
             return !stopRequested();
         };
     };

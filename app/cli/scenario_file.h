@@ -11,15 +11,8 @@
 
 namespace gossip::cli {
 
-/// Reads a text file, or standard input for "-".
-/// Of a file that exceeds the size limit of parseScenario() and readComparison(), only one byte more than
-/// the limit is read, so that they detect it.
-/// \param errorFormat  Error text with placeholders for the path and the cause, such as "Cannot read the scenario %1:
-/// %2".
-Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat);
-
 /// Returns the JSON text for the SCENARIO argument, which is a file, "-" or the name of a built-in scenario such as
-/// "two-plants". The size is limited as in readTextFile().
+/// "two-plants".
 Result<std::string> readScenarioText(const std::string& nameOrPath);
 
 /// Returns the folder that paths inside the scenario are relative to.

@@ -1,35 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/shared_options.h"
 
-#include "cli/common/number_options.h"
+#include "cli/common/numbers.h"
 
-#include <gossip/core/utf8.h>
 #include <gossip/run_store/prices_file.h>
-
-#include <algorithm>
-#include <functional>
 
 namespace gossip::cli {
 namespace {
-
-constexpr OptionRange kPriceRange{0, 1e9, false};
-constexpr OptionRange kDefectsRange{0, 1000, false};
-
-/// Adds --prices and passes the contents of the file to \p use.
-void addPricesReader(CLI::App& command, const std::function<void(const ProductionAssumptions&)>& use)
-{
-    const auto read = [use](const std::string& path) {
-        const Result<ProductionAssumptions> prices = readPricesFile(path);
-        if (!prices) {
-            throw CLI::ValidationError("--prices", prices.error().str());
-        }
-        use(*prices);
-    };
-    command
-        .add_option_function<std::string>(
-            "--prices", read, "JSON file with parts per month, defect rate and cost of errors (see the manual)")
-        ->type_name("FILE");
-}
 
 /// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
 double parseThresholdOption(const std::string& text)
@@ -86,37 +63,19 @@ void addQuietFlag(CLI::App& command, bool& quiet)
     command.add_flag("-q,--quiet", quiet, "Do not show progress");
 }
 
-void addPricesFileOption(CLI::App& command, ProductionAssumptions& line)
+void addPricesOption(CLI::App& command, ProductionAssumptions& prices)
 {
-    addPricesReader(command, [&line](const ProductionAssumptions& read) { line = read; });
-}
-
-void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& line)
-{
-    // CLI11 applies options in the order in which they are added, so the single prices replace those of the file.
-    addPricesReader(command, [&prices, &line](const ProductionAssumptions& read) {
-        line = read;
-        prices.currency = read.currency;
-    });
-    addNumberOption(command, "--machine-hour", prices.machineHour, kPriceRange, "Price per worker-hour (default: 0)",
-                    "PRICE");
-    addNumberOption(command, "--gigabyte", prices.gigabyte, kPriceRange, "Price per gigabyte sent (default: 0)",
-                    "PRICE");
-    addNumberOption(command, "--defects-per-thousand", line.defectsPerThousand, kDefectsRange,
-                    "Defective parts per 1,000 on your production line (default: as in the test data)", "N");
-    addNumberOption(command, "--missed-defect", line.missPrice, kPriceRange, "Cost of one missed defect (default: 0)",
-                    "PRICE");
-    addNumberOption(command, "--false-alarm", line.falseAlarmPrice, kPriceRange, "Cost of one false alarm (default: 0)",
-                    "PRICE");
-    const auto isName = [](std::string& text) {
-        const auto characters = decodeUtf8(text);
-        const bool plain = characters && std::none_of(characters->begin(), characters->end(), isControl);
-        return plain ? "" : "the name must be UTF-8 without control characters";
+    const auto read = [&prices](const std::string& path) {
+        const Result<ProductionAssumptions> file = readPricesFile(path);
+        if (!file) {
+            throw CLI::ValidationError("--prices", file.error().str());
+        }
+        prices = *file;
     };
-    const auto setCurrency = [&prices, &line](const std::string& name) { prices.currency = line.currency = name; };
-    command.add_option_function<std::string>("--currency", setCurrency, "Currency of the prices (default: JPY)")
-        ->type_name("NAME")
-        ->check(CLI::Validator(isName, ""));
+    command
+        .add_option_function<std::string>(
+            "--prices", read, "JSON file with parts per month, defect rate and cost of errors (see the manual)")
+        ->type_name("FILE");
 }
 
 void addLanguageOption(CLI::App& command, std::string& language)

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/distributed/node_agent.h>
-#include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
 
 #include <CLI/CLI.hpp>
@@ -24,11 +23,8 @@ void addOutOption(CLI::App& command, std::string& folder, const std::string& hel
 void addQuietFlag(CLI::App& command, bool& quiet);
 /// Adds --threshold T. \p byDefault says in its help where the threshold comes from otherwise.
 void addThresholdOption(CLI::App& command, std::optional<double>& threshold, const std::string& byDefault);
-/// Adds --prices FILE, which reads \p line from a prices file.
-void addPricesFileOption(CLI::App& command, ProductionAssumptions& line);
-/// Adds --prices and the options for single prices of machines, traffic and inspection errors, which take precedence
-/// over the file. Both results get the same currency.
-void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& line);
+/// Adds --prices FILE.
+void addPricesOption(CLI::App& command, ProductionAssumptions& prices);
 void addLanguageOption(CLI::App& command, std::string& language);
 /// Adds the options that say how to find the nodes of a cluster.
 void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent);

@@ -11,10 +11,11 @@ constexpr std::chrono::milliseconds kLogLineInterval{5000};
 
 }  // namespace
 
-void StatusLine::show(const std::string& line, bool force)
+void StatusLine::show(const std::string& line)
 {
     const auto time = std::chrono::steady_clock::now();
-    if (!force && m_lastShown && time - *m_lastShown < (m_terminal ? kTerminalRefreshInterval : kLogLineInterval)) {
+    if (m_isQuiet ||
+        (m_lastShown && time - *m_lastShown < (m_terminal ? kTerminalRefreshInterval : kLogLineInterval))) {
         return;
     }
     m_lastShown = time;
@@ -24,11 +25,20 @@ void StatusLine::show(const std::string& line, bool force)
 
 void StatusLine::printLine(const std::string& line)
 {
+    if (m_isQuiet) {
+        return;
+    }
     clear();
     std::fputs((line + "\n").c_str(), stderr);
     if (m_terminal) {
         m_lastShown.reset();  // Lets the next show() redraw the status line immediately.
     }
+}
+
+void StatusLine::showStopping()
+{
+    printLine("Stopping; press Ctrl-C again to exit without saving");
+    m_isQuiet = true;
 }
 
 void StatusLine::clear()

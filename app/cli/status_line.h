@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/common/signals.h"
+
 #include <chrono>
 #include <optional>
 #include <string>
@@ -11,18 +13,21 @@ namespace gossip::cli {
 /// every few seconds. Not thread-safe.
 class StatusLine {
 public:
-    explicit StatusLine(bool terminal) : m_terminal(terminal) {}
-    [[nodiscard]] bool onTerminal() const { return m_terminal; }
+    /// \param quiet  If true, nothing is shown.
+    explicit StatusLine(bool quiet) : m_isQuiet(quiet) {}
 
-    /// Updates the status. The update is skipped if the previous one is too recent, unless \p force is set.
-    void show(const std::string& line, bool force = false);
+    /// Updates the status. The update is skipped if the previous one is too recent.
+    void show(const std::string& line);
     /// Prints a permanent line.
     void printLine(const std::string& line);
+    /// Says that the work is stopping, and shows nothing after that.
+    void showStopping();
     /// Erases the status line on a terminal, so that further output starts on a clean line.
     void clear();
 
 private:
-    bool m_terminal;
+    bool m_isQuiet;
+    bool m_terminal = isStderrTerminal();
     std::optional<std::chrono::steady_clock::time_point> m_lastShown;
 };
 

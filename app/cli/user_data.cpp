@@ -58,7 +58,7 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
 /// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
 class ImportProgressPrinter {
 public:
-    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
+    explicit ImportProgressPrinter(bool quiet) : m_status(quiet) {}
     ~ImportProgressPrinter() { m_status.clear(); }
 
     bool operator()(double share)
@@ -72,15 +72,12 @@ public:
         if (share > kMinShareForEstimate && share < 1.0) {
             line += ", about " + formatDuration(took.count() / share * (1.0 - share)) + " left";
         }
-        if (!m_quiet) {
-            m_status.show(line);
-        }
+        m_status.show(line);
         return !stopRequested();
     }
 
 private:
     StatusLine m_status;
-    bool m_quiet;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 

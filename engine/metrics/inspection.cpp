@@ -144,6 +144,11 @@ ProductionForecast forecastProduction(const PieceCounts& evaluated, const Inspec
     return forecast;
 }
 
+TextArgument currencyName(const std::string& currency)
+{
+    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
+}
+
 std::optional<double> yearlyCost(const ProductionAssumptions& assumptions, double missRate, double falseAlarmRate)
 {
     if (!assumptions.hasPrices() || assumptions.partsPerMonth <= 0.0 || assumptions.defectsPerThousand <= 0.0) {

@@ -146,7 +146,7 @@ Document buildRunReport(const RunReportData& run, const Options& options)
     addSection(document, faultsSection(run));
     addSection(document, exchangesSection({run}));
     addSection(document, withSinglePcNote(errorsSection(run, options), run));
-    addSection(document, costsSection({run}, options));
+    addSection(document, costsSection(run, options.line));
     addSection(document, settingsSection({.scenario = scenario,
                                           .datasetLabel = datasetLabelOf(scenario, options),
                                           .versions = run.files.versions,
@@ -252,7 +252,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     addSection(document, std::move(results));
     if (const std::vector<RunReportData> runs = runsByProtocol(result, folder); !runs.empty()) {
         addSection(document, exchangesSection(runs));
-        addSection(document, costsSection(runs, options));
     }
     if (run) {
         addSectionForRun(document, errorsSection(*run, options), *run, featured.name);

@@ -66,11 +66,6 @@ RunPage runPageSoFar(RunFiles files)
     return run.page();
 }
 
-LocalizedText seedNote(const std::vector<RunReportData>& runs)
-{
-    return {GOSSIP_TEXT("Shown for the runs with seed %1."), {std::to_string(runs.front().scenario().seed)}};
-}
-
 Result<RunReportData> readRun(const std::string& folder)
 {
     Result<RunFiles> files = readRunFolder(folder);

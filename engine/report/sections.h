@@ -47,6 +47,7 @@ std::vector<LocalizedText> conclusionsOf(const RunReportData& run, const RunPage
 std::vector<KeyMetric> keyMetricsOf(const RunReportData& run, const RunPage& page);
 Section metricsSection(const RunReportData& run, const RunPage& page);
 Section faultsSection(const RunReportData& run);
+Section costsSection(const RunReportData& run, const ProductionAssumptions& prices);
 
 // Parts of the report of a run on several PCs.
 Section sitesSection(const RunReportData& run);
@@ -60,11 +61,8 @@ Section withSinglePcNote(Section section, const RunReportData& run);
 // Parts of both run and comparison reports.
 std::vector<FaultSpan> faultSpansOf(const RunReportData& run);
 Section exchangesSection(const std::vector<RunReportData>& runs);
-/// Returns a note that names the seed of the runs, for sections of a comparison report that show single runs.
-LocalizedText seedNote(const std::vector<RunReportData>& runs);
 /// Describes the model's misclassifications and their consequences on an inspection line.
 Section errorsSection(const RunReportData& run, const Options& options);
-Section costsSection(const std::vector<RunReportData>& runs, const Options& options);
 
 /// The information needed to reproduce an experiment.
 struct ReproductionInfo {

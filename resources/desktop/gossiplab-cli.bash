@@ -44,7 +44,7 @@ _gossiplab_cli()
             compopt -o nospace
             return
             ;;
-        *\ -j | *\ --jobs | *\ --seed | *\ --seeds | *\ --threads | *\ --workers | *\ --machine-hour | *\ --gigabyte | *\ --currency | *\ --threshold | *\ --language | *\ --model)
+        *\ -j | *\ --jobs | *\ --seed | *\ --seeds | *\ --threads | *\ --workers | *\ --threshold | *\ --language | *\ --model)
             return
             ;;
     esac

@@ -21,13 +21,12 @@ bool notStopped()
     return !stopRequested();
 }
 
-int withConnectedAgent(const NodeAgentOptions& options, const std::function<Result<std::string>(NodeAgent&)>& act)
+Result<int> withConnectedAgent(const NodeAgentOptions& options,
+                               const std::function<Result<std::string>(NodeAgent&)>& act)
 {
     installSignalHandlers();
     const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);
-    if (!agent) {
-        return printDiagnostic(agent.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(agent);
     if (const Result<void> found = (*agent)->waitForNodes(notStopped); !found) {
         return printDiagnostic(found.error().str(), kExitFailed);
     }

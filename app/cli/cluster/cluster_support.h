@@ -15,7 +15,8 @@ namespace gossip::cli {
 bool notStopped();
 
 /// Opens a NodeAgent, waits for the nodes, calls \p act and prints its result. Returns the exit code.
-int withConnectedAgent(const NodeAgentOptions& options, const std::function<Result<std::string>(NodeAgent&)>& act);
+Result<int> withConnectedAgent(const NodeAgentOptions& options,
+                               const std::function<Result<std::string>(NodeAgent&)>& act);
 
 /// Returns a table of the cluster's PCs, followed by their problems.
 std::string pcTable(const ClusterStatus& status);

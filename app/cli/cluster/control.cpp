@@ -55,12 +55,10 @@ DatasetPtr loadLocalTable(const Scenario& scenario)
     return data ? *data : nullptr;
 }
 
-int controlStartCommand(const ControlArguments& arguments)
+Result<int> controlStartCommand(const ControlArguments& arguments)
 {
     const Result<Scenario> scenario = readScenario(arguments.subject, arguments.settings);
-    if (!scenario) {
-        return printDiagnostic(scenario.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(scenario);
     return withConnectedAgent(arguments.agent, [&](NodeAgent& agent) -> Result<std::string> {
         if (const ClusterStatus status = agent.status(); status.roles.controller) {
             printDiagnostic("Asking " + formatNameList(status.connectedNodes()) + " to read their data", kExitDone);
@@ -75,19 +73,19 @@ int controlStartCommand(const ControlArguments& arguments)
     });
 }
 
-int controlStopCommand(const ControlArguments& arguments)
+Result<int> controlStopCommand(const ControlArguments& arguments)
 {
     return withConnectedAgent(arguments.agent,
                               [](NodeAgent& agent) { return pcTableOrError(agent.stop(notStopped), agent); });
 }
 
-int controlResumeCommand(const ControlArguments& arguments)
+Result<int> controlResumeCommand(const ControlArguments& arguments)
 {
     return withConnectedAgent(arguments.agent,
                               [](NodeAgent& agent) { return pcTableOrError(agent.resume(notStopped), agent); });
 }
 
-int controlFaultCommand(const ControlArguments& arguments)
+Result<int> controlFaultCommand(const ControlArguments& arguments)
 {
     return withConnectedAgent(arguments.agent, [&](NodeAgent& agent) {
         const Result<void> done = agent.injectFault(arguments.subject, notStopped);
@@ -96,7 +94,7 @@ int controlFaultCommand(const ControlArguments& arguments)
     });
 }
 
-int controlStatusCommand(const ControlArguments& arguments)
+Result<int> controlStatusCommand(const ControlArguments& arguments)
 {
     return withConnectedAgent(arguments.agent, [&](const NodeAgent& agent) {
         return arguments.json ? toJson(agent.status().pcs) : pcTable(agent.status());
@@ -109,20 +107,20 @@ void addControlCommands(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<ControlArguments>();
     CLI::App& start = *cluster.add_subcommand("start", "Run a scenario on the connected nodes");
-    start.callback([arguments, &exitCode] { exitCode = controlStartCommand(*arguments); });
+    start.callback([arguments, &exitCode] { exitCode = exitCodeOf(controlStartCommand(*arguments)); });
     addScenarioArgument(start, arguments->subject);
     addSetOption(start, arguments->settings, "stop.epochs=5");
     start.add_flag("--without-absent", arguments->withoutAbsent, "Start even if some invited PCs are not connected");
     CLI::App& resume = *cluster.add_subcommand("resume", "Resume a run that was paused from the window");
-    resume.callback([arguments, &exitCode] { exitCode = controlResumeCommand(*arguments); });
+    resume.callback([arguments, &exitCode] { exitCode = exitCodeOf(controlResumeCommand(*arguments)); });
     CLI::App& stop = *cluster.add_subcommand("stop", "Stop the run on all PCs");
-    stop.callback([arguments, &exitCode] { exitCode = controlStopCommand(*arguments); });
+    stop.callback([arguments, &exitCode] { exitCode = exitCodeOf(controlStopCommand(*arguments)); });
     CLI::App& fault = *cluster.add_subcommand("fault", "Inject a fault now");
-    fault.callback([arguments, &exitCode] { exitCode = controlFaultCommand(*arguments); });
+    fault.callback([arguments, &exitCode] { exitCode = exitCodeOf(controlFaultCommand(*arguments)); });
     fault.add_option("JSON", arguments->subject, "A fault, written like an entry of a scenario's faults")->required();
     CLI::App& status =
         *cluster.add_subcommand("status", "Show each PC with its state, memory, traffic and refused messages");
-    status.callback([arguments, &exitCode] { exitCode = controlStatusCommand(*arguments); });
+    status.callback([arguments, &exitCode] { exitCode = exitCodeOf(controlStatusCommand(*arguments)); });
     status.add_flag("--json", arguments->json, "Print JSON");
     fault.footer("Example:\n"
                  "  gossiplab-cli cluster fault --join sites.net/owner.member \\\n"

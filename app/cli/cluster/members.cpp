@@ -52,21 +52,17 @@ Result<std::string> netFolder(const MemberArguments& arguments)
 
 /// Opens the owner's agent, makes a change and prints the report. Returns the exit code.
 /// \param unconfirmedCode  The exit code if no node has confirmed the change.
-int changeMembers(const MemberArguments& arguments, int unconfirmedCode,
-                  const std::function<Result<MemberChange>(NodeAgent&)>& makeChange)
+Result<int> changeMembers(const MemberArguments& arguments, int unconfirmedCode,
+                          const std::function<Result<MemberChange>(NodeAgent&)>& makeChange)
 {
     const Result<std::string> folder = netFolder(arguments);
-    if (!folder) {
-        return printDiagnostic(folder.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(folder);
     installSignalHandlers();
     NodeAgentOptions options = arguments.agent;
     options.memberFile = ownerMemberFile(*folder);
     const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);
     const Result<MemberChange> change = agent ? makeChange(**agent) : agent.error();
-    if (!change) {
-        return printDiagnostic(change.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(change);
     const int exitCode = change->isConfirmed ? kExitDone : unconfirmedCode;
     for (const LocalizedText& line : change->report) {
         exitCode == kExitDone ? printOutput(line.str() + "\n") : printDiagnostic(line.str(), exitCode);
@@ -82,7 +78,7 @@ void printHowToJoin(const std::string& name, const Roles& roles)
         LocalizedText{"Copy %1 to its PC and run: gossiplab-cli cluster %2 --join %1\n", {file, command}}.str());
 }
 
-int inviteCommand(const MemberArguments& arguments)
+Result<int> inviteCommand(const MemberArguments& arguments)
 {
     return changeMembers(arguments, kExitDone, [&](NodeAgent& agent) -> Result<MemberChange> {
         const std::string& name = arguments.names.front();
@@ -98,25 +94,21 @@ int inviteCommand(const MemberArguments& arguments)
 }
 
 /// A new cluster has no node that could be asked or told.
-int initCommand(const MemberArguments& arguments)
+Result<int> initCommand(const MemberArguments& arguments)
 {
     const Result<Roles> roles = parseRoles(arguments.roles);
     const Result<void> possible = roles ? checkInitialMembers(arguments.names) : roles.error();
-    if (const Result<void> made = possible ? createCluster(arguments.net) : possible; !made) {
-        return printDiagnostic(made.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(possible ? createCluster(arguments.net) : possible);
     printOutput(arguments.net + " contains the owner's key; keep it private. To observe and control runs, use --join " +
                 ownerMemberFile(arguments.net) + "\n");
     for (const std::string& name : arguments.names) {
-        if (const Result<void> done = inviteMember(arguments.net, {name, *roles}, defaultMemberFileName(name)); !done) {
-            return printDiagnostic(done.error().str(), kExitBadInput);
-        }
+        GOSSIP_TRY(inviteMember(arguments.net, {name, *roles}, defaultMemberFileName(name)));
         printHowToJoin(name, *roles);
     }
     return kExitDone;
 }
 
-int revokeCommand(const MemberArguments& arguments)
+Result<int> revokeCommand(const MemberArguments& arguments)
 {
     return changeMembers(arguments, kExitFailed,
                          [&](NodeAgent& agent) { return agent.revoke(arguments.revoked, notStopped); });
@@ -128,12 +120,12 @@ void addMemberCommands(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<MemberArguments>();
     CLI::App& init = *cluster.add_subcommand("init", "Create the owner's key and the signed member list");
-    init.callback([arguments, &exitCode] { exitCode = initCommand(*arguments); });
+    init.callback([arguments, &exitCode] { exitCode = exitCodeOf(initCommand(*arguments)); });
     init.add_option("FOLDER", arguments->net, "A new folder for the cluster, such as sites.net")->required();
     init.add_option("NAMES", arguments->names, "PCs to invite right away");
     CLI::App& invite =
         *cluster.add_subcommand("invite", "Write the invitation file NAME.member, to be copied to that PC");
-    invite.callback([arguments, &exitCode] { exitCode = inviteCommand(*arguments); });
+    invite.callback([arguments, &exitCode] { exitCode = exitCodeOf(inviteCommand(*arguments)); });
     invite.add_option("NAME", arguments->names, "A name for the PC")->required()->expected(1);
     for (CLI::App* command : {&init, &invite}) {
         command
@@ -148,7 +140,7 @@ void addMemberCommands(CLI::App& cluster, int& exitCode)
     addNumberOption(invite, "--days", arguments->days, {1, 36500},
                     "Days until the invitation expires (default: never)");
     CLI::App& revoke = *cluster.add_subcommand("revoke", "Remove a member; fails unless a node confirms the change");
-    revoke.callback([arguments, &exitCode] { exitCode = revokeCommand(*arguments); });
+    revoke.callback([arguments, &exitCode] { exitCode = exitCodeOf(revokeCommand(*arguments)); });
     revoke.add_option("NAME", arguments->revoked, "The member's name")->required();
     for (CLI::App* command : {&invite, &revoke}) {
         addDiscoveryOptions(*command, arguments->agent);

@@ -29,7 +29,7 @@ struct NodeArguments {
     bool resume = false;
 };
 
-int nodeCommand(const NodeArguments& arguments)
+Result<int> nodeCommand(const NodeArguments& arguments)
 {
     NodeAgentOptions options = arguments.agent;
     NodeOptions node{.dataPath = arguments.data.empty() ? "" : std::filesystem::absolute(arguments.data).string(),
@@ -40,9 +40,7 @@ int nodeCommand(const NodeArguments& arguments)
                      .notify = [](const LocalizedText& news) { printDiagnostic(news.str(), kExitDone); },
                      .shouldContinue = notStopped,
                      .outline = datasets::outline};
-    if (const Result<void> read = applyNodeConfigFile(options, node); !read) {
-        return printDiagnostic(read.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(applyNodeConfigFile(options, node));
     if (std::error_code ignored; !node.dataPath.empty() && !std::filesystem::exists(node.dataPath, ignored)) {
         return printDiagnostic("This PC's data: there is no folder or file " + node.dataPath, kExitBadInput);
     }
@@ -50,9 +48,7 @@ int nodeCommand(const NodeArguments& arguments)
     installSignalHandlers();
     options.port = options.port.value_or(kClusterPort);
     const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(options);
-    if (!agent) {
-        return printDiagnostic(agent.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(agent);
     const ClusterStatus status = (*agent)->status();
     printOutput(status.self + " of " + status.name + " listens on port " + std::to_string(status.port) + "\n");
     node.folder = node.folder.empty() ? "runs/node-" + status.self : node.folder;
@@ -67,7 +63,7 @@ void addNodeCommand(CLI::App& cluster, int& exitCode)
     const auto arguments = std::make_shared<NodeArguments>();
     const std::string port = std::to_string(kClusterPort);
     CLI::App& node = *cluster.add_subcommand("node", "Run this PC as a node of a cluster until Ctrl-C");
-    node.callback([arguments, &exitCode] { exitCode = nodeCommand(*arguments); });
+    node.callback([arguments, &exitCode] { exitCode = exitCodeOf(nodeCommand(*arguments)); });
     addJoinOptions(node, arguments->agent);
     node.add_option("--data", arguments->data,
                     "This PC's images or table, for scenarios with a dataset.path; the data is never sent")

@@ -63,7 +63,7 @@ Result<SharedRun> waitForRun(const NodeAgent& agent, const ObserveArguments& arg
 }
 
 /// Saves the result that the nodes have on their disks, after waiting for the end of an active run.
-int fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
+Result<int> fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
 {
     const ClusterStatus status = agent.status();
     if (status.isRunning && !arguments.quiet) {
@@ -98,7 +98,7 @@ std::string observedRunJson(const Scenario& scenario, const Summary& summary, co
     return json.dump(2) + "\n";
 }
 
-int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments& arguments)
+Result<int> recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments& arguments)
 {
     Scenario& scenario = shared.scenario;
     scenario.dataset.path = shared.usesUserDataset ? std::filesystem::absolute(arguments.data).string() : "";
@@ -109,13 +109,8 @@ int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments
     const auto run = data
                          ? agent.observe(*data, scenario.dataset.path, {.folder = folder, .threads = arguments.threads})
                          : data.error();
-    if (!run) {
-        return printDiagnostic(run.error().str(), kExitBadInput);
-    }
-    std::optional<RunProgressPrinter> progress;
-    if (!arguments.quiet) {
-        progress.emplace(scenario, isStderrTerminal());
-    }
+    GOSSIP_TRY(run);
+    RunProgressPrinter progress(scenario, arguments.quiet);
     struct ObservedRun {
         Run& run;
         [[nodiscard]] bool hasEnded() const { return run.hasEnded(); }
@@ -127,20 +122,16 @@ int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments
     if (const std::optional<LocalizedText> late = lateRecordingNote(scenario, update.status.timeS)) {
         printDiagnostic(late->str(), kExitDone);
     }
-    pollUntilEnded(watching, progress, [&](RunProgressPrinter* shown) {
+    pollUntilEnded(watching, progress, [&] {
         (*run)->drain(update);
-        if (shown != nullptr) {
-            shown->update(update);
-            for (const LocalizedText& problem : agent.status().problems) {
-                if (shownProblems.insert(problem.str()).second) {
-                    shown->printNote(problem);
-                }
+        progress.update(update);
+        for (const LocalizedText& problem : agent.status().problems) {
+            if (shownProblems.insert(problem.str()).second) {
+                progress.printNote(problem);
             }
         }
     });
-    if (progress) {
-        progress->finish();
-    }
+    progress.finish();
     const Summary& summary = (*run)->wait();
     const int printed =
         printOutput(arguments.json ? observedRunJson(scenario, summary, *data, folder)
@@ -148,13 +139,11 @@ int recordObservedRun(NodeAgent& agent, SharedRun shared, const ObserveArguments
     return summary.outcome == RunState::failed ? printDiagnostic(summary.reason.str(), kExitFailed) : printed;
 }
 
-int observeCommand(const ObserveArguments& arguments)
+Result<int> observeCommand(const ObserveArguments& arguments)
 {
     installSignalHandlers();
     const Result<std::unique_ptr<NodeAgent>> agent = NodeAgent::open(arguments.agent);
-    if (!agent) {
-        return printDiagnostic(agent.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(agent);
     if (const Result<void> found = (*agent)->waitForNodes(notStopped); !found) {
         return printDiagnostic(found.error().str(), kExitFailed);
     }
@@ -175,7 +164,7 @@ void addObserveCommand(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<ObserveArguments>();
     CLI::App& observe = *cluster.add_subcommand("observe", "Record a cluster's run in a run folder");
-    observe.callback([arguments, &exitCode] { exitCode = observeCommand(*arguments); });
+    observe.callback([arguments, &exitCode] { exitCode = exitCodeOf(observeCommand(*arguments)); });
     addJoinOptions(observe, arguments->agent);
     observe
         .add_option("--data", arguments->data,

@@ -156,7 +156,7 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
 }
 
 /// Runs a comparison, or prints or continues the one in a folder. Returns the exit code.
-int compareCommand(CompareArguments arguments)
+Result<int> compareCommand(CompareArguments arguments)
 {
     const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
     const auto print = [&arguments](const ExperimentOutcome& outcome, const std::string& folder) {
@@ -168,12 +168,12 @@ int compareCommand(CompareArguments arguments)
     if (!changesPlan && experimentKindOf(arguments.source)) {
         Result<ExperimentOutcome> there =
             openExperiment(arguments.source, ExperimentKind::comparison, arguments.common);
-        return there ? revisitExperiment(std::move(*there), arguments.common, load, print)
-                     : printDiagnostic(there.error().str(), kExitBadInput);
+        GOSSIP_TRY(there);
+        return revisitExperiment(std::move(*there), arguments.common, load, print);
     }
     Result<ExperimentPlan> plan = planFromArguments(arguments, experimentLoader(arguments.common.quiet));
-    return plan ? runExperiment(std::move(*plan), arguments.common, load, print)
-                : printDiagnostic(plan.error().str(), kExitBadInput);
+    GOSSIP_TRY(plan);
+    return runExperiment(std::move(*plan), arguments.common, load, print);
 }
 
 constexpr const char* kCompareHelp =
@@ -227,7 +227,7 @@ void addCompareCommand(CLI::App& app, int& exitCode)
                       "Tune each arm: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
     addExperimentOptions(*command, arguments->common);
     command->footer(kCompareHelp);
-    command->callback([arguments, &exitCode] { exitCode = compareCommand(*arguments); });
+    command->callback([arguments, &exitCode] { exitCode = exitCodeOf(compareCommand(*arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -5,10 +5,9 @@
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
-#include "cli/pdf_export.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
-#include "datasets/import/import.h"
+#include "datasets/catalog/catalog.h"
 
 #include <gossip/core/format.h>
 #include <gossip/core/string_utils.h>
@@ -37,7 +36,7 @@ struct ExportArguments {
     std::string language;  ///< "ja" or "en". If empty, the system language is used.
     std::string model;     ///< If empty, the model that the run or the study names is used.
     std::optional<double> threshold;
-    PdfOptions pdf;
+    report::Options pdf;  ///< Its `study.hasImages` applies to every kind of report.
     bool quiet = false;
 };
 
@@ -95,39 +94,51 @@ Result<std::string> exportFromStudy(const ExportArguments& arguments)
 }
 
 /// Exports a model from the run's newest checkpoint. This needs the dataset that the run was trained on.
-int exportFromCheckpoint(const ExportArguments& arguments, ModelChoice model)
+Result<int> exportFromCheckpoint(const ExportArguments& arguments, ModelChoice model)
 {
     const Result<Scenario> scenario = readFolderScenario(arguments.folder);
-    if (!scenario) {
-        return printDiagnostic(scenario.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(scenario);
     Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
-    if (!data) {
-        return printDiagnostic(data.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(data);
     const Result<double> savedS =
         Run::exportSavedModel(arguments.folder, *scenario, std::move(*data), arguments.file, model);
-    if (!savedS) {
-        return printDiagnostic(savedS.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(savedS);
     return arguments.quiet
                ? kExitDone
                : printDiagnostic("The model is from the checkpoint saved after " + formatDuration(*savedS), kExitDone);
 }
 
+/// Builds the report of the folder, with the names of the built-in data and, if they are asked for, the images.
+Result<report::Document> reportToExport(const ExportArguments& arguments)
+{
+    report::Options options = arguments.pdf;
+    options.isSynthetic = datasets::isSynthetic;
+    options.datasetLabel = datasets::labelOf;
+    options.areBuiltInClasses = datasets::areBuiltInClasses;
+    if (options.study.hasImages && experimentKindOf(arguments.folder) != ExperimentKind::study) {
+        const Result<Scenario> scenario = report::readReportScenario(arguments.folder);
+        GOSSIP_TRY(scenario);
+        const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
+        GOSSIP_TRY(data);
+        const Result<report::ImageGrid> images =
+            *data ? report::misclassifiedImages(arguments.folder, **data) : report::ImageGrid();
+        GOSSIP_TRY(images);
+        options.images = *images;
+    }
+    return report::buildReport(arguments.folder, options);
+}
+
 /// Exports a folder to a file for another program. Returns the exit code.
-int exportCommand(const CLI::App& command, const ExportArguments& arguments)
+Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
     const bool isStudyModel =
         isModelFormat(arguments.file) && experimentKindOf(arguments.folder) == ExperimentKind::study;
     if (arguments.threshold && !isStudyModel) {
         return printDiagnostic("--threshold applies only to the model of a study", kExitBadInput);
     }
-    if (toLowerAscii(arguments.file).ends_with(".pdf")) {
-        return exportPdf(arguments.folder, arguments.file, arguments.language, arguments.pdf);
-    }
+    const bool isPdf = toLowerAscii(arguments.file).ends_with(".pdf");
     for (const CLI::Option* option : command.get_options()) {
-        if (option->get_group() == kPdfOptionGroup && option->count() > 0) {
+        if (!isPdf && option->get_group() == kPdfOptionGroup && option->count() > 0) {
             return printDiagnostic(option->get_name() + " applies only to a .pdf file", kExitBadInput);
         }
     }
@@ -135,10 +146,11 @@ int exportCommand(const CLI::App& command, const ExportArguments& arguments)
         const Result<std::string> paths = exportFromStudy(arguments);
         return paths ? printOutput(*paths) : printDiagnostic(paths.error().str(), kExitBadInput);
     }
-    if (arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
-        const Result<report::Document> document = report::buildReport(arguments.folder);
-        return document ? writeDocumentCharts(arguments.file, arguments.language, *document)
-                        : printDiagnostic(document.error().str(), kExitBadInput);
+    if (isPdf || arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
+        const Result<report::Document> document = reportToExport(arguments);
+        GOSSIP_TRY(document);
+        const Result<void> written = writeDocument(*document, arguments.file, arguments.language);
+        return written ? kExitDone : printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
     }
     std::string extensions;
     bool isKnown = false;
@@ -151,9 +163,7 @@ int exportCommand(const CLI::App& command, const ExportArguments& arguments)
                                kExitBadInput);
     }
     const Result<ModelChoice> model = readModelChoice(arguments.model);
-    if (!model) {
-        return printDiagnostic(model.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(model);
     if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, *model) &&
         modelFileIn(arguments.folder, *model).empty()) {
         return exportFromCheckpoint(arguments, *model);
@@ -164,9 +174,7 @@ int exportCommand(const CLI::App& command, const ExportArguments& arguments)
     }
     const Result<std::vector<LocalizedText>> written =
         exportFolder(arguments.folder, arguments.file, *model, {.translate = *translate});
-    if (!written) {
-        return printDiagnostic(written.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(written);
     for (const LocalizedText& note : *written) {
         printDiagnostic(note.str(), kExitDone);
     }
@@ -192,7 +200,13 @@ void addExportCommand(CLI::App& app, int& exitCode)
     addLanguageOption(*command, arguments->language);
     addQuietFlag(*command, arguments->quiet);
     command->option_defaults()->group(kPdfOptionGroup);
-    addPdfOptions(*command, arguments->pdf);
+    report::StudyReportOptions& study = arguments->pdf.study;
+    command->add_flag("--images", study.hasImages,
+                      "For a PDF: include examples of test images; anyone who gets the report can see them");
+    command->add_option("--title", study.title, "For a study's PDF: the title (default: the study's question)");
+    command->add_option("--author", study.author, "For a study's PDF: the author");
+    command->add_option("--company", study.company, "For a study's PDF: the company or department");
+    addPricesOption(*command, arguments->pdf.line);
     std::string formats = "Formats:\n";
     formats += labeledText("  .pdf", "A report. Prices given here replace those stored with a study", 16, 80);
     for (const ExportFormat& format : exportFormats()) {
@@ -207,7 +221,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
                               "  gossiplab-cli export results/loss curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"
                               "  gossiplab-cli export results/p002 worker3.onnx --model 3");
-    command->callback([command, arguments, &exitCode] { exitCode = exportCommand(*command, *arguments); });
+    command->callback([command, arguments, &exitCode] { exitCode = exitCodeOf(exportCommand(*command, *arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -300,12 +300,10 @@ std::string protocolNamesText(const Json& list)
 }
 
 /// Validates one lesson, which may also be given by its folder, and prints it. Returns the exit code.
-int printLesson(const ListArguments& arguments)
+Result<int> printLesson(const ListArguments& arguments)
 {
     const Result<Lesson> lesson = datasets::findLesson(arguments.id);
-    if (!lesson) {
-        return printDiagnostic(lesson.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(lesson);
     Json entry = lessonJson(*lesson);
     std::string text =
         "\"" + lesson->title.at("en") + "\" is valid: " + std::to_string(lesson->steps.size()) + " steps\n";
@@ -325,7 +323,7 @@ int printLesson(const ListArguments& arguments)
 }
 
 /// Prints one of the catalogs. Returns the exit code.
-int listCommand(const ListArguments& arguments)
+Result<int> listCommand(const ListArguments& arguments)
 {
     if (arguments.workers && arguments.kind != "topologies") {
         return printDiagnostic("--workers applies only to list topologies", kExitBadInput);
@@ -386,7 +384,7 @@ void addListCommand(CLI::App& app, int& exitCode)
         "  gossiplab-cli list scenarios\n"
         "  gossiplab-cli list protocols gosgd\n"
         "  gossiplab-cli list topologies --workers 16");
-    list->callback([arguments, &exitCode] { exitCode = listCommand(*arguments); });
+    list->callback([arguments, &exitCode] { exitCode = exitCodeOf(listCommand(*arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -97,12 +97,10 @@ int downloadModel(const PretrainedBackbone& backbone, const ModelsArguments& arg
         return printDiagnostic("Nothing was downloaded", kExitFailed);
     }
     installSignalHandlers();
-    StatusLine status(isStderrTerminal());
+    StatusLine status(arguments.quiet);
     const auto total = double(backbone.bytes);
     const Result<void> downloaded = downloadBackbone(backbone, [&](double share) {
-        if (!arguments.quiet) {
-            status.show("Downloading: " + formatBytesIn(share * total, byteUnit(total)) + " of " + formatBytes(total));
-        }
+        status.show("Downloading: " + formatBytesIn(share * total, byteUnit(total)) + " of " + formatBytes(total));
         return !stopRequested();
     });
     status.clear();

@@ -204,11 +204,7 @@ std::unique_ptr<PredictionFormatter> makePredictionFormatter(PredictionFormat fo
 /// Shows the progress of a prediction on stderr, with what is unreadable or skipped.
 class PredictionProgressPrinter {
 public:
-    PredictionProgressPrinter(const Predictor& predictor, bool quiet)
-        : m_predictor(predictor),
-          m_status(isStderrTerminal()),
-          m_quiet(quiet)
-    {}
+    PredictionProgressPrinter(const Predictor& predictor, bool quiet) : m_predictor(predictor), m_status(quiet) {}
 
     void update(const std::vector<SamplePrediction>& newest, std::size_t done)
     {
@@ -225,7 +221,7 @@ public:
                 printDiagnostic(sampleLocation(m_predictor, sample) + ": " + sample.rejection.str(), kExitFailed);
             }
         }
-        if (const std::size_t files = m_predictor.fileCount(); !m_quiet && done < files) {
+        if (const std::size_t files = m_predictor.fileCount(); done < files) {
             const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - m_began;
             m_status.show(formatCount(done) + " of " + formatCount(files) + " files, " +
                           formatDuration(passed.count() * double(files - done) / double(done)) + " left");
@@ -256,7 +252,6 @@ public:
 private:
     const Predictor& m_predictor;
     StatusLine m_status;
-    bool m_quiet;
     std::size_t m_rowCount = 0;
     std::size_t m_warningCount = 0;
     std::size_t m_failedRows = 0;
@@ -266,12 +261,10 @@ private:
 
 /// Prints a trained model's prediction for every file, one line each.
 /// \return The exit code: kExitFailed if a file or row could not be read or the user pressed Ctrl-C.
-int predictCommand(const PredictArguments& arguments)
+Result<int> predictCommand(const PredictArguments& arguments)
 {
     const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
-    if (!model) {
-        return printDiagnostic(model.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(model);
     if (const std::optional<LocalizedText> warning = partialModelWarning((*model)->missingSites())) {
         printDiagnostic(warning->str(), kExitDone);
     }
@@ -328,7 +321,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
                     "Examples:\n"
                     "  gossiplab-cli predict results/p002/model.onnx new-images\n"
                     "  gossiplab-cli predict model.onnx part-17.jpg --threshold 30% --csv > out.csv");
-    predict->callback([arguments, &exitCode] { exitCode = predictCommand(*arguments); });
+    predict->callback([arguments, &exitCode] { exitCode = exitCodeOf(predictCommand(*arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -112,17 +112,6 @@ Result<Scenario> scenarioToRun(const RunArguments& arguments)
     return scenario;
 }
 
-void followRun(Run& run, std::optional<RunProgressPrinter>& progress)
-{
-    RunUpdate update;
-    pollUntilEnded(run, progress, [&](RunProgressPrinter* shown) {
-        run.drain(update);
-        if (shown != nullptr) {
-            shown->update(update);
-        }
-    });
-}
-
 /// Prints suggested remedies for a failure, one per line.
 void printRemedies(FailureKind kind, const Scenario& scenario, const std::string& folder)
 {
@@ -172,12 +161,10 @@ int printFinishedRun(const RunArguments& arguments, const Error& refusal, const 
 }
 
 /// Takes part in a run as one rank of an MPI job. Rank 0 prints for all, and its exit code is that of the job.
-int runAsRank(const RunArguments& arguments, const Scenario& scenario)
+Result<int> runAsRank(const RunArguments& arguments, const Scenario& scenario)
 {
     const Result<std::unique_ptr<RankLink>> link = openMpiLink();
-    if (!link) {
-        return printDiagnostic(link.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(link);
     installSignalHandlers();
     const bool isFirst = (*link)->rank() == 0;
     const bool isQuiet = arguments.quiet || !isFirst;
@@ -185,11 +172,10 @@ int runAsRank(const RunArguments& arguments, const Scenario& scenario)
     FolderReservation reservation;
     const std::string folder =
         isFirst && arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
-    RunProgressPrinter progress(scenario, isStderrTerminal());
-    const auto onUpdate = [&](const RunUpdate& update) {
-        if (!isQuiet) {
-            progress.update(update);
-        }
+    RunProgressPrinter progress(scenario, isQuiet);
+    const auto notify = [&progress](const LocalizedText& note) {
+        progress.finish();
+        printDiagnostic(note.str(), kExitDone);
     };
     const Result<std::unique_ptr<Run>> run =
         runOnRanks(**link, scenario, data,
@@ -198,8 +184,8 @@ int runAsRank(const RunArguments& arguments, const Scenario& scenario)
                     .resume = arguments.resume,
                     .logLevel = arguments.logLevel,
                     .shouldContinue = [] { return !stopRequested(); },
-                    .notify = [&progress](const LocalizedText& note) { progress.printNote(note); },
-                    .onUpdate = onUpdate});
+                    .notify = notify,
+                    .onUpdate = [&progress](const RunUpdate& update) { progress.update(update); }});
     if (!isFirst) {
         return kExitDone;
     }
@@ -213,17 +199,13 @@ int runAsRank(const RunArguments& arguments, const Scenario& scenario)
 }
 
 /// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
-int runCommand(const RunArguments& given)
+Result<int> runCommand(const RunArguments& given)
 {
     const Result<RunArguments> complete = resolveResumeArguments(given);
-    if (!complete) {
-        return printDiagnostic(complete.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(complete);
     const RunArguments& arguments = *complete;
     const Result<Scenario> scenario = scenarioToRun(arguments);
-    if (!scenario) {
-        return printDiagnostic(scenario.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(scenario);
     if (arguments.dryRun) {
         return printOutput(toEffectiveJson(withoutProtocolOverrides(*scenario)));
     }
@@ -232,14 +214,8 @@ int runCommand(const RunArguments& given)
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
     installSignalHandlers();
-    std::optional<RunProgressPrinter> progress;
-    if (!arguments.quiet) {
-        progress.emplace(*scenario, isStderrTerminal());
-    }
     const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet, DataWarnings::print);
-    if (!data) {
-        return printDiagnostic(data.error().str(), signalExitCodeOr(kExitBadInput));
-    }
+    GOSSIP_TRY(data);
     FolderReservation reservation;
     const std::string folder =
         arguments.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : arguments.folder;
@@ -261,16 +237,18 @@ int runCommand(const RunArguments& given)
     if (*data) {
         printPartitionWarnings((*run)->scenario(), **data);
     }
-    if (progress && resumes) {
-        RunUpdate past;
-        (*run)->drain(past);
-        progress->restoreHistory(past);
+    RunProgressPrinter progress(*scenario, arguments.quiet);
+    RunUpdate update;
+    if (resumes) {
+        (*run)->drain(update);
+        progress.restoreHistory(update);
     }
-    followRun(**run, progress);
+    pollUntilEnded(**run, progress, [&] {
+        (*run)->drain(update);
+        progress.update(update);
+    });
     const Summary& summary = (*run)->wait();
-    if (progress) {
-        progress->finish();
-    }
+    progress.finish();
     return printRunResult(arguments, (*run)->scenario(), summary, *data, folder);
 }
 
@@ -327,7 +305,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "  mpirun -n 4 gossiplab-cli run two-plants -o results/mpi\n"
                 "  gossiplab-cli run two-plants --dry-run > mine.json\n"
                 "  gossiplab-cli run - --json -q < mine.json > summary.json");
-    run->callback([arguments, &exitCode] { exitCode = runCommand(*arguments); });
+    run->callback([arguments, &exitCode] { exitCode = exitCodeOf(runCommand(*arguments)); });
 }
 
 }  // namespace gossip::cli

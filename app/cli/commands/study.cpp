@@ -126,7 +126,7 @@ Result<NewSiteStudy> planStudyOnPcs(const StudyArguments& arguments)
 }
 
 /// Starts a study on several PCs, or resumes or prints the one in the folder that the argument names.
-int studyOnPcsCommand(const StudyArguments& arguments)
+Result<int> studyOnPcsCommand(const StudyArguments& arguments)
 {
     const bool isNew = !experimentKindOf(arguments.path);
     const ExperimentOptions& options = arguments.common.options;
@@ -144,9 +144,7 @@ int studyOnPcsCommand(const StudyArguments& arguments)
     FolderReservation reservation;
     if (isNew && !(options.resume && experimentKindOf(folder))) {
         Result<NewSiteStudy> planned = planStudyOnPcs(arguments);
-        if (!planned) {
-            return printDiagnostic(planned.error().str(), signalExitCodeOr(kExitBadInput));
-        }
+        GOSSIP_TRY(planned);
         Scenario named = planned->scenario;
         named.name += "-study";
         folder = folder.empty() ? reservation.reserve(defaultRunFolder(named)) : folder;
@@ -162,11 +160,9 @@ int studyOnPcsCommand(const StudyArguments& arguments)
     return printStudy(folder, arguments);
 }
 
-int studyCommand(StudyArguments arguments)
+Result<int> studyCommand(StudyArguments arguments)
 {
-    if (const Result<void> checked = checkStudyPrices(arguments.prices); !checked) {
-        return printDiagnostic(checked.error().str(), kExitBadInput);
-    }
+    GOSSIP_TRY(checkStudyPrices(arguments.prices));
     if (!arguments.cluster.memberFile.empty() || isStudyOnPcs(arguments.path)) {
         return studyOnPcsCommand(arguments);
     }
@@ -176,16 +172,16 @@ int studyCommand(StudyArguments arguments)
     };
     if (!experimentKindOf(arguments.path)) {
         Result<ExperimentPlan> plan = planNewStudy(arguments);
-        return plan ? runExperiment(std::move(*plan), arguments.common, load, print)
-                    : printDiagnostic(plan.error().str(), signalExitCodeOr(kExitBadInput));
+        GOSSIP_TRY(plan);
+        return runExperiment(std::move(*plan), arguments.common, load, print);
     }
     if (!arguments.settings.empty() || !arguments.seeds.empty()) {
         return printDiagnostic("--set and --seeds cannot change an existing study; start a new one from the data",
                                kExitBadInput);
     }
     Result<ExperimentOutcome> there = openExperiment(arguments.path, ExperimentKind::study, arguments.common);
-    return there ? revisitExperiment(std::move(*there), arguments.common, load, print)
-                 : printDiagnostic(there.error().str(), kExitBadInput);
+    GOSSIP_TRY(there);
+    return revisitExperiment(std::move(*there), arguments.common, load, print);
 }
 
 constexpr const char* kStudyHelp =
@@ -218,14 +214,14 @@ void addStudyCommand(CLI::App& app, int& exitCode)
         ->required();
     addSetOption(*study, arguments->settings, "dataset.import.good_class=OK");
     addSeedsOption(*study, arguments->seeds, "five");
-    addPricesFileOption(*study, arguments->prices);
+    addPricesOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);
     study->add_option("--join", arguments->cluster.memberFile, "Run the study on the nodes of this member's cluster")
         ->type_name("NAME.member")
         ->excludes("--dry-run");
     addDiscoveryOptions(*study, arguments->cluster);
     study->footer(kStudyHelp);
-    study->callback([arguments, &exitCode] { exitCode = studyCommand(*arguments); });
+    study->callback([arguments, &exitCode] { exitCode = exitCodeOf(studyCommand(*arguments)); });
 }
 
 }  // namespace gossip::cli

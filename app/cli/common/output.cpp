@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/output.h"
 
+#include "cli/common/signals.h"
+
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
@@ -24,6 +26,11 @@ int printDiagnostic(const std::string& sentence, int exitCode)
         line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
     std::fprintf(stderr, "%s: %s\n", program_invocation_short_name, line.c_str());
     return exitCode;
+}
+
+int exitCodeOf(const Result<int>& outcome)
+{
+    return outcome ? *outcome : printDiagnostic(outcome.error().str(), signalExitCodeOr(kExitBadInput));
 }
 
 }  // namespace gossip::cli

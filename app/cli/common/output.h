@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/result.h>
+
 #include <string>
 
 /// Exit codes and the two output streams of the command-line programs.
@@ -16,5 +18,8 @@ int printOutput(const std::string& text);
 
 /// Writes one line to stderr, prefixed with the program name and with control characters replaced. Returns \p exitCode.
 int printDiagnostic(const std::string& sentence, int exitCode);
+
+/// Returns the exit code of a command. A command returns an error for input that it cannot use; that is printed here.
+int exitCodeOf(const Result<int>& outcome);
 
 }  // namespace gossip::cli

@@ -5,11 +5,7 @@
 #include <csignal>
 #include <cstdlib>
 
-#ifdef _WIN32
-#include <io.h>
-#else
 #include <unistd.h>
-#endif
 
 namespace gossip::cli {
 namespace {
@@ -34,12 +30,10 @@ void installSignalHandlers()
 {
     std::signal(SIGINT, onSignal);
     std::signal(SIGTERM, onSignal);
-#ifdef SIGHUP
     // Closing the terminal also stops the run cleanly, unless the process was started with nohup.
     if (std::signal(SIGHUP, onSignal) == SIG_IGN) {
         std::signal(SIGHUP, SIG_IGN);
     }
-#endif
 }
 
 bool stopRequested()
@@ -54,20 +48,12 @@ int signalExitCodeOr(int otherwise)
 
 bool isStderrTerminal()
 {
-#ifdef _WIN32
-    return _isatty(2) != 0;
-#else
     return isatty(STDERR_FILENO) != 0;
-#endif
 }
 
 bool canAskUser()
 {
-#ifdef _WIN32
-    return _isatty(0) != 0 && isStderrTerminal();
-#else
     return isatty(STDIN_FILENO) != 0 && isStderrTerminal();
-#endif
 }
 
 }  // namespace gossip::cli

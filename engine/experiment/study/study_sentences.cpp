@@ -5,7 +5,7 @@
 
 #include <gossip/core/format.h>
 #include <gossip/experiment/study_page.h>
-#include <gossip/metrics/cost_estimate.h>
+#include <gossip/metrics/inspection.h>
 #include <gossip/scenario/model_label.h>
 
 #include <cmath>

@@ -169,17 +169,10 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("seeds with dots") << withSeeds("1..3") << "--seeds: 1..3 is not allowed; expected seeds or ranges";
     QTest::newRow("seeds backwards") << withSeeds("3-1") << "--seeds: 3-1 is not allowed";
     QTest::newRow("endless seeds") << withSeeds("1-9007199254740991") << "use at most 100 seeds";
-    const auto withPrice = [](const char* price) {
-        return QStringList{"export", ".", "r.pdf", "--machine-hour", price};
-    };
-    const QString prices = QStringLiteral("--machine-hour: %1 is not allowed; expected a number from 0 to "
-                                          "1000000000; see");
-    for (const char* price : {"nan", "inf", "1,5", "-1", "1e300", "1x", "0x10", " 1"}) {
-        QTest::addRow("price %s", price) << withPrice(price) << prices.arg(price);
+    for (const char* threshold : {"nan", "inf", "0,5", "-1", "1e300", "1x", "0x1", " 1"}) {
+        QTest::addRow("threshold %s", threshold) << QStringList{"export", ".", "m.onnx", "--threshold", threshold}
+                                                 << QStringLiteral("--threshold: %1 is not allowed").arg(threshold);
     }
-    const auto withCurrency = [](const char* name) { return QStringList{"export", ".", "r.pdf", "--currency", name}; };
-    QTest::newRow("red currency") << withCurrency("\x1b[31mJPY") << "--currency: the name must be UTF-8 without";
-    QTest::newRow("currency of two lines") << withCurrency("J\nPY") << "--currency: the name must be UTF-8 without";
     QTest::newRow("no threads") << QStringList{"run", "small.json", "--threads", "0"} << "--threads";
     QTest::newRow("no folder") << QStringList{"run", "small.json", "--out", ""} << "--out";
     QTest::newRow("unknown log level")

@@ -198,8 +198,8 @@ void TestCliProcess::everyLocaleReadsAndPrintsTheSame()
     QCOMPARE(QString(second.out).replace(QStringLiteral(" d\n"), QStringLiteral(" c\n")), first.out);
     QCOMPARE(contentOf(QStringLiteral("d/metrics.csv")), contentOf(QStringLiteral("c/metrics.csv")));
     for (const QStringList& arguments :
-         {QStringList{"export", "c", "c.pdf", "--language", "en", "--machine-hour", "50.5"},
-          QStringList{"export", "c", "c.pdf", "--machine-hour", "1,5"},
+         {QStringList{"export", "c", "c.pdf", "--language", "en"},
+          QStringList{"export", "c", "c.onnx", "--threshold", "0,5"},
           QStringList{"list", "topologies", "--workers", "8"}, QStringList{"run", "missing.json"}}) {
         const Ended there = cli(arguments, german);
         const Ended here = cli(arguments, plain);

@@ -165,8 +165,7 @@ void TestReport::aRunBecomesADocument()
     const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(std::get<report::HeatMap>(exchanges->figures[0]).cells.size(), std::size_t(4));
-    for (const char* title :
-         {"Time, traffic and accuracy", "Error analysis", "Estimated cost", "Setup", "Limitations"}) {
+    for (const char* title : {"Time, traffic and accuracy", "Error analysis", "Setup", "Limitations"}) {
         QVERIFY2(find(document, title) != nullptr, title);
     }
     QVERIFY(isWhole(document));
@@ -222,14 +221,13 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
 void TestReport::pricesAreNeverInvented()
 {
     const QTemporaryDir dir;
-    const std::string folder = runIn(dir, crashing());
-    const report::Document unpriced = read(folder);
-    QCOMPARE(first<report::Table>(find(unpriced, "Estimated cost"))->columns.size(), std::size_t(4));
+    Scenario scenario = crashing();
+    scenario.dataset.import.goodClass = stripes()->classNames.front();
+    const std::string folder = runIn(dir, scenario);
+    QVERIFY(find(read(folder), "Estimated cost") == nullptr);
     report::Options options;
-    options.prices.machineHour = 50.0;
-    const report::Document priced = read(folder, options);
-    QVERIFY(!textsOf(priced).filter(QStringLiteral("50 yen per worker-hour")).isEmpty());
-    QCOMPARE(first<report::Table>(find(priced, "Estimated cost"))->columns.size(), std::size_t(6));
+    options.line = {.missPrice = 5000.0, .falseAlarmPrice = 50.0};
+    QCOMPARE(textsOf(read(folder, options)).filter(QStringLiteral("5,000 yen per missed defect")).size(), 1);
 }
 
 void TestReport::averagingHasNoAccuracy()
@@ -426,8 +424,6 @@ void TestReport::withoutATargetNoneIsMentioned()
     scenario.stop = {.steps = 120};
     // A linear model does not learn the stripes, and would get no verdict.
     const std::string varied = QByteArray::fromStdString(smallWithoutTarget()).replace("softmax", "mlp").toStdString();
-    report::Options options;
-    options.prices.machineHour = 50.0;
     const QRegularExpression mention(QStringLiteral("goal|target|reach|fastest|time to|^0 epochs"),
                                      QRegularExpression::CaseInsensitiveOption);
     for (const auto& [folder, answer] :
@@ -435,7 +431,7 @@ void TestReport::withoutATargetNoneIsMentioned()
           std::pair(protocolsComparedIn(dir, {"gosgd", "isolated", "pooled"}, {1}, scenario), "Balanced accuracy: "),
           std::pair(comparisonIn(dir, smallComparison(R"("vary": {"training.batch": [4, 8]})", varied)),
                     "ccuracy: ")}) {
-        const report::Document document = read(folder, options);
+        const report::Document document = read(folder);
         const QStringList texts = textsOf(document);
         QCOMPARE(texts.filter(mention).join(u'\n'), QString());
         QVERIFY2(!texts.filter(QLatin1String(answer)).isEmpty(), answer);

@@ -132,6 +132,9 @@ struct ProductionAssumptions {
     bool operator==(const ProductionAssumptions&) const = default;
 };
 
+/// Returns the name that follows an amount in a sentence. Only that of the yen is translatable.
+TextArgument currencyName(const std::string& currency);
+
 /// Returns what missed defects and false alarms cost per year, or nullopt unless the number of parts, the defect rate
 /// and a price are given.
 std::optional<double> yearlyCost(const ProductionAssumptions& assumptions, double missRate, double falseAlarmRate);

@@ -4,7 +4,6 @@
 #include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/experiment/study_page.h>
-#include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/report/figure.h>
 #include <gossip/spec/scenario.h>
@@ -132,7 +131,6 @@ struct StudyReportOptions {
 
 /// Inputs to a report that the folder does not contain.
 struct Options {
-    Prices prices;               ///< Prices of 0 mean that the user gave none; no default is assumed.
     ProductionAssumptions line;  ///< Parameters of the production line, for inspection reports.
     /// Set to datasets::isSynthetic(). It is injected because the engine does not depend on the datasets module.
     bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
