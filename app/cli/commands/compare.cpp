@@ -193,7 +193,7 @@ constexpr const char* kCompareHelp =
     R"(
 Examples:
   gossiplab-cli compare slow-network --protocols gosgd,easgd,allreduce
-  gossiplab-cli compare lossy-network --vary network.loss=0,0.2,0.5 -o loss
+  gossiplab-cli compare uneven-data --vary network.loss=0,0.2,0.5 -o loss
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
   gossiplab-cli compare paper-consensus
   gossiplab-cli compare loss --resume)";

@@ -199,7 +199,7 @@ Examples:
   gossiplab-cli export results/study report.pdf
   gossiplab-cli export results/study model.onnx
   gossiplab-cli study our-images --join sites.net/owner.member
-  gossiplab-cli study three-plants)";
+  gossiplab-cli study three-factories)";
 
 }  // namespace
 

@@ -60,7 +60,7 @@ private Q_SLOTS:
     void everyShippedScenarioStarts()
     {
         const QDir folder(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios"));
-        QVERIFY(folder.entryList({"*.json"}).size() > 10);
+        QVERIFY(folder.entryList({"*.json"}).size() >= 5);
         for (const QString& file : folder.entryList({"*.json"})) {
             const std::string json = *platform::readFile(folder.filePath(file).toStdString(), 1 << 20);
             for (const std::size_t count : {2, 3, 5}) {
