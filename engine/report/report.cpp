@@ -81,8 +81,9 @@ void addSectionForRun(Document& document, Section section, const RunReportData& 
     }
 }
 
-LocalizedText questionOf(const Scenario& scenario)
+LocalizedText questionOf(const RunReportData& run)
 {
+    const Scenario& scenario = run.scenario();
     const std::string workers = std::to_string(scenario.workers.count);
     if (scenario.workload != Workload::training) {
         return {GOSSIP_TEXT("How quickly do %1 workers reach consensus?"), {workers}};
@@ -90,7 +91,7 @@ LocalizedText questionOf(const Scenario& scenario)
     if (!communicates(scenario.protocol)) {
         return {GOSSIP_TEXT("How accurate do %1 workers get when each trains alone?"), {workers}};
     }
-    if (!scenario.faults.empty()) {
+    if (!faultSpansOf(run).empty()) {  // Unlike the scenario, these include the faults that were injected by hand.
         return {GOSSIP_TEXT("Can %1 workers keep training one model when workers or links fail?"), {workers}};
     }
     if (scenario.workers.groups.size() > 1) {
@@ -131,7 +132,7 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                       .conditions = {GOSSIP_TEXT("%1 · %2 workers · %3 · seed %4"),
                                      {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
                                       translatable(clockName(scenario)), std::to_string(scenario.seed)}},
-                      .question = questionOf(scenario),
+                      .question = questionOf(run),
                       .background = scenario.description,
                       .warnings = {},
                       .answer = conclusionsOf(run, page),

@@ -151,8 +151,8 @@ Section settingsSection(const ReproductionInfo& reproduction)
     section.blocks.emplace_back(Paragraph{
         Paragraph::Kind::plain,
         {{reproduction.armRows.empty()
-              ? GOSSIP_TEXT("The command below reproduces the result. The scenario is embedded in this file; "
-                            "drop the file on the window to open it.")
+              ? GOSSIP_TEXT("The command below repeats the run, without any faults or changes that were added by hand. "
+                            "The scenario is embedded in this file; drop the file on the window to open it.")
               : GOSSIP_TEXT(
                     "The command below reproduces the comparison from the plan file in its folder. The scenario of "
                     "the leading arm is embedded in this file; drop the file on the window to open it."),

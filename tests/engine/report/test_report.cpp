@@ -131,6 +131,7 @@ private Q_SLOTS:
     void anInterruptedRunGetsAWarning();
     void aModelThatHasNotLearnedIsNamedFirst();
     void pricesAreNeverInvented();
+    void aFaultInjectedByHandIsReported();
     void averagingHasNoAccuracy();
     void aComparisonIsReadBack();
     void damagedComparisonsAreReadAsFarAsTheyGo();
@@ -228,6 +229,24 @@ void TestReport::pricesAreNeverInvented()
     report::Options options;
     options.line = {.missPrice = 5000.0, .falseAlarmPrice = 50.0};
     QCOMPARE(textsOf(read(folder, options)).filter(QStringLiteral("5,000 yen per missed defect")).size(), 1);
+}
+
+void TestReport::aFaultInjectedByHandIsReported()
+{
+    const QTemporaryDir dir;
+    Scenario scenario = crashing();
+    const Fault crash = scenario.faults.front();
+    scenario.faults.clear();
+    scenario.clock = Clock::live;
+    scenario.stop = {.seconds = 1.0};
+    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
+    const auto run = startRun(scenario, {.folder = folder, .threads = 2});
+    run->post(crash);
+    run->wait();
+    const report::Document document = read(folder);
+    QVERIFY(document.question.str().ends_with("when workers or links fail?"));
+    QCOMPARE(first<report::Table>(find(document, "Impact of faults"))->rows.size(), std::size_t(1));
+    QCOMPARE(textsOf(document).filter(QStringLiteral("without any faults or changes that were added")).size(), 1);
 }
 
 void TestReport::averagingHasNoAccuracy()
