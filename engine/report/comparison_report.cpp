@@ -65,9 +65,6 @@ LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric met
     figure.x.scale = Axis::Scale::logarithmic;
     for (std::size_t i = 0; i < points.size(); ++i) {
         std::ranges::sort(points[i], {}, &Point::x);
-        for (const Point& point : points[i]) {
-            figure.marks.push_back({.x = point.x, .y = point.y, .colorRole = figure.lines[i].colorRole});
-        }
         figure.lines[i].points = std::move(points[i]);
     }
     return figure;

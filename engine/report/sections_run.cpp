@@ -42,7 +42,6 @@ LineFigure accuracyLines(const RunReportData& run)
                       .lines = {{{GOSSIP_TEXT("Local models (mean)"), {}},
                                  colorRoleOf(scenario.protocol.id),
                                  downsamplePoints(own),
-                                 false,
                                  dashPatternOf(scenario.protocol.id)}},
                       .faultSpans = faultSpansOf(run)};
     if (!averaged.empty() && scenario.workers.count > 1) {

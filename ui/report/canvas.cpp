@@ -50,10 +50,6 @@ QString colorName(ColorRole tone)
         return QStringLiteral("ink");
     case ColorRole::muted:
         return QStringLiteral("muted");
-    case ColorRole::primary:
-        return QStringLiteral("primary");
-    case ColorRole::gauge:
-        return QStringLiteral("gauge");
     case ColorRole::gossip:
         return QStringLiteral("gossip");
     case ColorRole::allReduce:

@@ -25,9 +25,7 @@ double titleHeightOf(const LocalizedText& title)
 
 double onScale(AxisScale scale, double value)
 {
-    return scale == AxisScale::logarithmic  ? std::log(value)
-           : scale == AxisScale::squareRoot ? std::sqrt(value)
-                                            : value;
+    return scale == AxisScale::logarithmic ? std::log(value) : value;
 }
 
 /// Returns the center of a text of the given length that is as close to \p wanted as the limits allow.
@@ -36,21 +34,20 @@ double centerWithin(double wanted, double length, double low, double high)
     return std::max(low + length / 2.0, std::min(wanted, high - length / 2.0));
 }
 
+/// Draws nothing, for when only the layout of a figure is needed.
+struct MeasuringCanvas : Canvas {
+    void drawPolyline(const std::vector<QPointF>&, const Stroke&) override {}
+    void fillPolygon(const std::vector<QPointF>&, const QString&, double) override {}
+    void fillRect(const QRectF&, const QString&, double) override {}
+    void drawText(const QPointF&, const QString&, const TextStyle&) override {}
+};
+
 }  // namespace
 
 double AxisMap::position(double value) const
 {
     const double start = onScale(scale, low);
     return std::lerp(from, to, (onScale(scale, std::clamp(value, low, high)) - start) / (onScale(scale, high) - start));
-}
-
-double AxisMap::value(double position) const
-{
-    const double share = std::clamp((position - from) / (to - from), 0.0, 1.0);
-    const double scaled = std::lerp(onScale(scale, low), onScale(scale, high), share);
-    return scale == AxisScale::logarithmic  ? std::exp(scaled)
-           : scale == AxisScale::squareRoot ? scaled * scaled
-                                            : scaled;
 }
 
 QString elideToWidth(const QString& text, double size, double width)
@@ -95,6 +92,12 @@ FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const 
             return drawBody(each, rect.adjusted(0.0, titleHeightOf(each.title), 0.0, 0.0), context);
         },
         figure);
+}
+
+FigureLayout layoutFigure(const report::Figure& figure, const QSizeF& size, const TextOf& text)
+{
+    MeasuringCanvas canvas;
+    return drawFigure(figure, {QPointF(), size}, {canvas, text});
 }
 
 QString axisValueText(const report::Axis& axis, double value, int digits, const TextOf& text)
@@ -150,19 +153,13 @@ void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot,
 
 std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, const TextOf& text)
 {
-    std::vector<TickLabel> ticks;
-    for (const report::Tick& tick : axis.ticks) {
-        ticks.push_back({tick.at, text(tick.label)});
-    }
-    if (!ticks.empty()) {
-        return ticks;
-    }
     const int most = std::clamp(int(std::abs(map.to - map.from) / 14.0), 3, 6);
     std::vector<double> values =
         map.scale == AxisScale::logarithmic ? logTicks(map.low, map.high, most + 3) : std::vector<double>();
     if (values.size() < 2) {
         values = linearTicks(map.low, map.high, most);
     }
+    std::vector<TickLabel> ticks;
     for (const double value : values) {
         ticks.push_back({value, axisValueText(axis, value, 6, text)});
     }

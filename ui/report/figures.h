@@ -28,7 +28,6 @@ struct AxisMap {
     double to = 1.0;
 
     [[nodiscard]] double position(double value) const;  ///< Values outside the range map to its ends.
-    [[nodiscard]] double value(double position) const;
 };
 
 /// Where the parts of a figure were drawn.
@@ -58,6 +57,8 @@ struct FigureHeight {
 FigureHeight figureHeight(const report::Figure& figure, double width, const TextOf& text);
 
 FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const FigureContext& context);
+/// Returns what drawFigure() would, without drawing.
+FigureLayout layoutFigure(const report::Figure& figure, const QSizeF& size, const TextOf& text);
 
 /// Formats a value of an axis with its unit, to \p digits significant digits or as a whole number.
 QString axisValueText(const report::Axis& axis, double value, int digits, const TextOf& text);

@@ -85,10 +85,6 @@ public:
                 ys.push_back(point.interval ? std::min(point.interval->high, 2.0 * point.y) : point.y);
             }
         }
-        for (const report::Mark& mark : figure.marks) {
-            xs.push_back(mark.x);
-            ys.push_back(mark.y);
-        }
         m_layout.x = rangeOf(figure.x, xs, false);
         m_layout.y = rangeOf(figure.y, ys, true);
     }
@@ -132,15 +128,11 @@ private:
         const std::size_t rowCount = rows.empty() ? 0 : std::min(std::ranges::max(rows) + 1, kMaxFaultRows);
         setPlot(area.adjusted(0.0, kFigureTextRow * double(rowCount),
                               -std::min(labels, kMaxLabelShare * m_rect.width()), 0.0));
-        if (m_figure.hasEqualScales) {
-            equalizeScales();
-        }
         drawFaultNames(rows, rowCount);
         drawBackground(true, true);
         for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
             drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
         }
-        drawMarks();
         drawEndLabels();
         if (m_figure.targetLine) {  // Curves rise steeply on the left, which leaves room for the name there.
             const QPointF start(m_layout.plot.left() + 3.0, m_layout.y.position(m_figure.targetLine->at) - 5.5);
@@ -172,19 +164,6 @@ private:
             drawLine(m_labeled[i], false);
         }
         m_layout.plot = area;
-    }
-
-    void equalizeScales()
-    {
-        const auto unitsPerPoint = [](const AxisMap& map) {
-            return (map.high - map.low) / std::abs(map.to - map.from);
-        };
-        const double units = std::max(unitsPerPoint(m_layout.x), unitsPerPoint(m_layout.y));
-        for (AxisMap* map : {&m_layout.x, &m_layout.y}) {
-            const double more = (units - unitsPerPoint(*map)) * std::abs(map->to - map->from) / 2.0;
-            map->low -= more;
-            map->high += more;
-        }
     }
 
     /// Assigns each fault a row for its name, so that the names of overlapping faults are stacked.
@@ -241,10 +220,6 @@ private:
         if (m_figure.targetLine) {
             drawAcross(m_layout.y.position(m_figure.targetLine->at), {QStringLiteral("ink"), 0.6, {2.0, 2.0}});
         }
-        if (m_figure.cursor) {
-            m_canvas.drawPolyline({at(*m_figure.cursor, m_layout.y.low), at(*m_figure.cursor, m_layout.y.high)},
-                                  {QStringLiteral("ink"), 0.8});
-        }
     }
 
     /// A logarithmic axis has no place for zero.
@@ -279,7 +254,6 @@ private:
         // In a panel of its own a line needs no dashes, which would hide it among the gray ones.
         const bool hasOwnPanel = m_labeled.size() > kMaxLinesPerPanel;
         Stroke stroke = strokeOf(line.colorRole, hasOwnPanel ? std::vector<double>() : line.dashes);
-        stroke.width = line.isThin ? 0.6 : stroke.width;
         stroke.opacity = isFaded ? 0.2 : 1.0;
         std::vector<QPointF> band;
         std::vector<QPointF> lower;
@@ -298,75 +272,13 @@ private:
             m_canvas.fillPolygon(band, stroke.color, 0.16);
         }
         drawPath(line, stroke, 0.5);
-        if (line.points.size() <= kMaxDottedPoints && m_figure.marks.empty() && !line.isThin && !isFaded) {
+        if (line.points.size() <= kMaxDottedPoints && !isFaded) {
             for (const report::Point& point : line.points) {
                 if (isVisible(point) && point.y <= m_layout.y.high) {
                     m_canvas.fillPolygon(circleAround(at(point.x, point.y), 1.9), stroke.color);
                 }
             }
         }
-    }
-
-    void drawMarks()
-    {
-        const double slot = m_layout.plot.width() / double(std::max<std::size_t>(1, m_figure.marks.size()));
-        std::vector<std::pair<const report::Mark*, QRectF>> drawn;
-        for (const report::Mark& mark : m_figure.marks) {
-            drawn.emplace_back(&mark, drawMark(mark, std::min(0.7 * slot, 28.0)));
-        }
-        // Later marks lie on top and choose the places of their labels first.
-        std::vector<QRectF> taken;
-        for (auto each = drawn.rbegin(); each != drawn.rend(); ++each) {
-            const QString text = each->first->label.text.empty() ? QString() : m_context.text(each->first->label);
-            const QRectF& box = each->second;
-            const QSizeF size(text.isEmpty() ? 0.0 : labelWidth(text), 9.0);
-            std::vector<QPointF> corners{{box.center().x() - size.width() / 2.0, box.top() - 10.0}};
-            if (each->first->shape != report::Mark::Shape::column) {
-                corners.push_back({box.right() + 2.0, box.center().y() - 4.5});
-                corners.push_back({box.left() - 2.0 - size.width(), box.center().y() - 4.5});
-                if (!text.isEmpty()) {  // Places that no other mark covers are tried first.
-                    std::stable_partition(corners.begin(), corners.end(), [&](const QPointF& corner) {
-                        return std::ranges::none_of(
-                            drawn, [&](const auto& other) { return other.second.intersects(QRectF(corner, size)); });
-                    });
-                }
-            }
-            const auto free = std::ranges::find_if(corners, [&](const QPointF& corner) {
-                const QRectF room(corner, size);
-                return m_rect.adjusted(0.0, -7.0, 0.0, 0.0).contains(room) &&
-                       std::ranges::none_of(taken, [&room](const QRectF& other) { return other.intersects(room); });
-            });
-            if (!text.isEmpty() && free != corners.end()) {
-                drawLabel(*free + QPointF(0.0, 4.5), text, size.width(), Qt::AlignLeft, m_canvas);
-                taken.emplace_back(*free, size);
-            }
-        }
-    }
-
-    /// Returns the bounds of the mark.
-    QRectF drawMark(const report::Mark& mark, double columnWidth)
-    {
-        const QPointF center = at(mark.x, mark.y);
-        const bool isColumn = mark.shape == report::Mark::Shape::column;
-        const bool isHighlighted = mark.item >= 0 && mark.item == m_context.highlightedItem;
-        const bool isRinged = isHighlighted || mark.shape == report::Mark::Shape::ring;
-        const double radius = isColumn ? columnWidth / 2.0 : isRinged ? 5.0 : 2.6;
-        const QRectF box =
-            isColumn ? QRectF(center - QPointF(radius, 0.0), at(mark.x, 0.0) + QPointF(radius, 0.0)).normalized()
-                     : QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
-        const std::vector<QPointF> shape = isColumn ? cornersOf(box) : circleAround(center, isRinged ? 3.0 : radius);
-        mark.heat ? fillWithHeat(shape, *mark.heat, m_canvas) : m_canvas.fillPolygon(shape, colorName(mark.colorRole));
-        if (mark.heat) {  // The weakest colors of the heat scale are close to the background.
-            m_canvas.drawPolyline(shape, {QStringLiteral("border"), 0.6});
-        }
-        if (isRinged) {  // The gap to the dot keeps the ring visible around dark colors.
-            m_canvas.drawPolyline(isColumn ? shape : circleAround(center, radius),
-                                  {QStringLiteral("ink"), isHighlighted ? 2.0 : 1.2});
-        }
-        if (mark.item >= 0) {
-            m_layout.items.push_back({box.adjusted(-3.0, -3.0, 3.0, 3.0), mark.item});
-        }
-        return box;
     }
 
     void drawEndLabels()

@@ -37,14 +37,6 @@ double drawSlideText(QPainter& painter, const QRectF& area, int flags, const QSt
     return taken.height() + kSlideTextGap;
 }
 
-/// Draws nothing, for when only the layout of a figure is needed.
-struct MeasuringCanvas : Canvas {
-    void drawPolyline(const std::vector<QPointF>&, const Stroke&) override {}
-    void fillPolygon(const std::vector<QPointF>&, const QString&, double) override {}
-    void fillRect(const QRectF&, const QString&, double) override {}
-    void drawText(const QPointF&, const QString&, const TextStyle&) override {}
-};
-
 /// Returns a width for each figure with which the plots of all line charts end at the same place, whatever room their
 /// labels take.
 std::vector<double> alignedWidths(const std::vector<report::Figure>& figures, const QSizeF& room, const TextOf& text)
@@ -54,8 +46,7 @@ std::vector<double> alignedWidths(const std::vector<report::Figure>& figures, co
     double firstEnd = room.width();
     for (std::size_t i = 0; i < figures.size(); ++i) {
         if (std::holds_alternative<report::LineFigure>(figures[i])) {
-            MeasuringCanvas scratch;
-            plotEnds[i] = drawFigure(figures[i], {QPointF(), room}, {scratch, text}).plot.right();
+            plotEnds[i] = layoutFigure(figures[i], room, text).plot.right();
             firstEnd = std::min(firstEnd, plotEnds[i]);
         }
     }
@@ -79,11 +70,8 @@ Slide slideOf(const std::vector<report::Figure>& figures, const TextOf& text, co
         const double width = (slide.size.width() - 2.0 * kSlideMargin) / kPixelsPerPoint;
         total += heights.emplace_back(figureHeight(figure, width, text).preferred + kGap);
     }
-    // Bars do not grow into spare room, so their slide is only as high as they need.
-    const bool hasOnlyBars = std::ranges::all_of(
-        figures, [](const report::Figure& figure) { return std::holds_alternative<report::BarFigure>(figure); });
     const int needed = int(total * kPixelsPerPoint + 3.0 * kSlideMargin);
-    slide.size.setHeight(hasOnlyBars ? needed : std::max(slide.size.height(), needed));
+    slide.size.setHeight(std::max(slide.size.height(), needed));
     slide.draw = [figures, text, heights, total](QPainter& painter, const QSizeF& pixels) {
         painter.scale(kPixelsPerPoint / kUnitsPerPoint, kPixelsPerPoint / kUnitsPerPoint);
         PainterCanvas canvas(painter);

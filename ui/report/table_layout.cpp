@@ -19,7 +19,6 @@ constexpr std::size_t kWideTableColumns = 6;
 constexpr std::size_t kShortTableRows = 10;
 constexpr double kColumnGap = 12.0;
 constexpr double kPadding = 3.6;                 // Above and below a row's text.
-constexpr double kTableLineSample = 16.0;        // Length of the line sample in front of a protocol's name.
 constexpr double kMinJapaneseColumnChars = 5.0;  // Narrower columns of Japanese text look ragged.
 
 /// Returns the width of the longest part of \p text that must not be broken.
@@ -38,28 +37,24 @@ double minUnbrokenWidth(const QString& text, double size)
 struct TableColumnLayout {
     std::vector<double> lefts;
     std::vector<double> widths;
-    bool hasSamples = false;
 };
 
 TableColumnLayout layoutTableColumns(const rep::Table& table, double width, const ReportLanguage& language)
 {
     TableColumnLayout layout;
     const std::size_t columns = table.columns.size();
-    layout.hasSamples =
-        std::any_of(table.rows.begin(), table.rows.end(), [](const auto& row) { return row.colorRole; });
     std::vector<double> least(columns);
     std::vector<double> natural(columns);
-    const auto measure = [&](std::size_t column, const QString& text, double size, double indent) {
+    const auto measure = [&](std::size_t column, const QString& text, double size) {
         for (const QString& line : text.split(QLatin1Char('\n'))) {
-            least[column] = std::max(least[column], minUnbrokenWidth(line, size) + indent);
-            natural[column] = std::max(natural[column], reportTextWidth(line, size) + indent + 0.5);
+            least[column] = std::max(least[column], minUnbrokenWidth(line, size));
+            natural[column] = std::max(natural[column], reportTextWidth(line, size) + 0.5);
         }
     };
     for (std::size_t column = 0; column < columns; ++column) {
-        measure(column, language.text(table.columns[column].title), kTableHeaderFontSize, 0.0);
+        measure(column, language.text(table.columns[column].title), kTableHeaderFontSize);
         for (const rep::Table::Row& row : table.rows) {
-            measure(column, language.text(row.cells[column]), kTableFontSize,
-                    column == 0 && layout.hasSamples ? kTableLineSample + 5.0 : 0.0);
+            measure(column, language.text(row.cells[column]), kTableFontSize);
         }
     }
     const double between = columns > kWideTableColumns ? kNarrowColumnGap : kColumnGap;
@@ -93,25 +88,25 @@ struct TableRowLayout {
 };
 
 TableRowLayout layoutTableRow(const rep::Table& table, const TableColumnLayout& layout, const QStringList& texts,
-                              const TextLayout::Style& style, double indent)
+                              const TextLayout::Style& style)
 {
     TableRowLayout row;
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         TextLayout::Style own = style;
         own.alignment = table.columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft;
-        row.cells.emplace_back(texts[int(column)], layout.widths[column] - (column == 0 ? indent : 0.0), own);
+        row.cells.emplace_back(texts[int(column)], layout.widths[column], own);
         row.height = std::max(row.height, row.cells.back().height() + 2.0 * kPadding);
     }
     return row;
 }
 
 /// \param alignBottom Aligns the texts with the bottom of the row, as in the header.
-void drawRow(const TableRowLayout& row, const TableColumnLayout& layout, const QRectF& rect, double indent,
-             bool alignBottom, PainterCanvas& canvas)
+void drawRow(const TableRowLayout& row, const TableColumnLayout& layout, const QRectF& rect, bool alignBottom,
+             PainterCanvas& canvas)
 {
     for (std::size_t column = 0; column < row.cells.size(); ++column) {
         const double top = alignBottom ? rect.bottom() - kPadding - row.cells[column].height() : rect.top() + kPadding;
-        row.cells[column].draw({rect.left() + layout.lefts[column] + (column == 0 ? indent : 0.0), top}, canvas);
+        row.cells[column].draw({rect.left() + layout.lefts[column], top}, canvas);
     }
 }
 
@@ -125,9 +120,9 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
         titles << language.text(column.title);
     }
     const TableRowLayout head = layoutTableRow(
-        table, layout, titles, {.size = kTableHeaderFontSize, .color = QStringLiteral("muted"), .leading = 1.3}, 0.0);
+        table, layout, titles, {.size = kTableHeaderFontSize, .color = QStringLiteral("muted"), .leading = 1.3});
     const auto drawHead = [head, layout, width](const QRectF& rect, PainterCanvas& canvas) {
-        drawRow(head, layout, rect, 0.0, true, canvas);
+        drawRow(head, layout, rect, true, canvas);
         canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)}, {QStringLiteral("ink"), 0.7});
     };
     std::vector<LayoutItem> items;
@@ -138,17 +133,9 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
         for (const gossip::LocalizedText& cell : each.cells) {
             texts << language.text(cell);
         }
-        const double indent = layout.hasSamples ? kTableLineSample + 5.0 : 0.0;
-        const TableRowLayout row =
-            layoutTableRow(table, layout, texts, {.size = kTableFontSize, .leading = 1.4}, indent);
-        const auto draw = [row, layout, width, indent, tone = each.colorRole,
-                           dashes = each.dashes](const QRectF& rect, PainterCanvas& canvas) {
-            if (tone) {
-                const double middle = rect.top() + kPadding + 0.58 * kTableFontSize;
-                canvas.drawPolyline({{rect.left(), middle}, {rect.left() + kTableLineSample, middle}},
-                                    strokeOf(*tone, dashes));
-            }
-            drawRow(row, layout, rect, indent, false, canvas);
+        const TableRowLayout row = layoutTableRow(table, layout, texts, {.size = kTableFontSize, .leading = 1.4});
+        const auto draw = [row, layout, width](const QRectF& rect, PainterCanvas& canvas) {
+            drawRow(row, layout, rect, false, canvas);
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)},
                                 {QStringLiteral("grid"), 0.5});
         };

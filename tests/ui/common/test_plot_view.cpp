@@ -79,11 +79,12 @@ void TestPlotView::pointingAtALineHighlightsAndNamesIt()
     PlotView view;
     view.resize(900, 400);
     view.setFigure(chartOf(6));
-    const int before = pixelsOf(view, theme().gossip);
-    const QPointF at = view.positionOfValue(5.0, 0.2);
+    const int before = pixelsOf(view, reportColor("gossip", theme().dark));
+    const FigureLayout& layout = view.figureLayout();
+    const QPointF at = QPointF(layout.x.position(5.0), layout.y.position(0.2)) * view.pixelsPerPoint();
     QMouseEvent move(QEvent::MouseMove, at, at, Qt::NoButton, Qt::NoButton, Qt::NoModifier);
     QApplication::sendEvent(&view, &move);
-    QVERIFY(pixelsOf(view, theme().gossip) < before / 2);
+    QVERIFY(pixelsOf(view, reportColor("gossip", theme().dark)) < before / 2);
     QCOMPARE(view.toolTipAt(at),
              QStringLiteral("Line 5\nAccuracy: 20 %\n95 % confidence interval: 0 % to 90 %\nTime [s]: 5"));
 }

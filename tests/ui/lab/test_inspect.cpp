@@ -49,9 +49,9 @@ const QListWidget& dropImages(const InspectDialog& dialog, const Dataset& datase
     return user::control<QListWidget>(dialog, QStringLiteral("Predictions"));
 }
 
-double sumOf(const HeatMapView& matrix)
+double sumOf(const ExchangeMatrix& matrix)
 {
-    return std::accumulate(matrix.values().cells.begin(), matrix.values().cells.end(), 0.0);
+    return std::accumulate(matrix.counts().begin(), matrix.counts().end(), 0.0);
 }
 
 }  // namespace
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(classes->rowCount(), int(run->dataset->classNames.size()));
         QCOMPARE(classes->index(0, 1).data().toULongLong(), qulonglong(run->summary->evaluation->confusion[0][0]));
         QVERIFY(dialog.findChild<MistakesView*>() != nullptr);
-        QCOMPARE(sumOf(user::control<HeatMapView>(dialog, QStringLiteral("Exchange matrix"))),
+        QCOMPARE(sumOf(user::control<ExchangeMatrix>(dialog, QStringLiteral("Exchange matrix"))),
                  double(run->summary->final.metrics.messagesSent));
         const auto& events = user::control<QTreeWidget>(dialog, QStringLiteral("Event log"));
         QCOMPARE(events.findItems(QStringLiteral("Run finished"), Qt::MatchExactly, 2).size(), 1);
@@ -146,10 +146,10 @@ private Q_SLOTS:
         Scenario scenario;
         scenario.workers.count = 1000;
         const ExchangeMatrix pairs({{0, 999, 3, 3, 0, 0}, {999, kServerNode, 4, 4, 0, 0}}, scenario);
-        QCOMPARE(pairs.values().rows.size(), ExchangeMatrix::kMaxWorkerRows + 1);
+        QCOMPARE(int(std::get<report::HeatMap>(pairs.figure()).rowNames.size()), ExchangeMatrix::kMaxWorkerRows + 1);
         QCOMPARE(sumOf(pairs), 7.0);
         const ExchangeMatrix totals({{0, kAllPeers, 3, 3, 0, 0}, {1, kAllPeers, 4, 4, 0, 0}}, scenario);
-        QVERIFY(totals.cellText(0, 0).endsWith(QStringLiteral("to all receivers: 7")));
+        QVERIFY(totals.accessibleDescription().endsWith(QStringLiteral("to all receivers: 7")));
     }
 };
 

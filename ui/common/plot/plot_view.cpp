@@ -27,14 +27,6 @@ constexpr double kPlotPixelsPerPoint = 1.6;  // Makes the labels 12 px high.
 constexpr double kPlotHoverReach = 18.0;     // In points.
 constexpr double kMinPlotHeight = 140.0;     // In points. Eight labels fit beside a line chart of this height.
 
-/// Lets a figure be laid out before it is first painted.
-class NullCanvas : public Canvas {
-    void drawPolyline(const std::vector<QPointF>&, const Stroke&) override {}
-    void fillPolygon(const std::vector<QPointF>&, const QString&, double) override {}
-    void fillRect(const QRectF&, const QString&, double) override {}
-    void drawText(const QPointF&, const QString&, const TextStyle&) override {}
-};
-
 QString figureText(const LocalizedText& text)
 {
     return text.text.empty() ? QString() : engineText(text);
@@ -108,8 +100,8 @@ void PlotView::draw(Canvas& canvas) const
 const FigureLayout& PlotView::figureLayout() const
 {
     if (m_layoutSize != QSizeF(size()) / pixelsPerPoint()) {
-        NullCanvas canvas;
-        draw(canvas);
+        m_layoutSize = QSizeF(size()) / pixelsPerPoint();
+        m_layout = layoutFigure(m_figure, *m_layoutSize, figureText);
     }
     return m_layout;
 }
@@ -140,16 +132,11 @@ QSize PlotView::sizeHint() const
 QSize PlotView::minimumSizeHint() const
 {
     constexpr int kMinWidth = 100;
-    constexpr double kPageWidth = 600.0;  // In points.
     if (m_height == Height::fitted) {
         const int wanted = heightForWidth(Px(260).rounded());
         return {kMinWidth, std::min(wanted, heightForWidth(kMinWidth))};
     }
-    // Lines and cells can shrink, but each bar needs its row.
-    const double bars = std::holds_alternative<report::BarFigure>(m_figure)
-                            ? figureHeight(m_figure, kPageWidth, figureText).preferred
-                            : 0.0;
-    return {kMinWidth, int(std::max(bars, kMinPlotHeight) * pixelsPerPoint())};
+    return {kMinWidth, int(kMinPlotHeight * pixelsPerPoint())};
 }
 
 QRectF PlotView::itemRect(int item) const
@@ -160,11 +147,6 @@ QRectF PlotView::itemRect(int item) const
         }
     }
     return {};
-}
-
-QPointF PlotView::positionOfValue(double x, double y) const
-{
-    return QPointF(figureLayout().x.position(x), figureLayout().y.position(y)) * pixelsPerPoint();
 }
 
 int PlotView::itemAt(const QPointF& position) const
@@ -209,9 +191,7 @@ QString PlotView::toolTipAt(const QPointF& position) const
                     .arg(axisValueText(chart->y, point.interval->low, 3, figureText),
                          axisValueText(chart->y, point.interval->high, 3, figureText));
     }
-    if (chart->x.ticks.empty()) {  // Otherwise x is only a position between labeled values.
-        rows << row(chart->x, point.x);
-    }
+    rows << row(chart->x, point.x);
     return rows.join(QLatin1Char('\n'));
 }
 

@@ -32,7 +32,6 @@ public:
     /// Sets the function that describes an item in tooltips and for screen readers.
     void setItemText(std::function<QString(int item)> itemText);
 
-    [[nodiscard]] int currentItem() const { return m_currentItem; }  ///< The item that the keyboard is on, or -1.
     void setCurrentItem(int item);
 
     /// Returns where the parts of the figure are. Multiply by pixelsPerPoint() to get widget coordinates.
@@ -40,7 +39,6 @@ public:
     [[nodiscard]] double pixelsPerPoint() const;
     /// These use widget coordinates. itemRect() is empty for an item that is not shown.
     [[nodiscard]] QRectF itemRect(int item) const;
-    [[nodiscard]] QPointF positionOfValue(double x, double y) const;
     [[nodiscard]] QString toolTipAt(const QPointF& position) const;
 
     [[nodiscard]] int heightForWidth(int width) const override;

@@ -4,7 +4,6 @@
 #include "ui/common/format.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace gossip::ui {
 
@@ -23,32 +22,53 @@ QStringList workerRangeNames(const Scenario& scenario, int workersPerRange)
 }  // namespace
 
 ExchangeMatrix::ExchangeMatrix(const std::vector<ExchangeRow>& exchanges, const Scenario& scenario, QWidget* parent)
-    : HeatMapView(parent)
+    : PlotView(parent, Height::fitted)
 {
     const int workersPerRow = (scenario.workers.count + kMaxWorkerRows - 1) / kMaxWorkerRows;
-    HeatValues sent;
-    sent.rows = workerRangeNames(scenario, workersPerRow);
+    m_rows = workerRangeNames(scenario, workersPerRow);
     if (std::ranges::any_of(exchanges,
                             [](const ExchangeRow& row) { return row.from == kServerNode || row.to == kServerNode; })) {
-        sent.rows << tr("Server");
+        m_rows << tr("Server");
     }
     // For very many workers, the engine counts only the total of each sender.
     const bool hasOnlyTotals = std::ranges::find(exchanges, kAllPeers, &ExchangeRow::to) != exchanges.end();
-    sent.columns = hasOnlyTotals ? QStringList{tr("all receivers")} : sent.rows;
-    sent.cells.resize(std::size_t(sent.rows.size() * sent.columns.size()));
-    const auto placeOf = [&](int node) { return node < 0 ? sent.rows.size() - 1 : node / workersPerRow; };
+    m_columns = hasOnlyTotals ? QStringList{tr("all receivers")} : m_rows;
+    m_counts.resize(std::size_t(m_rows.size() * m_columns.size()));
+    const auto placeOf = [&](int node) { return node < 0 ? m_rows.size() - 1 : node / workersPerRow; };
     for (const ExchangeRow& row : exchanges) {
-        const qsizetype cell = placeOf(row.from) * sent.columns.size() + (hasOnlyTotals ? 0 : placeOf(row.to));
-        sent.cells[std::size_t(cell)] += double(row.sent);
+        const qsizetype cell = placeOf(row.from) * m_columns.size() + (hasOnlyTotals ? 0 : placeOf(row.to));
+        m_counts[std::size_t(cell)] += double(row.sent);
     }
 
     setAccessibleName(tr("Exchange matrix"));
-    const auto describeCell = [sent](int row, int column) {
-        const double count = sent.cells[std::size_t(row * sent.columns.size() + column)];
-        return tr("Messages from %1 to %2: %3").arg(sent.rows[row], sent.columns[column], fixedText(count, 0));
-    };
-    setTexts({}, describeCell, [](double count) { return fixedText(count, 0); });
-    setValues(std::move(sent));
+    setFocusPolicy(Qt::TabFocus);
+    setItemText([this](int cell) {
+        return tr("Messages from %1 to %2: %3")
+            .arg(m_rows[cell / m_columns.size()], m_columns[cell % m_columns.size()],
+                 fixedText(m_counts[std::size_t(cell)], 0));
+    });
+    setFigure(heatMap());
+    setCurrentItem(0);
+}
+
+report::HeatMap ExchangeMatrix::heatMap() const
+{
+    const double largest = std::ranges::max(m_counts);
+    report::HeatMap map;
+    map.hasSquareCells = true;
+    map.legend = {literalText(fixedText(0.0, 0)), literalText(fixedText(largest, 0))};
+    for (const QString& name : m_columns) {
+        map.columnNames.push_back(literalText(name));
+    }
+    int item = 0;
+    for (const QString& name : m_rows) {
+        map.rowNames.push_back(literalText(name));
+        for (report::HeatMap::Cell& cell : map.cells.emplace_back(map.columnNames.size())) {
+            cell.score = m_counts[std::size_t(item)] / std::max(1.0, largest);
+            cell.item = item++;
+        }
+    }
+    return map;
 }
 
 }  // namespace gossip::ui

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/plot/heat_map_view.h"
+#include "ui/common/plot/plot_view.h"
 
 #include <gossip/network/events.h>
 #include <gossip/spec/scenario.h>
+
+#include <QStringList>
 
 #include <vector>
 
@@ -12,12 +14,21 @@ namespace gossip::ui {
 
 /// A heat map of how many messages each node has sent to each other node. In a large cluster, a row or column sums
 /// several consecutive workers.
-class ExchangeMatrix : public HeatMapView {
+class ExchangeMatrix : public PlotView {
     Q_OBJECT
 public:
     static constexpr int kMaxWorkerRows = 25;
 
     ExchangeMatrix(const std::vector<ExchangeRow>& exchanges, const Scenario& scenario, QWidget* parent = nullptr);
+
+    [[nodiscard]] const std::vector<double>& counts() const { return m_counts; }  ///< Row by row.
+
+private:
+    [[nodiscard]] report::HeatMap heatMap() const;
+
+    QStringList m_rows;
+    QStringList m_columns;
+    std::vector<double> m_counts;
 };
 
 }  // namespace gossip::ui

@@ -14,39 +14,17 @@
 namespace gossip::report {
 
 /// The semantic color of a chart element.
-enum class ColorRole {
-    ink,
-    muted,
-    primary,
-    gauge,
-    gossip,
-    allReduce,
-    localSgd,
-    server,
-    isolated,
-    pooled,
-    running,
-    slow,
-    failed,
-    cut
-};
-
-/// A labeled position on an axis.
-struct Tick {
-    double at = 0.0;
-    LocalizedText label;
-};
+enum class ColorRole { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
 
 /// An axis of a chart. Unless it has limits, it covers zero and all values.
 struct Axis {
-    enum class Scale { linear, logarithmic, squareRoot };
+    enum class Scale { linear, logarithmic };
     LocalizedText title = {};  ///< Includes the unit, unless the ticks show it.
     bool isPercent = false;    ///< True if the values are fractions and the axis runs from 0 to 100 %.
     bool isBytes = false;
     Scale scale = Scale::linear;
     std::optional<double> minimum = {};
     std::optional<double> maximum = {};
-    std::vector<Tick> ticks = {};  ///< If empty, round values are chosen.
 };
 
 /// A point of a line. A value that is not finite leaves a gap.
@@ -61,20 +39,7 @@ struct Line {
     LocalizedText name;  ///< The label of the line; may be empty if the title says what it is.
     ColorRole colorRole = ColorRole::ink;
     std::vector<Point> points;
-    bool isThin = false;
     std::vector<double> dashes = {};  ///< Dash pattern as returned by dashPatternOf().
-};
-
-/// A single value in a line chart.
-struct Mark {
-    enum class Shape { dot, ring, column };  ///< A ring is an emphasized dot. A column rises from zero.
-    double x = 0.0;
-    double y = 0.0;
-    Shape shape = Shape::dot;
-    ColorRole colorRole = ColorRole::primary;
-    std::optional<double> heat = {};  ///< If set, the color is this position on the heat scale, from 0 to 1.
-    LocalizedText label = {};         ///< Omitted where it would cover something.
-    int item = -1;
 };
 
 /// The time span of a fault, drawn as a shaded band.
@@ -97,7 +62,7 @@ struct HeatLegend {
     LocalizedText high = {};
 };
 
-/// A chart of lines and marks over two axes. With more than eight labeled lines, each is drawn in its own small panel.
+/// A chart of lines over two axes. With more than eight labeled lines, each is drawn in its own small panel.
 struct LineFigure {
     LocalizedText title;
     Axis x;
@@ -105,27 +70,6 @@ struct LineFigure {
     std::vector<Line> lines;
     std::vector<FaultSpan> faultSpans = {};
     std::optional<TargetLine> targetLine = {};
-    std::vector<Mark> marks = {};
-    std::optional<double> cursor = {};  ///< The x value of a vertical line.
-    bool hasEqualScales = false;        ///< Widens one axis until a unit is equally long on both.
-};
-
-/// One bar of a bar chart.
-struct Bar {
-    LocalizedText name;
-    ColorRole colorRole = ColorRole::ink;
-    std::optional<double> value;                      ///< Nullopt if there is no value; `label` then gives the reason.
-    std::optional<ConfidenceInterval> interval = {};  ///< Of the value; drawn as whiskers.
-    LocalizedText label;                              ///< Drawn at the end of the bar.
-    std::vector<LocalizedText> cells = {};            ///< One text for each of BarFigure::columns.
-};
-
-/// A horizontal bar chart. Its axis is drawn only if it has a title.
-struct BarFigure {
-    LocalizedText title;
-    Axis x;
-    std::vector<Bar> bars;
-    std::vector<LocalizedText> columns = {};  ///< Titles of the columns of numbers to the right of the bars.
 };
 
 /// A matrix of colored cells.
@@ -147,7 +91,7 @@ struct HeatMap {
     HeatLegend legend = {};
 };
 
-using Figure = std::variant<LineFigure, BarFigure, HeatMap>;
+using Figure = std::variant<LineFigure, HeatMap>;
 
 ColorRole colorRoleOf(const std::string& protocol);  ///< Each family of protocols has one color.
 

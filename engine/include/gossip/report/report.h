@@ -47,9 +47,7 @@ struct Table {
         bool isNumber = false;
     };
     struct Row {
-        std::vector<LocalizedText> cells;         ///< One cell per column.
-        std::optional<ColorRole> colorRole = {};  ///< Color of the row's line or bar in the figures.
-        std::vector<double> dashes = {};          ///< Dash pattern of the row's line.
+        std::vector<LocalizedText> cells;  ///< One cell per column.
     };
     LocalizedText title;
     std::vector<Column> columns;
