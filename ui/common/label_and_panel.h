@@ -17,13 +17,6 @@ inline QLabel* makeRoleLabel(const QString& role, QWidget* parent)
     return made;
 }
 
-inline QFrame* makePanel(QWidget* parent)
-{
-    auto* frame = new QFrame(parent);
-    frame->setProperty("role", QStringLiteral("panel"));
-    return frame;
-}
-
 /// Wraps a page in a scroll area, for windows that are too small for it.
 inline QScrollArea* scrollable(QWidget* page, QWidget* parent = nullptr)
 {

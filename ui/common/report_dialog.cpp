@@ -7,7 +7,6 @@
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
 
-#include <gossip/experiment/experiment.h>
 #include <gossip/export/run_export.h>
 
 #include <QCheckBox>
@@ -38,43 +37,19 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::chrono::seconds kReportProgressDelay{1};
-constexpr int kReportDialogWidth = 420;
-constexpr int kStudyReportDialogWidth = 560;
+constexpr int kReportDialogWidth = 560;
 
-/// Collects the misclassified images for the report. The result is empty if the run did not train on images.
-gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSource& source)
+/// Writes the workbook if \p path ends in .xlsx, and otherwise the PDF.
+gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::report::Options& options,
+                                    const QString& path, const std::string& language)
 {
-    gossip::DatasetPtr dataset = source.dataset;
-    if (!dataset) {
-        const auto scenario = gossip::report::readReportScenario(source.folder);
-        GOSSIP_TRY(scenario);
-        if (scenario->workload != gossip::Workload::training) {
-            return gossip::report::ImageGrid();
-        }
-        const auto loaded = gossip::datasets::loadForTraining(*scenario);
-        GOSSIP_TRY(loaded);
-        dataset = *loaded;
+    if (path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)) {
+        GOSSIP_TRY(gossip::exportFolder(folder, path.toStdString(), {}, {translatorFor(language)}));
+        return {};
     }
-    return gossip::report::misclassifiedImages(source.folder, *dataset);
-}
-
-gossip::Result<void> buildAndWriteReport(const ReportSource& source, gossip::report::Options options,
-                                         const std::string& path, const std::string& language, bool withImages)
-{
-    if (withImages) {
-        auto images = loadMisclassifiedImages(source);
-        GOSSIP_TRY(images);
-        options.images = std::move(*images);
-    }
-    const auto document = gossip::report::buildReport(source.folder, options);
-    return document ? writeReport(*document, path, language) : gossip::Result<void>(document.error());
-}
-
-gossip::Result<void> writeStudyWorkbook(const ReportSource& source, const std::string& path,
-                                        const std::string& language)
-{
-    GOSSIP_TRY(gossip::exportFolder(source.folder, path, {}, {translatorFor(language)}));
-    return {};
+    const auto document = gossip::report::buildReport(folder, options);
+    GOSSIP_TRY(document);
+    return writeReport(*document, path.toStdString(), language);
 }
 
 }  // namespace
@@ -88,72 +63,43 @@ gossip::report::Options windowReportOptions()
     return options;
 }
 
-ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
+ReportDialog::ReportDialog(std::string folder, bool hasImages, QWidget* parent)
     : QDialog(parent),
-      m_source(std::move(source)),
-      m_isStudy(gossip::experimentKindOf(m_source.folder) == gossip::ExperimentKind::study),
+      m_folder(std::move(folder)),
+      m_hasImages(hasImages),
       m_form(new QFormLayout),
       m_language(new QComboBox(this)),
       m_format(new QComboBox(this)),
-      m_includeImages(
-          new QCheckBox(m_isStudy ? tr("Include the example images") : tr("Include misclassified images"), this)),
+      m_includeImages(new QCheckBox(tr("Include the example images"), this)),
       m_privacyNote(new QLabel(tr("Anyone who receives the file can see them."), this)),
+      m_title(new QLineEdit(this)),
+      m_author(makeRememberedField(QStringLiteral("reportAuthor"))),
+      m_company(makeRememberedField(QStringLiteral("reportCompany"))),
+      m_destination(new QLabel(this)),
       m_status(new QLabel(this)),
       m_progress(new QProgressBar(this)),
-      m_generateButton(new QPushButton(m_isStudy ? tr("Save as…") : tr("Make the report…"), this)),
+      m_generateButton(new QPushButton(tr("Save as…"), this)),
       m_saveButton(new QPushButton(tr("Save"), this)),
       m_openButton(new QPushButton(tr("Open"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report"));
-    setMinimumWidth(m_isStudy ? kStudyReportDialogWidth : kReportDialogWidth);
-    m_language->setObjectName(QStringLiteral("reportLanguage"));
-    m_format->setObjectName(QStringLiteral("reportKind"));
-    m_includeImages->setObjectName(QStringLiteral("reportImages"));
-    m_generateButton->setObjectName(QStringLiteral("reportMake"));
-    m_saveButton->setObjectName(QStringLiteral("reportSave"));
-    m_openButton->setObjectName(QStringLiteral("reportOpen"));
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
+    m_format->setObjectName(QStringLiteral("reportKind"));
     m_format->addItem(tr("PDF, for printing and sharing"), QStringLiteral("pdf"));
-    setRole(m_privacyNote, "muted");
-    m_includeImages->setChecked(m_isStudy);  // They are part of the page that the user has just seen.
-    connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
-    m_progress->setRange(0, 0);
-    m_progress->setTextVisible(false);
-    m_status->setWordWrap(true);
-    m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    QPushButton* primary = m_isStudy ? m_saveButton : m_generateButton;
-    setRole(primary, "primary");
-
-    m_form->addRow(tr("Language"), m_language);
-    m_form->addRow(tr("Format"), m_format);
-    m_form->setRowVisible(m_format, m_isStudy);  // Only a study has a second format.
-    m_form->addRow(QString(), m_includeImages);
-    m_form->addRow(QString(), m_privacyNote);
-    if (m_isStudy) {
-        addStudyFields();
-    }
-    auto* buttons = new QDialogButtonBox(this);
-    buttons->addButton(m_saveButton, QDialogButtonBox::ActionRole);
-    buttons->addButton(m_generateButton, QDialogButtonBox::ActionRole);
-    buttons->addButton(m_openButton, QDialogButtonBox::ActionRole);
-    buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(24, 20, 24, 16);
-    column->setSpacing(12);
-    column->addLayout(m_form);
-    column->addWidget(m_progress);
-    column->addWidget(m_status);
-    column->addWidget(buttons);
-    m_saveButton->setVisible(m_isStudy);
-    primary->setDefault(true);
+    m_format->addItem(tr("Excel workbook, for further analysis"), QStringLiteral("xlsx"));
+    m_title->setObjectName(QStringLiteral("reportTitle"));
+    m_title->setPlaceholderText(engineText(gossip::report::studyQuestion()));
+    m_includeImages->setChecked(true);  // They are part of the page that the user has just seen.
+    layOut();
 
     m_progressDelay.setSingleShot(true);
     m_progressDelay.setInterval(kReportProgressDelay);
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { m_progress->setVisible(m_job.isBusy()); });
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_format, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
+    connect(m_includeImages, &QCheckBox::toggled, this, &ReportDialog::refresh);
     connect(m_generateButton, &QPushButton::clicked, this, &ReportDialog::askForPathAndGenerate);
     connect(m_saveButton, &QPushButton::clicked, this, [this] { generate(proposedPath()); });
     connect(m_openButton, &QPushButton::clicked, this,
@@ -162,35 +108,51 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     refresh();
 }
 
-void ReportDialog::addStudyFields()
+/// Returns a field whose text is kept under \p key in the settings.
+QLineEdit* ReportDialog::makeRememberedField(const QString& key)
 {
-    m_format->addItem(tr("Excel workbook, for further analysis"), QStringLiteral("xlsx"));
-    connect(m_format, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
-    const int row = m_form->rowCount() - 2;
-    // The name of each field is also its key in the settings.
-    const auto addField = [this, row](const QString& label, const QString& name) {
-        auto* field = new QLineEdit(QSettings().value(name).toString(), this);
-        field->setObjectName(name);
-        connect(field, &QLineEdit::textChanged, this,
-                [name](const QString& text) { QSettings().setValue(name, text); });
-        m_form->insertRow(row, label, field);
-        return field;
-    };
-    m_company = addField(tr("Company"), QStringLiteral("reportCompany"));
-    m_author = addField(tr("Author"), QStringLiteral("reportAuthor"));
-    m_title = new QLineEdit(this);  // It belongs to this study, so it is not remembered.
-    m_title->setObjectName(QStringLiteral("reportTitle"));
-    m_form->insertRow(row, tr("Title"), m_title);
-    m_title->setPlaceholderText(engineText(gossip::report::studyQuestion()));
-    setTabOrder(m_format, m_title);
-    setTabOrder(m_title, m_author);
-    setTabOrder(m_author, m_company);
+    auto* field = new QLineEdit(QSettings().value(key).toString(), this);
+    field->setObjectName(key);
+    connect(field, &QLineEdit::textChanged, this, [key](const QString& text) { QSettings().setValue(key, text); });
+    return field;
+}
 
-    m_destination = new QLabel(this);
+void ReportDialog::layOut()
+{
+    setMinimumWidth(kReportDialogWidth);
+    setRole(m_privacyNote, "muted");
+    setRole(m_destination, "muted");
+    setRole(m_saveButton, "primary");
     m_destination->setTextFormat(Qt::PlainText);
     m_destination->setWordWrap(true);
-    setRole(m_destination, "muted");
+    m_progress->setRange(0, 0);
+    m_progress->setTextVisible(false);
+    m_status->setWordWrap(true);
+    m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
+
+    m_form->addRow(tr("Language"), m_language);
+    m_form->addRow(tr("Format"), m_format);
+    m_form->addRow(tr("Title"), m_title);
+    m_form->addRow(tr("Author"), m_author);
+    m_form->addRow(tr("Company"), m_company);
+    m_form->addRow(QString(), m_includeImages);
+    m_form->addRow(QString(), m_privacyNote);
     m_form->addRow(tr("Save to"), m_destination);
+    setTabOrder(m_company, m_includeImages);
+    auto* buttons = new QDialogButtonBox(this);
+    buttons->addButton(m_saveButton, QDialogButtonBox::ActionRole);
+    buttons->addButton(m_generateButton, QDialogButtonBox::ActionRole);
+    buttons->addButton(m_openButton, QDialogButtonBox::ActionRole);
+    buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(24, 20, 24, 16);
+    column->setSpacing(12);
+    column->addLayout(m_form);
+    column->addWidget(m_progress);
+    column->addWidget(m_status);
+    column->addWidget(buttons);
+    m_saveButton->setDefault(true);
 }
 
 gossip::report::StudyReportOptions ReportDialog::studyOptions() const
@@ -203,11 +165,10 @@ gossip::report::StudyReportOptions ReportDialog::studyOptions() const
 QString ReportDialog::proposedPath() const
 {
     const QDir documents(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
-    QString name = QDir(QString::fromStdString(m_source.folder)).dirName();
-    if (m_isStudy) {  // This file goes to people who have no use for the prefix and time stamp of the folder.
-        name.remove(QRegularExpression(QStringLiteral(R"(^study-|-\d{8}T\d{6}Z.*$)")));
-        name = tr("Study-report_%1_%2").arg(name, QDate::currentDate().toString(Qt::ISODate));
-    }
+    QString name = QDir(QString::fromStdString(m_folder)).dirName();
+    // This file goes to people who have no use for the prefix and time stamp of the folder.
+    name.remove(QRegularExpression(QStringLiteral(R"(^study-|-\d{8}T\d{6}Z.*$)")));
+    name = tr("Study-report_%1_%2").arg(name, QDate::currentDate().toString(Qt::ISODate));
     const QString stem = (documents.exists() ? documents : QDir::home()).filePath(name);
     const QString ending = QLatin1Char('.') + m_format->currentData().toString();
     QString path = stem + ending;
@@ -220,17 +181,15 @@ QString ReportDialog::proposedPath() const
 void ReportDialog::refresh()
 {
     const bool isWorkbook = m_format->currentData().toString() == QLatin1String("xlsx");
-    const bool offersImages = m_source.hasImages && !isWorkbook;
+    const bool offersImages = m_hasImages && !isWorkbook;
     m_form->setRowVisible(m_includeImages, offersImages);
     m_form->setRowVisible(m_privacyNote, offersImages && m_includeImages->isChecked());
-    if (m_isStudy) {
-        for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company}) {
-            m_form->setRowVisible(field, !isWorkbook);
-        }
-        m_destination->setText(QDir::toNativeSeparators(proposedPath()));
-        // Once the file is saved, the status names it, and the name of a further copy would only confuse.
-        m_form->setRowVisible(m_destination, QFileInfo(m_writtenPath).suffix() != m_format->currentData().toString());
+    for (QWidget* field : std::initializer_list<QWidget*>{m_title, m_author, m_company}) {
+        m_form->setRowVisible(field, !isWorkbook);
     }
+    m_destination->setText(QDir::toNativeSeparators(proposedPath()));
+    // Once the file is saved, the status names it, and the name of a further copy would only confuse.
+    m_form->setRowVisible(m_destination, QFileInfo(m_writtenPath).suffix() != m_format->currentData().toString());
     m_saveButton->setEnabled(!m_job.isBusy());
     m_generateButton->setEnabled(!m_job.isBusy());
     m_openButton->setVisible(!m_writtenPath.isEmpty() && !m_job.isBusy());
@@ -263,19 +222,13 @@ void ReportDialog::askForPathAndGenerate()
 void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const bool withImages = !m_isStudy && m_source.hasImages && m_includeImages->isChecked();
     gossip::report::Options options = windowReportOptions();
-    if (m_isStudy) {
-        options.study = studyOptions();
-    }
+    options.study = studyOptions();
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
-    m_job.start([this, source = m_source, options, path, language, withImages]() -> BackgroundJob::Completion {
-        const gossip::Result<void> written =
-            path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)
-                ? writeStudyWorkbook(source, path.toStdString(), language)
-                : buildAndWriteReport(source, options, path.toStdString(), language, withImages);
+    m_job.start([this, folder = m_folder, options, path, language]() -> BackgroundJob::Completion {
+        const gossip::Result<void> written = writeStudyFile(folder, options, path, language);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();
             showStatus(written ? tr("Saved the report to %1.").arg(QDir::toNativeSeparators(path))

@@ -29,12 +29,12 @@ private Q_SLOTS:
     void aFileCanBeUsed();
 
 private:
-    QPushButton* button(const char* name) const { return m_dialog->findChild<QPushButton*>(name); }
+    QPushButton* button(const QString& text) const { return &user::control<QPushButton>(*m_dialog, text); }
     QString status() const { return m_dialog->findChild<QLabel*>("backboneStatus")->text(); }
     void download(const QByteArray& behavior) const
     {
         qputenv("HF_ENDPOINT", m_server->endpoint(behavior));
-        button("backboneDownload")->click();
+        button("Download")->click();
     }
     void useFile(const QString& path) const
     {
@@ -43,7 +43,7 @@ private:
             chooser->findChild<QLineEdit*>("fileNameEdit")->setText(path);
             chooser->accept();
         });
-        button("backboneUseFile")->click();
+        button("Use a file…")->click();
     }
 
     const gossip::PretrainedBackbone m_small = ModelServer::smallBackbone();
@@ -77,7 +77,7 @@ void TestBackboneDialog::nothingIsSentUntilTheUserClicks()
     for (const char* part : {"ResNet-18", "46.8", "/timm/resnet18.a1_in1k/", "ImageNet"}) {
         QVERIFY2(shown.contains(part), qPrintable(shown));
     }
-    QVERIFY(button("backboneDownload")->isDefault() && button("backboneDownload")->isEnabled());
+    QVERIFY(button("Download")->isDefault() && button("Download")->isEnabled());
     QCOMPARE(m_server->requests(), "");
 }
 
@@ -99,10 +99,10 @@ void TestBackboneDialog::aDownloadShowsProgressAndCanBeCanceled()
 {
     download("stalled");
     QTRY_COMPARE_WITH_TIMEOUT(m_dialog->findChild<QProgressBar*>()->value(), 50, kProgramTimeoutMs);
-    QVERIFY(!button("backboneDownload")->isEnabled() && !button("backboneUseFile")->isEnabled());
-    button("backboneCancel")->click();
+    QVERIFY(!button("Download")->isEnabled() && !button("Use a file…")->isEnabled());
+    button("Cancel")->click();
     QVERIFY(!m_dialog->isVisible());
-    QTRY_VERIFY_WITH_TIMEOUT(button("backboneDownload")->isEnabled(), 30000);  // Sooner than the stall is noticed.
+    QTRY_VERIFY_WITH_TIMEOUT(button("Download")->isEnabled(), 30000);  // Sooner than the stall is noticed.
     QCOMPARE(m_dialog->result(), int(QDialog::Rejected));
     QCOMPARE(gossip::installedPath(m_small), "");
 }

@@ -4,6 +4,8 @@
 #include "ui/common/theme/theme.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/report/dash_pattern.h>
+#include <gossip/report/figure.h>
 
 #include <QFile>
 #include <QImage>
@@ -261,14 +263,17 @@ void TestTheme::everyProtocolHasADistinctPen()
     const auto sampleOf = [](const std::string& id) {
         QImage image = blankImage(kSample).copy(0, 0, kSample, 1);
         QPainter painter(&image);
-        painter.setPen(theme().protocolPen(id));
+        QPen pen(theme().ink, 2.4, Qt::SolidLine, Qt::FlatCap);
+        const std::vector<double> dashes = gossip::dashPatternOf(id);
+        pen.setDashPattern({dashes.begin(), dashes.end()});
+        painter.setPen(pen);
         painter.drawLine(QLineF(0.0, 0.5, kSample, 0.5));
         painter.end();
         return image;
     };
     for (const gossip::ProtocolInfo& one : gossip::protocols()) {
         for (const gossip::ProtocolInfo& other : gossip::protocols()) {
-            const bool differ = theme().protocolColor(one.id) != theme().protocolColor(other.id) ||
+            const bool differ = gossip::report::colorRoleOf(one.id) != gossip::report::colorRoleOf(other.id) ||
                                 differentShare(sampleOf(one.id), sampleOf(other.id)) > 0.07;
             QVERIFY2(differ == (&one != &other), (one.id + ", " + other.id).c_str());
         }

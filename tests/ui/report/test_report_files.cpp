@@ -3,7 +3,6 @@
 #include "datasets/catalog/catalog.h"
 #include "tests/support/programs.h"
 #include "tests/support/report_folders.h"
-#include "ui/common/report_dialog.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
 #include "ui/report/report_file.h"
@@ -12,11 +11,8 @@
 
 #include <gossip/model_io/provenance.h>
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QImage>
 #include <QProcess>
-#include <QPushButton>
 #include <QRegularExpression>
 #include <QStandardPaths>
 
@@ -83,8 +79,6 @@ private Q_SLOTS:
     void piecesThatBelongTogetherStayTogether();
     void anUnknownPdfComesBackAsItIs();
     void writeFailuresAreReported();
-    void theDialogGeneratesAReport();
-    void aReportOfNumbersHasNoImages();
     void onlyBuiltInClassNamesAreTranslated();
 };
 
@@ -257,44 +251,6 @@ void TestReportFiles::writeFailuresAreReported()
     QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
     QVERIFY(hasReportExtension("a.PDF"));
     QVERIFY(!hasReportExtension("a.html"));
-}
-
-void TestReportFiles::theDialogGeneratesAReport()
-{
-    const QTemporaryDir dir;
-    ReportSource source;
-    source.folder = runIn(dir, crashing());
-    source.dataset = stripes();
-    auto* dialog = new ReportDialog(source, nullptr);
-    dialog->findChild<QComboBox*>(QStringLiteral("reportLanguage"))->setCurrentIndex(0);
-    dialog->findChild<QCheckBox*>(QStringLiteral("reportImages"))->setChecked(true);
-    dialog->show();
-    const auto* open = dialog->findChild<QPushButton*>(QStringLiteral("reportOpen"));
-    QVERIFY(!open->isVisible());
-    const QString path = dir.filePath(QStringLiteral("from the window.pdf"));
-    dialog->generate(path);
-    QTRY_VERIFY(!dialog->isBusy());
-    QVERIFY2(open->isVisible(), qPrintable(dialog->statusText()));
-    QVERIFY(contentOf(path.toStdString()).contains("/Lang (ja)"));
-    dialog->generate(QStringLiteral("/nowhere/report.pdf"));
-    QTRY_VERIFY(!dialog->isBusy());
-    QVERIFY(!open->isVisible());
-    QVERIFY(!dialog->statusText().isEmpty());
-    delete dialog;
-}
-
-void TestReportFiles::aReportOfNumbersHasNoImages()
-{
-    const QTemporaryDir dir;
-    ReportSource source;
-    source.folder = runIn(dir, scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
-        "stop": {"steps": 400}})"));
-    ReportDialog dialog(source, nullptr);
-    dialog.findChild<QCheckBox*>(QStringLiteral("reportImages"))->setChecked(true);
-    const QString path = dir.filePath(QStringLiteral("numbers.pdf"));
-    dialog.generate(path);
-    QTRY_VERIFY(!dialog.isBusy());
-    QVERIFY2(QFile::exists(path), qPrintable(dialog.statusText()));
 }
 
 void TestReportFiles::onlyBuiltInClassNamesAreTranslated()

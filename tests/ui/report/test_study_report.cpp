@@ -270,14 +270,12 @@ void TestStudyReport::theWorkbookBeginsWithTheStudyPage()
 
 void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
 {
-    ReportSource source;
-    source.folder = m_folder;
     const auto savedFile = [this](const char* ending) {
         const QString pattern = QString("Study-report_study_*-[0-3][0-9]") + ending;
         return m_dir.filePath(QDir(m_dir.path()).entryList({pattern}).value(0));
     };
     {
-        ReportDialog dialog(source, nullptr);
+        ReportDialog dialog(m_folder, true, nullptr);
         dialog.show();
         QVERIFY(user::control<QCheckBox>(dialog, "Include the example images").isChecked());
         dialog.findChild<QLineEdit*>("reportAuthor")->setText("A. Sato");
@@ -292,7 +290,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
                      1);
         }
     }
-    ReportDialog dialog(source, nullptr);
+    ReportDialog dialog(m_folder, true, nullptr);
     dialog.show();
     const auto* author = dialog.findChild<QLineEdit*>("reportAuthor");
     QCOMPARE(author->text(), QString("A. Sato"));

@@ -4,7 +4,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/theme/button.h"
 #include "ui/common/theme/role.h"
 
 #include <QBoxLayout>
@@ -12,6 +11,7 @@
 #include <QFileDialog>
 #include <QGridLayout>
 #include <QProgressBar>
+#include <QPushButton>
 
 #include <utility>
 
@@ -39,8 +39,8 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
       m_backbone(std::move(backbone)),
       m_progress(new QProgressBar(this)),
       m_status(makeSelectableLabel(QString(), this)),
-      m_useFile(namedButton("backboneUseFile", this)),
-      m_download(namedButton("backboneDownload", this))
+      m_useFile(new QPushButton(tr("Use a file…"), this)),
+      m_download(new QPushButton(tr("Download"), this))
 {
     setWindowTitle(tr("Download the pretrained model"));
     m_status->setObjectName(QStringLiteral("backboneStatus"));
@@ -48,16 +48,13 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Download progress"));
     m_progress->hide();
-    m_useFile->setText(tr("Use a file…"));
     m_useFile->setToolTip(tr("Installs the model from a file that you downloaded on another PC. This needs no internet "
                              "access."));
-    m_download->setText(tr("Download"));
     m_download->setToolTip(
         tr("Downloads the model, verifies its checksum and installs it. None of your data is sent."));
     m_download->setDefault(true);
     setRole(m_download, "primary");
-    QPushButton* cancel = namedButton("backboneCancel", this);
-    cancel->setText(tr("Cancel"));
+    auto* cancel = new QPushButton(tr("Cancel"), this);
     cancel->setToolTip(tr("Stops the download and closes this dialog."));
     connect(m_useFile, &QPushButton::clicked, this, &BackboneDialog::chooseFile);
     connect(m_download, &QPushButton::clicked, this, &BackboneDialog::download);

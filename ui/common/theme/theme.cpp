@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/theme/theme.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/report/dash_pattern.h>
-
 #include <QApplication>
 #include <QFile>
 #include <QJsonArray>
@@ -27,7 +24,6 @@ constexpr double kDefaultTextSize = 13.0;  // px
 
 ThemeStore* g_themeStore = nullptr;
 double g_textScale = 1.0;
-bool g_exporting = false;
 
 QJsonObject themeFile()
 {
@@ -71,13 +67,7 @@ Theme readTheme(const QString& variant)
                                                      {"failedText", &t.failedText},
                                                      {"cut", &t.cut},
                                                      {"resting", &t.resting},
-                                                     {"gauge", &t.gauge},
-                                                     {"gossip", &t.gossip},
-                                                     {"allReduce", &t.allReduce},
-                                                     {"server", &t.server},
-                                                     {"localSgd", &t.localSgd},
-                                                     {"isolated", &t.isolated},
-                                                     {"pooled", &t.pooled}};
+                                                     {"gauge", &t.gauge}};
     for (const auto& [name, target] : names) {
         *target = color(name);
     }
@@ -192,34 +182,6 @@ double luminance(const QColor& color)
 
 }  // namespace
 
-QColor Theme::protocolColor(const std::string& protocolId) const
-{
-    const ProtocolInfo* info = findProtocol(protocolId);
-    switch (info != nullptr ? info->family : ProtocolFamily::gossip) {
-    case ProtocolFamily::allReduce:
-        return allReduce;
-    case ProtocolFamily::localSgd:
-        return localSgd;
-    case ProtocolFamily::server:
-        return server;
-    case ProtocolFamily::isolated:
-        return isolated;
-    case ProtocolFamily::pooled:
-        return pooled;
-    case ProtocolFamily::gossip:
-        break;
-    }
-    return gossip;
-}
-
-QPen Theme::protocolPen(const std::string& protocolId) const
-{
-    QPen pen(protocolColor(protocolId), 2.4, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin);
-    const std::vector<double> dashes = dashPatternOf(protocolId);
-    pen.setDashPattern({dashes.begin(), dashes.end()});  // An empty pattern leaves the pen solid.
-    return pen;
-}
-
 ThemeStore::ThemeStore(QObject* parent) : QObject(parent), m_choice(storedThemeChoice())
 {
     Q_ASSERT_X(g_themeStore == nullptr, "ThemeStore", "one per application");
@@ -285,8 +247,7 @@ void ThemeStore::applyText()
 
 const Theme& theme()
 {
-    static const Theme exported = readTheme(QStringLiteral("light"));
-    return g_exporting ? exported : ThemeStore::instance().theme();
+    return ThemeStore::instance().theme();
 }
 
 QColor heatColor(double share)
@@ -306,17 +267,6 @@ QColor heatTextColor(const QColor& background)
     // Black and white have equal contrast on a background of luminance √(1.05 · 0.05) − 0.05.
     constexpr double kEqualContrast = 0.179;
     return luminance(background) > kEqualContrast ? QColor(Qt::black) : QColor(Qt::white);
-}
-
-ScopedExportTheme::ScopedExportTheme() : m_savedTextScale(std::exchange(g_textScale, 1.0))
-{
-    g_exporting = true;
-}
-
-ScopedExportTheme::~ScopedExportTheme()
-{
-    g_exporting = false;
-    g_textScale = m_savedTextScale;
 }
 
 double textScale()

@@ -5,7 +5,6 @@
 #include <QFont>
 #include <QObject>
 #include <QPalette>
-#include <QPen>
 #include <QString>
 
 #include <array>
@@ -23,11 +22,6 @@ struct Theme {
         resting;                 ///< Worker and link states. "resting" means rejoining or not started.
     QColor gauge;                ///< The fill color of a node.
     std::array<QColor, 6> heat;  ///< Heat map color stops, from lowest to highest.
-    QColor gossip, allReduce, server, localSgd, isolated, pooled;  ///< Protocol families.
-
-    /// The color and the pen of a protocol's curve in charts.
-    [[nodiscard]] QColor protocolColor(const std::string& protocolId) const;
-    [[nodiscard]] QPen protocolPen(const std::string& protocolId) const;
 };
 
 /// The user's theme setting.
@@ -56,25 +50,13 @@ private:
     ThemeChoice m_choice = ThemeChoice::system;
 };
 
-/// Shorthand for ThemeStore::instance().theme(), except while a ScopedExportTheme exists.
+/// Shorthand for ThemeStore::instance().theme().
 const Theme& theme();
 
 /// Returns the heat map color for a fraction from 0 to 1, interpolated between the theme's six color stops.
 QColor heatColor(double share);
 /// Returns black or white, whichever has the higher contrast on \p background.
 QColor heatTextColor(const QColor& background);
-
-/// A scope guard for exporting charts. While it exists, theme() returns the light theme and text has its default size,
-/// regardless of the window's settings.
-class ScopedExportTheme {
-public:
-    ScopedExportTheme();
-    ~ScopedExportTheme();
-    Q_DISABLE_COPY_MOVE(ScopedExportTheme)
-
-private:
-    double m_savedTextScale;  ///< The window's text scale, restored by the destructor.
-};
 
 /// Returns the current text size relative to the default. It depends on the window size; see ThemeStore::setTextSize().
 double textScale();

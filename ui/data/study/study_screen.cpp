@@ -88,10 +88,8 @@ void StudyScreen::askForPrices()
 
 void StudyScreen::askForReport()
 {
-    ReportSource source;
-    source.folder = QDir::toNativeSeparators(m_session.study().folder()).toStdString();
-    source.hasImages = !m_session.study().study()->data.isTable;
-    (new ReportDialog(std::move(source), this))->open();
+    const std::string folder = QDir::toNativeSeparators(m_session.study().folder()).toStdString();
+    (new ReportDialog(folder, !m_session.study().study()->data.isTable, this))->open();
 }
 
 }  // namespace gossip::ui
