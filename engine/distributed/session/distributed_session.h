@@ -30,8 +30,6 @@ public:
     };
     DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
 
-    [[nodiscard]] const Role& role() const { return m_role; }
-
     // --- RunCoordinator ---
 
     [[nodiscard]] NodeShare share() const override { return m_commandLog->shareOf(m_role.host); }

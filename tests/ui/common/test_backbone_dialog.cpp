@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/model_server.h"
+#include "tests/ui/support/user.h"
 #include "tests/ui/support/waiting.h"
 #include "ui/common/forms/backbone_dialog.h"
 
