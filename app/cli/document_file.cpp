@@ -30,8 +30,8 @@ std::string orSystemLanguage(const std::string& language)
 
 Result<void> writeDocument(const report::Document& document, const std::string& file, const std::string& language)
 {
-    const auto write = ui::hasReportExtension(file) ? ui::writeReport : ui::writeCharts;
-    return write(document, file, orSystemLanguage(language));
+    const auto writeFile = ui::hasReportExtension(file) ? ui::writeReport : ui::writeCharts;
+    return writeFile(document, file, orSystemLanguage(language));
 }
 
 Result<TextTranslator> exportTranslator(const std::string& language)
