@@ -17,7 +17,7 @@ if(GOSSIP_SANITIZE)
     return()
 endif()
 
-# The first two need a display. The last one takes the screenshots in resources/screenshots.
+# The first two need a display. The last one takes the screenshots of the manual.
 if(GOSSIP_GUI)
     foreach(name window_latency start_up screenshots)
         add_executable(${name} ${name}.cpp)

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes screenshots of real runs in the main window, on an offscreen display with an aspect ratio of 16:9.
+// Takes the manual's screenshots from real runs in the main window, on an offscreen display, into the current folder.
 //
-//   screenshots FOLDER VIEW-LANGUAGE-THEME-WIDTH [--frames]      For example: screenshots . lab-ja-dark-1366
+//   screenshots en|ja [--frames]
 //
-// The view "lab" takes three minutes. The view "demo" takes one; it saves scene 3 under the given name and the other
-// scenes as demo1-..., demo2-..., demo4-... and demo5-.... With --frames, it also saves scene 3 as frame-000.png and so
-// on. The views "data", "result" and "use" are the steps of one study of generated images, and each saves all three.
+// With --frames, it saves only scene 3 of the guided demo, as frame-000.png and so on. All data are synthetic.
 #include "datasets/catalog/demo.h"
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
+#include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
 #include "ui/common/model/prediction_panel.h"
 #include "ui/common/sample_image.h"
+#include "ui/compare/compare_controls.h"
+#include "ui/compare/compare_page.h"
 #include "ui/data/import/import_footer.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/lab/lab_controls.h"
@@ -22,13 +23,14 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_sessions.h"
 
+#include <gossip/lesson/lesson.h>
+
 #include <QDir>
 #include <QDropEvent>
 #include <QElapsedTimer>
 #include <QMimeData>
-#include <QRegularExpression>
 #include <QSignalSpy>
-#include <QSlider>
+#include <QSpinBox>
 #include <QTemporaryFile>
 
 #include <algorithm>
@@ -39,6 +41,7 @@ using namespace gossip::ui;
 
 namespace {
 
+constexpr QSize kScreenSize(1366, 768);
 constexpr int kSettleMs = 500;  // The pages refresh their texts on a timer.
 constexpr int kFrameMs = 200;   // screenshots.sh plays the frames at this interval.
 constexpr int kFrameCount = 80;
@@ -68,32 +71,39 @@ void runToTheEnd(MainWindow& window)
     waitUntil([&] { return !ended.isEmpty(); });
 }
 
-void slideProbabilityTo(const MainWindow& window, double probability)
+void captureLab(MainWindow& window)
 {
-    auto& slider = user::control<QSlider>(window, LabControls::tr("Gossip probability"));
-    slider.setValue(0);
-    while (slider.accessibleDescription() != compactPercentText(probability) && slider.value() < slider.maximum()) {
-        slider.triggerAction(QSlider::SliderSingleStepAdd);
-    }
-    QTest::qWait(kSettleMs);
-}
-
-void captureLab(MainWindow& window, const QString& look)
-{
-    const gossip::Scenario example = window.lab().experiment();
+    const std::string gossipProtocol = window.lab().experiment().protocol.id;
+    window.lab().setField("stop.seconds", "30");  // This also shortens the comparison, which uses the Lab's settings.
     user::choose(window, LabControls::tr("Protocol"), protocolText("isolated"));
     runToTheEnd(window);
-    user::choose(window, LabControls::tr("Protocol"), protocolText(example.protocol.id));
-    slideProbabilityTo(window, 0.02);
-    runToTheEnd(window);
-    slideProbabilityTo(window, 0.5);
+    user::choose(window, LabControls::tr("Protocol"), protocolText(gossipProtocol));
     user::click(window, RunBar::tr("Start"));
-    waitForRunTime(window.lab(), 24.0);
+    waitForRunTime(window.lab(), 16.0);
     user::click(window, LabControls::tr("Disconnect"));
-    waitForRunTime(window.lab(), 34.0);
+    waitForRunTime(window.lab(), 23.0);
     user::click(window, LabControls::tr("Restore all"));
-    waitForRunTime(window.lab(), 46.0);
-    capture(window, QStringLiteral("lab") + look);
+    waitForRunTime(window.lab(), 27.5);
+    capture(window, QStringLiteral("lab"));
+    waitUntil([&] { return !window.lab().control().isActive(); });
+}
+
+void captureComparison(MainWindow& window)
+{
+    window.setPage(MainWindow::Page::compare);
+    user::control<QSpinBox>(window, CompareControls::tr("Number of seeds")).setValue(3);
+    user::click(window, ComparePage::tr("Start"));
+    waitUntil([&] { return window.sessions().compare.canExport(); });
+    capture(window, QStringLiteral("compare"));
+}
+
+void captureLesson(MainWindow& window)
+{
+    window.beginLesson(*gossip::readLesson(bundledPath(QStringLiteral("lessons/02-topologies")).toStdString()));
+    window.sessions().lessons.setGuess(1);
+    runToTheEnd(window);
+    capture(window, QStringLiteral("lesson"));
+    window.sessions().lessons.end();
 }
 
 /// The frames are kept in memory, because saving them at once would make the window stutter.
@@ -109,27 +119,17 @@ std::vector<QPixmap> recordFrames(MainWindow& window)
     return frames;
 }
 
-std::vector<QPixmap> captureDemo(MainWindow& window, const QString& look)
+/// Plays the guided demo up to the scene in which the factories train together, and returns the frames of that scene.
+std::vector<QPixmap> playDemo(MainWindow& window)
 {
     window.startDemo();
     DemoSession& demo = window.findChild<DemoPage*>()->session();
     const QString next = DemoPage::tr("Next (Space)");
     waitUntil([&] { return demo.lab().shownDataset() != nullptr; });
-    capture(window, QStringLiteral("demo1") + look);
     user::click(window, next);
     waitUntil([&] { return demo.levelAlone().has_value(); });
-    capture(window, QStringLiteral("demo2") + look);
     user::click(window, next);
-    std::vector<QPixmap> frames = recordFrames(window);
-    capture(window, QStringLiteral("demo") + look);
-    user::click(window, next);
-    user::click(window, DemoPage::tr("Cut the link to %1").arg(RunTexts::nodeTitle(demo.lab().shownScenario(), 1)));
-    waitForRunTime(demo.lab(), demo.lab().selected()->latest().status.timeS + 8.0);
-    capture(window, QStringLiteral("demo4") + look);
-    user::click(window, next);
-    waitUntil([&] { return !demo.images().foundOnlyTogether.empty(); });
-    capture(window, QStringLiteral("demo5") + look);
-    return frames;
+    return recordFrames(window);
 }
 
 /// Writes the demo's training images as site/class/number.png, and a few test images into \p newImages. Each site has
@@ -165,7 +165,7 @@ void dropOn(QWidget& target, const QString& path)
     QCoreApplication::sendEvent(&target, &drop);
 }
 
-void captureYourData(MainWindow& window, const QString& look)
+void captureYourData(MainWindow& window)
 {
     const QString parts = QDir::home().filePath(QStringLiteral("steel-parts"));
     const QString newImages = QDir::home().filePath(QStringLiteral("new"));
@@ -174,7 +174,7 @@ void captureYourData(MainWindow& window, const QString& look)
     StudySession& study = yourData.study();
     window.open(parts);
     waitUntil([&] { return yourData.importSession().isReady(); });
-    capture(window, QStringLiteral("data") + look);
+    capture(window, QStringLiteral("data"));
 
     user::click(window, ImportFooter::tr("Start the study"));
     while (study.isActive()) {  // The study may take longer than waitUntil() allows.
@@ -182,24 +182,24 @@ void captureYourData(MainWindow& window, const QString& look)
     }
     study.setPrices(gossip::datasets::demoPrices());
     waitUntil([&] { return !study.isReading() && !study.models().empty(); });
-    capture(window, QStringLiteral("result") + look);
+    capture(window, QStringLiteral("result"));
 
     yourData.setStep(DataSession::Step::use);
     yourData.modelChoice().choose(study.models().front());
     auto* trial = window.findChild<PredictionPanel*>();
     dropOn(*trial, newImages);
     waitUntil([&] { return user::visibleText(*trial).contains(u"NG"); });
-    capture(window, QStringLiteral("use") + look);
+    capture(window, QStringLiteral("use"));
 }
 
 /// The demo fills the screen, so the screen itself must have the size of the screenshot.
-void useOffscreenDisplay(QTemporaryFile& configuration, const QSize& size)
+void useOffscreenDisplay(QTemporaryFile& configuration)
 {
     const QString json = QStringLiteral(R"({"screens": [{"name": "main", "width": %1, "height": %2}]})");
     if (!configuration.open()) {
         qFatal("A temporary file cannot be created.");
     }
-    configuration.write(json.arg(size.width()).arg(size.height()).toUtf8());
+    configuration.write(json.arg(kScreenSize.width()).arg(kScreenSize.height()).toUtf8());
     configuration.close();
     qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" + configuration.fileName().toLocal8Bit());
 }
@@ -208,41 +208,31 @@ void useOffscreenDisplay(QTemporaryFile& configuration, const QSize& size)
 
 int main(int argc, char** argv)
 {
-    const QRegularExpression pattern(QStringLiteral(
-        "^(?<view>lab|demo|data|result|use)(?<look>-(?<language>en|ja)-(?<theme>light|dark)-(?<width>\\d+))$"));
-    const QRegularExpressionMatch name = pattern.match(QString::fromLocal8Bit(argc > 2 ? argv[2] : ""));
-    if (!name.hasMatch()) {
-        std::fprintf(stderr,
-                     "usage: screenshots FOLDER {lab,demo,data,result,use}-{en,ja}-{light,dark}-WIDTH [--frames]\n");
+    const QString language = QString::fromLocal8Bit(argc > 1 ? argv[1] : "");
+    if (language != QLatin1String("en") && language != QLatin1String("ja")) {
+        std::fprintf(stderr, "usage: screenshots en|ja [--frames]\n");
         return 2;
     }
-    const int width = name.captured(u"width").toInt();
-    const QSize size(width, width * 9 / 16);
     QTemporaryFile display(QDir::temp().filePath(QStringLiteral("gossiplab-display")));
-    useOffscreenDisplay(display, size);
+    useOffscreenDisplay(display);
     BenchApplication stage(argc, argv);
-    stage.language.setChoice(name.captured(u"language"));
-    stage.themes.setChoice(name.captured(u"theme") == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
+    stage.language.setChoice(language);
+    stage.themes.setChoice(ThemeChoice::light);
     MainWindow window(stage.language);
-    if (!QDir::setCurrent(QString::fromLocal8Bit(argv[1]))) {
-        qFatal("The folder %s does not exist.", argv[1]);
-    }
     window.setWindowState(Qt::WindowNoState);  // On a small screen, the window starts maximized.
-    window.resize(size);
+    window.resize(kScreenSize);
     window.show();
-    if (name.captured(u"view") == QLatin1String("lab")) {
-        captureLab(window, name.captured(u"look"));
-        return 0;
-    }
-    if (name.captured(u"view") != QLatin1String("demo")) {
-        captureYourData(window, name.captured(u"look"));
-        return 0;
-    }
-    const std::vector<QPixmap> frames = captureDemo(window, name.captured(u"look"));
     if (QApplication::arguments().contains(QStringLiteral("--frames"))) {
+        const std::vector<QPixmap> frames = playDemo(window);
         for (std::size_t i = 0; i < frames.size(); ++i) {
             save(frames[i], QString::asprintf("frame-%03zu", i));
         }
+        return 0;
     }
+    captureLab(window);
+    captureComparison(window);
+    captureLesson(window);
+    captureYourData(window);
+    save(playDemo(window).back(), QStringLiteral("demo"));
     return 0;
 }

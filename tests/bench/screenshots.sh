@@ -1,19 +1,20 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Retakes the pictures in resources/screenshots, or takes those that are named, such as lab-en-dark-1920.png.
-#   tests/bench/screenshots.sh BUILD_FOLDER [NAME]...
-# It needs ImageMagick, and takes up to three minutes per picture because the runs are real.
+# Retakes the manual's screenshots in both languages and the README's animation, or only those that are named.
+#   tests/bench/screenshots.sh BUILD_FOLDER [en|ja|demo.gif]...
+# It needs ImageMagick, and the pretrained model that tests/run.sh downloads. The runs are real, so keep the PC idle.
 set -eu
 program=$(cd "$1" && pwd)/bin/screenshots
 shift
-[ $# -gt 0 ] || set -- lab-en-light-1366.png lab-ja-dark-1366.png demo-ja-light-1366.png demo.gif
-pictures=$(cd "$(dirname "$0")/../../resources/screenshots" && pwd)
+[ $# -gt 0 ] || set -- en ja demo.gif
+root=$(cd "$(dirname "$0")/../.." && pwd)
+export XDG_DATA_HOME="${XDG_DATA_HOME:-$root/build/pretrained}"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 
 record_animation() {
-    "$program" . demo-en-light-1366 --frames
+    "$program" en --frames
     for frame in frame-*.png; do
         convert "$frame" -resize 960 "$frame"
     done
@@ -24,14 +25,16 @@ record_animation() {
         echo "demo.gif exceeds 1.5 MB; reduce its width or its colors in $0" >&2
         exit 1
     fi
-    cp demo.gif "$pictures"
+    cp demo.gif "$root/resources/screenshots"
 }
 
 for name in "$@"; do
     if [ "$name" = demo.gif ]; then
         record_animation
     else
-        "$program" . "${name%.png}"
-        convert "${name%.png}.png" +dither -colors 256 -strip "$pictures/${name%.png}.png"
+        "$program" "$name"
+        for view in lab demo data result use compare lesson; do
+            convert "$view.png" +dither -colors 256 -strip "PNG8:$root/resources/manual/$name/$view.png"
+        done
     fi
 done

@@ -20,22 +20,22 @@ namespace gossip::ui {
 namespace {
 
 /// The chapters, in reading order.
-constexpr std::array kChapters = {"index.html",       "window.html",   "own-data.html", "study.html",
-                                  "several-pcs.html", "it-guide.html", "trouble.html",  "terms.html",
-                                  "protocols.html",   "settings.html", "files.html",    "commands.html"};
+constexpr std::array kChapters = {"index.html", "lab.html",       "your-data.html",   "compare.html",  "lessons.html",
+                                  "model.html", "when.html",      "several-pcs.html", "it-guide.html", "trouble.html",
+                                  "terms.html", "protocols.html", "settings.html",    "files.html"};
 
-QString readResource(const QString& name)
+QByteArray readResource(const QString& name)
 {
     QFile file(QStringLiteral(":/manual/") + name);
     if (!file.open(QIODevice::ReadOnly)) {
         qFatal("%s is missing from the program's resources.", qPrintable(name));
     }
-    return QString::fromUtf8(file.readAll());
+    return file.readAll();
 }
 
 QString chapterSource(const char* chapter)
 {
-    return readResource(Language::current() + QLatin1Char('/') + QLatin1String(chapter));
+    return QString::fromUtf8(readResource(Language::current() + QLatin1Char('/') + QLatin1String(chapter)));
 }
 
 QString chapterTitle(const char* chapter)
@@ -62,24 +62,36 @@ QString webPage(const char* chapter)
 {
     QString navigation;
     for (const char* other : kChapters) {
-        navigation += QStringLiteral("<a href=\"%1\">%2</a>\n").arg(QLatin1String(other), chapterTitle(other));
+        const QLatin1String mark(qstrcmp(other, chapter) == 0 ? " aria-current=\"page\"" : "");
+        navigation += QStringLiteral("<a href=\"%1\"%2>%3</a>\n").arg(QLatin1String(other), mark, chapterTitle(other));
     }
-    return QStringLiteral(
-               "<!DOCTYPE html>\n<html lang=\"%1\">\n<head>\n<meta charset=\"utf-8\">\n"
-               "<meta name=\"viewport\" content=\"width=device-width\">\n<title>%2 · Gossip Lab</title>\n"
-               "<style>\n%3</style>\n</head>\n<body>\n<nav>\n%4</nav>\n<main>\n%5</main>\n</body>\n</html>\n")
-        .arg(Language::current(), chapterTitle(chapter), readResource(QStringLiteral("web.css")), navigation,
-             withGeneratedTables(chapterSource(chapter)));
+    return QStringLiteral("<!DOCTYPE html>\n<html lang=\"%1\">\n<head>\n<meta charset=\"utf-8\">\n"
+                          "<meta name=\"viewport\" content=\"width=device-width\">\n<title>%2 · Gossip Lab</title>\n"
+                          "<style>\n%3</style>\n</head>\n<body>\n<nav>\n<strong>Gossip Lab</strong>\n%4</nav>\n"
+                          "<main>\n%5</main>\n</body>\n</html>\n")
+        .arg(Language::current(), chapterTitle(chapter), QString::fromUtf8(readResource(QStringLiteral("web.css"))),
+             navigation, withGeneratedTables(chapterSource(chapter)));
 }
 
-/// Writes every chapter in the current language into \p folder, and returns true on success.
+bool writeManualFile(const QString& path, const QByteArray& content)
+{
+    QSaveFile file(path);
+    return file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.commit();
+}
+
+/// Writes every chapter and screenshot in the current language into \p folder, and returns true on success.
 bool writeChapters(const QDir& folder)
 {
-    const auto write = [&folder](const char* chapter) {
-        QSaveFile file(folder.filePath(QLatin1String(chapter)));
-        return file.open(QIODevice::WriteOnly) && file.write(webPage(chapter).toUtf8()) > 0 && file.commit();
+    const auto writeChapter = [&folder](const char* chapter) {
+        return writeManualFile(folder.filePath(QLatin1String(chapter)), webPage(chapter).toUtf8());
     };
-    return folder.mkpath(QStringLiteral(".")) && std::ranges::all_of(kChapters, write);
+    const auto writeScreenshot = [&folder](const QString& name) {
+        return writeManualFile(folder.filePath(name), readResource(Language::current() + QLatin1Char('/') + name));
+    };
+    const QStringList screenshots =
+        QDir(QStringLiteral(":/manual/") + Language::current()).entryList({QStringLiteral("*.png")});
+    return folder.mkpath(QStringLiteral(".")) && std::ranges::all_of(kChapters, writeChapter) &&
+           std::ranges::all_of(screenshots, writeScreenshot);
 }
 
 }  // namespace

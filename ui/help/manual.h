@@ -3,8 +3,9 @@
 
 #include <QString>
 
-/// The user manual. Its chapters are HTML resources, and the reference tables of settings and protocols are generated
-/// and inserted at placeholder comments such as <!--settings training-->.
+/// The user manual. Its chapters and screenshots are resources. The reference tables of settings and protocols are
+/// generated and inserted at placeholder comments such as <!--settings training-->. A chapter marks the labels of the
+/// window, and nothing else, with <b>, so that a test can check them.
 ///
 /// Threading: GUI thread only.
 namespace gossip::ui {

@@ -235,7 +235,7 @@ void TestCliConventions::thePythonExampleOfTheManualRuns()
         QSKIP("python3 is not installed");
     }
     const auto exampleIn = [](const char* language) {
-        const QString page = contentOf(QString(GOSSIP_SOURCE_DIR "/resources/manual/%1/commands.html").arg(language));
+        const QString page = contentOf(QString(GOSSIP_SOURCE_DIR "/resources/manual/%1/compare.html").arg(language));
         return QRegularExpression("<pre>(import [^<]*)</pre>").match(page).captured(1);
     };
     QCOMPARE(exampleIn("en").count('\n'), 9);

@@ -100,7 +100,7 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QStringList>("runs");
         for (const char* language : {"en", "ja"}) {
-            const QString page = QStringLiteral(GOSSIP_SOURCE_DIR "/resources/manual/%1/files.html").arg(language);
+            const QString page = QStringLiteral(GOSSIP_SOURCE_DIR "/resources/manual/%1/model.html").arg(language);
             QTest::addRow("manual, %s", language) << QStringList{"manual", page} << QStringList{"tuned"};
         }
         for (const char* type : {"float32", "float16", "bfloat16", "float64"}) {

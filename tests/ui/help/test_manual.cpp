@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests that the manual covers every setting, protocol, failure and column in both languages.
+// Tests that the manual matches the program and is complete in both languages.
 #include "metrics/run_state_names.h"
 #include "run_store/run_tables.h"
 #include "scenario/keys.h"
@@ -9,15 +9,15 @@
 
 #include <gossip/experiment/comparison_result.h>
 #include <gossip/protocols/catalog.h>
-#include <gossip/run_store/summary_writer.h>
 
 #include <QDesktopServices>
 #include <QDir>
+#include <QImage>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QUrl>
-#include <nlohmann/json.hpp>
+#include <QXmlStreamReader>
 
 #include <optional>
 
@@ -33,21 +33,30 @@ using Pages = QMap<QString, QString>;
 Pages readPages(const QDir& folder)
 {
     Pages pages;
-    for (const QString& name : folder.entryList(QDir::Files)) {
+    for (const QString& name : folder.entryList({QStringLiteral("*.html")})) {
         QFile file(folder.filePath(name));
         pages[name] = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     }
     return pages;
 }
 
+/// Returns the first group of every match of \p pattern.
+QStringList matchesIn(const QString& html, const char* pattern)
+{
+    QStringList matches;
+    for (auto found = QRegularExpression(QLatin1String(pattern)).globalMatch(html); found.hasNext();) {
+        matches << found.next().captured(1);
+    }
+    return matches;
+}
+
 /// Returns the link to every chapter and section, such as "terms.html" and "terms.html#loss".
 QStringList linkTargets(const Pages& pages)
 {
-    static const QRegularExpression id(QStringLiteral(" id=\"([^\"]*)\""));
     QStringList targets = pages.keys();
     for (const QString& name : pages.keys()) {
-        for (auto found = id.globalMatch(pages[name]); found.hasNext();) {
-            targets << name + QLatin1Char('#') + found.next().captured(1);
+        for (const QString& id : matchesIn(pages[name], " id=\"([^\"]*)\"")) {
+            targets << name + QLatin1Char('#') + id;
         }
     }
     return targets;
@@ -75,30 +84,14 @@ QStringList columnsOfComparison()
     return columns;
 }
 
-QStringList keysOfSummary()
-{
-    gossip::Summary summary;
-    summary.outcome = gossip::RunState::failed;
-    const auto json = nlohmann::json::parse(gossip::summaryJson(gossip::Scenario(), summary, {}));
-    QStringList keys;
-    for (const auto& [key, value] : json.items()) {
-        keys << QString::fromStdString(key);
-    }
-    return keys;
-}
-
-/// Maps each machine-readable output file to its column names.
+/// Maps each table that the manual explains to its column names.
 QMap<QString, QStringList> writtenFiles()
 {
     using namespace gossip::io;
     return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().header())},
             {QStringLiteral("workers.csv"), columnsOf(workersTable().header())},
             {QStringLiteral("events.csv"), columnsOf(eventsTable().header())},
-            {QStringLiteral("groups.csv"), columnsOf(groupsTable().header())},
-            {QStringLiteral("exchanges.csv"), columnsOf(exchangesTable().header())},
-            {QStringLiteral("runs.csv"), columnsOf(gossip::trialsCsv({}, {}))},
-            {QStringLiteral("comparison.csv"), columnsOfComparison()},
-            {QStringLiteral("summary.json"), keysOfSummary()}};
+            {QStringLiteral("comparison.csv"), columnsOfComparison()}};
 }
 
 /// Returns the links to the sections of all settings, protocol parameters and failures.
@@ -125,15 +118,33 @@ QStringList requiredSections()
 
 QStringList linksIn(const Pages& pages)
 {
-    static const QRegularExpression link(QStringLiteral("href=\"(?!https:)([^\"]*)\""));
     QStringList links;
     for (const QString& name : pages.keys()) {
-        for (auto found = link.globalMatch(pages[name]); found.hasNext();) {
-            const QString to = found.next().captured(1);
+        for (const QString& to : matchesIn(pages[name], "href=\"(?!https:)([^\"]*)\"")) {
             links << (to.startsWith(QLatin1Char('#')) ? name + to : to);
         }
     }
     return links;
+}
+
+/// Maps each text of the program to its Japanese translations, all without the marks of their shortcut keys.
+/// test_translations ensures that the translation file has the texts of the sources.
+QMultiMap<QString, QString> programTexts()
+{
+    static const QRegularExpression shortcut(QStringLiteral("\\(&.\\)|&"));
+    QMultiMap<QString, QString> texts;
+    QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/i18n/gossiplab_ja.ts"));
+    QXmlStreamReader xml(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray());
+    QString source;
+    while (!xml.atEnd()) {
+        const bool isStart = xml.readNext() == QXmlStreamReader::StartElement;
+        if (isStart && xml.name() == u"source") {
+            source = xml.readElementText().remove(shortcut);
+        } else if (isStart && xml.name() == u"translation") {
+            texts.insert(source, xml.readElementText(QXmlStreamReader::IncludeChildElements).remove(shortcut));
+        }
+    }
+    return texts;
 }
 
 }  // namespace
@@ -145,7 +156,9 @@ public Q_SLOTS:
 
 private Q_SLOTS:
     void initTestCase();
-    void bothLanguagesHaveTheSameSections();
+    void bothLanguagesHaveTheSameStructure();
+    void everyScreenshotIsShownAndDescribed();
+    void boldTextsAreLabelsOfTheProgram();
     void everySettingAndLinkHasItsSection();
     void everyProtocolHasItsRule();
     void everyColumnIsExplained();
@@ -174,9 +187,45 @@ void TestManual::initTestCase()
     QCOMPARE(m_english.keys(), readPages(QDir(QStringLiteral(":/manual/en"))).keys());
 }
 
-void TestManual::bothLanguagesHaveTheSameSections()
+void TestManual::bothLanguagesHaveTheSameStructure()
 {
     QCOMPARE(linkTargets(m_japanese), linkTargets(m_english));
+    for (const QString& name : m_english.keys()) {
+        for (const char* pattern : {"<(h\\d|p|li|tr|pre|img)[ >]", "<img src=\"([^\"]*)\"", "(?s)<pre>(.*?)</pre>"}) {
+            QCOMPARE(matchesIn(m_japanese[name], pattern), matchesIn(m_english[name], pattern));
+        }
+    }
+}
+
+void TestManual::everyScreenshotIsShownAndDescribed()
+{
+    for (const char* language : {"manual/en", "manual/ja"}) {
+        const QDir folder(m_home.filePath(QLatin1String(language)));
+        const QString html = readPages(folder).values().join(QString());
+        QStringList shown = matchesIn(html, "<img src=\"([^\"]*)\" alt=\"[^\"]+\"");
+        QVERIFY(!shown.isEmpty());
+        QCOMPARE(shown.size(), html.count(QLatin1String("<img")));
+        shown.sort();
+        QCOMPARE(shown, folder.entryList({QStringLiteral("*.png")}));
+        for (const QString& name : shown) {
+            QCOMPARE(QImage(folder.filePath(name)).size(), QSize(1366, 768));
+        }
+    }
+}
+
+void TestManual::boldTextsAreLabelsOfTheProgram()
+{
+    const QMultiMap<QString, QString> texts = programTexts();
+    for (const QString& name : m_english.keys()) {
+        QStringList translations;
+        for (const QString& label : matchesIn(m_english[name], "<b>(.*?)</b>")) {
+            QVERIFY2(texts.contains(label), qPrintable(name + QLatin1Char(' ') + label));
+            translations << texts.values(label);
+        }
+        for (const QString& label : matchesIn(m_japanese[name], "<b>(.*?)</b>")) {
+            QVERIFY2(translations.contains(label), qPrintable(name + QLatin1Char(' ') + label));
+        }
+    }
 }
 
 void TestManual::everySettingAndLinkHasItsSection()
@@ -214,15 +263,15 @@ void TestManual::everyColumnIsExplained()
 
 void TestManual::theGlossaryHasTheTermsOfTheField()
 {
-    // The Japanese headings give the English terms too.
+    // The Japanese entries give the English terms too.
     for (const Pages& pages : {m_english, m_japanese}) {
         for (const char* term :
              {"non-IID", "straggler", "Byzantine", "federated learning", "convergence", "overfitting", "mini-batch",
               "confidence interval", "consensus distance", "push-sum", "spectral gap", "staleness", "all-reduce",
               "network partition", "balanced accuracy", "seed"}) {
-            const QRegularExpression heading(QStringLiteral("<h\\d id=[^>]*>[^<]*") + QLatin1String(term),
-                                             QRegularExpression::CaseInsensitiveOption);
-            QVERIFY2(pages[QStringLiteral("terms.html")].contains(heading), term);
+            const QRegularExpression entry(QStringLiteral("<dt[^>]*>[^<]*") + QLatin1String(term),
+                                           QRegularExpression::CaseInsensitiveOption);
+            QVERIFY2(pages[QStringLiteral("terms.html")].contains(entry), term);
         }
     }
 }
@@ -250,7 +299,9 @@ void TestManual::itOpensInTheBrowserInTheCurrentLanguage()
     QDesktopServices::unsetUrlHandler(QStringLiteral("file"));
     QVERIFY(isOpened);
     QCOMPARE(m_opened.fileName(), QStringLiteral("index.html"));
-    QCOMPARE(readPages(QFileInfo(m_opened.toLocalFile()).dir()), m_japanese);
+    const QDir folder = QFileInfo(m_opened.toLocalFile()).dir();
+    QCOMPARE(readPages(folder), m_japanese);
+    QCOMPARE(folder.entryList(), QDir(m_home.filePath(QStringLiteral("manual/ja"))).entryList());
 }
 
 QTEST_MAIN(TestManual)
