@@ -66,7 +66,7 @@ QString choicesHtml(const gossip::FieldInfo& info)
     return html.isEmpty() ? html : QStringLiteral("<ul>%1</ul>").arg(html);
 }
 
-/// Returns a line with the field's key in the scenario file, its allowed range and its default value.
+/// Returns the field's key in the scenario file, its allowed range and its default value.
 QString detailsHtml(const FieldInfo& info, const gossip::Scenario& scenario)
 {
     QStringList details{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(info.path))};
@@ -78,13 +78,13 @@ QString detailsHtml(const FieldInfo& info, const gossip::Scenario& scenario)
         details
             << ManualTablesTr::tr("default: %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
     }
-    return QStringLiteral("<p class=\"details\">%1</p>").arg(details.join(QStringLiteral(" · ")));
+    return details.join(QStringLiteral(" · "));
 }
 
 /// \param heading The heading's tag name, such as "h3".
 QString entryHtml(const FieldInfo& field, const gossip::Scenario& scenario, const QString& heading, const QString& id)
 {
-    return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5%6\n")
+    return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5<p class=\"details\">%6</p>\n")
         .arg(heading, id, engineText(field.label).toHtmlEscaped(), engineText(field.help).toHtmlEscaped(),
              choicesHtml(field), detailsHtml(field, scenario));
 }
@@ -129,6 +129,21 @@ QString protocolHtml(const QString& id)
              source.isEmpty() ? source : QStringLiteral(" · ") + ManualTablesTr::tr("Source: %1").arg(source));
 }
 
+/// Returns the ID of the first protocol that has \p parameter with the same meaning.
+QString firstProtocolWith(const ParameterInfo& parameter)
+{
+    const auto isSame = [&parameter](const ParameterInfo& other) {
+        return other.key == parameter.key && other.help == parameter.help && other.choices == parameter.choices;
+    };
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (std::ranges::any_of(protocol.parameters, isSame)) {
+            return QString::fromStdString(protocol.id);
+        }
+    }
+    return {};
+}
+
+/// A parameter that several protocols share is explained only once, and the other protocols link to it.
 QString parametersHtml(const QString& id)
 {
     const auto scenario = gossip::parseScenario("{\"schema_version\": 1}", {"protocol.id=" + id.toStdString()});
@@ -138,8 +153,15 @@ QString parametersHtml(const QString& id)
         const auto field = std::find_if(fields.begin(), fields.end(), [&parameter](const FieldInfo& each) {
             return each.path == "protocol." + parameter.key;
         });
-        html += entryHtml(*field, *scenario, QStringLiteral("h4"),
-                          id + QLatin1Char('.') + QString::fromStdString(parameter.key));
+        const QString suffix = QString::fromStdString("." + parameter.key);
+        const QString first = firstProtocolWith(parameter);
+        if (first == id) {
+            html += entryHtml(*field, *scenario, QStringLiteral("h4"), id + suffix);
+        } else {
+            html += QStringLiteral("<p id=\"%1\" class=\"details\"><a href=\"#%2\">%3</a> · %4</p>\n")
+                        .arg(id + suffix, first + suffix, engineText(field->label).toHtmlEscaped(),
+                             detailsHtml(*field, *scenario));
+        }
     }
     return html;
 }

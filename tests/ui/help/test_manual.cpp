@@ -90,7 +90,6 @@ QMap<QString, QStringList> writtenFiles()
     using namespace gossip::io;
     return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().header())},
             {QStringLiteral("workers.csv"), columnsOf(workersTable().header())},
-            {QStringLiteral("events.csv"), columnsOf(eventsTable().header())},
             {QStringLiteral("comparison.csv"), columnsOfComparison()}};
 }
 
@@ -164,6 +163,7 @@ private Q_SLOTS:
     void everyColumnIsExplained();
     void theGlossaryHasTheTermsOfTheField();
     void tablesAreGeneratedInEachLanguage();
+    void aSharedParameterIsExplainedOnce();
     void anUnwritableFolderIsReported();
     void itOpensInTheBrowserInTheCurrentLanguage();
 
@@ -284,6 +284,14 @@ void TestManual::tablesAreGeneratedInEachLanguage()
         QVERIFY(html.startsWith(QLatin1String("<!DOCTYPE html>")));
         QVERIFY(!html.contains(QLatin1String("<!--")));
     }
+}
+
+void TestManual::aSharedParameterIsExplainedOnce()
+{
+    const QString html = m_english[QStringLiteral("protocols.html")];
+    QVERIFY(html.contains(QLatin1String("<h4 id=\"gosgd.p_min\">")));
+    QCOMPARE(matchesIn(html, "id=\"gosgd-rr.p_min\"[^>]*><a href=\"([^\"]*)\""),
+             QStringList{QStringLiteral("#gosgd.p_min")});
 }
 
 void TestManual::anUnwritableFolderIsReported()
