@@ -72,6 +72,9 @@ Result<std::string> SiteTester::replyTo(const StudyExchange::Call& question)
     }
     const bool isLast =
         m_last && m_last->log->run.id == question.run && m_last->log->manifest.issuer == question.peer.name;
+    if (isLast && !m_last->hasDiverged && !m_last->isFinished && m_last->losesMessages) {
+        return Error{lostMessagesWarning(m_name)};  // An overloaded link also keeps a site from the final averaging.
+    }
     if (!isLast || !(m_last->hasDiverged ? kind == StudyQuestion::describe : m_last->isFinished)) {
         return error(GOSSIP_TEXT("%1 has not finished a run of the study with all other PCs. See the node's output on "
                                  "that PC, and resume the study."),

@@ -7,6 +7,7 @@ import unittest
 
 import lan
 from lan import Cluster, until
+from test_own_data import options_in, write_table
 
 SIDE = 16
 DEFECTS = {"A": ("scratch", 2), "B": ("scratch", 7), "C": ("dent", 12)}  # The class and the first of its striped rows.
@@ -81,7 +82,7 @@ class SiteStudy(unittest.TestCase):
                     here, there = (study["arms"][arm][test]["score"] for study in (several, one))
                     self.assertLessEqual(max(here["low"], there["low"]), min(here["high"], there["high"]), (arm, test, here, there))
             self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
-            self.assertIn("All-reduce", c.call("study", "sites"))
+            self.assertRegex(c.call("study", "sites"), "(?s)^A, B, C\n.*All-reduce")
             self.assertEqual(len(c.call("export", "sites", "lone.onnx", "--model=alone").split()), 3)
             c.call("export", "sites", "together.onnx", "--model=together")
             self.assertEqual(c.call("predict", "together.onnx", "all/C/dent", "--csv").count("canary"), 100)
@@ -123,6 +124,36 @@ class SiteStudy(unittest.TestCase):
                 fetched = {line["run"] for line in lines if line["request"] == "study-model"}
                 self.assertFalse(fetched & {str(run) for run in before[:3]})
                 self.assertGreaterEqual(len(fetched), 6)
+
+    def test_a_table_is_studied_and_its_cells_stay(self):
+        with Cluster("AB", nodes=False) as c:
+            for site in "AB":
+                write_table(c.folder / f"{site}.csv", ["ohm", "volt", "result"], ["m1"], lambda r: r.gauss(700, 20))
+                c.node(site, f"--data={site}.csv")
+            wait_for_nodes(c)
+            command = "study", "A.csv", JOIN, *c.finding(), "--set=stop.steps=150", "--seeds=1", "--out=sites", "--json"
+            listed = options_in(c.call(*command, code=1))  # The class names are cells, so the user must list them.
+            study = json.loads(c.call(*command, *(f"--set={each}" for each in listed)))
+            self.assertTrue(study["is_complete"] and study["data"]["is_table"])
+            self.assertGreater(study["arms"]["gossip"]["own"]["score"]["mean"], 0.9)  # The classes are 10 deviations apart.
+            c.call("export", "sites", "together.onnx", "--model=together")
+            self.assertGreater(c.call("predict", "together.onnx", "B.csv", "--csv").count("\n"), 200)
+            led = contents(c.folder / "sites")
+            self.assertFalse([row for row in lan.rows(c.folder / "B.csv") if row["volt"].encode() in led])
+
+    @unittest.skipUnless(lan.HAS_NAMESPACES, "no right to make network namespaces")
+    def test_it_warns_of_a_link_that_is_too_slow(self):
+        with Cluster("ABC", lines=True, nodes=False) as c:
+            start_sites(c, consenting="")
+            c.switch.mbps = 2  # Every site tries to send 12 kB per millisecond.
+            hasty = [f"--set={each}" for each in (
+                "dataset.import.size=[32,32]", "network.compression=none", "stop.steps=600", "workers.step_ms=1", "protocol.probability=1")]
+            leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *SETTINGS, *hasty, "--seeds=1", "--out=sites"],
+                               cwd=c.folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+            until(lambda: len(finished_runs(c)) >= 4 or leader.poll() is not None, "the first run of gossip", 180)
+            leader.terminate()
+            # It is a warning in the study, or an error if the link has also spoiled the final averaging.
+            self.assertIn("Fewer than half of the models", leader.communicate()[1] + c.call("study", "sites", "--json"))
 
     def test_a_run_without_progress_ends_it(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
