@@ -217,18 +217,14 @@ int MessageRouter::receiverOf(const ModelMessage& message) const
 
 void MessageRouter::trace(const ModelMessage& message, MessageStatus fate, double arrivesS)
 {
-    m_nodes.listener.onMessage(
-        {.id = message.id,
-         .from = message.from,
-         .to = message.to,
-         .status = fate,
-         .sentS = message.sentS,
-         .arrivesS = arrivesS,
-         .resent = message.attempts > 1,
-         .request = !message.parameters && !message.code,
-         .ageSteps = fate == MessageStatus::delivered
-                         ? m_nodes.stepsByNode[std::size_t(message.from)].load() - message.senderStep
-                         : 0});
+    m_nodes.listener.onMessage({.id = message.id,
+                                .from = message.from,
+                                .to = message.to,
+                                .status = fate,
+                                .sentS = message.sentS,
+                                .arrivesS = arrivesS,
+                                .resent = message.attempts > 1,
+                                .request = !message.parameters && !message.code});
 }
 
 }  // namespace gossip

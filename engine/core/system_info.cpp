@@ -2,7 +2,6 @@
 #include "core/system_info.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <fstream>
 #include <string_view>
@@ -101,27 +100,6 @@ ProcessUsage processUsage()
     std::size_t resident = 0;
     if (std::ifstream("/proc/self/statm") >> total >> resident) {
         use.residentBytes = resident * std::size_t(::sysconf(_SC_PAGESIZE));
-    }
-#endif
-    return use;
-}
-
-SystemCpuUsage systemCpuUsage()
-{
-    SystemCpuUsage use;
-#ifndef _WIN32
-    // "cpu user nice system idle iowait irq softirq steal …", in clock ticks
-    std::ifstream stat("/proc/stat");
-    std::string name;
-    std::array<double, 8> ticks{};
-    stat >> name;
-    for (double& tick : ticks) {
-        stat >> tick;
-    }
-    const double ticksPerSecond = double(::sysconf(_SC_CLK_TCK));
-    if (stat && name == "cpu") {
-        use.busySeconds = (ticks[0] + ticks[1] + ticks[2] + ticks[5] + ticks[6]) / ticksPerSecond;
-        use.stolenSeconds = ticks[7] / ticksPerSecond;
     }
 #endif
     return use;

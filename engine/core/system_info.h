@@ -26,13 +26,6 @@ struct ProcessUsage {
 };
 ProcessUsage processUsage();
 
-/// Processor time of the whole system since boot, summed over all cores. Zero if the system does not report it.
-struct SystemCpuUsage {
-    double busySeconds = 0.0;
-    double stolenSeconds = 0.0;  ///< Steal time, which the hypervisor gave to other virtual machines.
-};
-SystemCpuUsage systemCpuUsage();
-
 /// Memory of the whole system in bytes. Zero if the system does not report it.
 struct SystemMemory {
     double total = 0.0;

@@ -114,8 +114,7 @@ void Augmenter::computeOffsets(const Augmentation& augmentation)
     }
 }
 
-template <class Value>
-void Augmenter::copy(const std::uint8_t* plane, const std::array<Value, 256>& table, Value* to) const
+void Augmenter::copy(const std::uint8_t* plane, const std::array<float, 256>& table, float* to) const
 {
     for (const std::size_t row : m_rows) {
         const std::uint8_t* const from = plane + row;
@@ -146,39 +145,9 @@ void Augmenter::operator()(const LabeledSamples& images, std::span<const std::ui
     }
 }
 
-void Augmenter::operator()(std::span<const std::uint8_t> image, const Augmentation& augmentation,
-                           std::span<std::uint8_t> out)
-{
-    assert(image.size() >= m_images.size() && out.size() >= m_window.size());
-    computeOffsets(augmentation);
-    const Levels levels = levelsOf(augmentation);
-    for (std::size_t channel = 0; channel < std::size_t(m_images.channels); ++channel) {
-        copy(image.data() + channel * std::size_t(m_images.height) * std::size_t(m_images.width), levels,
-             out.data() + channel * m_rows.size() * m_columns.size());
-    }
-}
-
 }  // namespace gossip::data
 
 namespace gossip {
-
-Result<AugmentPreviews> augmentedPreviews(const AugmentSpec& augment, std::span<const std::uint8_t> image,
-                                          const ImageShape& shape, int count, std::uint64_t seed)
-{
-    const Result<ImageShape> window = networkInputShape(augment, shape);
-    GOSSIP_TRY(window);
-    if (image.size() != shape.size() || count < 0) {
-        return error(GOSSIP_TEXT("This sample is not an image, so it cannot be displayed."));
-    }
-    std::vector<data::Augmentation> augmentations(std::size_t(count), data::Augmentation{});
-    data::drawAugmentations(augment, shape, *window, seed, 0, 0, augmentations);
-    AugmentPreviews previews{*window, std::vector<std::uint8_t>(augmentations.size() * window->size())};
-    data::Augmenter augmenter(shape, *window);
-    for (std::size_t i = 0; i < augmentations.size(); ++i) {
-        augmenter(image, augmentations[i], std::span(previews.pixels).subspan(i * window->size(), window->size()));
-    }
-    return previews;
-}
 
 Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images)
 {

@@ -47,15 +47,12 @@ public:
     /// Writes a standardized batch. \p scaling holds the statistics of the unaugmented images.
     void operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
                     std::span<const Augmentation> augmentations, const Standardization& scaling, std::span<float> out);
-    /// Writes one augmented image as 8-bit pixels, for display.
-    void operator()(std::span<const std::uint8_t> image, const Augmentation& augmentation, std::span<std::uint8_t> out);
 
 private:
     using Levels = std::array<std::uint8_t, 256>;
     static Levels levelsOf(const Augmentation& augmentation);
     void computeOffsets(const Augmentation& augmentation);
-    template <class Value>
-    void copy(const std::uint8_t* plane, const std::array<Value, 256>& table, Value* to) const;
+    void copy(const std::uint8_t* plane, const std::array<float, 256>& table, float* to) const;
 
     ImageShape m_images;
     ImageShape m_window;

@@ -31,8 +31,6 @@ using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 /// - `sites`: the samples of a site are divided equally, class by class, among the workers of the group with the same
 ///   name.
 ///
-/// Afterwards, each class listed in `holders` is reassigned in equal parts to the listed workers.
-///
 /// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
 /// so could not fill a batch, or if a site has no workers.
 Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);

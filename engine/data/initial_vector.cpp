@@ -2,7 +2,6 @@
 #include "data/initial_vector.h"
 
 #include <gossip/core/philox.h>
-#include <gossip/data/start_values.h>
 
 #include <algorithm>
 
@@ -40,17 +39,6 @@ void data::fillInitialVector(const Scenario& scenario, int worker, std::span<flo
                        : scenario.startValues.empty() ? patternAt(scenario.start, worker, scenario.workers.count)
                                                       : scenario.startValues[std::size_t(worker)];
     std::fill(numbers.begin(), numbers.end(), float(all));
-}
-
-std::vector<double> startValues(const Scenario& scenario)
-{
-    std::vector<double> values;
-    for (int worker = 0; scenario.workload != Workload::training && worker < scenario.workers.count; ++worker) {
-        float first = 0.0F;
-        data::fillInitialVector(scenario, worker, {&first, 1});
-        values.push_back(double(first));
-    }
-    return values;
 }
 
 }  // namespace gossip

@@ -318,34 +318,6 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, std::span<const st
     return partitionByQuantity(0.0, labels.size(), workers, random);
 }
 
-/// Reassigns the classes listed in `holders` to the workers that are specified for them.
-Result<void> applyExplicitHolders(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
-                                  WorkerParts& parts)
-{
-    const auto& holders = scenario.dataset.partition.holders;
-    if (holders.empty()) {
-        return {};
-    }
-    if (const int last = holders.rbegin()->first; last >= classes) {
-        return error(GOSSIP_TEXT("dataset.partition.holders: class %1 does not exist; the dataset has classes 0 to %2"),
-                     {std::to_string(last), std::to_string(classes - 1)});
-    }
-    for (SampleIndices& part : parts) {
-        std::erase_if(part, [&](std::uint32_t image) { return holders.contains(labels[image]); });
-    }
-    std::map<int, SampleIndices> given;
-    for (std::size_t i = 0; i < labels.size(); ++i) {
-        if (holders.contains(labels[i])) {
-            given[labels[i]].push_back(std::uint32_t(i));
-        }
-    }
-    std::size_t turn = 0;
-    for (const auto& [label, images] : given) {
-        distributeEqually(images, holders.at(label), turn++, parts);
-    }
-    return {};
-}
-
 Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
                               const SampleSites& sites, int workers)
 {
@@ -360,7 +332,6 @@ Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uin
     }
     Result<WorkerParts> parts = partitionByKind(scenario, labels, classes, sites, workers);
     GOSSIP_TRY(parts);
-    GOSSIP_TRY(applyExplicitHolders(scenario, labels, classes, *parts));
     for (std::size_t w = 0; w < parts->size(); ++w) {
         if ((*parts)[w].empty()) {
             return error(GOSSIP_TEXT("dataset.partition: worker %1 would get no training samples; assign it a class, "

@@ -37,12 +37,7 @@ CurvePoint curvePointOf(const Record& record, Metric metric)
 {
     constexpr double kMissing = std::numeric_limits<double>::quiet_NaN();
     const MetricsRow& row = record.metrics;
-    return {row.timeS,
-            row.steps,
-            row.bytesSent,
-            scoreOf(row, metric).value_or(kMissing),
-            row.epochs,
-            row.trainLoss.value_or(kMissing),
+    return {row.timeS, row.bytesSent, scoreOf(row, metric).value_or(kMissing), row.trainLoss.value_or(kMissing),
             row.consensusDistance.value_or(kMissing)};
 }
 

@@ -85,12 +85,10 @@ std::string supportReportText(const SupportReportContext& context)
         text += value.empty() ? "" : std::string(what) + ": " + value + "\n";
     };
     addField("Program", versions());
-    addField("Window", context.window);
     addField("System", platform::systemName());
     addField("Processor", platform::cpuDescription());
     addField("Instructions", platform::instructionSets());
     addField("Memory", memoryText());
-    addField("Message", context.message);
     addField("Log", context.folder.empty() ? "" : logTail(context.folder));
     redactPath(text, context.folder);
     if (context.scenario) {

@@ -14,31 +14,6 @@ namespace gossip {
 
 namespace {
 
-constexpr int kNoGroup = -1;
-
-/// Returns, for each island, the index of the group whose live workers it consists of, or kNoGroup.
-std::vector<int> groupsOfIslands(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
-{
-    const std::vector<int> groups = scenario.groupOfWorker();
-    std::vector<std::set<int>> members(islands.size());
-    std::map<int, int> parts;  // Number of islands that each group is split into.
-    for (std::size_t i = 0; i < islands.size(); ++i) {
-        for (const int worker : islands[i]) {
-            members[i].insert(std::size_t(worker) < groups.size() ? groups[std::size_t(worker)] : kNoGroup);
-        }
-        for (const int group : members[i]) {
-            ++parts[group];
-        }
-    }
-    std::vector<int> found(islands.size(), kNoGroup);
-    for (std::size_t i = 0; i < islands.size(); ++i) {
-        if (members[i].size() == 1 && parts[*members[i].begin()] == 1) {
-            found[i] = *members[i].begin();
-        }
-    }
-    return found;
-}
-
 /// Returns the score of a model that recognizes exactly the classes in \p held.
 double scoreOfHeldClasses(const std::set<int>& held, const LabeledSamples& test, const Scenario& scenario)
 {
@@ -57,20 +32,16 @@ double scoreOfHeldClasses(const std::set<int>& held, const LabeledSamples& test,
                : heldShare(labels);
 }
 
-/// Returns the classes that a group's workers hold: \p own, adjusted by the manual assignments in `partition.holders`.
-std::set<int> applyClassHolders(std::set<int> own, const std::vector<int>& members, const PartitionSpec& partition)
+/// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
+std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
 {
-    for (const auto& [label, workers] : partition.holders) {
-        const bool isHeld = std::any_of(workers.begin(), workers.end(), [&members](int worker) {
-            return std::find(members.begin(), members.end(), worker) != members.end();
-        });
-        if (isHeld) {
-            own.insert(label);
-        } else {
-            own.erase(label);
-        }
+    const Groups& classes = scenario.dataset.partition.classes;
+    std::vector<std::set<int>> held;
+    for (const auto& group : scenario.workers.groups) {
+        const auto own = std::ranges::find(classes, group.first, &Groups::value_type::first);
+        held.push_back(own != classes.end() ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>());
     }
-    return own;
+    return held;
 }
 
 /// Computes singleSiteAccuracyLimit() for a partition by sites, from the classes that occur among each site's samples.
@@ -86,8 +57,7 @@ std::optional<double> accuracyLimitBySites(const Scenario& scenario, const Datas
     }
     double best = 0.0;
     for (const auto& [name, members] : scenario.workers.groups) {
-        const std::set<int> held = applyClassHolders(own[name], members, scenario.dataset.partition);
-        best = std::max(best, scoreOfHeldClasses(held, dataset.test, scenario));
+        best = std::max(best, scoreOfHeldClasses(own[name], dataset.test, scenario));
     }
     return best < 1.0 ? std::optional(best) : std::nullopt;
 }
@@ -103,20 +73,6 @@ bool communicates(const ProtocolSpec& protocol)
 bool trainsAlone(const Scenario& scenario)
 {
     return !communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
-}
-
-std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
-{
-    const PartitionSpec& partition = scenario.dataset.partition;
-    std::vector<std::set<int>> held;
-    for (const auto& [name, members] : scenario.workers.groups) {
-        const auto own = std::find_if(partition.classes.begin(), partition.classes.end(),
-                                      [&name = name](const auto& each) { return each.first == name; });
-        const bool hasOwn = own != partition.classes.end();
-        held.push_back(applyClassHolders(
-            hasOwn ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>(), members, partition));
-    }
-    return held;
 }
 
 std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
@@ -139,34 +95,6 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
                                       : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
     }
     return best;
-}
-
-std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
-{
-    const bool learnsAlone = !communicates(scenario.protocol) && !isPooled(scenario.protocol);
-    return learnsAlone ? singleSiteAccuracyLimit(scenario, dataset) : std::nullopt;
-}
-
-std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
-{
-    std::vector<std::string> names;
-    const std::vector<int> groups = groupsOfIslands(islands, scenario);
-    for (std::size_t i = 0; i < islands.size(); ++i) {
-        std::string name;
-        for (const int worker : islands[i]) {
-            name += (name.empty() ? "" : "+") + scenario.workerName(worker);
-        }
-        names.push_back(groups[i] == kNoGroup ? name : scenario.workers.groups[std::size_t(groups[i])].first);
-    }
-    return names;
-}
-
-std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const Scenario& scenario)
-{
-    std::vector<std::vector<int>> workers;
-    std::transform(islands.begin(), islands.end(), std::back_inserter(workers),
-                   [](const GroupRow& island) { return island.workers; });
-    return islandNames(workers, scenario);
 }
 
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)

@@ -76,12 +76,6 @@ std::vector<ThresholdPoint> buildThresholdCurve(const DefectScores& selection, c
 
 }  // namespace
 
-bool isGoodClassName(std::string_view name)
-{
-    const ClassMeaning meaning = meaningOfClassName(name);
-    return meaning == ClassMeaning::good || meaning == ClassMeaning::likelyGood;
-}
-
 std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named)
 {
     if (!named.empty()) {
@@ -181,13 +175,6 @@ std::size_t lowestCostIndex(const Inspection& inspection, const ProductionAssump
     const auto cheapest = std::min_element(inspection.curve.begin(), inspection.curve.end(),
                                            [&](const auto& a, const auto& b) { return cost(a) < cost(b); });
     return std::size_t(cheapest - inspection.curve.begin());
-}
-
-std::size_t zeroMissIndex(const Inspection& inspection)
-{
-    const auto missing = std::find_if(inspection.curve.begin(), inspection.curve.end(),
-                                      [](const auto& point) { return point.selection.misses > 0; });
-    return std::size_t(missing - inspection.curve.begin()) - 1;  // The first point has no misses.
 }
 
 }  // namespace gossip

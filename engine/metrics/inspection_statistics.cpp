@@ -40,33 +40,17 @@ LocalizedText missRateConclusion(const Proportion& misses)
             {tested, formatErrorRate(limits.low), formatErrorRate(limits.high)}};
 }
 
-LocalizedText thresholdSelectionNote(const Inspection& inspection, const ThresholdPoint& at,
-                                     const ProductionAssumptions& prices)
+LocalizedText thresholdSelectionNote(const Inspection& inspection)
 {
-    const std::string few = std::to_string(kMinPiecesPerClass);
+    const std::string threshold = formatThreshold(inspection.point().threshold);
     if (inspection.validation) {
-        const std::string parts = formatCount(inspection.validation->defects + inspection.validation->good);
-        const ThresholdPoint& proposed = inspection.curve[lowestCostIndex(inspection, {})];
-        if (at == proposed || at == inspection.curve[lowestCostIndex(inspection, prices)] ||
-            at == inspection.curve[zeroMissIndex(inspection)]) {
-            return {
-                GOSSIP_TEXT(
+        return {GOSSIP_TEXT(
                     "The current threshold, %1, was chosen on %2 validation parts, so its test result is unbiased."),
-                {formatThreshold(at.threshold), parts}};
-        }
-        return {GOSSIP_TEXT("Ignoring costs, the %1 validation parts suggest a threshold of %2. A threshold chosen by "
-                            "its test result will perform slightly worse in production."),
-                {parts, formatThreshold(proposed.threshold)}};
+                {threshold, formatCount(inspection.validation->defects + inspection.validation->good)}};
     }
-    if (at.threshold == InspectionRule().threshold) {
-        return {GOSSIP_TEXT("The current threshold is the default, %1. Tuning it without bias requires a validation "
-                            "set of at least %2 defects and %2 good parts."),
-                {formatThreshold(at.threshold), few}};
-    }
-    return {
-        GOSSIP_TEXT("The current threshold, %1, was chosen on the test set, so it will perform slightly worse on new "
-                    "parts. An unbiased result requires a validation set of at least %2 defects and %2 good parts."),
-        {formatThreshold(at.threshold), few}};
+    return {GOSSIP_TEXT("The current threshold is the default, %1. Tuning it without bias requires a validation "
+                        "set of at least %2 defects and %2 good parts."),
+            {threshold, std::to_string(kMinPiecesPerClass)}};
 }
 
 }  // namespace
@@ -92,9 +76,9 @@ std::uint64_t zeroCountSampleSize(double rate)
     return std::uint64_t(std::ceil(std::log(kSignificanceLevel) / std::log1p(-rate)));
 }
 
-std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at,
-                                                 const ProductionAssumptions& prices)
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection)
 {
+    const ThresholdPoint& at = inspection.point();
     const Proportion misses = inspection.misses(at);
     const Proportion falseAlarms = inspection.falseAlarms(at);
     std::vector<LocalizedText> sentences;
@@ -108,14 +92,7 @@ std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, c
                          "%2 to %3."),
              {std::to_string(falseAlarms.total), formatErrorRate(limits.low), formatErrorRate(limits.high)}});
     }
-    sentences.push_back(thresholdSelectionNote(inspection, at, prices));
-    const bool isDefaultAsGood = !inspection.validation && at.threshold == InspectionRule().threshold &&
-                                 at.test == inspection.curve[zeroMissIndex(inspection)].test &&
-                                 isAttainable(zeroMissOutcome(inspection));
-    if (!isDefaultAsGood) {
-        const std::vector<LocalizedText> zeroMiss = describeZeroMiss(inspection);
-        sentences.insert(sentences.end(), zeroMiss.begin(), zeroMiss.end());
-    }
+    sentences.push_back(thresholdSelectionNote(inspection));
     sentences.push_back({GOSSIP_TEXT("The production ranges apply to this model and to parts like those tested. "
                                      "Retraining gives a different model with different results."),
                          {}});

@@ -26,7 +26,7 @@ std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric met
 {
     std::vector<Point> points;
     for (const CurvePoint& point : run) {
-        const std::array xs{point.timeS, double(point.bytes), double(point.steps), point.epochs};
+        const std::array xs{point.timeS, double(point.bytes)};
         const std::array ys{point.accuracy, point.loss, point.consensusDistance};
         if (const double y = ys[std::size_t(metric)]; std::isfinite(y)) {
             points.push_back({xs[std::size_t(axis)], y});
@@ -46,7 +46,7 @@ double interpolateCurve(const std::vector<Point>& points, double x)
 Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
 {
     const std::array titles{curves.isSimulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"),
-                            GOSSIP_TEXT("Data sent"), GOSSIP_TEXT("Steps of all workers"), GOSSIP_TEXT("Epochs")};
+                            GOSSIP_TEXT("Data sent")};
     return {.title = {titles[std::size_t(axis)], {}}, .isBytes = axis == CurveAxis::traffic};
 }
 

@@ -67,7 +67,7 @@ void addInspection(const Inspection& inspection, const ProductionAssumptions& te
                   {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)),
                    {GOSSIP_TEXT("In 1,000 parts with %1 defects, expect %2 missed defects and %3 parts to reinspect."),
                     {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
-    for (const LocalizedText& conclusion : inspectionConclusions(inspection, at, terms)) {
+    for (const LocalizedText& conclusion : inspectionConclusions(inspection)) {
         blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {conclusion}});
     }
 }

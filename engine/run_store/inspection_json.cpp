@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/inspection_json.h"
 
-#include <gossip/metrics/threshold.h>
-
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -34,23 +32,6 @@ Json sentencesJson(const std::vector<LocalizedText>& sentences)
     return json;
 }
 
-Json zeroMissJson(const Inspection& inspection)
-{
-    const ThresholdPoint& point = inspection.curve[zeroMissIndex(inspection)];
-    Json validation;
-    if (inspection.validation) {
-        validation = {{"misses", proportionJson({point.selection.misses, inspection.validation->defects})},
-                      {"false_alarms", proportionJson({point.selection.falseAlarms, inspection.validation->good})}};
-    }
-    return {{"threshold", point.threshold},
-            {"misses", proportionJson(inspection.misses(point))},
-            {"false_alarms", proportionJson(inspection.falseAlarms(point))},
-            {"attainable", isAttainable(zeroMissOutcome(inspection))},
-            {"chosen_on", inspection.validation ? "validation" : "test"},
-            {"on_validation", std::move(validation)},
-            {"conclusions", sentencesJson(describeZeroMiss(inspection))}};
-}
-
 void pieceFields(JsonArchive& json, PieceCounts& pieces)
 {
     json.field("defects", pieces.defects);
@@ -69,8 +50,7 @@ void writeInspectionResults(JsonArchive& json, const Inspection& inspection)
     json.derived("false_alarms", proportionJson(inspection.falseAlarms(point)));
     json.derived("of_1000",
                  Json{{"defects", forecast.defects}, {"missed", forecast.missed}, {"to_look_at", forecast.rejected()}});
-    json.derived("without_miss", zeroMissJson(inspection));
-    json.derived("conclusions", sentencesJson(inspectionConclusions(inspection, point)));
+    json.derived("conclusions", sentencesJson(inspectionConclusions(inspection)));
     Json curve = Json::array();
     for (const ThresholdPoint& each : inspection.curve) {
         Json row = {each.threshold, each.test.misses, each.test.falseAlarms};

@@ -58,10 +58,9 @@ std::vector<std::string> differingSettings(const Scenario& from, const Scenario&
     return settings;
 }
 
-/// Returns the command that reproduces \p scenario from the file \p path plus --set options, or nullopt if that is not
-/// possible.
-/// \param name  The argument that identifies the file in the command: its path or the name of a bundled scenario.
-std::optional<std::string> commandFromFile(const Scenario& scenario, const std::string& path, const std::string& name,
+/// Returns the command that reproduces \p scenario from its bundled file \p path plus --set options, or nullopt if that
+/// is not possible.
+std::optional<std::string> commandFromFile(const Scenario& scenario, const std::string& path,
                                            const std::string& command)
 {
     const std::optional<Scenario> base = loadWithSettings(path, {});
@@ -83,22 +82,8 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
     if (!repeated || toEffectiveJson(*repeated) != toEffectiveJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }
-    return "gossiplab-cli " + command + " " + shellQuoted(name) + (settings.empty() ? "" : " ") +
+    return "gossiplab-cli " + command + " " + shellQuoted(scenario.name) + (settings.empty() ? "" : " ") +
            formatSetOptions(settings);
-}
-
-/// Removes the line breaks and indentation from \p json. This is safe because JSON strings contain no raw line feeds.
-std::string toSingleLineJson(const std::string& json)
-{
-    std::string line;
-    bool isIndent = false;
-    for (const char c : json) {
-        isIndent = c == '\n' || (isIndent && c == ' ');
-        if (!isIndent) {
-            line += c;
-        }
-    }
-    return line;
 }
 
 }  // namespace
@@ -134,22 +119,7 @@ std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, cons
 {
     const std::string path = resourceFolder() + "/scenarios/" + scenario.name + ".json";
     std::error_code ignored;
-    return std::filesystem::exists(path, ignored) ? commandFromFile(scenario, path, scenario.name, command)
-                                                  : std::nullopt;
-}
-
-std::string commandLine(const Scenario& scenario, const std::string& path, const std::string& command)
-{
-    if (!path.empty()) {
-        if (const auto line = commandFromFile(scenario, path, path, command)) {
-            return *line;
-        }
-    }
-    if (const auto line = bundledScenarioCommand(scenario, command)) {
-        return *line;
-    }
-    return "printf %s " + shellQuoted(toSingleLineJson(toEffectiveJson(scenario))) + " | gossiplab-cli " + command +
-           " -";
+    return std::filesystem::exists(path, ignored) ? commandFromFile(scenario, path, command) : std::nullopt;
 }
 
 }  // namespace gossip

@@ -37,10 +37,6 @@ ValueFormat<std::vector<int>> nodesFormat(int lastWorker);
 /// Groups are named lists in the format \p members.
 ValueFormat<Groups> groupsFormat(const ValueFormat<std::vector<int>>& members);
 
-/// Holders assign classes to workers manually, as a map from class index to worker indices: {"3": [0, 5]}.
-Json writeHolders(const std::map<int, std::vector<int>>& holders);
-Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std::string& path);
-
 ValueFormat<std::vector<LayerSpec>> layersFormat();
 
 /// Label noise is either one fraction for all images or an object with fractions per worker: {"3": 0.4, "others": 0.1}.

@@ -60,31 +60,6 @@ Result<void> readLabelNoise(const Json& json, const std::string& path, DatasetSp
     return {};
 }
 
-Json writeHolders(const std::map<int, std::vector<int>>& holders)
-{
-    Json json = Json::object();
-    for (const auto& [label, workers] : holders) {
-        json[std::to_string(label)] = workers;
-    }
-    return json;
-}
-
-Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std::string& path)
-{
-    const Result<Groups> lists = groupsFormat(indicesFormat(kMaxWorkers - 1)).read(json, path);
-    GOSSIP_TRY(lists);
-    std::map<int, std::vector<int>> holders;
-    for (const auto& [key, workers] : *lists) {
-        const std::optional<int> label = parseIndexKey(key);
-        if (!label || *label > kMaxLabel) {
-            return error(GOSSIP_TEXT("%1: %2 is not a class index; use a number starting from 0"),
-                         {path, formatForError(Json(truncateForDisplay(key, 100)))});
-        }
-        holders[*label] = workers;
-    }
-    return holders;
-}
-
 Json writeClassWeights(const TrainingSpec& training)
 {
     if (training.classWeights == ClassWeights::byName) {

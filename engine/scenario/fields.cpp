@@ -109,8 +109,6 @@ void updateDependentKeys(Scenario& scenario, const Scenario& before, std::string
         adaptToTopology(scenario.topology, scenario.workers.count);
     } else if (path == "workers.groups") {
         adaptClassesToSites(scenario, before);
-    } else if (scenario.dataset.partition.kind != before.dataset.partition.kind) {
-        scenario.dataset.partition.holders.clear();  // A manual assignment would override the new distribution.
     } else if (path == "workload" && scenario.workload != before.workload) {
         scenario.stop = scenario::defaultStop(scenario.workload);
     } else if (path == "clock" && scenario.clock != before.clock) {

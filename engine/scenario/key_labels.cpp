@@ -124,7 +124,6 @@ constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
 /// Labels of the lists and objects that have none in the key table.
 constexpr auto kCompoundKeyLabels = std::to_array<LabelEntry>({
     {"workers.speed", GOSSIP_TEXT("Worker speeds")},
-    {"dataset.partition.holders", GOSSIP_TEXT("Manual class assignment")},
     {"model.layers", GOSSIP_TEXT("Model layers")},
     {"topology.edges", GOSSIP_TEXT("Links")},
     {"topology_changes", GOSSIP_TEXT("Topology changes")},

@@ -71,9 +71,6 @@ void addPartitionKeys(Keys& keys)
     keys.push_back(asOneLineKey(classes, FieldInfo::Entry::groups,
                                 {GOSSIP_TEXT("Classes per site"),
                                  GOSSIP_TEXT("The classes at each site, numbered from 0. Example: A: 0-4; B: 5-9.")}));
-    keys.push_back(formatKey(
-        "dataset.partition.holders", ValueFormat<std::map<int, std::vector<int>>>{readHolders, writeHolders},
-        [](auto& s) -> auto& { return s.dataset.partition.holders; }));
 }
 
 /// Creates the key `workload_options.start`, whose value is a named pattern or a list with one number per worker.

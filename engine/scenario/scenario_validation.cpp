@@ -103,19 +103,6 @@ Result<void> checkPartitionClasses(const Scenario& s)
     return {};
 }
 
-Result<void> checkClassHolders(const Scenario& s)
-{
-    for (const auto& [label, workers] : s.dataset.partition.holders) {
-        const int last = *std::max_element(workers.begin(), workers.end());
-        if (last >= s.workers.count) {
-            return error(GOSSIP_TEXT("%1: worker %2 does not exist; the workers are numbered 0 to %3"),
-                         {pathTo("dataset.partition.holders", std::to_string(label)), std::to_string(last),
-                          std::to_string(s.workers.count - 1)});
-        }
-    }
-    return {};
-}
-
 Result<void> checkLabelNoise(const Scenario& s)
 {
     const auto& shares = s.dataset.labelNoiseByWorker;
@@ -278,7 +265,6 @@ Result<void> checkCrossKeyConstraints(const Scenario& scenario)
     GOSSIP_TRY(checkSizes(scenario));
     GOSSIP_TRY(checkWorkers(scenario.workers));
     GOSSIP_TRY(checkPartitionClasses(scenario));
-    GOSSIP_TRY(checkClassHolders(scenario));
     GOSSIP_TRY(checkLabelNoise(scenario));
     GOSSIP_TRY(checkHeadCompatibility(scenario));
     GOSSIP_TRY(checkClock(scenario));

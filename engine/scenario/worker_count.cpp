@@ -101,10 +101,6 @@ void removeWorker(Scenario& scenario, int removed)
     for (auto& [name, members] : scenario.workers.groups) {
         removeFrom(members);
     }
-    for (auto& [label, holders] : scenario.dataset.partition.holders) {
-        removeFrom(holders);
-    }
-    std::erase_if(scenario.dataset.partition.holders, [](const auto& entry) { return entry.second.empty(); });
 
     std::map<int, double> labelNoise;
     for (const auto& [worker, share] : scenario.dataset.labelNoiseByWorker) {

@@ -13,6 +13,8 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("app", "datasets", "engine", "ui")
 MAX_FILES_PER_FOLDER = 40
+# The sizes that were reached, rounded up. Lower them when code goes; raise one only for a feature that is worth it.
+MAX_CODE_LINES = {"app": 0, "datasets": 0, "engine": 0, "ui": 0}
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
 FEATURES = {"lab", "data", "compare", "lessons", "help"}
 
@@ -99,6 +101,11 @@ def problems(path, text):
             yield f"{path}: includes {header}: {problem}"
 
 
+def code_lines(text):
+    """Counts the lines of C++ that are neither blank nor comments. The sources comment whole lines only with //."""
+    return sum(1 for line in text.splitlines() if line.strip() and not line.lstrip().startswith("//"))
+
+
 def files(folders, *patterns):
     return sorted(file for folder in folders for pattern in patterns for file in (ROOT / folder).rglob(pattern))
 
@@ -128,6 +135,14 @@ class Architecture(unittest.TestCase):
     def test_folders_stay_small(self):
         counts = collections.Counter(file.parent for file in files(PRODUCT + ("tests",), "*.h", "*.cpp"))
         self.assertEqual({str(folder): count for folder, count in counts.items() if count > MAX_FILES_PER_FOLDER}, {})
+
+    def test_the_parts_stay_small(self):
+        for part, ceiling in MAX_CODE_LINES.items():
+            with self.subTest(part=part):
+                self.assertLessEqual(sum(code_lines(file.read_text()) for file in files([part], "*.h", "*.cpp")), ceiling)
+
+    def test_only_code_is_counted(self):
+        self.assertEqual(code_lines("// a\n\nint b;  // c\n    /// d\n \n}\n"), 2)
 
     def test_every_source_names_the_license(self):
         sources = files(PRODUCT + ("tests",), "*.h", "*.cpp", "*.cmake", "*.sh", "*.py", "CMakeLists.txt")

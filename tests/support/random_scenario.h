@@ -88,7 +88,6 @@ private:
         maybe(partition, "shards_per_worker", integer(1, 10));
         maybe(partition, "labels_per_worker", integer(1, 10));
         maybe(partition, "exponent", real(0, 3));
-        maybe(partition, "holders", Json{{"3", {0, 1}}, {"8", {m_count - 1}}});
         Json json{{"partition", partition}};
         maybe(json, "id", "fashion-mnist");
         maybe(json, "train_limit", integer(0, 60000));

@@ -27,7 +27,7 @@ static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers
 static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.width); }
 static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
-    v.request, v.ageSteps); }
+    v.request); }
 static void serialize(Archive& a, NodeReport& v) { a(v.node, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
     v.inbox, v.weight, v.probability); }
 static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,

@@ -33,13 +33,6 @@ void mergeWorkersOfEachSite(Scenario& scenario)
         return;
     }
     if (int(workers.groups.size()) < workers.count) {
-        for (auto& [label, holders] : scenario.dataset.partition.holders) {
-            std::set<int> sites;
-            for (const int worker : holders) {
-                sites.insert(siteOfWorker[std::size_t(worker)]);
-            }
-            holders.assign(sites.begin(), sites.end());
-        }
         // These settings are about single workers and have no meaning for the merged ones.
         scenario.dataset.labelNoiseByWorker.clear();
         scenario.topology = {};

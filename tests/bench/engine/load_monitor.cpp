@@ -2,7 +2,12 @@
 #include "tests/bench/engine/load_monitor.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <fstream>
+#include <string>
+
+#include <unistd.h>
 
 namespace gossip::bench {
 namespace {
@@ -19,6 +24,25 @@ std::uint64_t spin(std::uint64_t state)
 
 }  // namespace
 
+SystemCpuUsage systemCpuUsage()
+{
+    SystemCpuUsage use;
+    // "cpu user nice system idle iowait irq softirq steal …", in clock ticks
+    std::ifstream stat("/proc/stat");
+    std::string name;
+    std::array<double, 8> ticks{};
+    stat >> name;
+    for (double& tick : ticks) {
+        stat >> tick;
+    }
+    const double ticksPerSecond = double(::sysconf(_SC_CLK_TCK));
+    if (stat && name == "cpu") {
+        use.busySeconds = (ticks[0] + ticks[1] + ticks[2] + ticks[5] + ticks[6]) / ticksPerSecond;
+        use.stolenSeconds = ticks[7] / ticksPerSecond;
+    }
+    return use;
+}
+
 void LoadMonitor::sample()
 {
     const auto start = std::chrono::steady_clock::now();
@@ -30,7 +54,7 @@ void LoadMonitor::sample()
 BackgroundLoad LoadMonitor::result() const
 {
     const platform::ProcessUsage process = platform::processUsage();
-    const platform::SystemCpuUsage machine = platform::systemCpuUsage();
+    const SystemCpuUsage machine = systemCpuUsage();
     BackgroundLoad quiet;
     quiet.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - m_start).count();
     quiet.switches = process.involuntarySwitches - m_process.involuntarySwitches;

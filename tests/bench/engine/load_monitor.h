@@ -9,6 +9,13 @@
 
 namespace gossip::bench {
 
+/// Processor time of the whole system since boot, summed over all cores. Zero if the system does not report it.
+struct SystemCpuUsage {
+    double busySeconds = 0.0;
+    double stolenSeconds = 0.0;  ///< Steal time, which the hypervisor gave to other virtual machines.
+};
+SystemCpuUsage systemCpuUsage();
+
 /// Monitors other activity on the computer, starting at its construction.
 class LoadMonitor {
 public:
@@ -19,7 +26,7 @@ public:
 private:
     std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
     platform::ProcessUsage m_process = platform::processUsage();
-    platform::SystemCpuUsage m_machine = platform::systemCpuUsage();
+    SystemCpuUsage m_machine = systemCpuUsage();
     std::vector<double> m_loops;
 };
 

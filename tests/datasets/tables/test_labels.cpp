@@ -46,14 +46,14 @@ private Q_SLOTS:
               "NonDefective", "nodefect", "良品",     "正常",     "合格",       "合",          "PASS",
               "OK品",         "01_良",    "キズなし", "異常無し", "良品画像",   "GoodParts",   "undamaged",
               "No1_OK",       "none",     "○",        "◯",        "i.O."}) {
-            QVERIFY2(isGoodClassName(name), name);
+            QVERIFY2(findGoodClass({name}, "").has_value(), name);
         }
         for (const char* name : {"not_ok",     "NotOK",       "NOK",     "不良品",          "不良",
                                  "不合格",     "abnormal",    "no_good", "NoGood",          "nonconforming",
                                  "ＮＧ",       "def_front",   "broken",  "token",           "bypass",
                                  "fine_crack", "normal_wear", "No1_NG",  "not_defect_free", "良品以外",
                                  "改良",       "stainless",   "0",       "n.i.O.",          ""}) {
-            QVERIFY2(!isGoodClassName(name), name);
+            QVERIFY2(!findGoodClass({name}, "").has_value(), name);
         }
         QCOMPARE(findGoodClass({"ok_reworked", "OK", "NG"}, ""), std::optional(1));
         QCOMPARE(findGoodClass({"1.0", "0.0"}, "0"), std::optional(1));

@@ -28,7 +28,6 @@ using namespace gossip;
 namespace {
 
 constexpr std::size_t kHeadBytes = 20;  // magic and version
-constexpr std::size_t kChecksumBytes = 4;
 
 /// Writes a state with \p save and reads it with \p load, which must consume all of it.
 template <class Save, class Load>

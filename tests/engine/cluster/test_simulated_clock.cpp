@@ -31,7 +31,6 @@ private Q_SLOTS:
     void filesDoNotDependOnThreadsNorOnTheRun();
     void commandsAndTheirReplayLeaveTheSameFiles();
     void stepsTakeExactlyTheirTime();
-    void deliveredModelsReportTheirAge();
     void aSlowFaultCountsFromTheNextStepOn();
     void jitterHasMeanOneAndChangesNoOtherDraw();
     void speedsAndJitterAreDrawnApart();
@@ -106,20 +105,6 @@ void TestSimulatedClock::commandsAndTheirReplayLeaveTheSameFiles()
     }
     QCOMPARE(scenario.faults.size(), std::size_t(12));
     compare(filesOf(*parseScenario(toJson(scenario)), 1), csvFiles(folder));
-}
-
-void TestSimulatedClock::deliveredModelsReportTheirAge()
-{
-    Scenario scenario = simulated(Workload::averaging, 4, 1.0);
-    scenario.network.latencyMs = 95.0;  // Nine steps of 10 ms end while a message is in flight.
-    SimulatedRig rig(scenario);
-    rig.runTo(1.0);
-    int delivered = 0;
-    for (const MessageTrace& trace : rig.listener.traces) {
-        QCOMPARE(trace.ageSteps, trace.status == MessageStatus::delivered ? 9U : 0U);
-        delivered += trace.status == MessageStatus::delivered;
-    }
-    QVERIFY2(delivered > 300, qPrintable(QString::number(delivered)));
 }
 
 void TestSimulatedClock::stepsTakeExactlyTheirTime()

@@ -130,7 +130,6 @@ private Q_SLOTS:
     void noSettingChangesWhatAnotherDraws();
     void drawsDependOnSeedWorkerAndStepOnly();
     void drawsCoverTheirRangesEvenly();
-    void previewsAreWhatTrainingSees();
     void invalidSettingsAreRejected_data();
     void invalidSettingsAreRejected();
 };
@@ -263,25 +262,6 @@ void TestAugment::drawsCoverTheirRangesEvenly()
     QCOMPARE(signs.size(), std::size_t(2));
 }
 
-void TestAugment::previewsAreWhatTrainingSees()
-{
-    const ImageShape shape{1, 10, 11};
-    const LabeledSamples images = someImages(shape, 1);
-    const auto previews = augmentedPreviews(everything(), images.pixels, shape, 12, 1);
-    QVERIFY(previews);
-    QCOMPARE(previews->count(), std::size_t(12));
-    QCOMPARE(previews->shape, (ImageShape{1, 8, 8}));
-    const std::vector<Augmentation> augmentations = drawn(everything(), 1, 0, 0, 12);
-    std::vector<float> trained(12 * 64);
-    data::Augmenter(shape, previews->shape)(images, std::vector<std::uint32_t>(12, 0), augmentations, {{0.0F}, {1.0F}},
-                                            trained);
-    QVERIFY(std::equal(trained.begin(), trained.end(), previews->pixels.begin()));
-    QVERIFY(augmentedPreviews(everything(), images.pixels, shape, 12, 2)->pixels != previews->pixels);
-    // Without augmentation every preview equals the original image.
-    const auto plain = augmentedPreviews({}, images.pixels, shape, 2);
-    QVERIFY(std::equal(images.pixels.begin(), images.pixels.end(), plain->pixels.begin() + 110));
-}
-
 void TestAugment::invalidSettingsAreRejected_data()
 {
     QTest::addColumn<int>("crop");
@@ -305,13 +285,12 @@ void TestAugment::invalidSettingsAreRejected()
     augment.crop = crop;
     augment.quarterTurns = turns;
     augment.shift = shift;
-    const auto previews = augmentedPreviews(augment, someImages(shape, 1).pixels, shape, 1);
-    QCOMPARE(bool(previews), expectedError.isEmpty());
-    if (!previews) {
-        QVERIFY2(previews.error().str().find(expectedError.toStdString()) != std::string::npos,
-                 previews.error().str().c_str());
+    const auto window = networkInputShape(augment, shape);
+    QCOMPARE(bool(window), expectedError.isEmpty());
+    if (!window) {
+        QVERIFY2(window.error().str().find(expectedError.toStdString()) != std::string::npos,
+                 window.error().str().c_str());
     }
-    QVERIFY(!augmentedPreviews({}, std::vector<std::uint8_t>(3), shape, 1));
 }
 
 QTEST_GUILESS_MAIN(TestAugment)

@@ -142,8 +142,6 @@ private Q_SLOTS:
     void aClassOfNoSiteIsUnused();
     void everySiteKeepsItsOwnSamplesAndSharesThemEvenly();
     void sitesThatDoNotFitTheDataAreRejected();
-    void classesGivenByHandGoToTheirHoldersAndTheOthersStay_data() { everyImageIsInExactlyOnePart_data(); }
-    void classesGivenByHandGoToTheirHoldersAndTheOthersStay();
     void unusedClassesAreReported();
     void pooledDataAreOnePart();
     void impossiblePartitionsAreRejected();
@@ -425,29 +423,6 @@ void TestPartition::sitesThatDoNotFitTheDataAreRejected()
     QVERIFY(failure(scenario, unknown).contains(QStringLiteral("and this data does not")));
 }
 
-void TestPartition::classesGivenByHandGoToTheirHoldersAndTheOthersStay()
-{
-    QFETCH(int, kind);
-    const auto labels = unevenLabels();
-    const Dataset dataset = threeOrigins(labels);
-    Scenario scenario = threeSites(PartitionKind(kind), 3, 8);
-    const auto before = *data::partition(scenario, dataset, 8);
-    scenario.dataset.partition.holders = {{4, {1, 6}}, {9, {2}}};
-    const auto after = data::partition(scenario, dataset, 8);
-    QVERIFY2(after, after ? "" : after.error().str().c_str());
-    for (std::size_t worker = 0; worker < 8; ++worker) {
-        const auto was = classCounts(before[worker], labels);
-        const auto is = classCounts((*after)[worker], labels);
-        for (std::size_t c = 0; c < was.size(); ++c) {
-            const std::size_t all = std::size_t(std::count(labels.begin(), labels.end(), c));
-            const std::size_t half = worker == 1 || worker == 6 ? all / 2 : 0;
-            QCOMPARE(is[c], c == 4 ? half : c == 9 ? (worker == 2 ? all : 0) : was[c]);
-        }
-    }
-    scenario.dataset.partition.holders = {{10, {0}}};
-    QVERIFY(data::partition(scenario, dataset, 8).error().str().find("class 10 does not exist") != std::string::npos);
-}
-
 void TestPartition::unusedClassesAreReported()
 {
     const auto labels = unevenLabels();
@@ -463,8 +438,6 @@ void TestPartition::unusedClassesAreReported()
     QCOMPARE(warningText(), QStringLiteral("No worker is assigned \"cat\", so %1 of %2 training samples are unused.")
                                 .arg(std::count(labels.begin(), labels.end(), 9))
                                 .arg(labels.size()));
-    scenario.dataset.partition.holders = {{9, {0}}};
-    QCOMPARE(warningText(), QString());
 }
 
 void TestPartition::pooledDataAreOnePart()

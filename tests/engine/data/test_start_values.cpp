@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "tests/support/cluster_rig.h"
+#include "tests/support/start_values.h"
 
 #include <gossip/core/philox.h>
-#include <gossip/data/start_values.h>
 #include <gossip/scenario/fields.h>
 #include <gossip/scenario/parser.h>
 
@@ -49,7 +49,6 @@ void TestStartValues::patternsAreWhatTheirNamesSay()
     QCOMPARE(startValues(starting(R"("camps")", 4)), (Values{0, 0, 100, 100}));
     QCOMPARE(startValues(starting(R"("ramp")")), (Values{0, 25, 50, 75, 100}));
     QCOMPARE(startValues(starting(R"("ramp")", 1)), Values{0});
-    QVERIFY(startValues(*parseScenario("{}")).empty());  // Training has no start values.
 }
 
 void TestStartValues::numbersByHandAreTaken()

@@ -10,8 +10,8 @@
 #include "run/run_setup.h"
 #include "tests/support/node_thread.h"
 #include "tests/support/seeds.h"
+#include "tests/support/start_values.h"
 
-#include <gossip/data/start_values.h>
 #include <gossip/metrics/outage_tracker.h>
 #include <gossip/scenario/parser.h>
 
@@ -341,7 +341,7 @@ private Q_SLOTS:
         QVERIFY(
             owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.1"}), kAlways));
         const auto run = std::move(*owner->observe(nullptr, {}, {}));
-        const std::vector<double> start = startValues(endless());
+        const std::vector<double> start = test::startValues(endless());
         const double mean = std::reduce(start.begin(), start.end()) / double(start.size());
         const auto isMean = [mean](std::optional<double> value) { return value && std::abs(*value - mean) < 1e-5; };
         std::vector<Record> weighed;
@@ -529,7 +529,7 @@ private Q_SLOTS:
             StatusReport detailed = Insider::report();
             detailed.balance = WeightBalance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
             detailed.details = ObserverDetails{
-                {{2, 0}}, {0, 0, 0, 0}, {{2, {0.5, 0.5}}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{0.0, 2}}, {{}}};
+                {{2, 0}}, {0, 0, 0, 0}, {{2, {0.5, 0.5}}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{}}};
             detailed.details->events.front().worker = 2;
             int rounds = 0;
             QVERIFY(rogue.until([&] {

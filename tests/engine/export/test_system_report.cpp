@@ -28,12 +28,10 @@ void TestSystemReport::listsVersionsHardwareSettingsAndNewestMessages()
     log.close();
     Scenario scenario;
     scenario.seed = 4711;
-    const QString text = QString::fromStdString(supportReportText({.folder = folder.path().toStdString(),
-                                                                   .scenario = scenario,
-                                                                   .window = "Qt 6",
-                                                                   .message = "Something went wrong."}));
-    for (const char* part : {"oneDNN", "TBB", "Window: Qt 6\n", "System: ", " core", "Memory: ", " GB free",
-                             "Message: Something went wrong.\n", "{\"line\":70}", "{\"line\":99}"}) {
+    const QString text =
+        QString::fromStdString(supportReportText({.folder = folder.path().toStdString(), .scenario = scenario}));
+    for (const char* part :
+         {"oneDNN", "TBB", "System: ", " core", "Memory: ", " GB free", "{\"line\":70}", "{\"line\":99}"}) {
         QVERIFY2(text.contains(QLatin1String(part)), qPrintable(text));
     }
     QVERIFY(!text.contains(QStringLiteral("{\"line\":69}")));
@@ -60,14 +58,12 @@ void TestSystemReport::noPathIsRevealed()
     scenario.dataset.path = base.filePath(QStringLiteral("line 3/parts")).toStdString();
     scenario.dataset.import.exclude = {"NG/hidden-face.png"};
     const QString text =
-        QString::fromStdString(supportReportText({.folder = folder.toStdString(),
-                                                  .scenario = scenario,
-                                                  .message = "There is no folder or file /home/hidden/pictures"}));
+        QString::fromStdString(supportReportText({.folder = folder.toStdString(), .scenario = scenario}));
     for (const char* secret : {"Taro", "secret", "our runs", "line 3", "hidden", "srv", "home", "~"}) {
         QVERIFY2(!text.contains(QLatin1String(secret)), qPrintable(text));
     }
     for (const char* left : {"run-1/metrics.csv: No space left", "Cannot read parts", "old.csv: gone; see new.csv",
-                             "no folder or file pictures", "\"path\":\"parts\""}) {
+                             "\"path\":\"parts\""}) {
         QVERIFY2(text.contains(QLatin1String(left)), qPrintable(text));
     }
 }

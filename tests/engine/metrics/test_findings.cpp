@@ -34,9 +34,6 @@ Record evaluatedAt(double timeS, double accuracy)
     return record;
 }
 
-using Islands = std::vector<std::vector<int>>;
-using Names = std::vector<std::string>;
-
 }  // namespace
 
 /// Tests the conclusions drawn from a scenario and its records, such as accuracy limits and reaching the target.
@@ -46,8 +43,6 @@ private Q_SLOTS:
     void protocolsBelongToTheFamilyOfWhatTheyDo();
     void theLimitOfOneSiteCountsTestImages();
     void aSiteKnowsTheClassesAmongItsOwnSamples();
-    void onlyLocalTrainingHasAnAccuracyLimit();
-    void anIslandIsItsGroupEvenWhileSomeOfItAreDown();
     void theTargetIsReachedWhenTheNextEvaluationConfirmsIt();
     void theTargetUsesTheChosenMetric();
     void aDisabledTargetIsNeverReached();
@@ -70,8 +65,6 @@ void TestFindings::theLimitOfOneSiteCountsTestImages()
     auto dataset = std::make_shared<Dataset>();
     dataset->test.labels = {0, 1, 2, 3, 5, 5, 6, 7, 8, 9};  // four of site A's classes, six of site B's
     QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.6);
-    scenario.dataset.partition.holders = {{4, {7}}, {0, {1, 5}}};  // Class 4 moves to B; class 0 is shared.
-    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.7);
     scenario.dataset.partition.kind = PartitionKind::iid;
     QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
 }
@@ -89,32 +82,6 @@ void TestFindings::aSiteKnowsTheClassesAmongItsOwnSamples()
     QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.9);
     dataset->train.groups[3] = 0;  // now A has seen everything
     QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
-}
-
-void TestFindings::onlyLocalTrainingHasAnAccuracyLimit()
-{
-    Scenario scenario = twoSites();
-    const auto limitOf = [&](const char* protocol) {
-        scenario.protocol.id = protocol;
-        return accuracyLimit(scenario, nullptr);
-    };
-    QCOMPARE(limitOf("isolated"), std::optional(0.5));
-    QVERIFY(!limitOf("gosgd"));
-    QVERIFY(!limitOf("pooled"));  // Centralized training has no limit.
-    scenario.protocol.parameters = {{"probability", 0.0}};
-    QCOMPARE(limitOf("gosgd"), std::optional(0.5));
-}
-
-void TestFindings::anIslandIsItsGroupEvenWhileSomeOfItAreDown()
-{
-    const Scenario scenario = twoSites();
-    QCOMPARE(islandNames(Islands{{0, 1, 2, 3}, {4, 5, 6, 7}}, scenario), (Names{"A", "B"}));
-    const Islands someDown{{0, 2}, {4, 5, 6, 7}};
-    QCOMPARE(islandNames(someDown, scenario), (Names{"A", "B"}));
-    // Islands that split a site or mix two sites are not named after a site.
-    const Islands oneOut{{0}, {1, 2, 3}};
-    QCOMPARE(islandNames(oneOut, scenario), (Names{"A-1", "A-2+A-3+A-4"}));
-    QCOMPARE(islandNames(Islands{{3, 4}, {5}}, scenario), (Names{"A-4+B-1", "B-2"}));
 }
 
 void TestFindings::theTargetIsReachedWhenTheNextEvaluationConfirmsIt()

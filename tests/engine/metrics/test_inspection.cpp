@@ -101,14 +101,12 @@ private Q_SLOTS:
     void aPieceIsAsDefectiveAsAllOtherClassesTogether();
     void everyPointOfTheCurveCountsRight();
     void theCheapestThresholdIsCheaperThanAllOthers();
-    void withoutMissCostsTheFewestFalseAlarms();
     void aLongCurveIsShortAndKeepsWhatMatters();
     void theThresholdIsChosenByOtherImagesThanItIsJudgedBy();
     void byFewPiecesNoThresholdIsChosen();
     void rareDefectsGiveMostlyFalseAlarms();
     void conclusionsDependOnTheSampleSize();
     void thresholdsReadInPercentAndNeverRoundToAnEnd();
-    void noMissedDefectsSaysWhenItCannotBeAttained();
     void theSurestMistakesComeFirst();
     void aRunFolderGivesItBack();
     void malformedSummariesGiveNoInspection();
@@ -219,21 +217,6 @@ void TestInspection::theCheapestThresholdIsCheaperThanAllOthers()
     }
 }
 
-void TestInspection::withoutMissCostsTheFewestFalseAlarms()
-{
-    std::mt19937 random(3);
-    for (int i = 0; i < test::seeds(50); ++i) {
-        const ScoredPieces pieces = randomPieces(random, 300);
-        const Inspection inspection = inspected(pieces);
-        const ThresholdPoint& found = inspection.curve[zeroMissIndex(inspection)];
-        float lowest = 1.0F;  // The lowest score of any defect.
-        for (const Piece& piece : pieces) {
-            lowest = piece.isDefect ? std::min(lowest, piece.score) : lowest;
-        }
-        QVERIFY((found.test == InspectionErrors{0, counted(pieces, lowest).falseAlarms}));
-    }
-}
-
 void TestInspection::aLongCurveIsShortAndKeepsWhatMatters()
 {
     std::mt19937 random(4);
@@ -291,7 +274,8 @@ void TestInspection::rareDefectsGiveMostlyFalseAlarms()
     const PieceCounts tried{100, 100};
     const InspectionErrors wrong{5, 5};  // 95 % found, 5 % false alarms
     const auto share = [&](double defects) {
-        return forecastProduction(tried, wrong, {defects, 0.0, 0.0}).precision();
+        const ProductionForecast line = forecastProduction(tried, wrong, {defects, 0.0, 0.0});
+        return (line.defects - line.missed) / line.rejected();
     };
     QVERIFY(isNear(share(500.0), 0.95, 0.001));
     QVERIFY(isNear(share(10.0), 0.16, 0.002));
@@ -300,7 +284,6 @@ void TestInspection::rareDefectsGiveMostlyFalseAlarms()
     QVERIFY(isNear(view.rejected(), 9.5 + 49.5, 1e-9));
     QVERIFY(isNear(view.cost, 0.5 * 100.0 + 49.5 * 2.0, 1e-9));
     QCOMPARE(forecastProduction({30, 70}, {0, 0}, {}).defects, 300.0);  // Defaults to the test set's rate.
-    QCOMPARE(forecastProduction({1, 1}, {1, 0}, {}).precision(), 0.0);
 }
 
 void TestInspection::conclusionsDependOnTheSampleSize()
@@ -311,7 +294,7 @@ void TestInspection::conclusionsDependOnTheSampleSize()
         pieces.insert(pieces.end(), std::size_t(missed), {0.2F, true});
         const Inspection inspection = inspected(pieces);
         QStringList conclusionTexts;
-        for (const LocalizedText& sentence : inspectionConclusions(inspection, inspection.point())) {
+        for (const LocalizedText& sentence : inspectionConclusions(inspection)) {
             conclusionTexts << QString::fromStdString(sentence.str());
         }
         return conclusionTexts;
@@ -320,10 +303,9 @@ void TestInspection::conclusionsDependOnTheSampleSize()
     QVERIFY(sentences(298, 0, 100).front().contains(QStringLiteral("below 1.0 % takes about 300 defects")));
     QVERIFY(sentences(299, 0, 100).front().contains(QStringLiteral("is below 1.0 % (95 % confidence)")));
     QVERIFY(sentences(29, 1, 100).front().startsWith(QStringLiteral("Only 29 defects were tested")));
-    QCOMPARE(sentences(30, 0, 30).size(), 3);  // No other threshold is suggested, because none is better.
-    QCOMPARE(sentences(30, 1, 30).size(), 3);
+    QCOMPARE(sentences(30, 0, 30).size(), 3);
+    QCOMPARE(sentences(30, 1, 30).size(), 2);
     QVERIFY(sentences(30, 1, 30)[0].startsWith(QStringLiteral("The current threshold is the default, 50 %.")));
-    QVERIFY(sentences(30, 1, 30)[1].startsWith(QStringLiteral("The threshold 15 % misses none of 30 test defects")));
     QVERIFY(sentences(30, 1, 30).back().contains(QStringLiteral("Retraining gives a different model")));
     QVERIFY(sentences(30, 1, 29).front().startsWith(QStringLiteral("Only 29 good parts were tested")));
 }
@@ -340,51 +322,6 @@ void TestInspection::thresholdsReadInPercentAndNeverRoundToAnEnd()
         QVERIFY(QByteArray::fromStdString(formatThreshold(std::exp2(-exponent))).chopped(2).toDouble() > 0.0);
         QVERIFY(QByteArray::fromStdString(formatThreshold(1.0 - std::exp2(-exponent))).chopped(2).toDouble() < 100.0);
     }
-}
-
-void TestInspection::noMissedDefectsSaysWhenItCannotBeAttained()
-{
-    // There are 40 good parts and 30 defects, of which one has the given score.
-    const auto parts = [](float hardestDefect) {
-        ScoredPieces pieces(40, {0.125F, false});
-        pieces.insert(pieces.end(), 29, {0.875F, true});
-        pieces.push_back({hardestDefect, true});
-        return pieces;
-    };
-    const auto stored = [](const Inspection& inspection) {
-        const QByteArray summary = QByteArray::fromStdString(summaryJson({}, {}, {}, inspection));
-        return QJsonDocument::fromJson(summary)["inspection"]["without_miss"];
-    };
-    const auto says = [](const Inspection& inspection, const char* words) {
-        const auto sentences = inspectionConclusions(inspection, inspection.curve[zeroMissIndex(inspection)]);
-        return std::any_of(sentences.begin(), sentences.end(),
-                           [words](const LocalizedText& each) { return each.str().find(words) != std::string::npos; });
-    };
-    const Inspection confirmed = inspected(parts(0.375F), parts(0.375F));
-    QVERIFY(stored(confirmed)["attainable"].toBool());
-    QVERIFY(!says(confirmed, "attained"));
-
-    const Inspection missing = inspected(parts(0.1875F), parts(0.375F));
-    const QJsonValue missingJson = stored(missing);
-    QVERIFY(!missingJson["attainable"].toBool(true));
-    QCOMPARE(missingJson["chosen_on"].toString(), QStringLiteral("validation"));
-    QCOMPARE(missingJson["on_validation"]["misses"]["count"].toInt(-1), 0);
-    QCOMPARE(missingJson["misses"]["count"].toInt(), 1);
-    QVERIFY(says(missing, "is not achieved"));
-    QVERIFY(says(missing, "On the validation set, the threshold 25 % misses none of 30 defects and rejects 0 of 40 "
-                          "good parts; on the test set, it misses 1 of 30 and rejects 0 of 40."));
-
-    for (const ScoredPieces& validation : {ScoredPieces(), parts(0.0625F)}) {
-        const Inspection rejecting = inspected(parts(0.0625F), validation);
-        QVERIFY(!stored(rejecting)["attainable"].toBool(true));
-        QVERIFY(says(rejecting, "cannot be achieved without rejecting"));
-        QVERIFY(says(rejecting, "rejects 40 of 40"));
-    }
-
-    const Inspection unconfirmed = inspected(parts(0.375F));
-    QCOMPARE(stored(unconfirmed)["chosen_on"].toString(), QStringLiteral("test"));
-    QVERIFY(stored(unconfirmed)["on_validation"].isNull());
-    QVERIFY(says(unconfirmed, "chosen on the test set itself"));
 }
 
 void TestInspection::theSurestMistakesComeFirst()

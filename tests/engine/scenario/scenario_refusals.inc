@@ -134,12 +134,6 @@ row("classes without group", R"({"workers": {"count": 1, "groups": {"A": [0]}}, 
 row("worker without group", R"({"workers": {"count": 2, "groups": {"A": [0]}},
                                 "dataset": {"partition": {"kind": "groups", "classes": {"A": [0]}}}})",
     "workers.groups: worker 1 has no site; partition kind groups requires one for every worker");
-row("holder that is not there", R"({"workers": {"count": 2}, "dataset": {"partition": {"holders": {"3": [0, 2]}}}})",
-    "dataset.partition.holders.3: worker 2 does not exist; the workers are numbered 0 to 1");
-row("class without holder", R"({"dataset": {"partition": {"holders": {"3": []}}}})",
-    "dataset.partition.holders.3: the list is empty; it must contain at least one number");
-row("holders of no number", R"({"dataset": {"partition": {"holders": {"cat": [0]}}}})",
-    "dataset.partition.holders: \"cat\" is not a class index; use a number starting from 0");
 row("sites without groups", R"({"dataset": {"partition": {"kind": "sites"}}})",
     "dataset.partition.kind: \"sites\" requires workers.groups");
 row("worker without site", R"({"workers": {"count": 2, "groups": {"A": [0]}}, "dataset": {"partition": {"kind": "sites"}}})",

@@ -74,7 +74,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
         "workload_options": {"dimension": 60, "start": "random"},
         "dataset": {"id": "fashion-mnist", "path": "", "train_limit": 0, "test_limit": 0,
                     "partition": {"kind": "iid", "alpha": 0.5, "shards_per_worker": 2, "labels_per_worker": 2, "exponent": 1,
-                                  "classes": {}, "holders": {}}, "label_noise": 0,
+                                  "classes": {}}, "label_noise": 0,
                     "import": {"colour": "auto", "fit": "pad", "range": "auto", "class_pattern": "", "part_pattern": "",
                                "file_column": "", "label_column": "", "site_column": "", "part_column": "", "split_column": "",
                                "good_class": "", "skip_masks": "ask", "files_are_sites": "ask", "classes": {}, "exclude": [],
@@ -344,7 +344,7 @@ void TestScenario::overridesLieOverTheDocument()
 void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
 {
     const Scenario s = parsed(R"({
-        "dataset": {"label_noise": {"3": 0.5, "others": 0.25}, "partition": {"kind": "sites", "holders": {"7": [3], "2": [0, 3]}}},
+        "dataset": {"label_noise": {"3": 0.5, "others": 0.25}, "partition": {"kind": "sites"}},
         "workers": {"count": 4, "groups": {"A": [0, 1], "B": [2, 3]}},
         "training": {"class_weights": {"scratch": 5, "傷": 0.5},
                      "augment": {"flip_vertical": true, "quarter_turns": true, "shift": 2, "brightness": 0.125, "contrast": 0.25}},
@@ -352,7 +352,6 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
     QVERIFY(s.dataset.labelNoise == 0.25);
     QVERIFY((s.dataset.labelNoiseByWorker == std::map<int, double>{{3, 0.5}}));
     QVERIFY(s.dataset.partition.kind == PartitionKind::sites);
-    QVERIFY((s.dataset.partition.holders == std::map<int, std::vector<int>>{{2, {0, 3}}, {7, {3}}}));
     QVERIFY(s.training.classWeights == ClassWeights::byName);
     QVERIFY((s.training.classWeightsByName == std::map<std::string, double>{{"scratch", 5.0}, {"傷", 0.5}}));
     const AugmentSpec& augment = s.training.augment;
@@ -370,7 +369,6 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
     QVERIFY(changed.training.classWeightsByName.empty());
     QVERIFY(setFieldValue(changed, "workers.count", "3"));
     QVERIFY(changed.dataset.labelNoiseByWorker.empty());
-    QVERIFY((changed.dataset.partition.holders == std::map<int, std::vector<int>>{{2, {0}}}));
     QVERIFY(setFieldValue(changed, "dataset.label_noise", "0.5"));
     QCOMPARE(fieldValue(changed, "dataset.label_noise"), std::string("0.5"));
 }

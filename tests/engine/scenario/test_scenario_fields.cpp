@@ -250,7 +250,7 @@ void TestScenarioFields::aSingleRunUsesTheOverridesOfTheProtocolThatItChooses()
     // The window keeps its learning rate when the protocol changes, so its command must state that rate.
     Scenario edited = scenarioFrom(json, {"protocol.id=downpour"});
     makePathsAbsolute(edited, GOSSIP_SOURCE_DIR "/resources/scenarios");
-    const std::string command = commandLine(edited, path, "run");
+    const std::string command = bundledScenarioCommand(edited, "run").value_or("");
     QVERIFY2(command.find("--set training.learning_rate=" + fieldValue(edited, "training.learning_rate")) !=
                  std::string::npos,
              command.c_str());

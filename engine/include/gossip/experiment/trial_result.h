@@ -17,11 +17,9 @@ namespace gossip {
 /// One measurement of a run. Counts are cumulative, and a metric that was not measured is NaN.
 struct CurvePoint {
     double timeS = 0.0;
-    std::uint64_t steps = 0;
     std::uint64_t bytes = 0;
     double accuracy = 0.0;  ///< The mean over the local models, in the scenario's `evaluation.metric`.
-    double epochs = 0.0;
-    double loss = 0.0;  ///< The training loss.
+    double loss = 0.0;      ///< The training loss.
     double consensusDistance = 0.0;
 };
 
@@ -31,7 +29,7 @@ std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metri
 /// One run of an experiment. Once it has ended, this is read from its folder and is a row of the experiment's table.
 /// Until then it has the latest values. A metric is nullopt if the run does not have it.
 struct TrialResult {
-    enum class State { queued, running, ended };
+    enum class State { running, ended };
     std::size_t run = 0;  ///< Index into ExperimentPlan::runs, which supplies the next three fields.
     std::string name;
     std::string protocol;

@@ -13,8 +13,6 @@ namespace gossip {
 struct SupportReportContext {
     std::string folder = {};  ///< A run directory. The end of its log is included.
     std::optional<Scenario> scenario = {};
-    std::string window = {};   ///< The GUI's versions, language and window size.
-    std::string message = {};  ///< The message that the GUI currently shows.
 };
 
 /// Returns the versions, hardware, settings and latest log entries as plain text. For privacy it contains no images,

@@ -6,7 +6,6 @@
 #include <gossip/spec/scenario.h>
 
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,22 +20,11 @@ bool communicates(const ProtocolSpec& protocol);
 /// Returns true if there are several workers and they never communicate, so that each has a model of its own.
 bool trainsAlone(const Scenario& scenario);
 
-/// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
-std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);
-
 /// Returns the highest score in `evaluation.metric` that a group can reach without communication: that of recognizing
 /// exactly the classes that the group holds, maximized over the groups. Returns nullopt unless the data are partitioned
 /// by groups or sites, and also if, with sites, one site has every class.
 /// \param dataset  May be null. All classes then count equally, and a partition by sites yields nullopt.
 std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
-
-/// Returns the highest accuracy that \p scenario can reach however long it runs, or nullopt if no limit is known.
-std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
-
-/// Returns a display name for each island (a set of workers that can reach each other). An island that consists of all
-/// live workers of one group gets the group's name. Any other island gets its workers' names joined by "+".
-std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
-std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const Scenario& scenario);
 
 /// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);

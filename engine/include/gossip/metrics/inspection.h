@@ -26,11 +26,9 @@ struct InspectionRule {
     bool isSetByHand = false;  ///< True if the user has replaced the threshold that a study chose.
 };
 
-/// Returns true if \p name says that its pieces have no defect, as OK, ok_front, 良品 or no-anomaly do.
-bool isGoodClassName(std::string_view name);
-
 /// Returns the index of the defect-free class: the class called \p named, in any spelling (see findClassName()), or, if
-/// \p named is empty, the class that satisfies isGoodClassName() best. Returns nullopt unless exactly one class does.
+/// \p named is empty, the class whose name says most clearly that its pieces have no defect, as OK, ok_front, 良品 or
+/// no-anomaly do. Returns nullopt unless there is exactly one such class.
 std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named);
 
 /// Returns the model's confidence that a piece is defective: the sum of the probabilities of all other classes than the
@@ -150,8 +148,6 @@ struct ProductionForecast {
 
     /// Returns the number of rejected pieces.
     [[nodiscard]] double rejected() const { return defects - missed + falseAlarms; }
-    /// Returns the fraction of rejected pieces that are defective, or 0 if none is rejected.
-    [[nodiscard]] double precision() const { return rejected() > 0.0 ? (defects - missed) / rejected() : 0.0; }
 };
 /// Extrapolates the errors measured on the \p evaluated pieces to 1,000 pieces on a production line.
 ProductionForecast forecastProduction(const PieceCounts& evaluated, const InspectionErrors& errors,
@@ -160,12 +156,10 @@ ProductionForecast forecastProduction(const PieceCounts& evaluated, const Inspec
 /// Returns the index in `curve` with the lowest cost on the pieces used for selection. Without prices, it minimizes the
 /// sum of the miss rate and the false alarm rate. Ties go to the point with fewer misses.
 std::size_t lowestCostIndex(const Inspection& inspection, const ProductionAssumptions& assumptions);
-/// Returns the index in `curve` of the highest threshold that misses none of the defects used for selection.
-std::size_t zeroMissIndex(const Inspection& inspection);
 
-/// Returns sentences for the user on what can and cannot be concluded at the threshold \p at, given the sample sizes.
-std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at,
-                                                 const ProductionAssumptions& prices = {});
+/// Returns sentences for the user on what can and cannot be concluded at the selected threshold, given the sample
+/// sizes.
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection);
 
 /// Reads the inspection results from summary.json in a run directory. Returns nullopt if the run has no good class or
 /// has not ended.

@@ -6,7 +6,6 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
 /// How the decision threshold of an inspection is presented to people.
 namespace gossip {
@@ -18,21 +17,5 @@ std::string formatThreshold(double threshold);
 /// Returns the yearlyCost() of the test set's miss rate and false alarm rate at the threshold \p at.
 std::optional<double> yearlyCostAt(const Inspection& inspection, const ThresholdPoint& at,
                                    const ProductionAssumptions& assumptions);
-
-/// What comes of asking for no missed defects, that is, of the threshold at zeroMissIndex().
-enum class ZeroMissOutcome {
-    confirmed,         ///< It was chosen on the validation set and misses no test defect either.
-    unconfirmed,       ///< It was chosen on the test set, so no independent data confirm it.
-    missesDefects,     ///< It was chosen on the validation set and misses test defects.
-    rejectsGoodParts,  ///< It rejects more than half of the good parts of either set. This outcome takes precedence.
-};
-ZeroMissOutcome zeroMissOutcome(const Inspection& inspection);
-[[nodiscard]] inline bool isAttainable(ZeroMissOutcome outcome)
-{
-    return outcome == ZeroMissOutcome::confirmed || outcome == ZeroMissOutcome::unconfirmed;
-}
-
-/// Returns sentences that state the outcome, the threshold, and its results on the validation set and on the test set.
-std::vector<LocalizedText> describeZeroMiss(const Inspection& inspection);
 
 }  // namespace gossip

@@ -87,10 +87,9 @@ struct MessageTrace {
     int to = 0;
     MessageStatus status = MessageStatus::inFlight;
     double sentS = 0.0;
-    double arrivesS = 0.0;       ///< Expected or actual arrival time.
-    bool resent = false;         ///< True for a retransmission of a reliable message.
-    bool request = false;        ///< True if the message requests parameters instead of carrying them.
-    std::uint64_t ageSteps = 0;  ///< For a delivered model: local steps that the sender has made since sending it.
+    double arrivesS = 0.0;  ///< Expected or actual arrival time.
+    bool resent = false;    ///< True for a retransmission of a reliable message.
+    bool request = false;   ///< True if the message requests parameters instead of carrying them.
 };
 
 }  // namespace gossip

@@ -12,7 +12,7 @@
 namespace gossip::report {
 
 enum class CurveMetric { accuracy, loss, consensusDistance };
-enum class CurveAxis { time, traffic, steps, epochs };
+enum class CurveAxis { time, traffic };
 
 /// The runs of one protocol or setting, which differ only in the seed.
 struct CurveGroup {

@@ -23,12 +23,6 @@ std::string formatSetOptions(const std::vector<std::string>& settings);
 /// \return nullopt if there is no such bundled scenario, or if the differences cannot be expressed with --set.
 std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command);
 
-/// Returns a gossiplab-cli command that reproduces \p scenario. It names the file or the bundled scenario plus --set
-/// options if possible, and otherwise pipes the whole scenario through standard input.
-/// \param path  The file that the scenario was opened from or saved to. May be empty.
-/// \param command  The subcommand, such as "run" or "study".
-std::string commandLine(const Scenario& scenario, const std::string& path, const std::string& command);
-
 /// Returns the subcommand that starts a single run of \p scenario: "run", or a "control" command for a distributed
 /// scenario.
 std::string startSubcommand(const Scenario& scenario);

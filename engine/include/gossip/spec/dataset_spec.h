@@ -33,9 +33,6 @@ struct PartitionSpec {
     int labelsPerWorker = 2;  ///< For `labels`.
     double exponent = 1.0;    ///< For `quantity`: the share of worker k is proportional to (k+1)^-exponent.
     Groups classes;           ///< For `groups`: maps a group name to the classes that the group holds.
-    /// Manual assignments, valid with any kind: maps a class to the workers that share it, replacing the assignment
-    /// made by `kind`.
-    std::map<int, std::vector<int>> holders;
 };
 
 /// Class names, each with the names of the source classes that are merged into it.

@@ -79,7 +79,7 @@ struct Scenario {
     std::uint64_t seed = 1;
     Workload workload = Workload::training;
     int dimension = 60;  ///< For averaging and random-walk: length of each worker's vector.
-    /// For averaging: the pattern of the workers' initial values (see startValues()).
+    /// For averaging: the pattern of the workers' initial values.
     StartPattern start = StartPattern::random;
     std::vector<double> startValues;  ///< Explicit initial values, one per worker. If empty, `start` applies.
     DatasetSpec dataset;
