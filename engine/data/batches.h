@@ -34,11 +34,6 @@ using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 /// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
 /// so could not fill a batch, or if a site has no workers.
 Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
-/// Like the overload above, but uses only the labels. The partition kind `sites` is rejected because it needs site
-/// information.
-/// \param labels  each less than \p classes
-Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
-                              int workers);
 
 /// Per-channel standardization, (value − mean) / deviation, with statistics from the training set. Pixel values are
 /// 0–255.

@@ -352,9 +352,4 @@ Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, 
     return partition(scenario, dataset.train.labels, int(dataset.classNames.size()), sites, workers);
 }
 
-Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes, int workers)
-{
-    return partition(scenario, labels, classes, {}, workers);
-}
-
 }  // namespace gossip::data

@@ -12,32 +12,17 @@
 
 namespace gossip {
 
-namespace {
-
-Result<ClassMatrix> countClasses(const Result<data::WorkerParts>& parts, std::span<const std::uint16_t> labels,
-                                 int classes)
+Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset)
 {
+    const Result<data::WorkerParts> parts = data::partition(scenario, dataset, effectiveWorkerCount(scenario));
     GOSSIP_TRY(parts);
-    ClassMatrix counts(parts->size(), std::vector<std::uint32_t>(std::size_t(classes), 0));
+    ClassMatrix counts(parts->size(), std::vector<std::uint32_t>(dataset.classNames.size(), 0));
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
         for (const std::uint32_t image : (*parts)[worker]) {
-            ++counts[worker][labels[image]];
+            ++counts[worker][dataset.train.labels[image]];
         }
     }
     return counts;
-}
-
-}  // namespace
-
-Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset)
-{
-    return countClasses(data::partition(scenario, dataset, effectiveWorkerCount(scenario)), dataset.train.labels,
-                        int(dataset.classNames.size()));
-}
-
-Result<ClassMatrix> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes)
-{
-    return countClasses(data::partition(scenario, labels, classes, effectiveWorkerCount(scenario)), labels, classes);
 }
 
 std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,

@@ -43,14 +43,3 @@ std::optional<gossip::SpectralGap> gossip::spectralGap(const Topology& topology,
     }
     return std::nullopt;
 }
-
-std::optional<double> gossip::predictedContraction(const Scenario& scenario)
-{
-    constexpr int kMaxWorkersForPrediction = 128;
-    if (scenario.workload != Workload::averaging || scenario.workers.count > kMaxWorkersForPrediction) {
-        return std::nullopt;
-    }
-    const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
-    const std::optional<SpectralGap> gap = topology ? spectralGap(*topology, scenario.protocol) : std::nullopt;
-    return gap ? metrics::predictedContraction(scenario, *topology, *gap) : std::nullopt;
-}

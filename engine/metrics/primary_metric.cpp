@@ -63,11 +63,6 @@ std::optional<double> scoreOf(const WorkerRow& row, Metric metric)
     return metric == Metric::balancedAccuracy ? row.balancedAccuracy : row.testAccuracy;
 }
 
-std::optional<double> scoreOf(const GroupRow& row, Metric metric)
-{
-    return metric == Metric::balancedAccuracy ? row.balancedAccuracy : row.testAccuracy;
-}
-
 std::optional<double> averagedScore(const MetricsRow& row, Metric metric)
 {
     return metric == Metric::balancedAccuracy ? row.averagedBalancedAccuracy : row.averagedAccuracy;

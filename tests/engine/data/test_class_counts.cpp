@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "data/batches.h"
+#include "tests/support/labeled_dataset.h"
 
 #include <gossip/data/partition.h>
 #include <gossip/protocols/catalog.h>
@@ -28,8 +29,8 @@ void TestClassCounts::countsMatchThePartitionOfARun()
     for (const PartitionKind kind : {PartitionKind::iid, PartitionKind::dirichlet, PartitionKind::shards}) {
         Scenario scenario;
         scenario.dataset.partition.kind = kind;
-        const auto counts = classCounts(scenario, labels, 5);
-        const auto parts = data::partition(scenario, labels, 5, scenario.workers.count);
+        const auto counts = classCounts(scenario, test::labeledDataset(labels, 5));
+        const auto parts = data::partition(scenario, test::labeledDataset(labels, 5), scenario.workers.count);
         QVERIFY(counts);
         QVERIFY(parts);
         for (std::size_t worker = 0; worker < parts->size(); ++worker) {
@@ -51,7 +52,7 @@ void TestClassCounts::pooledDataAreAllWithOneWorker()
     for (const int workers : {8, 1}) {  // A scenario has 8; a loaded run has 1.
         scenario.workers.count = workers;
         QCOMPARE(effectiveWorkerCount(scenario), 1);
-        const auto counts = classCounts(scenario, labels, 3);
+        const auto counts = classCounts(scenario, test::labeledDataset(labels, 3));
         QVERIFY(counts);
         QCOMPARE(*counts, (std::vector<std::vector<std::uint32_t>>{{1, 1, 2}}));
     }
@@ -61,7 +62,7 @@ void TestClassCounts::anImpossiblePartitionIsRejected()
 {
     Scenario scenario;  // eight workers
     const std::vector<std::uint16_t> labels{0, 1, 2};
-    const auto counts = classCounts(scenario, labels, 3);
+    const auto counts = classCounts(scenario, test::labeledDataset(labels, 3));
     QVERIFY(!counts);
     QVERIFY(!counts.error().str().empty());
 }

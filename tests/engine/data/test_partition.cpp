@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "data/batches.h"
+#include "tests/support/labeled_dataset.h"
 
 #include <gossip/data/partition.h>
 #include <gossip/spec/scenario.h>
@@ -113,7 +114,7 @@ double meanDirichletSkew(double alpha)
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         Scenario scenario = scenarioWith(PartitionKind::dirichlet, seed, 8);
         scenario.dataset.partition.alpha = alpha;
-        sum += skew(*data::partition(scenario, labels, kClasses, 8), labels);
+        sum += skew(*data::partition(scenario, test::labeledDataset(labels, kClasses), 8), labels);
     }
     return sum / 20.0;
 }
@@ -206,7 +207,8 @@ void TestPartition::partsRepeatWithTheSeedAndDifferWithAnother()
 void TestPartition::iidPartsHaveEqualSizes()
 {
     const auto labels = unevenLabels();
-    const auto parts = data::partition(scenarioWith(PartitionKind::iid, 3, 7), labels, kClasses, 7);
+    const auto parts =
+        data::partition(scenarioWith(PartitionKind::iid, 3, 7), test::labeledDataset(labels, kClasses), 7);
     for (const auto& part : *parts) {
         QVERIFY(part.size() == labels.size() / 7 || part.size() == labels.size() / 7 + 1);
     }
@@ -239,7 +241,7 @@ void TestPartition::dirichletSharesHaveTheDistributionsMoments()
         for (std::uint64_t seed = 1; seed <= kDraws; ++seed) {
             Scenario scenario = scenarioWith(PartitionKind::dirichlet, seed, kWorkers);
             scenario.dataset.partition.alpha = alpha;
-            const auto parts = data::partition(scenario, labels, 1, kWorkers);
+            const auto parts = data::partition(scenario, test::labeledDataset(labels, 1), kWorkers);
             const double share = double((*parts)[0].size()) / double(labels.size());
             sum += share;
             squares += share * share;
@@ -259,7 +261,7 @@ void TestPartition::dirichletGivesEveryWorkerAnImage()
     const std::vector<std::uint16_t> labels(50, 3);
     Scenario scenario = scenarioWith(PartitionKind::dirichlet, 1, 50);
     scenario.dataset.partition.alpha = 0.001;
-    const auto parts = data::partition(scenario, labels, kClasses, 50);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 50);
     QVERIFY(parts);
     for (const auto& part : *parts) {
         QCOMPARE(part.size(), std::size_t(1));
@@ -271,7 +273,7 @@ void TestPartition::shardsHoldFewClasses()
     const auto labels = unevenLabels();
     Scenario scenario = scenarioWith(PartitionKind::shards, 5, 20);
     scenario.dataset.partition.shardsPerWorker = 2;
-    const auto parts = data::partition(scenario, labels, kClasses, 20);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 20);
     for (const auto& part : *parts) {
         QVERIFY(classesOf(part, labels).size() <= 4);  // a shard is smaller than a class, so it meets two at most
         QVERIFY(part.size() >= labels.size() / 40 * 2);
@@ -285,7 +287,7 @@ void TestPartition::labelsGiveEachWorkerExactlySoManyClassesAndEachClassFairly()
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         Scenario scenario = scenarioWith(PartitionKind::labels, seed, 8);
         scenario.dataset.partition.labelsPerWorker = 3;
-        const auto parts = data::partition(scenario, labels, kClasses, 8);
+        const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 8);
         std::vector<int> holders(kClasses, 0);
         for (const auto& part : *parts) {
             const auto classes = classesOf(part, labels);
@@ -305,7 +307,7 @@ void TestPartition::labelsLeaveClassesWithoutHolderOut()
     const auto labels = unevenLabels();
     Scenario scenario = scenarioWith(PartitionKind::labels, 2, 3);
     scenario.dataset.partition.labelsPerWorker = 2;
-    const auto parts = data::partition(scenario, labels, kClasses, 3);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 3);
     std::set<int> used;
     for (const auto& part : *parts) {
         for (const int c : classesOf(part, labels)) {
@@ -320,7 +322,7 @@ void TestPartition::quantityFollowsThePowerLaw()
     const std::vector<std::uint16_t> labels(25000, 0);
     Scenario scenario = scenarioWith(PartitionKind::quantity, 1, 4);
     scenario.dataset.partition.exponent = 1.0;
-    const auto parts = data::partition(scenario, labels, kClasses, 4);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 4);
     const std::vector<std::size_t> expected{12000, 6000, 4000, 3000};  // ∝ 1, 1/2, 1/3, 1/4
     for (std::size_t w = 0; w < 4; ++w) {
         QCOMPARE((*parts)[w].size(), expected[w]);
@@ -331,7 +333,7 @@ void TestPartition::groupsHoldOnlyTheirClassesAndShareThemEqually()
 {
     const auto labels = unevenLabels();
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        const auto parts = data::partition(twoSites(seed), labels, kClasses, 8);
+        const auto parts = data::partition(twoSites(seed), test::labeledDataset(labels, kClasses), 8);
         QVERIFY(parts);
         std::size_t used = 0;
         for (std::size_t w = 0; w < 8; ++w) {
@@ -355,7 +357,7 @@ void TestPartition::aClassOfTwoGroupsIsDividedAmongBoth()
     const auto labels = unevenLabels();
     Scenario scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second.push_back(0);  // B holds 0 as well
-    const auto parts = data::partition(scenario, labels, kClasses, 8);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 8);
     std::set<std::size_t> counts;
     for (const auto& part : *parts) {
         counts.insert(classCounts(part, labels)[0]);
@@ -368,7 +370,7 @@ void TestPartition::aClassOfNoSiteIsUnused()
     const auto labels = unevenLabels();
     Scenario scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second = {5, 6, 7, 8};
-    const auto parts = data::partition(scenario, labels, kClasses, 8);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 8);
     std::size_t used = 0;
     for (const auto& part : *parts) {
         QCOMPARE(classCounts(part, labels)[9], std::size_t(0));
@@ -430,7 +432,8 @@ void TestPartition::unusedClassesAreReported()
     names[9] = "cat";
     Scenario scenario = twoSites(1);
     const auto warningText = [&] {
-        const auto unused = unusedClassesWarning(*gossip::classCounts(scenario, labels, kClasses), labels, names);
+        const auto unused =
+            unusedClassesWarning(*gossip::classCounts(scenario, test::labeledDataset(labels, kClasses)), labels, names);
         return unused ? QString::fromStdString(unused->str()) : QString();
     };
     QCOMPARE(warningText(), QString());
@@ -445,7 +448,7 @@ void TestPartition::pooledDataAreOnePart()
     const auto labels = unevenLabels();
     Scenario scenario = twoSites(1);
     scenario.protocol.id = "pooled";
-    const auto parts = data::partition(scenario, labels, kClasses, 1);
+    const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 1);
     QVERIFY(parts);
     QCOMPARE(parts->size(), std::size_t(1));
     QCOMPARE(parts->front().size(), labels.size());
@@ -455,7 +458,7 @@ void TestPartition::impossiblePartitionsAreRejected()
 {
     const auto labels = unevenLabels();
     const auto failure = [&](const Scenario& scenario, int workers) {
-        const auto parts = data::partition(scenario, labels, kClasses, workers);
+        const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), workers);
         return parts ? QString() : QString::fromStdString(parts.error().str());
     };
     QVERIFY(

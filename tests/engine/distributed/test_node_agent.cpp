@@ -412,7 +412,6 @@ private Q_SLOTS:
         QVERIFY(all[0].endedS == 6);
         QVERIFY(all[1].fault.kind == FaultKind::partition);
         QVERIFY(all[1].isActive());
-        QVERIFY(outages.isPartitioned());
     }
 
     void aScenarioMayFixTheScaling()

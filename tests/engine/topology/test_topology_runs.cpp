@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "metrics/consensus.h"
 #include "metrics/consensus_rate.h"
+#include "metrics/predicted_contraction.h"
 #include "tests/support/protocol_rig.h"
 
 #include <gossip/topology/topology.h>
@@ -21,6 +22,13 @@ using namespace gossip::test;
 namespace {
 
 constexpr int kNodes = 6;
+
+std::optional<double> predictedContraction(const Scenario& scenario)
+{
+    const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
+    const std::optional<SpectralGap> gap = topology ? spectralGap(*topology, scenario.protocol) : std::nullopt;
+    return gap ? metrics::predictedContraction(scenario, *topology, *gap) : std::nullopt;
+}
 
 Scenario scenarioOnTopology(const std::string& id, std::vector<std::pair<int, int>> edges = {})
 {

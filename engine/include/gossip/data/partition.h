@@ -22,12 +22,6 @@ using ClassMatrix = std::vector<std::vector<std::uint32_t>>;
 /// Threading: thread-safe. Takes milliseconds for 60,000 labels.
 Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset);
 
-/// Like the overload above, but uses only the labels, for when the data is not loaded yet. The partition kind `sites`
-/// is rejected because it needs site information.
-/// \param labels   class of every training image, after `train_limit`
-/// \param classes  number of classes; every label is below it
-Result<ClassMatrix> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes);
-
 /// Returns a warning that names the classes that no worker holds, whose training samples are therefore unused. Returns
 /// nullopt if every sample is assigned. Only the partition kinds `groups` and `labels` can leave classes unused.
 /// \param counts  the result of classCounts() for \p labels

@@ -22,7 +22,6 @@ public:
     const FaultInstance* update(const Event& event);
     /// Returns the \p injected faults followed by all outages.
     [[nodiscard]] std::vector<FaultInstance> combinedWith(const ActiveFaults& injected) const;
-    [[nodiscard]] bool isPartitioned() const { return m_ongoing.contains({}); }
 
 private:
     Groups m_hosts;

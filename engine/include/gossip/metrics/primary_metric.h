@@ -23,7 +23,6 @@ const char* metricTitle(Metric metric);
 double scoreOf(const Evaluation& evaluation, Metric metric);
 std::optional<double> scoreOf(const MetricsRow& row, Metric metric);
 std::optional<double> scoreOf(const WorkerRow& row, Metric metric);
-std::optional<double> scoreOf(const GroupRow& row, Metric metric);
 
 /// These return the score of the output model and the lowest score of a local model, if they were measured.
 std::optional<double> averagedScore(const MetricsRow& row, Metric metric);

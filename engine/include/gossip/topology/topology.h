@@ -165,11 +165,6 @@ std::optional<SpectralGap> pushSpectralGap(const Topology& topology);
 /// Returns whichever of these two gaps describes \p protocol, or nullopt if neither does.
 std::optional<SpectralGap> spectralGap(const Topology& topology, const ProtocolSpec& protocol);
 
-/// Predicts the factor by which one step of every worker shrinks the consensus distance, for a resolved scenario in
-/// which the workers only exchange, without faults. Returns nullopt if no prediction is known for the protocol or there
-/// are more than 128 workers.
-std::optional<double> predictedContraction(const Scenario& scenario);
-
 /// Returns the number of rounds needed to halve a distance that each round multiplies by \p factor < 1.
 double halfLifeRounds(double factor);
 
