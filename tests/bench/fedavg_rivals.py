@@ -17,6 +17,8 @@ from torch.nn import functional
 
 PIXEL_MEAN, PIXEL_DEVIATION = 72.94, 90.02  # These are Fashion-MNIST's, on a scale from 0 to 255.
 
+torch.set_num_threads(1)  # Threads that share such small steps wait for each other by spinning, which inflates the CPU time.
+
 
 def lenet5():
     return nn.Sequential(
@@ -46,11 +48,13 @@ def train(job, model, worker, round_number):
     share = torch.arange(worker, len(labels), job["workers"])
     generator = torch.Generator().manual_seed(round_number * job["workers"] + worker)
     batches = share[torch.randperm(len(share), generator=generator)].split(job["batch"])
-    optimizer = torch.optim.SGD(model.parameters(), lr=job["learning_rate"])
+    parameters = list(model.parameters())
     for batch in batches[:job["local_steps"]]:
-        optimizer.zero_grad()
-        functional.cross_entropy(model(standardized(images[batch])), labels[batch]).backward()
-        optimizer.step()
+        loss = functional.cross_entropy(model(standardized(images[batch])), labels[batch])
+        gradients = torch.autograd.grad(loss, parameters)
+        with torch.no_grad():  # torch.optim would cost each process more than a second and 100 MiB to import.
+            for parameter, gradient in zip(parameters, gradients):
+                parameter.sub_(gradient, alpha=job["learning_rate"])
 
 
 @torch.inference_mode()
@@ -71,7 +75,7 @@ def run_pytorch(job):
             train(job, local, worker, round_number)
             total += torch.cat([parameter.detach().flatten() for parameter in local.parameters()])
         nn.utils.vector_to_parameters(total / job["workers"], shared.parameters())
-    report(job, shared, f"PyTorch {torch.__version__.split('+')[0]}, plain loop")
+    report(job, shared, f"PyTorch {torch.__version__.split('+')[0]}, one thread")
 
 
 def run_flower(job):
@@ -87,7 +91,6 @@ def run_flower(job):
 
     @client.train()
     def train_client(message, context):
-        torch.set_num_threads(1)
         model = lenet5()
         model.load_state_dict(message.content["arrays"].to_torch_state_dict())
         train(job, model, context.node_config["partition-id"], message.content["config"]["server-round"])

@@ -3,8 +3,8 @@
 """Runs the same FedAvg job in gossiplab-cli, in a plain PyTorch loop and in Flower's simulation, and prints a Markdown table.
 
 Eight workers train LeNet-5 with plain SGD on equal IID shares of Fashion-MNIST, and average their models every 50 steps.
-The final model is tested on all 10,000 test images. Every program may use all cores, and is measured from its start to
-its exit, with all of its processes. The random draws differ between the programs, and so does the accuracy.
+The final model is tested on all 10,000 test images. The plain loop uses one core and the others all. Each program is
+measured from start to exit, with all of its processes. The programs' random draws differ, and so does their accuracy.
 """
 import argparse
 import json
@@ -95,7 +95,7 @@ def run_gossip_lab(arguments, rounds, folder):
         "evaluation": {"every_s": 3600}}))
     costs = measure([arguments.cli, "run", scenario, "--out", folder / "run", "--quiet"], folder)
     summary = json.loads((folder / "run/summary.json").read_text())
-    version = subprocess.check_output([arguments.cli, "--version"], text=True).split()[1]
+    version = subprocess.check_output([arguments.cli, "--version"], text=True).split()[1].rstrip(",")
     return f"Gossip Lab {version}", *costs, summary["evaluation"]["test_accuracy"]
 
 
