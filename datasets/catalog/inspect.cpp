@@ -105,7 +105,7 @@ DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
     DataDoubts doubts{.isSynthetic = isSynthetic(spec)};
     for (const Question& question : report.questions) {
         if (!question.isSafe) {
-            doubts.toFix.push_back(describeQuestion(question));
+            doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
         }
     }
     for (const DataWarning& warning : report.warnings) {

@@ -8,10 +8,14 @@
 #include <gossip/core/string_utils.h>
 #include <gossip/metrics/inspection.h>
 
+#include <nlohmann/json.hpp>
+
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <set>
+#include <string_view>
 
 namespace gossip::datasets {
 namespace {
@@ -79,6 +83,51 @@ std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassM
     return names;
 }
 
+bool suggestsMissingLabel(const std::string& className)
+{
+    constexpr auto kWords = std::to_array<std::string_view>(
+        {"unlabel", "unsorted", "unknown", "unclassified", "uncategori", "undecided", "unchecked", "未分類", "未判定",
+         "未確認", "未検査", "未選別", "未整理", "不明", "保留", "ラベルなし"});
+    const std::string key = classKey(className);
+    return std::ranges::any_of(kWords, [&key](std::string_view word) { return key.find(word) != std::string::npos; });
+}
+
+/// Returns the setting that uses each of \p names as a class and leaves out all others.
+std::string settingToKeepClasses(const std::vector<std::string>& names)
+{
+    auto classes = nlohmann::ordered_json::object();
+    for (const std::string& name : names) {
+        classes[name].push_back(name);
+    }
+    return "dataset.import.classes=" + classes.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+}
+
+/// Asks about the classes whose names say that their samples have not been judged yet, if there are any.
+void askAboutUnlabeledClasses(ImportReport& report)
+{
+    Question question;
+    std::vector<std::string> labeled;
+    std::vector<std::string> unlabeled;
+    for (const std::string& name : report.foundClasses) {
+        (suggestsMissingLabel(name) ? unlabeled : labeled).push_back(name);
+    }
+    for (std::size_t i = 0; i < report.samples.size(); ++i) {
+        if (report.samples[i].isUsable() && std::ranges::count(unlabeled, report.samples[i].foundClass) > 0) {
+            question.samples.push_back(i);
+        }
+    }
+    if (question.samples.empty() || labeled.empty()) {
+        return;
+    }
+    question.kind = Question::Kind::classes;
+    question.text = {GOSSIP_TEXT("Is %1 really a class?"), {formatNameList(unlabeled)}};
+    question.detail.text = GOSSIP_TEXT(
+        "The name suggests samples that have not been judged yet. As a class, they would distort the result.");
+    question.choices = {{{GOSSIP_TEXT("It is a class"), {}}, {settingToKeepClasses(report.foundClasses)}},
+                        {{GOSSIP_TEXT("Leave these samples out"), {}}, {settingToKeepClasses(labeled)}}};
+    report.questions.push_back(std::move(question));
+}
+
 Question askAboutGoodClass(std::vector<ClassReport> classes)
 {
     Question question;
@@ -140,6 +189,9 @@ Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
     }
     for (const std::string& name : names) {
         report.classes.push_back({name});
+    }
+    if (spec.classes.empty() && spec.import.classes.empty()) {
+        askAboutUnlabeledClasses(report);
     }
     return {};
 }

@@ -10,7 +10,8 @@ namespace gossip::datasets {
 void excludeSample(Sample& sample, const char* reason);
 
 /// Sets Sample::label and the names of the report's classes. Classes are merged and ordered as \p spec says, and those
-/// with a single sample are left out with a warning. Fails if \p spec does not fit the classes of the data.
+/// with a single sample are left out with a warning. Unless \p spec lists the classes, a name such as "unsorted" raises
+/// a question. Fails if \p spec does not fit the classes of the data.
 Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec);
 
 /// Sets the report's good class, or asks for it if neither \p options nor the names tell. The classes must have been

@@ -52,9 +52,6 @@ double proposedValidationShare(const ImportReport& report);
 /// \param samples  Indices into ImportReport::samples, in any order.
 std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side);
 
-/// Returns an open question as a warning for the command line, with the options that answer it.
-LocalizedText describeQuestion(const Question& question);
-
 /// Returns the split assignment of every sample as CSV with the columns name, class, site, part, split and reason.
 std::string splitAssignmentCsv(const ImportReport& report);
 

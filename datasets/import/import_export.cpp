@@ -4,7 +4,6 @@
 #include "datasets/io/text_encoding.h"
 
 #include <gossip/core/string_utils.h>
-#include <gossip/scenario/command_line.h>
 #include <gossip/scenario/effective_settings.h>
 
 #include <nlohmann/json.hpp>
@@ -95,17 +94,6 @@ Json sampleJson(const Sample& sample, const ImportReport& report)
 }
 
 }  // namespace
-
-LocalizedText describeQuestion(const Question& question)
-{
-    LocalizedText answers;
-    for (const Question::Choice& choice : question.choices) {
-        const LocalizedText answer{GOSSIP_TEXT("\"%1\" with %2"), {choice.label, formatSetOptions(choice.settings)}};
-        answers = answers.text.empty() ? answer : LocalizedText{GOSSIP_TEXT("%1, or %2"), {answers, answer}};
-    }
-    return {GOSSIP_TEXT("%1 %2 Answer %3. Until then, the first answer is assumed"),
-            {question.text, question.detail, answers}};
-}
 
 std::string splitAssignmentCsv(const ImportReport& report)
 {

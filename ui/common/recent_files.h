@@ -17,4 +17,8 @@ enum class RecentKind {
 QStringList recentFiles(RecentKind kind);
 void addRecentFile(RecentKind kind, const QString& path);
 
+/// Returns the name of \p path for a menu. A generated name, such as study-parts-20260131T235959Z, becomes what the
+/// folder holds and its local time.
+QString recentFileLabel(const QString& path);
+
 }  // namespace gossip::ui

@@ -118,7 +118,11 @@ void DataPage::refresh()
     const bool hasSource = !sourcePath().isEmpty();
     m_steps->button(int(m_session.step()))->setChecked(true);
     for (QAbstractButton* step : m_steps->buttons()) {
-        step->setEnabled(m_steps->id(step) <= int(m_session.lastStep()));
+        const auto named = DataSession::Step(m_steps->id(step));
+        const bool lacksData = named < m_session.firstStep();
+        step->setEnabled(!lacksData && named <= m_session.lastStep());
+        step->setToolTip(lacksData ? tr("A study is reopened without its data. Open them with “Other data…”.")
+                                   : QString());
         step->setFont(uiFont(13, step->isChecked()));
     }
     m_screens->setCurrentIndex(int(m_session.step()));
@@ -134,7 +138,7 @@ void DataPage::refresh()
 QString DataPage::sourcePath() const
 {
     const std::optional<Study>& study = m_session.study().study();
-    if (!study || !m_session.importSession().isEmpty() || m_session.step() == DataSession::Step::check) {
+    if (!study || !m_session.importSession().isEmpty()) {
         return m_session.importSession().path();
     }
     const DatasetSpec& dataset = study->scenario.dataset;

@@ -32,7 +32,12 @@ DataSession::DataSession(DatasetLoader& loader, QObject* parent)
 
 DataSession::Step DataSession::step() const
 {
-    return std::min(m_step, lastStep());
+    return std::clamp(m_step, firstStep(), lastStep());
+}
+
+DataSession::Step DataSession::firstStep() const
+{
+    return m_study.study() && m_import.isEmpty() ? Step::result : Step::check;
 }
 
 DataSession::Step DataSession::lastStep() const
@@ -42,6 +47,9 @@ DataSession::Step DataSession::lastStep() const
 
 void DataSession::setStep(Step next)
 {
+    if (next < firstStep() && !m_study.isActive()) {
+        m_study.close();
+    }
     m_step = next;
     Q_EMIT stepChanged();
 }

@@ -25,11 +25,12 @@ public:
 
     [[nodiscard]] ImportSession& importSession() { return m_import; }
     [[nodiscard]] StudySession& study() { return m_study; }
-    [[nodiscard]] const StudySession& study() const { return m_study; }
     [[nodiscard]] ModelChoice& modelChoice() { return m_model; }
     [[nodiscard]] Step step() const;
-    [[nodiscard]] Step lastStep() const;  ///< The last step that has something to show.
-    void setStep(Step next);
+    /// These two bound the steps that have something to show. A reopened study has no data to check.
+    [[nodiscard]] Step firstStep() const;
+    [[nodiscard]] Step lastStep() const;
+    void setStep(Step next);  ///< Step::check closes a reopened study, unless it is active.
 
     /// These two change nothing and return false while another study is active.
     bool openData(const QString& path, const QStringList& folders = {});  ///< See ImportSession::openPath().

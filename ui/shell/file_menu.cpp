@@ -67,7 +67,7 @@ void FileMenu::fillRecent(QMenu* menu)
             menu->addSeparator();
         }
         for (const QString& path : paths.mid(0, kRecentEntriesPerKind)) {
-            const QString name = QFileInfo(path).fileName().replace(u'&', QStringLiteral("&&"));
+            const QString name = recentFileLabel(path).replace(u'&', QStringLiteral("&&"));
             QAction* entry = menu->addAction(name, this, [this, path] { requestOpen(path); });
             entry->setToolTip(QDir::toNativeSeparators(path));
         }

@@ -51,6 +51,7 @@ private Q_SLOTS:
     void manyWarningsOfOneKindDisplaceNoOther();
     void defectsAreTestedTogether();
     void aNestedArchiveIsNamed();
+    void unlabeledSamplesNeverBecomeAClassUnasked();
     void sitesWithoutACommonClassAreSerious();
     void aSiteThatRepeatsOthersIsSerious();
     void oneContradictionInAListIsSerious();
@@ -142,6 +143,25 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
     const DataDoubts doubts = doubtsAbout(report, spec);
     QCOMPARE(doubts.toFix.size(), std::size_t(1));
     QVERIFY(doubts.warnings.back().str().find("torque") != std::string::npos);
+}
+
+void TestDataWarnings::unlabeledSamplesNeverBecomeAClassUnasked()
+{
+    for (const QByteArray& name : QByteArrayList{"未分類", "99_未判定", "Unlabelled", "_unsorted", "UNKNOWN"}) {
+        init();
+        user_files::write(path(), user_files::images("good", 10, 1) + user_files::images("dent", 10, 2) +
+                                      user_files::images(name, 10, 3));
+        const ImportReport report = inspected().report;
+        QCOMPARE(report.questions.size(), std::size_t(1));
+        const Question& question = report.questions.front();
+        QVERIFY(!question.isSafe && question.text.str().find(name.toStdString()) != std::string::npos);
+
+        const ImportReport kept = inspected(question.choices.front().settings).report;
+        QVERIFY(kept.questions.empty() && kept.classes.size() == 3);
+        const ImportReport leftOut = inspected(question.choices.back().settings).report;
+        QVERIFY(leftOut.questions.empty() && leftOut.classes.size() == 2);
+        QCOMPARE(leftOut.goodClass, std::string("good"));
+    }
 }
 
 void TestDataWarnings::defectsAreTestedTogether()

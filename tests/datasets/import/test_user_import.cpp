@@ -580,7 +580,6 @@ void TestUserImport::everyChoiceOfTheGoodClassClosesItsQuestion()
     QCOMPARE(report.questions.size(), std::size_t(1));
     const Question& question = report.questions.front();
     QVERIFY(question.kind == Question::Kind::goodClass && !question.isSafe);
-    QVERIFY(describeQuestion(question).str().find("dataset.import.good_class=") != std::string::npos);
     std::vector<std::string> chosen;
     for (const Question::Choice& choice : question.choices) {
         const ImportReport answered = inspected(choice.settings).report;

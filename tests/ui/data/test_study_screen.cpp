@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the steps "Result" and "Use the model" in the window, on a tiny dataset.
 #include "datasets/inference/predictor.h"
+#include "tests/datasets/support/user_files.h"
 #include "tests/support/node_thread.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
@@ -62,6 +63,21 @@ QStringList decisionsOf(const QString& path, const QStringList& files)
     return decisions;
 }
 
+/// Returns a table of three sites that see the same, easily found defect. No single column gives it away.
+QByteArray easyTable(int rows, bool hasUnsortedRows)
+{
+    QByteArray text = "site,width,height,result\n";
+    for (int row = 0; row < rows; ++row) {
+        const bool isDefect = row / 3 % 2 == 1;
+        const int width = row * 37 % 101;
+        const int height = 100 - width + row * 11 % 17 + (isDefect ? 40 : 0);
+        const char* result = hasUnsortedRows && row % 20 == 19 ? "unsorted" : isDefect ? "NG" : "OK";
+        text += QByteArray(1, char('A' + row % 3)) + ',' + QByteArray::number(width) + ".5," +
+                QByteArray::number(height) + ".25," + result + '\n';
+    }
+    return text;
+}
+
 }  // namespace
 
 class TestStudyScreen : public QObject {
@@ -80,9 +96,12 @@ private Q_SLOTS:
     void pricesBelongToTheStudyThatIsShown();
     void pricesThatCannotBeSavedAreNotShown();
     void nothingBelongsToOtherData();
+    void aThresholdSetByHandSurvivesARestart();
     void thePageTheTrialAndTheExportDecideAlike();
     void watchingTrainsTheGossipArm();
     void aStudyRunsOnSeveralPcs();
+    void theOtherVerdictsAreShown_data();
+    void theOtherVerdictsAreShown();
 
 private:
     [[nodiscard]] MainWindow& window() { return *m_rig.window; }
@@ -316,7 +335,7 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     QVERIFY2(question.contains(QStringLiteral("is running. Stop it?")), qPrintable(question));
 
     m_rig.restart();
-    chooseMenuItem(*m_rig.window, {"File", "Recent", QFileInfo(folder).fileName()});
+    chooseMenuItem(*m_rig.window, {"File", "Recent", recentFileLabel(folder)});
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->isComplete, kPatienceMs);
@@ -329,11 +348,15 @@ void TestStudyScreen::aStudyReopensFromRecentWithoutItsData()
     const QString hidden = images() + "-gone";
     QVERIFY(QDir().rename(images(), hidden));
     const auto restore = qScopeGuard([&] { QDir().rename(hidden, images()); });
-    addRecentFile(RecentKind::experiments, m_study);
-    chooseMenuItem(window(), {"File", "Recent", QFileInfo(m_study).fileName()});
+    const QString copy = copyOfStudy(QFileInfo(m_study).fileName());
+    addRecentFile(RecentKind::experiments, copy);
+    chooseMenuItem(window(), {"File", "Recent", recentFileLabel(copy)});
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     QCOMPARE(resultText(), m_text);
+    QVERIFY(recentFileLabel(copy).startsWith("Study of parts ("));
     QVERIFY(shows("parts · 3 sites"));
+    QVERIFY(!user::control<QPushButton>(window(), "1 Check the data").isEnabled());
+    QVERIFY(user::control<QPushButton>(window(), "Other data…").isEnabled());
     useTheModel();
     QVERIFY(shows("Missed defects"));
 }
@@ -380,7 +403,7 @@ void TestStudyScreen::pricesThatCannotBeSavedAreNotShown()
 
 void TestStudyScreen::nothingBelongsToOtherData()
 {
-    openStudy(m_study);
+    openStudy(copyOfStudy("one"));
     useTheModel();
     dropOnTrial({images() + "/A/good/0.png"});
     auto& slider = user::control<QSlider>(window(), "Threshold");
@@ -394,14 +417,36 @@ void TestStudyScreen::nothingBelongsToOtherData()
     for (const char* step : {"2 Result", "3 Use the model"}) {
         QVERIFY2(!user::control<QPushButton>(window(), step).isEnabled(), step);
     }
-    openStudy(m_study);
-    click("1 Check the data");
-    QVERIFY(shows("Drop a folder of images or a table here."));
+    QVERIFY(user::control<QPushButton>(window(), "1 Check the data").isEnabled());
+}
+
+void TestStudyScreen::aThresholdSetByHandSurvivesARestart()
+{
+    const QString folder = copyOfStudy("remembered");
+    openStudy(folder);
+    useTheModel();
+    const auto slider = [this]() -> QSlider& { return user::control<QSlider>(window(), "Threshold"); };
+    const auto reopen = [&] {
+        m_rig.restart();
+        openStudy(folder);
+        click("Use the model");
+    };
+    const int studied = slider().value();
+    const int byHand = studied == 1 ? 2 : 1;
+    slider().setValue(byHand);
+    reopen();
+    QCOMPARE(slider().value(), byHand);
+    QVERIFY(shows("Set by hand"));
+
+    click("Reset");
+    reopen();
+    QCOMPARE(slider().value(), studied);
+    QVERIFY(!shows("Set by hand"));
 }
 
 void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
 {
-    openStudy(m_study);
+    openStudy(copyOfStudy("exported"));
     useTheModel();
     const std::optional<std::size_t> site = yourData().modelChoice().model()->site;
     const QString prefix = site ? QString::fromStdString(session().study()->data.sites[*site]) + u'/' : QString();
@@ -502,6 +547,50 @@ void TestStudyScreen::watchingTrainsTheGossipArm()
     QCOMPARE(run.scenario().protocol.id, session().study()->scenario.protocol.id);
     QCOMPARE(run.scenario().training.learningRate, session().study()->arm(StudyArm::gossip).learningRates.front());
     QCOMPARE(run.summary()->outcome, RunState::finished);
+}
+
+void TestStudyScreen::theOtherVerdictsAreShown_data()
+{
+    QTest::addColumn<QByteArray>("table");
+    QTest::addColumn<QStringList>("sentences");
+    QTest::addColumn<QString>("model");  // The headline of step 3.
+    const QString none = "The study recommends no model.";
+    QTest::newRow("check the data") << easyTable(300, true)
+                                    << QStringList{"Check the data before", "really a class?", "correct the data"}
+                                    << none;
+    QTest::newRow("alone") << easyTable(1500, false)
+                           << QStringList{"Training alone is enough", "Try each site’s own model"}
+                           << QString("The model that A trained alone");
+    QTest::newRow("open") << easyTable(150, false)
+                          << QStringList{"Too early to tell", "The likely gain", "Collect more test samples"} << none;
+}
+
+void TestStudyScreen::theOtherVerdictsAreShown()
+{
+    QFETCH(QByteArray, table);
+    QFETCH(QStringList, sentences);
+    QFETCH(QString, model);
+    const QTemporaryDir folder;
+    user_files::write(folder.path(), {{"parts.csv", table}});
+    dropFiles(window(), {folder.filePath("parts.csv")});
+    QTRY_VERIFY_WITH_TIMEOUT(yourData().importSession().isReady(), kPatienceMs);
+    QVERIFY(yourData().importSession().setOverride("stop.steps", "300"));
+    yourData().startStudy();  // Unlike the button, the command line starts a study despite an open question.
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    processPendingEvents();
+    for (const QString& sentence : sentences) {
+        QVERIFY2(resultText().contains(sentence), qPrintable(resultText()));
+    }
+    QVERIFY(!resultText().contains("--set"));
+    QCOMPARE(clippedTexts(&window()), QStringList());
+    click("Use the model");
+    QVERIFY(shows(model));
+
+    click("2 Result");
+    m_rig.language().setChoice("ja");
+    processPendingEvents();
+    QVERIFY(isEntirelyVisible(window().findChild<StudyView*>()));
+    QCOMPARE(clippedTexts(&window()), QStringList());
 }
 
 QTEST_MAIN(TestStudyScreen)

@@ -6,6 +6,7 @@
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
+#include "ui/common/recent_files.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/lab/lab_page.h"
 
@@ -92,6 +93,23 @@ private Q_SLOTS:
         QCOMPARE(m_rig.lab().settings().name, before);
     }
 
+    void recentWorkIsNamedByItsDataAndLocalTime()
+    {
+        const QString time =
+            QDateTime::fromString("2026-01-31T23:59:58Z", Qt::ISODate).toLocalTime().toString("yyyy-MM-dd HH:mm");
+        const QList<std::pair<QString, QString>> labels = {
+            {"study-部品-20260131T235958Z", "Study of 部品 (" + time + ")"},
+            {"line-2-study-20260131T235958Z-2", "Study of line-2 (" + time + ")"},
+            {"ring-20260131T235958Z", "ring (" + time + ")"},
+            {"study-for-the-board", "study-for-the-board"}};
+        const QTemporaryDir folder;
+        for (const auto& [name, label] : labels) {
+            QVERIFY(QDir(folder.path()).mkdir(name));
+            addRecentFile(RecentKind::experiments, folder.filePath(name));
+            QVERIFY2(findMenuItem(window(), {"File", "Recent", label}) != nullptr, qPrintable(label));
+        }
+    }
+
     void aRunReopensFromRecentAndFromItsFiles()
     {
         startRun();
@@ -101,7 +119,7 @@ private Q_SLOTS:
         const auto showsRun = [&] { return m_rig.lab().selected() && m_rig.lab().selected()->folder == folder; };
         window().open("averaging");
         window().setPage(Page::compare);
-        chooseMenuItem(window(), {"File", "Recent", QFileInfo(folder).fileName()});
+        chooseMenuItem(window(), {"File", "Recent", recentFileLabel(folder)});
         QCOMPARE(window().page(), Page::lab);
         QTRY_VERIFY_WITH_TIMEOUT(showsRun(), kPatienceMs);
         window().open("averaging");

@@ -1,19 +1,53 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/model_choice.h"
 
+#include <QDir>
+#include <QSettings>
+
 #include <algorithm>
 
 namespace gossip::ui {
 
+namespace {
+
+constexpr QLatin1String kChosenModelKey("model");
+constexpr QLatin1String kChosenThresholdKey("threshold");
+
+QString studyModelKey(const StudyModel& model)
+{
+    return QStringLiteral("%1-%2").arg(int(model.arm)).arg(model.site.value_or(0));
+}
+
+}  // namespace
+
 ModelChoice::ModelChoice(const StudySession& session) : m_session(session)
 {
-    connect(&session, &StudySession::replaced, this, [this] { m_arm.reset(); });
-    connect(&session, &StudySession::changed, this, &ModelChoice::changed);
+    connect(&session, &StudySession::changed, this, &ModelChoice::onStudyChanged);
+}
+
+void ModelChoice::onStudyChanged()
+{
+    if (m_folder != m_session.folder()) {
+        m_folder = m_session.folder();
+        m_modelKey.clear();
+        if (!m_folder.isEmpty()) {
+            const QSettings stored(filePath(), QSettings::IniFormat);
+            const QVariant threshold = stored.value(kChosenThresholdKey);
+            m_modelKey = stored.value(kChosenModelKey).toString();
+            m_threshold = threshold.isValid() ? std::optional(threshold.toDouble()) : std::nullopt;
+        }
+    }
+    Q_EMIT changed();
+}
+
+QString ModelChoice::filePath() const
+{
+    return QDir(m_folder).filePath(QStringLiteral("model-choice.ini"));
 }
 
 bool ModelChoice::isChosen(const StudyModel& candidate) const
 {
-    return candidate.arm == m_arm && candidate.site == m_site;
+    return studyModelKey(candidate) == m_modelKey;
 }
 
 const StudyModel* ModelChoice::model() const
@@ -42,9 +76,16 @@ std::optional<double> ModelChoice::thresholdByHand() const
 
 void ModelChoice::choose(const StudyModel& chosen, std::optional<double> threshold)
 {
-    m_arm = chosen.arm;
-    m_site = chosen.site;
+    m_modelKey = studyModelKey(chosen);
     m_threshold = threshold;
+    QSettings stored(filePath(), QSettings::IniFormat);
+    stored.setValue(kChosenModelKey, m_modelKey);
+    stored.setValue(kChosenThresholdKey, threshold ? QVariant(*threshold) : QVariant());
+    stored.sync();
+    if (threshold && stored.status() != QSettings::NoError) {
+        Q_EMIT failed(tr("The threshold holds only until the study is closed, because %1 cannot be written.")
+                          .arg(QDir::toNativeSeparators(filePath())));
+    }
     Q_EMIT changed();
 }
 

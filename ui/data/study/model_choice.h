@@ -4,14 +4,15 @@
 #include "ui/data/study/study_session.h"
 
 #include <QObject>
+#include <QString>
 
 #include <cstddef>
 #include <optional>
 
 namespace gossip::ui {
 
-/// Which of a study's models the user tries and exports, and at which threshold. It never changes the study's results,
-/// and it is forgotten when the study is replaced.
+/// Which of a study's models the user tries and exports, and at which threshold. It never changes the study's results.
+/// It is stored in the study's folder, so that a reopened study exports the same model.
 ///
 /// Threading: GUI thread only.
 class ModelChoice : public QObject {
@@ -32,13 +33,16 @@ public:
 
 Q_SIGNALS:
     void changed();
+    void failed(const QString& message);  ///< A threshold that was set by hand could not be stored.
 
 private:
+    void onStudyChanged();
+    [[nodiscard]] QString filePath() const;
     [[nodiscard]] bool isChosen(const StudyModel& candidate) const;
 
     const StudySession& m_session;
-    std::optional<StudyArm> m_arm;
-    std::optional<std::size_t> m_site;
+    QString m_folder;    ///< The study that the choice belongs to.
+    QString m_modelKey;  ///< Empty unless the user has chosen.
     std::optional<double> m_threshold;
 };
 

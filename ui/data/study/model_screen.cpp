@@ -50,6 +50,7 @@ ModelScreen::ModelScreen(const StudySession& session, ModelChoice& choice, QWidg
     connect(m_export, &QPushButton::clicked, this, &ModelScreen::askForPathAndExport);
     connect(&session, &StudySession::replaced, m_trial, &PredictionPanel::clear);
     connect(&choice, &ModelChoice::changed, this, &ModelScreen::refresh);
+    connect(&choice, &ModelChoice::failed, this, &ModelScreen::failed);
     connect(&m_exporting, &BackgroundJob::busyChanged, this, &ModelScreen::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ModelScreen::refresh);
     refresh();
