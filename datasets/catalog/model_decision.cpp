@@ -29,11 +29,14 @@ bool holdsUserImages(const ImportReport& report)
 /// Trains \p model briefly on the data of all sites, and evaluates it on the validation data.
 Result<Evaluation> tryTableModel(Scenario scenario, const char* model, const DatasetPtr& data)
 {
-    constexpr std::size_t kTrialSteps = 2000;
+    // Every changed role repeats the trial, so it takes few steps, with batches that are large enough to converge.
+    constexpr std::size_t kTrialSteps = 250;
+    constexpr int kTrialBatch = 64;
     constexpr double kRareEvaluationsS = 3600.0;  // Only the final model counts.
     scenario.model.id = model;
     scenario.protocol = {};
     scenario.protocol.id = "pooled";
+    scenario.training.batch = kTrialBatch;
     scenario.stop = {.steps = kTrialSteps};
     scenario.evaluation.everyS = kRareEvaluationsS;
     const Result<Scenario> trial = checkScenario(scenario);

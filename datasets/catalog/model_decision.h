@@ -31,7 +31,7 @@ ModelDecision decideModel(const ImportReport& report, const std::string& backbon
 
 /// Returns true if, after a short training on a table, an MLP scores above the whole 95 % interval of softmax
 /// regression on the validation data. Test data play no part. It returns false if the trial cannot be made.
-/// Threading: blocks for about a second, so do not call it on the GUI thread.
+/// Threading: blocks for a fraction of a second, so do not call it on the GUI thread.
 bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data);
 
 }  // namespace gossip::datasets

@@ -47,6 +47,12 @@ inline constexpr double kValidationShare = 0.15;
 /// better used for training.
 double proposedValidationShare(const ImportReport& report);
 
+/// Estimates the CPU-seconds of a study of a proposed scenario, from times that were measured on one PC. It assumes
+/// that no features are cached. A running study measures its remaining time instead.
+double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data);
+/// Says in whole minutes how long that takes on the cores of this PC.
+LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data);
+
 /// Reads one image for each of \p samples from its original file, scaled so that its longer side has \p side pixels.
 /// Threading: blocks, so do not call it on the GUI thread.
 /// \param samples  Indices into ImportReport::samples, in any order.

@@ -145,6 +145,7 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
     if (const std::string reason = decisionText(user.decision); !reason.empty()) {
         text += wrapWithPrefix("Model     ", reason);
     }
+    text += "Study     " + datasets::studyDurationText(proposal, data).str() + "\n";
     if (arguments.scenario.empty()) {
         text += "\nTo train: repeat this command with --scenario FILE, then gossiplab-cli run FILE\n";
     } else {

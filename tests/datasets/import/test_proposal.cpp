@@ -2,6 +2,8 @@
 // Tests the scenario that is proposed for a user dataset: the first run should be good, and a second one identical.
 #include "datasets/import/proposal.h"
 
+#include "datasets/import/import.h"
+
 #include <gossip/core/philox.h>
 #include <gossip/run/run.h>
 #include <gossip/scenario/parser.h>
@@ -24,6 +26,7 @@ private Q_SLOTS:
     void theBudgetIsInSteps_data();
     void theBudgetIsInSteps();
     void anEmptyClassIsNoImbalance();
+    void theDurationIsNearTheMeasuredOne();
     void sitesWithDifferentDefectsLearnFromEachOther();
 };
 
@@ -106,6 +109,33 @@ void TestProposal::theBudgetIsInSteps()
     QCOMPARE(scenario.stop.epochs, 0.0);
     QCOMPARE(scenario.stop.steps, std::uint64_t(steps));
     QCOMPARE(scenario.protocol.parameters.at("probability") * steps, 1500.0);  // The traffic stays the same.
+}
+
+/// The expected CPU-seconds are those of tests/bench/results/recipe.md.
+void TestProposal::theDurationIsNearTheMeasuredOne()
+{
+    Scenario scenario;
+    Dataset data;
+    const auto isNear = [&](double measured) {
+        const double ratio = datasets::estimateStudyCpuSeconds(scenario, data) / measured;
+        return ratio > 0.7 && ratio < 1.3;
+    };
+    scenario.model.backbone = "resnet18";
+    scenario.stop.steps = 1500;
+    data.train.labels.resize(996);
+    data.shape = {1, 200, 200};
+    QVERIFY(isNear(28.0));
+    data.shape = {1, 40, 24};
+    QVERIFY(isNear(9.8));
+    QCOMPARE(datasets::studyDurationText(scenario, data).str(), std::string("Takes less than a minute"));
+
+    scenario.model = {};
+    scenario.model.id = "mlp";
+    scenario.stop.steps = 6000;
+    data.train.values.resize(996);
+    QVERIFY(isNear(17.4));
+    scenario.stop.steps *= 1000;
+    QVERIFY(datasets::studyDurationText(scenario, data).str().starts_with("Takes about "));
 }
 
 void TestProposal::anEmptyClassIsNoImbalance()

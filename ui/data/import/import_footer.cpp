@@ -8,7 +8,6 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_session.h"
-#include "ui/data/import/study_duration.h"
 #include "ui/data/import/training_dialog.h"
 
 #include <gossip/scenario/model_label.h>
@@ -16,8 +15,6 @@
 #include <QBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
-
-#include <cmath>
 
 namespace gossip::ui {
 
@@ -137,8 +134,7 @@ QString ImportFooter::statusText() const
     if (!m_session.canStart()) {
         return tr("Answer the question first");
     }
-    const double minutes = estimateStudySeconds(m_session.scenario(), *m_session.found()->data) / 60.0;
-    return minutes < 1.5 ? tr("About a minute") : tr("About %1 minutes").arg(std::lround(minutes));
+    return engineText(datasets::studyDurationText(m_session.scenario(), *m_session.found()->data));
 }
 
 }  // namespace gossip::ui

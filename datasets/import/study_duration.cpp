@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+
+#include <gossip/core/process.h>
+#include <gossip/nn/table_data.h>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::datasets {
+namespace {
+
+// These are CPU-seconds from the measurements in tests/bench/results/recipe.md. A step is one of `stop.steps`, with the
+// proposed batch size, and its time covers all runs of the study.
+constexpr double kBackboneSecondsPerPixel = 0.58e-6;
+constexpr double kHeadSecondsPerStep = 5e-3;
+constexpr double kSoftmaxSecondsPerStep = 0.5e-3;
+constexpr double kMlpSecondsPerStep = 2.9e-3;
+constexpr double kCnnSecondsPerStepAndPixel = 36e-6;
+
+}  // namespace
+
+double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
+{
+    const auto steps = double(scenario.stop.steps);
+    if (isTable(data)) {
+        return steps * (scenario.model.id == "softmax" ? kSoftmaxSecondsPerStep : kMlpSecondsPerStep);
+    }
+    const double pixels = double(data.shape.height) * double(data.shape.width);
+    if (scenario.model.backbone.empty()) {
+        return steps * pixels * kCnnSecondsPerStepAndPixel;
+    }
+    const auto images = double(data.train.count() + data.validation.count() + data.test.count());
+    return images * pixels * kBackboneSecondsPerPixel + steps * kHeadSecondsPerStep;
+}
+
+LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data)
+{
+    constexpr int kMaxParallelRuns = 12;  // A round of a study has about this many runs.
+    const double minutes = estimateStudyCpuSeconds(scenario, data) / std::min(threadBudget(), kMaxParallelRuns) / 60.0;
+    if (minutes < 1.0) {
+        return {GOSSIP_TEXT("Takes less than a minute"), {}};
+    }
+    return {GOSSIP_TEXT("Takes about %1 min"), {std::to_string(std::lround(minutes))}};
+}
+
+}  // namespace gossip::datasets
