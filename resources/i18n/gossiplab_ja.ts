@@ -35,6 +35,10 @@
         <source>All workers hold the same model.</source>
         <translation>すべてのPCが同じモデルを持っています。</translation>
     </message>
+    <message>
+        <source>Step %1</source>
+        <translation>ステップ%1</translation>
+    </message>
 </context>
 <context>
     <name>Examples</name>
@@ -113,6 +117,10 @@
     <message>
         <source>Has seen: %1</source>
         <translation>自前の画像：%1</translation>
+    </message>
+    <message>
+        <source>Weight w: %1</source>
+        <translation>重み w：%1</translation>
     </message>
 </context>
 <context>
@@ -842,14 +850,6 @@
         <translation>良品クラス</translation>
     </message>
     <message>
-        <source>On the validation set, the threshold %1 misses none of %2 defects and rejects %3 of %4 good parts; on the test set, it misses %5 of %6 and rejects %7 of %8.</source>
-        <translation>判定しきい値を%1にすると、検証データでは見逃しが%2個中0個、過検出が%4個中%3個、テストデータでは見逃しが%6個中%5個、過検出が%8個中%7個です。</translation>
-    </message>
-    <message>
-        <source>The threshold %1 misses none of %2 test defects and rejects %3 of %4 good parts, but it was chosen on the test set itself, so it may miss new defects.</source>
-        <translation>判定しきい値を%1にすると、テストデータでは見逃しが%2個中0個、過検出が%4個中%3個です。ただし、テストデータ自体で選んだ値のため、新しい不良品は見逃すおそれがあります。</translation>
-    </message>
-    <message>
         <source>%1 holds a run of another experiment; choose another folder</source>
         <translation>%1には別の比較の結果が保存されています。別のフォルダーを選択してください</translation>
     </message>
@@ -998,20 +998,8 @@
         <translation>%1秒</translation>
     </message>
     <message>
-        <source>%1 min</source>
-        <translation>%1分</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1時間</translation>
-    </message>
-    <message>
         <source>Data sent</source>
         <translation>通信量</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>費用</translation>
     </message>
     <message>
         <source>not reached</source>
@@ -2010,10 +1998,6 @@
         <translation>圧縮ファイル内のデータが破損しています。コピーまたはダウンロードをやり直してください</translation>
     </message>
     <message>
-        <source>This sample is not an image, so it cannot be displayed.</source>
-        <translation>このデータは画像ではないため、表示できません。</translation>
-    </message>
-    <message>
         <source>training.augment.crop: %1 is too large for images of %2 × %3 pixels; it must be between 0 (no cropping) and %4</source>
         <translation>training.augment.crop：%2×%3画素の画像に対して%1は大きすぎます。0（切り抜きなし）～%4の範囲で指定してください</translation>
     </message>
@@ -2064,10 +2048,6 @@
     <message>
         <source>workers.groups: site &quot;%2&quot; has %1 training samples but no workers; partition kind sites requires workers for every site</source>
         <translation>workers.groups：拠点「%2」には学習データが%1件ありますが、PCが割り当てられていません。配分方法がsitesの場合は、すべての拠点にPCが必要です</translation>
-    </message>
-    <message>
-        <source>dataset.partition.holders: class %1 does not exist; the dataset has classes 0 to %2</source>
-        <translation>dataset.partition.holders：クラス%1は存在しません。クラス番号は0～%2です</translation>
     </message>
     <message>
         <source>%1 training samples are too few for %2 workers; each needs at least one</source>
@@ -2402,16 +2382,8 @@
         <translation>現在の判定しきい値%1は検証データ%2個で選んだため、テストデータでの結果に偏りはありません。</translation>
     </message>
     <message>
-        <source>Ignoring costs, the %1 validation parts suggest a threshold of %2. A threshold chosen by its test result will perform slightly worse in production.</source>
-        <translation>単価を考慮しない場合、検証データ%1個による推奨の判定しきい値は%2です。テスト結果を見て選んだ値では、運用時の性能がやや下がります。</translation>
-    </message>
-    <message>
         <source>The current threshold is the default, %1. Tuning it without bias requires a validation set of at least %2 defects and %2 good parts.</source>
         <translation>現在の判定しきい値は既定値の%1です。偏りなく調整するには、不良品と良品を各%2個以上含む検証データが必要です。</translation>
-    </message>
-    <message>
-        <source>The current threshold, %1, was chosen on the test set, so it will perform slightly worse on new parts. An unbiased result requires a validation set of at least %2 defects and %2 good parts.</source>
-        <translation>現在の判定しきい値%1はテストデータで選んだため、運用時の性能はやや下がります。偏りのない評価には、不良品と良品を各%2個以上含む検証データが必要です。</translation>
     </message>
     <message>
         <source>Only %1 good parts were tested, so the false alarm rate in production could be anywhere from %2 to %3.</source>
@@ -2432,14 +2404,6 @@
     <message>
         <source>The model has not learned: on %1 test samples it is not clearly better than always predicting the majority class (accuracy %2 vs. %3, balanced accuracy %4 vs. %5).</source>
         <translation>モデルは学習できていません。テストデータ%1件での正解率は%2、クラス平均正解率は%4で、常に最多のクラスと判定した場合（%3、%5）を明確には上回っていません。</translation>
-    </message>
-    <message>
-        <source>“No missed defects” cannot be achieved without rejecting most or all good parts.</source>
-        <translation>「見逃しゼロ」は、良品の大半またはすべてをNGにしない限り達成できません。</translation>
-    </message>
-    <message>
-        <source>“No missed defects” is not achieved: it holds only on the validation set.</source>
-        <translation>「見逃しゼロ」は検証データでしか成り立たず、達成できていません。</translation>
     </message>
     <message>
         <source>Exporting the model would overwrite %1, which is not part of a model. Move that file or choose another name.</source>
@@ -3022,14 +2986,6 @@
         <translation>シミュレーション時間［秒］</translation>
     </message>
     <message>
-        <source>Steps of all workers</source>
-        <translation>全PCの合計ステップ数</translation>
-    </message>
-    <message>
-        <source>Epochs</source>
-        <translation>エポック</translation>
-    </message>
-    <message>
         <source>Training loss</source>
         <translation>学習損失</translation>
     </message>
@@ -3170,44 +3126,12 @@
         <translation>目標：%1</translation>
     </message>
     <message>
-        <source>Shown for the runs with seed %1.</source>
-        <translation>シード%1の結果です。</translation>
-    </message>
-    <message>
         <source>The run in %1 was interrupted before anything was recorded; there is nothing to report.</source>
         <translation>%1の実行は記録の開始前に中断されたため、報告書を作成できません。</translation>
     </message>
     <message>
-        <source>Compute time</source>
-        <translation>PCの延べ稼働時間</translation>
-    </message>
-    <message>
-        <source>Downtime</source>
-        <translation>延べ停止時間</translation>
-    </message>
-    <message>
-        <source>to target</source>
-        <translation>目標到達まで</translation>
-    </message>
-    <message>
         <source>Estimated cost</source>
         <translation>費用の試算</translation>
-    </message>
-    <message>
-        <source>Assumed prices: %1 %3 per worker-hour and %2 %3 per gigabyte sent.</source>
-        <translation>単価は、PC 1台1時間あたり%1%3、通信量1 GBあたり%2%3と仮定しています。</translation>
-    </message>
-    <message>
-        <source>No prices were given for compute time or traffic, so no cost is shown.</source>
-        <translation>PCと通信の単価が未設定のため、金額は算出していません。</translation>
-    </message>
-    <message>
-        <source>Compute time includes every worker that was up, whether it was computing or waiting.</source>
-        <translation>延べ稼働時間は稼働中の全PCの合計で、待ち時間を含みます。</translation>
-    </message>
-    <message>
-        <source>It is simulated time and would be longer on slower PCs.</source>
-        <translation>時間は仮定に基づく試算です。PCが低速な場合は長くなります。</translation>
     </message>
     <message>
         <source>Errors cost %1 %4 per 1,000 parts, at %2 %4 per missed defect and %3 %4 per false alarm.</source>
@@ -3304,10 +3228,6 @@
     <message>
         <source>Environment</source>
         <translation>実行環境</translation>
-    </message>
-    <message>
-        <source>Wall-clock time, all runs</source>
-        <translation>所要時間（全実行の合計）</translation>
     </message>
     <message>
         <source>Wall-clock time</source>
@@ -3514,10 +3434,6 @@
         <translation>メモリが不足しています。PCの台数かバッチサイズを減らすか、小さいモデルを選択してください。</translation>
     </message>
     <message>
-        <source>The run has ended, or this member has view-only access.</source>
-        <translation>実行が終了しているか、このメンバーには閲覧権限しかありません。</translation>
-    </message>
-    <message>
         <source>The folder of a run on several PCs keeps only model.onnx. Export local models from the window that is connected to the run.</source>
         <translation>複数台のPCでの実行では、フォルダーにmodel.onnxのみ保存されます。各PCのモデルは、実行に接続中のウィンドウから保存してください。</translation>
     </message>
@@ -3688,10 +3604,6 @@
     <message>
         <source>%1: %2 is not a worker index; use a number starting from 0, or &quot;others&quot;</source>
         <translation>%1：%2はPC番号ではありません。0から始まる番号または&quot;others&quot;を指定してください</translation>
-    </message>
-    <message>
-        <source>%1: %2 is not a class index; use a number starting from 0</source>
-        <translation>%1：%2はクラス番号ではありません。0から始まる番号を指定してください</translation>
     </message>
     <message>
         <source>%1: %2 is not a link; use [from, to] with two worker indices starting from 0</source>
@@ -3968,10 +3880,6 @@
     <message>
         <source>Classes per site</source>
         <translation>各拠点のクラス</translation>
-    </message>
-    <message>
-        <source>Manual class assignment</source>
-        <translation>クラスの手動割り当て</translation>
     </message>
     <message>
         <source>Model layers</source>
@@ -4268,14 +4176,6 @@
     <message>
         <source>Time between two recorded rows of metrics.</source>
         <translation>指標を記録する間隔です。</translation>
-    </message>
-    <message>
-        <source>Record diagnostics</source>
-        <translation>診断データを記録</translation>
-    </message>
-    <message>
-        <source>Writes per-layer and pairwise model distances, measured and expected mixing, and model trajectories to separate CSV files.</source>
-        <translation>層別・PC間のモデルの距離、モデル交換の実測値と理論値、モデルの軌跡を、個別のCSVファイルに記録します。</translation>
     </message>
     <message>
         <source>Evaluation interval</source>
@@ -5246,10 +5146,6 @@
         <translation>model.init：%1 は、このシナリオのモデルと層の構成が異なります。model.id または model.layers を同じにしてください。元の設定は、以前の実行の scenario.json で確認できます。</translation>
     </message>
     <message>
-        <source>The command below reproduces the result. The scenario is embedded in this file; drop the file on the window to open it.</source>
-        <translation>次のコマンドで再現できます。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
-    </message>
-    <message>
         <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli cluster status with owner.member in the owner&apos;s folder.</source>
         <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにあるowner.memberでgossiplab-cli control statusを実行してください。</translation>
     </message>
@@ -5832,18 +5728,6 @@
     <message>
         <source>Images are shrunk from %1 to %2 pixels, so a defect smaller than about %3 pixels may vanish. If yours are that small, choose a larger image size or crop the images to the area that matters</source>
         <translation>画像を%1から%2ピクセルに縮小するため、約%3ピクセルより小さい欠陥は消えるおそれがあります。欠陥がそれほど小さい場合は、画像サイズを大きくするか、必要な範囲に切り抜いてください</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; with %2</source>
-        <translation>「%1」は%2</translation>
-    </message>
-    <message>
-        <source>%1, or %2</source>
-        <translation>%1、%2</translation>
-    </message>
-    <message>
-        <source>%1 %2 Answer %3. Until then, the first answer is assumed</source>
-        <translation>%1%2回答するには、%3を指定します。回答するまでは最初の選択肢を使います</translation>
     </message>
     <message>
         <source>Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test result will be too good. Test with other parts than those that are trained on</source>
@@ -6702,10 +6586,6 @@
         <translation>このモデルは各ノードの結果フォルダーにあります。単独モデルは、全拠点がpolicy.share_lone_modelを設定した場合にのみ取得できます。</translation>
     </message>
     <message>
-        <source>The test on other sites’ parts was not made. It needs every site’s consent (policy.share_lone_model).</source>
-        <translation>他拠点の部品でのテストは未実施です。全拠点の同意（policy.share_lone_model）が必要です。</translation>
-    </message>
-    <message>
         <source>All-reduce beats gossip: %1, for %2 of traffic instead of %3.</source>
         <translation>All-reduceはゴシップより良い結果です（%1）。通信量は%3に対して%2です。</translation>
     </message>
@@ -6724,10 +6604,6 @@
     <message>
         <source>Each site trained and tested on its own PC, and sent only models and counts. All-reduce, which averages the models after every step, stands in for centralized training. The results hold only for products, equipment and defects like those in these data.</source>
         <translation>各拠点が自分のPCで学習とテストを行い、モデルと件数だけを送りました。集約学習の代わりに、毎ステップでモデルを平均するAll-reduceを使っています。結果は、このデータと同様の製品、設備、不良にのみ当てはまります。</translation>
-    </message>
-    <message>
-        <source>Prices that were entered after the start change the costs and the verdict, but not the thresholds. Pictures and warnings about the data come from this PC only; check the data of the other sites there.</source>
-        <translation>開始後に入力した単価で費用と結論は変わりますが、判定しきい値は変わりません。画像とデータの警告は、このPCのものだけです。他の拠点のデータは、その拠点で確認してください。</translation>
     </message>
     <message>
         <source>This program was built without the Excel export. Export a CSV table instead.</source>
@@ -6792,6 +6668,46 @@
     <message>
         <source>A run of the study has made no progress for %1 s. Check the output of the nodes and the connections between them, and resume the study.</source>
         <translation>導入評価の実行が%1秒間進んでいません。ノードの出力とノード間の接続を確認し、導入評価を再開してください。</translation>
+    </message>
+    <message>
+        <source>Is %1 really a class?</source>
+        <translation>%1をクラスとして扱いますか？</translation>
+    </message>
+    <message>
+        <source>The name suggests samples that have not been judged yet. As a class, they would distort the result.</source>
+        <translation>名前から、まだ判定されていないデータと思われます。クラスとして扱うと、正しい結果が得られません。</translation>
+    </message>
+    <message>
+        <source>It is a class</source>
+        <translation>クラスとして扱う</translation>
+    </message>
+    <message>
+        <source>Leave these samples out</source>
+        <translation>このデータを除外</translation>
+    </message>
+    <message>
+        <source>Takes less than a minute</source>
+        <translation>所要時間：1分未満</translation>
+    </message>
+    <message>
+        <source>Takes about %1 min</source>
+        <translation>所要時間：約%1分</translation>
+    </message>
+    <message>
+        <source>The thresholds were not chosen at these prices, so the costs may be too high. Repeat the study with these prices before you decide.</source>
+        <translation>判定しきい値はこの単価で選んだものではないため、費用が高めに出ている可能性があります。判断の前に、この単価で導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>The test on other sites’ parts was not made, and the lone models stay at their sites, because not every site consents (policy.share_lone_model).</source>
+        <translation>全拠点の同意（policy.share_lone_model）がないため、他拠点の部品でのテストは未実施で、単独モデルは各拠点に残ります。</translation>
+    </message>
+    <message>
+        <source>Images and warnings about the data come from this PC only, and labels that differ between sites can go unnoticed. Check the data at each site.</source>
+        <translation>画像とデータの警告は、このPCのものだけです。拠点間のラベルの食い違いを検出できないこともあります。データは各拠点で確認してください。</translation>
+    </message>
+    <message>
+        <source>The command below repeats the run, without any faults or changes that were added by hand. The scenario is embedded in this file; drop the file on the window to open it.</source>
+        <translation>次のコマンドで再実行できます。実行中に手動で加えた障害や変更は含まれません。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
 </context>
 <context>
@@ -7392,6 +7308,10 @@ gossiplab-cli cluster node --join %1.member</translation>
         <source>3 Use the model</source>
         <translation>3 モデルを使う</translation>
     </message>
+    <message>
+        <source>A study is reopened without its data. Open them with “Other data…”.</source>
+        <translation>保存済みの導入評価では、データは読み込まれません。「別のデータ…」から開いてください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::DemoPage</name>
@@ -7577,14 +7497,6 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>Resumed</source>
         <translation>再開しました</translation>
-    </message>
-    <message>
-        <source>Advanced by one step</source>
-        <translation>1ステップ進めました</translation>
-    </message>
-    <message>
-        <source>Fault schedule changed</source>
-        <translation>障害の予約を変更しました</translation>
     </message>
     <message>
         <source>Run finished</source>
@@ -8026,14 +7938,6 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>先に質問に回答してください</translation>
     </message>
     <message>
-        <source>About a minute</source>
-        <translation>約1分</translation>
-    </message>
-    <message>
-        <source>About %1 minutes</source>
-        <translation>約%1分</translation>
-    </message>
-    <message>
         <source>Several PCs…</source>
         <translation>複数台のPC…</translation>
     </message>
@@ -8201,6 +8105,22 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>The consensus distance: how far the workers’ parameters are from their mean. Gossip pulls them together.</source>
         <translation>コンセンサス距離です。各PCのパラメータが平均からどれだけ離れているかを示し、ゴシップによって小さくなります。</translation>
+    </message>
+    <message>
+        <source>Consensus distance</source>
+        <translation>コンセンサス距離</translation>
+    </message>
+    <message>
+        <source>Mean of the values</source>
+        <translation>値の平均</translation>
+    </message>
+    <message>
+        <source>Steps per worker</source>
+        <translation>PC1台あたりのステップ数</translation>
+    </message>
+    <message>
+        <source>Data sent (MB)</source>
+        <translation>通信量（MB）</translation>
     </message>
 </context>
 <context>
@@ -8573,6 +8493,18 @@ gossiplab-cli cluster node --join %1.member</translation>
         <source>To save time, only %1 of the workers are tested.</source>
         <translation>時間を節約するため、%1台だけを評価しています。</translation>
     </message>
+    <message>
+        <source>The fraction by which each step shrinks the slowest mode of the consensus distance.</source>
+        <translation>コンセンサス距離のうち最も減りにくい成分が、1ステップごとに縮む割合です。</translation>
+    </message>
+    <message>
+        <source>Spectral gap 1 − |λ₂| = %1</source>
+        <translation>スペクトルギャップ 1 − |λ₂| = %1</translation>
+    </message>
+    <message>
+        <source>This link stays: without it the graph is disconnected, its spectral gap is 0, and the workers never agree. Add another link first.</source>
+        <translation>この回線は外せません。外すとグラフが分断されてスペクトルギャップが0になり、各PCの値が一致しなくなります。先に別の回線を追加してください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::MessageBar</name>
@@ -8598,6 +8530,13 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ModelChoice</name>
+    <message>
+        <source>The threshold holds only until the study is closed, because %1 cannot be written.</source>
+        <translation>%1に書き込めないため、この判定しきい値は導入評価を閉じるまでの間だけ有効です。</translation>
     </message>
 </context>
 <context>
@@ -8653,6 +8592,10 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>ONNX model (*.onnx)</source>
         <translation>ONNXモデル (*.onnx)</translation>
+    </message>
+    <message>
+        <source>The model trained by all-reduce</source>
+        <translation>All-reduceで学習したモデル</translation>
     </message>
 </context>
 <context>
@@ -8899,11 +8842,18 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ReportDialog</name>
+    <name>gossip::ui::RecentFiles</name>
     <message>
-        <source>Make the report…</source>
-        <translation>報告書を作成…</translation>
+        <source>Study of %1 (%2)</source>
+        <translation>%1の導入評価（%2）</translation>
     </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ReportDialog</name>
     <message>
         <source>Open</source>
         <translation>開く</translation>
@@ -8955,10 +8905,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Make the report</source>
         <translation>報告書を作成</translation>
-    </message>
-    <message>
-        <source>Include misclassified images</source>
-        <translation>誤判定した画像を含める</translation>
     </message>
     <message>
         <source>Anyone who receives the file can see them.</source>
@@ -9358,6 +9304,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Reading the study…</source>
         <translation>導入評価を読み込んでいます…</translation>
     </message>
+    <message>
+        <source>A first result appears once the PCs have trained alone, by gossip and by all-reduce.</source>
+        <translation>各PCで単独、共同、All-reduceの学習が終わると、最初の結果を表示します。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::StudyView</name>
@@ -9694,16 +9644,16 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>マニュアルをHTML形式でFOLDERに出力して終了します。</translation>
     </message>
     <message>
-        <source>Start a lesson, given by its name (such as 06-gossip) or its folder.</source>
-        <translation>名前（例：06-gossip）またはフォルダーで指定した教材を開始します。</translation>
-    </message>
-    <message>
         <source>The scenario file, results folder or data to open.</source>
         <translation>開くシナリオファイル、結果フォルダー、またはデータです。</translation>
     </message>
     <message>
         <source>To start a lesson, use: gossiplab --lesson ID</source>
         <translation>教材は次の形式で指定してください：gossiplab --lesson ID</translation>
+    </message>
+    <message>
+        <source>Start a lesson, given by its name (such as 04-gossip) or its folder.</source>
+        <translation>名前（例：04-gossip）またはフォルダーで指定した教材を開始します。</translation>
     </message>
 </context>
 </TS>

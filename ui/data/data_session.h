@@ -25,6 +25,7 @@ public:
 
     [[nodiscard]] ImportSession& importSession() { return m_import; }
     [[nodiscard]] StudySession& study() { return m_study; }
+    [[nodiscard]] const StudySession& study() const { return m_study; }
     [[nodiscard]] ModelChoice& modelChoice() { return m_model; }
     [[nodiscard]] Step step() const;
     /// These two bound the steps that have something to show. A reopened study has no data to check.

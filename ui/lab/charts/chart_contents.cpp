@@ -4,6 +4,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/plot_layout/axis_steps.h"
+#include "ui/report/canvas.h"
 
 #include <gossip/protocols/catalog.h>
 
@@ -25,11 +26,12 @@ QPen curvePen(const QColor& color, double width, Qt::PenStyle style = Qt::SolidL
 /// No two of the first twenty steps have the same pen, and neighbors differ in their dashes as well as in color.
 QPen lessonStepPen(int step)
 {
-    const Theme& look = theme();
-    const std::array colors = {look.allReduce, look.server, look.localSgd, look.isolated, look.pooled};
+    const std::array colors = {report::ColorRole::allReduce, report::ColorRole::server, report::ColorRole::localSgd,
+                               report::ColorRole::isolated, report::ColorRole::pooled};
     const std::array styles = {Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};
     const auto index = std::size_t(step - 1);
-    return curvePen(colors[index % colors.size()], 1.6, styles[index % styles.size()]);
+    const QColor color = report::reportColor(report::colorName(colors[index % colors.size()]), theme().dark);
+    return curvePen(color, 1.6, styles[index % styles.size()]);
 }
 
 /// Returns the duration of a run that is limited only by time, and otherwise 0.
