@@ -30,7 +30,7 @@ QPen lessonStepPen(int step)
                                report::ColorRole::isolated, report::ColorRole::pooled};
     const std::array styles = {Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};
     const auto index = std::size_t(step - 1);
-    const QColor color = report::reportColor(report::colorName(colors[index % colors.size()]), theme().dark);
+    const QColor color = reportColor(colorName(colors[index % colors.size()]), theme().dark);
     return curvePen(color, 1.6, styles[index % styles.size()]);
 }
 
