@@ -37,7 +37,7 @@ const NameList kTrainingMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, les
                                    lesson::kTrafficShare};
 const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kMeanError, lesson::kStepsDone,
                                    lesson::kTrafficShare};
-const NameList kControls = {"probability", "loss", "latency", "bandwidth", "faults", "links"};
+const NameList kControls = {"exchange_rate", "loss", "faults", "links"};
 
 bool isOneOf(const NameList& names, const std::string& name)
 {

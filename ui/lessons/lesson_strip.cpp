@@ -189,11 +189,8 @@ void LessonStrip::refreshButtons()
 
 void LessonStrip::narrowLab()
 {
-    static const std::map<std::string, LabControl> controlsByName = {{"probability", LabControl::exchangeRate},
-                                                                     {"loss", LabControl::loss},
-                                                                     {"latency", LabControl::latency},
-                                                                     {"bandwidth", LabControl::bandwidth},
-                                                                     {"faults", LabControl::faults}};
+    static const std::map<std::string, LabControl> controlsByName = {
+        {"exchange_rate", LabControl::exchangeRate}, {"loss", LabControl::loss}, {"faults", LabControl::faults}};
     LabPage::LessonView view;
     view.observed = m_session.step().observed;
     for (const std::string& name : m_session.step().controls) {

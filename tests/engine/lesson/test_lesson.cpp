@@ -74,7 +74,7 @@ void TestLesson::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     for (const char* name : {"lesson.json", "scenario.json", "en.md", "ja.md"}) {
-        write(QLatin1String(name), contentOf(shipped(QStringLiteral("04-gossip/") + QLatin1String(name))));
+        write(QLatin1String(name), contentOf(shipped(QStringLiteral("01-averaging/") + QLatin1String(name))));
     }
 }
 
@@ -99,7 +99,7 @@ void TestLesson::everyShippedLessonIsSound()
             }
         }
         QVERIFY(lesson->steps.size() >= 3);
-        QVERIFY(lesson->steps.size() <= 5);
+        QVERIFY(lesson->steps.size() <= 6);
         QVERIFY(!lesson->steps.front().explanation.empty());
         QVERIFY(lesson->steps.back().explanation.empty());  // The last step is an open question.
     }
@@ -109,12 +109,12 @@ void TestLesson::aStepIsTheExperimentWithItsChanges()
 {
     const Result<Lesson> lesson = read();
     QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
-    const LessonStep& often = lesson->steps[1];
-    QCOMPARE(often.scenario.protocol.parameters.at("probability"), 0.5);
-    QCOMPARE(often.scenario.workers.count, lesson->steps[0].scenario.workers.count);
-    QCOMPARE(often.scenario.name, lesson->id);
-    QCOMPARE(often.scenario.title, lesson->title);
-    QVERIFY(parseScenario(toJson(often.scenario)));
+    const LessonStep& twice = lesson->steps[1];
+    QCOMPARE(twice.scenario.protocol.parameters.at("probability"), 0.03);
+    QCOMPARE(twice.scenario.workers.count, lesson->steps[0].scenario.workers.count);
+    QCOMPARE(twice.scenario.name, lesson->id);
+    QCOMPARE(twice.scenario.title, lesson->title);
+    QVERIFY(parseScenario(toJson(twice.scenario)));
 }
 
 void TestLesson::errorsAreReportedWithTheirLocation_data()
@@ -126,37 +126,38 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     const auto row = [](const char* what, const char* name, const char* before, const char* after, const char* told) {
         QTest::newRow(what) << QString::fromLatin1(name) << QByteArray(before) << QByteArray(after) << QByteArray(told);
     };
-    row("no JSON", "lesson.json", "{\"id\": \"often\"", "{\"id\" \"often\"", "lesson.json: line 5, column");
+    row("no JSON", "lesson.json", "{\"id\": \"twice\"", "{\"id\" \"twice\"", "lesson.json: line 5, column");
     row("unknown key", "lesson.json", "\"observe\"", "\"obsrve\"",
         "lesson.json, line 4: steps[0].obsrve: unknown key; did you mean observe?");
-    row("unknown figure", "lesson.json", "\"traffic_share\"", "\"trafic\"",
-        "lesson.json, line 6: steps[2].observe: \"trafic\" is not");
-    row("unknown control", "lesson.json", "[\"probability\"]", "[\"window\"]",
+    row("unknown metric", "lesson.json", "\"differences_left\"", "\"left\"",
+        "lesson.json, line 4: steps[0].observe: \"left\" is not");
+    row("unknown control", "lesson.json", "[\"exchange_rate\"]", "[\"window\"]",
         "steps[3].controls[0]: \"window\" is not");
-    row("falling limits", "lesson.json", "[0.1, 0.5]", "[0.5, 0.1]",
-        "steps[2].limits[1]: 0.1 is out of range; it must be between 0.5 and");
-    row("no limits", "lesson.json", ", \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");
-    row("no median", "lesson.json", "\"limits\": [0.1, 0.5]", "\"limits\": [0.1, 0.5]}, {\"typical\": [0.1, 0.2]",
-        "steps[3].typical: expected three numbers");
-    row("bad change", "lesson.json", "0.5}", "5}",
+    row("falling limits", "lesson.json", "[0.08, 0.25]", "[0.25, 0.08]",
+        "steps[2].limits[1]: 0.08 is out of range; it must be between 0.25 and");
+    row("no limits", "lesson.json", ", \"limits\": [0.08, 0.25]", "", "steps[2].limits: only accuracies");
+    row("no median", "lesson.json", "\"limits\": [0.08, 0.25]",
+        "\"limits\": [0.08, 0.25], \"typical\": [0.1, 0.2]}, {\"id\": \"next\"",
+        "steps[2].typical: expected three numbers");
+    row("bad change", "lesson.json", "0.03}", "5}",
         "lesson.json, line 5: steps[1].do: protocol.probability: 5 is out of range");
     row("unknown scenario key", "scenario.json", "\"seed\"", "\"sed\"",
         "scenario.json: sed: unknown key; did you mean seed?");
     row("no end", "scenario.json", "\"seconds\": 20", "\"steps\": 20",
         "steps[0]: the scenario must be reproducible and end by itself");
-    row("a step twice", "lesson.json", "\"often\"", "\"rarely\"", "line 5: steps[1].id");
-    row("no step", "lesson.json", "{\"id\": \"often\"", "7\n, {\"id\": \"often\"", "line 5: steps[1]");
+    row("a step twice", "lesson.json", "\"twice\"", "\"pairs\"", "line 5: steps[1].id");
+    row("no step", "lesson.json", "{\"id\": \"twice\"", "7\n, {\"id\": \"twice\"", "line 5: steps[1]");
     row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
-    row("other steps", "en.md", "## often", "## usually",
-        "en.md: step 2 is \"usually\" here and \"often\" in lesson.json");
+    row("other steps", "en.md", "## twice", "## double",
+        "en.md: step 2 is \"double\" here and \"twice\" in lesson.json");
     row("unknown heading", "en.md", "### ask", "### question", "en.md, line 25: unexpected heading");
-    row("answers", "en.md", "- More than 50 %\n", "", "this step has 2 answers but needs 3");
-    row("unknown gap", "en.md", "{rarely}", "{seldom}", "unknown placeholder {seldom}");
-    row("a later step", "en.md", "{accuracy_mean}, little", "{often}, little", "unknown placeholder {often}");
+    row("answers", "en.md", "- More than 10 %\n", "", "this step has 2 answers but needs 3");
+    row("unknown placeholder", "en.md", "{pairs}", "{couples}", "unknown placeholder {couples}");
+    row("a later step", "en.md", "{pairs}", "{crowd}", "unknown placeholder {crowd}");
     row("link", "en.md", "Now each", "[Now](http://x) each", "links and HTML are not supported");
-    row("too long", "ja.md", "今度は、平均2ステップに1回送ります（p = 0.5）。",
-        QByteArray("長").repeated(60).constData(), "is 120 columns wide but must be 1 to 100");
-    row("Shift_JIS", "ja.md", "今度は", "\x8d\xa1", "ja.md, line 35: this is not plain text");
+    row("too long", "ja.md", "交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
+        "is 120 columns wide but must be 1 to 100");
+    row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 39: this is not plain text");
 }
 
 void TestLesson::errorsAreReportedWithTheirLocation()

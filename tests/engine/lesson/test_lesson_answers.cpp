@@ -10,7 +10,6 @@
 #include <array>
 #include <cmath>
 #include <map>
-#include <set>
 
 namespace test_lesson_answers {
 
@@ -23,7 +22,8 @@ private Q_SLOTS:
     void initTestCase();
     void answersDoNotDependOnTheSeed();
     void resultsAreAsTypicalAsTheLessonsState();
-    void noNumberIsTheObviousOne();
+    void formulasPredictTheResults_data();
+    void formulasPredictTheResults();
     void stepsCompareAsTheirExplanationsClaim_data();
     void stepsCompareAsTheirExplanationsClaim();
 
@@ -101,25 +101,31 @@ void TestLessonAnswers::resultsAreAsTypicalAsTheLessonsState()
     }
 }
 
-/// "Nearly all" or "half" must not be a good guess without thinking.
-void TestLessonAnswers::noNumberIsTheObviousOne()
+void TestLessonAnswers::formulasPredictTheResults_data()
 {
-    std::set<std::string> obvious;
-    for (const Lesson& lesson : m_lessons) {
-        for (const LessonStep& step : lesson.steps) {
-            const auto found = m_answers.find(lesson.id + "/" + step.id);
-            if (found == m_answers.end() || !step.limits.empty()) {
-                continue;
-            }
-            const double mean = (found->second[0] + found->second[1] + found->second[2]) / 3.0;
-            for (const double round : {0.0, 0.5, 1.0}) {
-                if (std::abs(mean - round) < 0.05) {
-                    obvious.insert(lesson.id);
-                }
-            }
-        }
-    }
-    QVERIFY(obvious.size() <= 2);
+    QTest::addColumn<double>("predicted");
+    QTest::addColumn<double>("tolerance");  // Relative to the prediction.
+    const auto afterExchanges = [](double k, double n) { return std::exp(-k * n / (2.0 * (n - 1.0))); };
+    QTest::newRow("01-averaging/pairs") << afterExchanges(3, 32) << 0.15;
+    QTest::newRow("01-averaging/twice") << afterExchanges(6, 32) << 0.15;
+    QTest::newRow("01-averaging/crowd") << afterExchanges(6, 256) << 0.15;
+    QTest::newRow("02-topologies/ring") << std::pow(1.0 - 0.0507, 10) << 0.002;
+    QTest::newRow("02-topologies/star") << std::pow(1.0 - 1.0 / 16.0, 10) << 0.002;
+    QTest::newRow("02-topologies/torus") << std::pow(1.0 - 0.4, 10) << 0.1;
+    QTest::newRow("05-waiting/allreduce") << 20 * 0.5 << 0.25;
+    QTest::newRow("05-waiting/local") << 30 * 0.122 << 0.25;
+    QTest::newRow("05-waiting/gossip") << 50 * 0.08 << 0.25;
+    QTest::newRow("05-waiting/barrier") << 30 * 0.442 << 0.25;
+    QTest::newRow("06-failures/waits") << 1.0 - 13.0 / 20.0 << 0.002;
+    QTest::newRow("06-failures/timeout") << 1.0 - (1.0 + 12.0 / 8.0) / 20.0 << 0.002;
+}
+
+void TestLessonAnswers::formulasPredictTheResults()
+{
+    QFETCH(double, predicted);
+    QFETCH(double, tolerance);
+    const double measured = m_answers.at(QTest::currentDataTag()).front();
+    QVERIFY2(std::abs(measured / predicted - 1.0) < tolerance, qPrintable(QString::number(measured)));
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
@@ -128,15 +134,13 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     const auto row = [](const char* less, double apart, const char* more) {
         QTest::addRow("%s < %s", less, more) << apart;
     };
-    row("02-topologies/ring", 0.1, "02-topologies/star");
-    row("02-topologies/shortcuts", 0.1, "02-topologies/ring");
     row("03-push-sum/weights", 0.1, "03-push-sum/middle");
-    row("04-gossip/rarely", 0.5, "04-gossip/often");
-    row("05-waiting/good", 4.0, "05-waiting/bad");  // In seconds, like the next two.
-    row("05-waiting/server", 4.0, "05-waiting/bad");
-    row("05-waiting/gossip", 4.0, "05-waiting/bad");
-    row("06-failures/waits", 0.5, "06-failures/goes-on");
-    row("06-failures/slow", 0.5, "06-failures/goes-on");
+    row("04-gossip/skewed", 0.4, "04-gossip/iid");
+    row("04-gossip/skewed", 0.4, "04-gossip/often");
+    row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the next two.
+    row("05-waiting/gossip", 4.0, "05-waiting/allreduce");
+    row("05-waiting/straggler", 4.0, "05-waiting/barrier");
+    row("06-failures/cut", 0.02, "06-failures/gossip");
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()

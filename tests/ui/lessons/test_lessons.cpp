@@ -50,7 +50,7 @@ constexpr const char* kGraphsSteps = R"({"schema_version": 1, "steps": [
 constexpr const char* kTrainingScenario = R"({"schema_version": 1, "dataset": {"id": "stripes"}, "clock": "simulated",
     "model": {"id": "softmax"}, "protocol": {"id": "gosgd"}, "stop": {"seconds": 1}})";
 constexpr const char* kTrainingSteps = R"({"schema_version": 1, "steps": [
-    {"id": "guess", "observe": "accuracy_mean"}, {"id": "try", "controls": ["probability"]}]})";
+    {"id": "guess", "observe": "accuracy_mean"}, {"id": "try", "controls": ["exchange_rate"]}]})";
 
 QByteArray stepText(const QByteArray& id, bool hasChoices, const QByteArray& ending = {})
 {

@@ -37,7 +37,7 @@ struct TypicalResult {
 struct LessonStep {
     std::string id;
     Scenario scenario;  ///< Has the lesson's title, and the step's introductory text as its description.
-    /// What the student may change: "probability", "loss", "latency", "bandwidth", "faults" or "links".
+    /// What the student may change: "exchange_rate", "loss", "faults" or "links".
     std::vector<std::string> controls;
     std::string observed;  ///< The metric to guess (see lessonMetrics()). Empty if nothing is guessed.
     /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
