@@ -149,9 +149,7 @@ void studyFields(JsonArchive& json, Study& study)
     json.field("margin", study.margin);
     json.field("chance_score", study.chanceScore);
     json.field("tuned_thresholds", study.hasTunedThresholds);
-    if (study.data.isOnSeveralPcs) {
-        json.field("thresholds_fit_prices", study.thresholdsFitPrices);
-    }
+    json.field("thresholds_fit_prices", study.thresholdsFitPrices);
     json.field("centralized_usable", study.isCentralizedUsable);
     json.field("samples_to_decide", study.samplesToDecide);
     json.field("disagreeing_site", study.disagreeingSite);
