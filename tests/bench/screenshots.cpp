@@ -8,6 +8,7 @@
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/bundled_files.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/model/prediction_panel.h"
 #include "ui/common/sample_image.h"
@@ -73,6 +74,7 @@ void runToTheEnd(MainWindow& window)
 
 void captureLab(MainWindow& window)
 {
+    window.setPage(MainWindow::Page::lab);
     const std::string gossipProtocol = window.lab().experiment().protocol.id;
     window.lab().setField("stop.seconds", "30");  // This also shortens the comparison, which uses the Lab's settings.
     user::choose(window, LabControls::tr("Protocol"), protocolText("isolated"));
@@ -134,11 +136,10 @@ std::vector<QPixmap> playDemo(MainWindow& window)
 
 /// Writes the demo's training images as site/class/number.png, and a few test images into \p newImages. Each site has
 /// good parts and every third kind of defect.
-void writeImages(const QDir& sites, const QDir& newImages)
+void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& newImages)
 {
     constexpr std::size_t kMaxImages = 900;
     constexpr std::size_t kNewImages = 20;
-    const QStringList siteNames = {QStringLiteral("Osaka"), QStringLiteral("Nagoya"), QStringLiteral("Bangkok")};
     const gossip::DatasetPtr dataset = *gossip::datasets::load(labExamples().front().scenario.dataset);
     const auto write = [&](const gossip::LabeledSamples& split, std::size_t index, const QDir& folder) {
         folder.mkpath(QStringLiteral("."));
@@ -148,7 +149,7 @@ void writeImages(const QDir& sites, const QDir& newImages)
         const auto label = std::size_t(dataset->train.labels[i]);
         const QString site = siteNames[qsizetype((label == 0 ? i / 7 : label) % 3)];
         write(dataset->train, i,
-              QDir(sites.filePath(site + u'/' + QString::fromStdString(dataset->classNames[label]))));
+              QDir(sites.filePath(site + u'/' + classText(dataset->classNames[label], dataset->classNames))));
     }
     for (std::size_t i = 0; i < kNewImages; ++i) {
         write(dataset->test, i, newImages);
@@ -165,17 +166,20 @@ void dropOn(QWidget& target, const QString& path)
     QCoreApplication::sendEvent(&target, &drop);
 }
 
-void captureYourData(MainWindow& window)
+void captureYourData(MainWindow& window, bool isJapanese)
 {
     const QString parts = QDir::home().filePath(QStringLiteral("steel-parts"));
     const QString newImages = QDir::home().filePath(QStringLiteral("new"));
-    writeImages(QDir(parts), QDir(newImages));
+    const QString siteNames = isJapanese ? QStringLiteral("大阪,名古屋,福岡") : QStringLiteral("Osaka,Nagoya,Fukuoka");
+    writeImages(QDir(parts), siteNames.split(u','), QDir(newImages));
     DataSession& yourData = window.sessions().yourData;
     StudySession& study = yourData.study();
     window.open(parts);
     waitUntil([&] { return yourData.importSession().isReady(); });
     capture(window, QStringLiteral("data"));
 
+    user::click(window, engineText(gossip::LocalizedText{"They are sites", {}}));
+    waitUntil([&] { return yourData.importSession().isReady(); });
     user::click(window, ImportFooter::tr("Start the study"));
     while (study.isActive()) {  // The study may take longer than waitUntil() allows.
         QTest::qWait(kSettleMs);
@@ -229,10 +233,10 @@ int main(int argc, char** argv)
         }
         return 0;
     }
+    captureYourData(window, language == QLatin1String("ja"));
     captureLab(window);
     captureComparison(window);
     captureLesson(window);
-    captureYourData(window);
     save(playDemo(window).back(), QStringLiteral("demo"));
     return 0;
 }
