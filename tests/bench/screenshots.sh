@@ -2,16 +2,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Retakes the manual's screenshots in both languages and the README's animation, or only those that are named.
 #   tests/bench/screenshots.sh BUILD_FOLDER [en|ja|demo.gif]...
-# It needs ImageMagick, and the pretrained model that tests/run.sh downloads. The runs are real, so keep the PC idle.
+# It needs ImageMagick. The runs are real, so keep the PC idle.
 set -eu
 program=$(cd "$1" && pwd)/bin/screenshots
 shift
 [ $# -gt 0 ] || set -- en ja demo.gif
 root=$(cd "$(dirname "$0")/../.." && pwd)
-export XDG_DATA_HOME="${XDG_DATA_HOME:-$root/build/pretrained}"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
+export XDG_DATA_HOME="$folder"   # With the pretrained model, the synthetic images would be too easy to show anything.
 
 record_animation() {
     "$program" en --frames

@@ -59,7 +59,7 @@ void RunList::refresh()
         clearSelection();
     }
     for (int row = 0; row < rowCount(); ++row) {
-        const LabRunPtr& run = m_lab.runs().rbegin()[row];
+        const LabRunPtr run = m_lab.runs().rbegin()[row];
         const LabMoment& now = run->latest();
         const MetricsRow last = now.measured ? now.measured->metrics : MetricsRow();
         const QStringList cells = {

@@ -268,6 +268,16 @@ private Q_SLOTS:
         }
     }
 
+    void returningToAProtocolReturnsToItsExperiment()
+    {
+        for (const LabExample& example : labExamples()) {
+            m_lab->load(example.scenario);
+            user::choose(*m_page, "Protocol", "Local only");
+            QCOMPARE(m_lab->setField("protocol.id", '"' + example.scenario.protocol.id + '"'), QString());
+            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario));
+        }
+    }
+
     void aTunedSettingCanBeSetToAnyValue()
     {
         m_lab->restoreSettings();

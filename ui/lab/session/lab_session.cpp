@@ -151,6 +151,10 @@ void LabSession::setSettings(const Scenario& scenario)
 QString LabSession::setField(const std::string& path, const std::string& json)
 {
     Scenario changed = path == kWorkerCountKey ? beforeResizing(m_settings, m_experiment) : m_settings;
+    if (path == "protocol.id") {
+        // A visit to a protocol without, say, a gossip probability must not lose the experiment's value of it.
+        changed.protocol.parameters.merge(std::map(m_experiment.protocol.parameters));
+    }
     // The user sees the value that is tuned for the chosen protocol, so the change starts from that value.
     if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(m_settings, path)) {
         static_cast<void>(setFieldValue(changed, path, shown));
