@@ -132,7 +132,7 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
     addQuietFlag(command, arguments.quiet);
 }
 
-void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds, const std::string& defaultCount)
+void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds)
 {
     const auto setSeeds = [&seeds](const std::vector<std::string>& parts) {
         Result<std::vector<std::uint64_t>> read = readSeeds(parts);
@@ -142,9 +142,8 @@ void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds, const 
         seeds = std::move(*read);
     };
     command
-        .add_option_function<std::vector<std::string>>("--seeds", setSeeds,
-                                                       "Seeds to run, e.g. 1,2,5-8 (default: " + defaultCount +
-                                                           ", from the scenario's seed on)")
+        .add_option_function<std::vector<std::string>>(
+            "--seeds", setSeeds, "Seeds to run, e.g. 1,2,5-8 (default: five, from the scenario's seed on)")
         ->type_name("N,...")
         ->delimiter(',')
         ->allow_extra_args(false);

@@ -24,7 +24,7 @@ struct ExperimentArguments {
 
 /// Adds --out, --dry-run, --resume, --jobs, --threads, --json and --quiet.
 void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments);
-void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds, const std::string& defaultCount);
+void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds);
 
 /// Returns a loader that shows its progress and \p warnings only on the calling thread, before the runs begin.
 DataLoader experimentLoader(bool quiet, DataWarnings warnings = DataWarnings::omit);

@@ -32,8 +32,9 @@ std::string workersText(const Scenario& resolved, const Summary& summary)
 {
     const auto threads = std::uint64_t(summary.threads);
     const auto workers = std::uint64_t(effectiveWorkerCount(resolved));
+    const bool areShared = threads > 0 && workers > threads;  // A summary that was read back has no thread count.
     const std::string share =
-        workers > threads ? " sharing " + formatCount(threads) + (threads == 1 ? " thread" : " threads") : "";
+        areShared ? " sharing " + formatCount(threads) + (threads == 1 ? " thread" : " threads") : "";
     return formatCount(workers) + (workers == 1 ? " worker" : " workers") + share;
 }
 
@@ -153,7 +154,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
             ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     text += resolved.model.init.empty() ? "" : initialModelRow(resolved, folder);
-    text += figureRows(page.keyFigures) + figureRows(page.otherFigures);
+    text += figureRows(page.keyFigures) + figureRows(page.errorFigures) + figureRows(page.otherFigures);
     text += siteRows(summary, data, resolved.evaluation.metric);
     for (const LocalizedText& note : page.notes) {
         text += summaryRow("Note", note.str());

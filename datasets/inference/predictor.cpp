@@ -143,6 +143,16 @@ std::string formatShortestFloat(float value)
 
 }  // namespace
 
+void decideVerdict(SamplePrediction& prediction, int goodClass, double threshold)
+{
+    std::vector<float> candidates = prediction.answer.probabilities;
+    prediction.defectScore = defectScore(candidates, goodClass);
+    const bool isDefect = prediction.defectScore >= threshold;
+    prediction.verdict = isDefect ? Verdict::defect : Verdict::good;
+    candidates[std::size_t(goodClass)] = -1.0F;
+    prediction.answer.label = isDefect ? int(std::ranges::max_element(candidates) - candidates.begin()) : goodClass;
+}
+
 std::string verdictText(const SamplePrediction& prediction)
 {
     if (prediction.verdict == Verdict::none) {
@@ -247,8 +257,7 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
         prediction.answer = std::move(answer);
         prediction.warning = prepared->warnings[number];
         if (m_goodClass >= 0) {
-            prediction.defectScore = defectScore(prediction.answer.probabilities, m_goodClass);
-            prediction.verdict = prediction.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;
+            decideVerdict(prediction, m_goodClass, m_rule.threshold);
         }
     }
     return predictions;

@@ -23,16 +23,19 @@ enum class Verdict { none, good, defect };
 
 /// The model's output for one image or table row.
 struct SamplePrediction {
-    std::size_t file = 0;          ///< Index of the file in the Predictor.
-    std::size_t row = 0;           ///< Spreadsheet row number for a table; 0 for an image.
-    LocalizedText rejection = {};  ///< Why there is no prediction; empty if there is one.
-    LocalizedText warning = {};    ///< Why the prediction may be unreliable; empty if there is no reason.
-    Prediction answer = {};
+    std::size_t file = 0;             ///< Index of the file in the Predictor.
+    std::size_t row = 0;              ///< Spreadsheet row number for a table; 0 for an image.
+    LocalizedText rejection = {};     ///< Why there is no prediction; empty if there is one.
+    LocalizedText warning = {};       ///< Why the prediction may be unreliable; empty if there is no reason.
+    Prediction answer = {};           ///< Its label is the most probable of the classes that agree with the verdict.
     Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
     double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
     /// Notes about the whole file, such as which sheet is read. Only its first prediction has them.
     std::vector<LocalizedText> fileNotes = {};
 };
+
+/// Sets the defect score, the verdict and the label of \p prediction from its probabilities.
+void decideVerdict(SamplePrediction& prediction, int goodClass, double threshold);
 
 /// Returns "OK" or "NG", or an empty string if there is no verdict. A warning adds a question mark.
 std::string verdictText(const SamplePrediction& prediction);

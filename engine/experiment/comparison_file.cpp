@@ -186,7 +186,8 @@ private:
         GOSSIP_TRY(scenario::requireObject(m_scenario, "scenario"));
         changePaths(m_scenario, absolutePath, folder);
         GOSSIP_TRY(scenario::inlineTraceFiles(m_scenario, folder));
-        if (!m_scenario.contains("clock")) {
+        // The clock of a scenario that is only named was chosen for single runs.
+        if (m_file["scenario"].is_string() || !m_scenario.contains("clock")) {
             m_scenario["clock"] = "simulated";
         }
 
@@ -285,7 +286,7 @@ private:
     [[nodiscard]] Result<void> requireRoomFor(double variants) const
     {
         if (const double arms = variants * double(m_drafts.size()); arms > double(kMaxArms)) {
-            return error(GOSSIP_TEXT("This would compare %1 arms, but the limit is %2"),
+            return error(GOSSIP_TEXT("This would compare %1 variants, but the limit is %2"),
                          {scenario::formatForError(arms), std::to_string(kMaxArms)});
         }
         return {};

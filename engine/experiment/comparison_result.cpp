@@ -27,7 +27,6 @@ struct ArmEvidence {
     std::vector<std::uint16_t> testLabels;
     std::string testSet;  ///< The fingerprint of the test samples.
     SeedValues distances;
-    bool hasFailed = false;  ///< True if a run diverged or did not learn.
 };
 
 LocalizedText joinedName(const LocalizedText& first, TextArgument second)
@@ -70,7 +69,7 @@ SeedValues valuesBySeed(const ArmRows& rows, const std::function<std::optional<d
     return values;
 }
 
-std::optional<Estimate> meanOverSeeds(const SeedValues& values)
+std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum = HUGE_VAL)
 {
     if (values.empty()) {
         return std::nullopt;
@@ -78,6 +77,7 @@ std::optional<Estimate> meanOverSeeds(const SeedValues& values)
     Estimate estimate = estimateMean(values);
     if (estimate.interval) {  // No metric can be negative.
         estimate.interval->low = std::max(0.0, estimate.interval->low);
+        estimate.interval->high = std::min(maximum, estimate.interval->high);
     }
     return estimate;
 }
@@ -121,7 +121,7 @@ Result<void> readScores(const ExperimentPlan& plan, const ArmRows& rows, const s
     return {};
 }
 
-void addArmWarnings(const ArmRows& rows, ArmResult& result, ArmEvidence& evidence)
+void addArmWarnings(const ArmRows& rows, ArmResult& result)
 {
     const auto warnIf = [&](const char* text, const std::function<bool(const TrialResult&)>& holds) {
         const auto count = std::ranges::count_if(rows, [&](const TrialResult* row) { return holds(*row); });
@@ -131,8 +131,7 @@ void addArmWarnings(const ArmRows& rows, ArmResult& result, ArmEvidence& evidenc
     };
     warnIf(GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."),
            [](const TrialResult& row) { return row.outcome == RunState::failed; });
-    warnIf(GOSSIP_TEXT("%1 gets no verdict: it failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
-    evidence.hasFailed = !result.warnings.empty();
+    warnIf(GOSSIP_TEXT("%1: the exported model failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
     warnIf(GOSSIP_TEXT("%1 stalled in %2 of %3 runs."),
            [](const TrialResult& row) { return row.stoppedBy == "stall"; });
     warnIf(GOSSIP_TEXT("%1 never communicated in %2 of %3 runs."), [](const TrialResult& row) {
@@ -171,13 +170,13 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
     result.runs = int(rows.size());
     evidence.distances = valuesBySeed(rows, lateConsensusDistance);
     result.consensusDistance = meanOverSeeds(evidence.distances);
-    result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore));
-    result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore));
+    result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore), 1.0);
+    result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore), 1.0);
     result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
     result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesToTarget));
     result.timeToTargetS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeToTargetS));
-    addArmWarnings(rows, result, evidence);
+    addArmWarnings(rows, result);
     if (!valuesBySeed(rows, &TrialResult::score).empty()) {
         if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
             result.score = study::estimateOverSeeds(evidence.scores, evidence.testLabels);
@@ -189,12 +188,12 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
 }
 
 /// Returns the arms that compete, the best first. With traffic budgets, only those with the largest budget do.
-std::vector<std::size_t> rankedArms(const ComparisonResult& result, const std::vector<ArmEvidence>& evidence)
+std::vector<std::size_t> rankedArms(const ComparisonResult& result)
 {
     const double budget = std::ranges::max(result.plan.arms, {}, &Arm::trafficBudget).trafficBudget;
     std::vector<std::size_t> order;
     for (std::size_t i = 0; i < result.arms.size(); ++i) {
-        if (result.measureOf(result.arms[i]) && !evidence[i].hasFailed && result.arms[i].arm.trafficBudget == budget) {
+        if (result.measureOf(result.arms[i]) && result.arms[i].arm.trafficBudget == budget) {
             order.push_back(i);
         }
     }
@@ -225,7 +224,7 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
                         ComparisonResult& result)
 {
     if (order.empty()) {
-        return {GOSSIP_TEXT("There is no verdict: each candidate diverged or did not learn."), {}};
+        return {GOSSIP_TEXT("There is no verdict: no variant has a result."), {}};
     }
     const ArmEvidence& first = evidence[order.front()];
     if (std::ranges::any_of(order, [&](std::size_t i) {
@@ -236,6 +235,9 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
     std::vector<TextArgument> arguments{translatable(result.isTraining()
                                                          ? metricTitle(result.plan.firstScenario.evaluation.metric)
                                                          : GOSSIP_TEXT("Consensus distance"))};
+    if (const double budget = result.arms[order.front()].arm.trafficBudget; budget > 0.0) {
+        arguments.front() = LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {arguments.front(), formatBytes(budget)}};
+    }
     const auto addArm = [&](std::size_t i) {
         const double mean = result.measureOf(result.arms[i])->mean;
         arguments.emplace_back(result.arms[i].name);
@@ -243,7 +245,7 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
     };
     addArm(order.front());
     if (order.size() == 1) {
-        return {GOSSIP_TEXT("%1: %3 for %2; no other arm has a comparable result."), arguments};
+        return {GOSSIP_TEXT("%1: %3 for %2; no other variant has a comparable result."), arguments};
     }
     if (int(result.plan.seeds.size()) < kMinSeedsForClaim) {
         return {GOSSIP_TEXT("%1: %2 is ahead with %3, but a winner needs at least three seeds."), arguments};
@@ -251,7 +253,10 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
     const std::optional<std::size_t> rival = unbeatenRival(order, evidence);
     addArm(rival.value_or(order[1]));
     if (rival) {
-        return {GOSSIP_TEXT("%1: no clear winner; %2 (%3) and %4 (%5) cannot be told apart."), arguments};
+        arguments.emplace_back(std::to_string(result.plan.seeds.size()));
+        return {GOSSIP_TEXT("%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance. Try "
+                            "more seeds."),
+                arguments};
     }
     result.hasWinner = result.arms[order.front()].warnings.empty();
     return {result.hasWinner ? GOSSIP_TEXT("%1: %2 (%3) is best, ahead of %4 (%5).")
@@ -310,7 +315,7 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
     for (const ChosenTrials& chosen : chosenTrials(outcome.plan, outcome.rows)) {
         result.arms.push_back(measureArm(outcome, chosen, folder, evidence.emplace_back()));
     }
-    const std::vector<std::size_t> order = rankedArms(result, evidence);
+    const std::vector<std::size_t> order = rankedArms(result);
     if (!order.empty()) {
         result.leader = order.front();
     }

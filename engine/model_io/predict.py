@@ -268,6 +268,11 @@ class Classifier:
         defect_score = sum(float(p) for name, p in zip(self.classes, probabilities) if name != self.good_class)
         return ("OK" if defect_score < self.threshold else "NG") + ("?" if warning else "")
 
+    def class_of(self, probabilities, verdict):
+        """Returns the index of the most probable of the classes that agree with the verdict."""
+        agrees = [(name == self.good_class) == verdict.startswith("OK") for name in self.classes]
+        return np.where(agrees, probabilities, -1).argmax()
+
 
 class SpreadsheetWriter:
     """Writes CSV in which no name can run as a formula, by putting an apostrophe before it."""
@@ -325,7 +330,7 @@ def main():
                     output.writerow([file, row, "", "", "", note, *[""] * len(model.classes), ""])
                     exit_code = 1
                     continue
-                best = probabilities.argmax()
+                best = model.class_of(probabilities, verdict)
                 output.writerow([file, row, model.classes[best], probabilities[best], verdict, "", *probabilities, note])
         except Exception as error:  # Decoders raise many types of error, and one bad file must not stop the others.
             print(f"{file}: {error}", file=sys.stderr)

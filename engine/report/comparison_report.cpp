@@ -140,7 +140,7 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
 
 Table armTable(const ComparisonResult& result)
 {
-    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Arm"), {}}}}, .rows = {}};
+    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}};
     for (const ArmResult& arm : result.arms) {
         table.rows.push_back({{arm.name}});
     }
@@ -184,6 +184,11 @@ Table armTable(const ComparisonResult& result)
                       : GOSSIP_TEXT("Means over the seeds and the last half of each run. From three seeds, the 95 % "
                                     "confidence interval is in parentheses."),
                   {}};
+    if (std::ranges::count(result.plan.protocols, "pooled") > 0) {
+        table.note = {
+            GOSSIP_TEXT("%1 For centralized training, the table includes the data upload, but the curves do not."),
+            {table.note}};
+    }
     return table;
 }
 

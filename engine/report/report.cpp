@@ -215,23 +215,23 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     const ArmResult& featured = featuredArm(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
     const std::string arms = std::to_string(result.arms.size());
-    Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Comparison of %1 arms on synthetic data")
-                                                              : GOSSIP_TEXT("Comparison of %1 arms"),
-                               {arms}},
-                      .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
-                                     {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
-                      .question = {result.isTraining()
-                                       ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
-                                       : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
-                                   {arms}},
-                      .background = scenario.description,
-                      .warnings = {},
-                      .answer = {result.verdict},
-                      .keyMetrics = {},
-                      .sections = {},
-                      .date = modificationDateOf(folder, "runs.csv"),
-                      .scenario = scenario};
+    Document document{
+        .title = titleOf(scenario),
+        .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Comparison of %1 variants on synthetic data")
+                                                : GOSSIP_TEXT("Comparison of %1 variants"),
+                 {arms}},
+        .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
+                       {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
+        .question = {result.isTraining() ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
+                                         : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
+                     {arms}},
+        .background = scenario.description,
+        .warnings = {},
+        .answer = {result.verdict},
+        .keyMetrics = {},
+        .sections = {},
+        .date = modificationDateOf(folder, "runs.csv"),
+        .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), plan.keys);
     if (!result.isComplete) {
         document.warnings.push_back(

@@ -123,7 +123,7 @@ void addPageErrors(const Scenario& scenario, const Summary& summary, const std::
     for (const auto& [name, errors] :
          {std::pair<const char*, Proportion>(GOSSIP_TEXT("Missed defects"), inspection->misses(at)),
           std::pair<const char*, Proportion>(GOSSIP_TEXT("False alarms"), inspection->falseAlarms(at))}) {
-        page.otherFigures.push_back(pageFigure(name, countOutOf(errors), intervalNote(confidenceIntervalOf(errors))));
+        page.errorFigures.push_back(pageFigure(name, countOutOf(errors), intervalNote(confidenceIntervalOf(errors))));
     }
     page.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms are counted at the exported model's threshold, "
                                       "%1. Accuracy and the confusion matrix use the most probable class."),
@@ -167,7 +167,8 @@ void addPageNotes(const Scenario& scenario, const Summary& summary, std::vector<
             notes.push_back(*note);
         }
     }
-    if (summary.sumWeightLost > 0.0 || summary.sumWeightWaiting > 0.0) {
+    // Lost weight shifts the mean that plain averaging must find, but says little about a trained model.
+    if (scenario.workload != Workload::training && summary.sumWeightLost + summary.sumWeightWaiting > 0.0) {
         notes.push_back({GOSSIP_TEXT("Push-sum weight: %1 was lost, and %2 is waiting to be resent."),
                          {formatPercent(summary.sumWeightLost), formatPercent(summary.sumWeightWaiting)}});
     }

@@ -73,7 +73,7 @@ Table figureTable(const RunPage& page)
                             {{GOSSIP_TEXT("Result"), {}}, true},
                             {{GOSSIP_TEXT("How it was measured"), {}}}},
                 .rows = {}};
-    for (const std::vector<KeyMetric>* figures : {&page.keyFigures, &page.otherFigures}) {
+    for (const std::vector<KeyMetric>* figures : {&page.keyFigures, &page.errorFigures, &page.otherFigures}) {
         for (const KeyMetric& figure : *figures) {
             table.rows.push_back({{figure.name, figure.value, figure.note}});
         }

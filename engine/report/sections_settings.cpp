@@ -155,7 +155,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
                             "The scenario is embedded in this file; drop the file on the window to open it.")
               : GOSSIP_TEXT(
                     "The command below reproduces the comparison from the plan file in its folder. The scenario of "
-                    "the leading arm is embedded in this file; drop the file on the window to open it."),
+                    "the leading variant is embedded in this file; drop the file on the window to open it."),
           {}}}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
     return section;

@@ -119,11 +119,6 @@ QString secondsText(double seconds)
     return FormatTr::tr("%1 s").arg(withLocale(formatSeconds(seconds)));
 }
 
-QString timeText(double seconds)
-{
-    return seconds < 10.0 ? FormatTr::tr("%1 s").arg(withLocale(formatElapsedSeconds(seconds))) : clockText(seconds);
-}
-
 QString clockText(double seconds)
 {
     return QString::fromStdString(formatStopwatch(seconds));

@@ -47,9 +47,6 @@ QString byteCountText(std::uint64_t bytes, std::uint64_t reference);
 /// Formats a measured time, such as the time to the target accuracy: "2.35 s", "21.0 s", "134 s".
 QString secondsText(double seconds);
 
-/// Formats a duration as "8.4 s", "0:31" or "1:02:03", always rounding down.
-QString timeText(double seconds);
-
 /// Formats a duration like a stopwatch: "0:08", "0:31" or "1:02:03".
 QString clockText(double seconds);
 

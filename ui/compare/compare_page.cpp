@@ -147,7 +147,7 @@ void ComparePage::refresh()
     m_progress->setValue(isRunning ? int(experiment.progress().fraction * kCompareProgressSteps) : 0);
 
     if (m_session.result() && m_session.result() != m_shown) {
-        m_view->setResult(*m_session.result());
+        m_view->setResult(*m_session.result(), m_lab.experiment());
     }
     m_shown = m_session.result();
     m_hint->setVisible(!m_shown);

@@ -6,8 +6,10 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/plot/plot_view.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <gossip/report/comparison_report.h>
+#include <gossip/scenario/parser.h>
 
 #include <QBoxLayout>
 #include <QHeaderView>
@@ -61,13 +63,19 @@ ComparisonView::ComparisonView(QWidget* parent)
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ComparisonView::applySizes);
 }
 
-void ComparisonView::setResult(const ComparisonResult& result)
+void ComparisonView::setResult(const ComparisonResult& result, const Scenario& experiment)
 {
     const Scenario& scenario = result.plan.firstScenario;
     m_verdict->setText(engineText(result.verdict));
     QStringList conditions = {titleWithDataNote(scenario)};
     if (result.plan.protocols.size() == 1) {
         conditions << protocolText(scenario.protocol.id);
+    }
+    if (const Result<Scenario> common = parseScenario(result.plan.scenario);
+        common && common->name == experiment.name) {
+        std::vector<std::string> namedElsewhere = result.plan.keys;
+        namedElsewhere.insert(namedElsewhere.end(), {"protocol.id", "clock"});
+        conditions << RunTexts::settingDifferences(*common, experiment, namedElsewhere);
     }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());
@@ -112,10 +120,8 @@ void ComparisonView::showWarnings(const ComparisonResult& result)
         }
     }
     m_warning->setVisible(!warnings.isEmpty());
-    m_warning->setText(
-        warnings.size() > 1
-            ? tr("%1 Point here to see all %2 warnings.").arg(warnings.front(), QString::number(warnings.size()))
-            : warnings.value(0));
+    m_warning->setText(warnings.size() > 1 ? tr("%1 Point here to see all warnings.").arg(warnings.front())
+                                           : warnings.value(0));
     m_warning->setToolTip(warnings.join(u'\n'));
     m_warning->setAccessibleDescription(m_warning->toolTip());
 }

@@ -19,7 +19,8 @@ class ComparisonView : public QWidget {
 public:
     explicit ComparisonView(QWidget* parent = nullptr);
 
-    void setResult(const ComparisonResult& result);
+    /// If \p result is based on \p experiment, the subtitle names the settings that were changed for all variants.
+    void setResult(const ComparisonResult& result, const Scenario& experiment);
 
 private:
     void showTable(const report::Table& table);

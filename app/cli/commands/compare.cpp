@@ -177,8 +177,9 @@ Result<int> compareCommand(CompareArguments arguments)
 }
 
 constexpr const char* kCompareHelp =
-    "The arms are all combinations of the protocols, values and budgets. Every arm runs with every seed, on the same "
-    "data, initial parameters and faults. A file can also list arms, or draw \"random\": N settings from ranges:"
+    "The variants are all combinations of the protocols, values and budgets. Each runs with every seed, on the same "
+    "data, initial parameters and faults, in simulated time unless you give --set clock=live. A file can also list "
+    "variants, or draw \"random\": N settings from ranges:"
     R"(
   {"scenario": "paper-setting", "seeds": [1, 2, 3], "arms": [
     {"name": "often", "set": {"protocol.probability": 0.1}},
@@ -221,10 +222,10 @@ void addCompareCommand(CLI::App& app, int& exitCode)
         ->type_name("SIZE,...")
         ->delimiter(',')
         ->allow_extra_args(false);
-    addSeedsOption(*command, arguments->seeds, "five");
+    addSeedsOption(*command, arguments->seeds);
     addSetOption(*command, arguments->settings, "protocol_overrides.easgd.tau=20");
     command->add_flag("--tune", arguments->tunes,
-                      "Tune each arm: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
+                      "Tune each: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
     addExperimentOptions(*command, arguments->common);
     command->footer(kCompareHelp);
     command->callback([arguments, &exitCode] { exitCode = exitCodeOf(compareCommand(*arguments)); });

@@ -90,31 +90,16 @@ private:
         }
         const bool isDoubtful = !sample.warning.text.empty();
         const std::string verdict = sample.verdict == Verdict::none ? "" : padded(verdictText(sample), 4);
-        const std::size_t label = classOfVerdict(sample);
-        std::string text = verdict + padded(elided(predictor().model().classNames()[label]), nameWidth) + "  " +
-                           padded(formatPercent(double(sample.answer.probabilities[label])), 7, true) + "  " +
+        const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
+        std::string text = verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " +
+                           padded(formatPercent(double(probability)), 7, true) + "  " +
                            sampleLocation(predictor(), sample);
-        if (label != std::size_t(sample.answer.label)) {
+        if (probability < std::ranges::max(sample.answer.probabilities)) {
             text += "  (defect probability " + formatPercent(sample.defectScore) +
                     (sample.verdict == Verdict::good ? " is below" : " reaches") + " the threshold of " +
                     formatPercent(predictor().rule().threshold) + ")";
         }
         return text + (isDoubtful ? "  warning: " + sample.warning.str() : "") + "\n";
-    }
-
-    /// Returns the most probable of the classes that agree with the verdict, which the threshold decides.
-    [[nodiscard]] std::size_t classOfVerdict(const SamplePrediction& sample) const
-    {
-        const std::vector<std::string>& names = predictor().model().classNames();
-        const std::vector<float>& probabilities = sample.answer.probabilities;
-        std::optional<std::size_t> best;
-        for (std::size_t label = 0; label < names.size() && sample.verdict != Verdict::none; ++label) {
-            const bool agrees = (names[label] == predictor().rule().goodClass) == (sample.verdict == Verdict::good);
-            if (agrees && (!best || probabilities[label] > probabilities[*best])) {
-                best = label;
-            }
-        }
-        return best.value_or(std::size_t(sample.answer.label));
     }
 };
 

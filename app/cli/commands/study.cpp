@@ -213,7 +213,7 @@ void addStudyCommand(CLI::App& app, int& exitCode)
                      "folder of a study to print its results")
         ->required();
     addSetOption(*study, arguments->settings, "dataset.import.good_class=OK");
-    addSeedsOption(*study, arguments->seeds, "five");
+    addSeedsOption(*study, arguments->seeds);
     addPricesOption(*study, arguments->prices);
     addExperimentOptions(*study, arguments->common);
     study->add_option("--join", arguments->cluster.memberFile, "Run the study on the nodes of this member's cluster")

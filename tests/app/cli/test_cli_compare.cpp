@@ -34,6 +34,7 @@ private Q_SLOTS:
     void aComparisonPrintsItsTableAndWritesItsFolder();
     void aDryRunListsTheRunsAndWritesNothing();
     void optionsAndReadyComparisonsArePlanned();
+    void timeIsSimulatedUnlessTheLiveClockIsAskedFor();
     void processesShareATunedComparisonAndSurviveAKill();
     void aFolderWithoutLocksIsRefused();
     void jsonOutputContainsOnlyJson();
@@ -108,6 +109,13 @@ void TestCliCompare::optionsAndReadyComparisonsArePlanned()
     const Ended ready = compare({"paper-consensus", "--seeds", "1", "--dry-run"});
     QVERIFY2(ready.out.contains("\nRuns in total: 4\n"), qPrintable(ready.out + ready.err));
     QVERIFY(runProgram(program(), {"list", "comparisons"}).out.contains("paper-cifar-10"));
+}
+
+void TestCliCompare::timeIsSimulatedUnlessTheLiveClockIsAskedFor()
+{
+    const QStringList tiny{"averaging", "--protocols", "gosgd", "--seeds", "1", "--set", "stop.steps=16", "--out"};
+    QVERIFY(compare(tiny + QStringList{at("a")}).out.contains(", simulated time"));
+    QVERIFY(compare(tiny + QStringList{at("b"), "--set", "clock=live"}).out.contains(", live clock"));
 }
 
 void TestCliCompare::processesShareATunedComparisonAndSurviveAKill()

@@ -117,7 +117,7 @@ void TestCliReports::aComparisonsFolderGivesAReport()
     const Ended report =
         cli({QStringLiteral("export"), folder, pdf, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
-    QVERIFY(textOf(pdf).contains("Comparison of 2 arms"));
+    QVERIFY(textOf(pdf).contains("Comparison of 2 variants"));
 }
 
 void TestCliReports::aRunWithABackboneShowsItsMistakes()

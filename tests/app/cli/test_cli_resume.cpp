@@ -273,6 +273,7 @@ void TestCliResume::aFinishedRunResumesOnlyWithAHigherLimit()
     const Ended finished = cli({"run", at("scenario.json"), "--out", at("run"), "--resume", "--quiet"});
     QCOMPARE(finished.code, 0);  // A batch job that is queued again repeats its command.
     QVERIFY2(finished.out.contains(QLatin1String("finished: ")), qPrintable(finished.out));
+    QVERIFY(!finished.out.contains("0 threads"));
     QVERIFY(contentOf(at(QStringLiteral("run/summary.json"))) == summary);
     QVERIFY2(finished.err.contains(QLatin1String("is finished")), qPrintable(finished.err));
     QVERIFY(contentOf(at(QStringLiteral("run/metrics.csv"))) == metrics);  // untouched

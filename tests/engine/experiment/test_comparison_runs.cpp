@@ -487,17 +487,20 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
             row.seed = run.seed;
             row.messages = 1;
             row.score = run.arm == 0 ? 0.9 : 0.85;
+            row.averagedScore = run.seed % 2 == 0 ? 1.0 : 0.8;
             row.hasNotLearned = run.arm == 0 && !hasLearned;
         }
         return comparisonResult(outcome, folder);
     };
     const ComparisonResult small = resultWith(40, true);
-    QVERIFY2(small.verdict.str().find("no clear winner") != std::string::npos, small.verdict.str().c_str());
+    QVERIFY2(small.verdict.str().find("no clear winner; with 5 seeds") != std::string::npos,
+             small.verdict.str().c_str());
     QVERIFY(small.arms[0].score->interval->low < 0.85);
+    QCOMPARE(small.arms[0].averagedScore->interval->high, 1.0);
     const ComparisonResult large = resultWith(4000, true);
     QVERIFY(large.hasWinner && large.leader == 0U);
     const ComparisonResult failed = resultWith(4000, false);
-    QVERIFY(!failed.hasWinner && failed.leader == 1U);
+    QVERIFY(!failed.hasWinner && failed.leader == 0U);  // A warning does not change the order of the table.
 }
 
 void TestComparisonRuns::theTrafficMeetsItsBudget()
@@ -512,6 +515,7 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
         QVERIFY2(std::abs(result.arms[i].bytesSent->mean / budget - 1.0) < 0.15, result.arms[i].name.str().c_str());
     }
     QCOMPARE(result.arms[4].arm.trafficBudget, 0.0);
+    QVERIFY(result.verdict.str().find(" of traffic: ") != std::string::npos);
     QVERIFY(result.arms[0].averagedScore && result.arms[0].lowestScore->mean <= result.arms[0].score->mean + 1e-9);
 
     const ComparisonResult sparse =

@@ -273,7 +273,7 @@ void TestReport::aComparisonIsReadBack()
 
     const report::Document document = read(folder);
     QVERIFY(document.warnings.empty());
-    QCOMPARE(document.kind.str(), std::string("Comparison of 2 arms"));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 2 variants"));
     QCOMPARE(document.answer.size(), std::size_t(1));
     QVERIFY(document.answer[0].str().ends_with("a winner needs at least three seeds."));
     QCOMPARE(first<report::Table>(find(document, "Results"))->rows.size(), std::size_t(2));
@@ -302,7 +302,7 @@ void TestReport::twoVariedKeysGiveAHeatMap()
     const QTemporaryDir dir;
     const std::string folder = comparisonIn(dir, easyComparison(kTwoKeys));
     const report::Document document = read(folder);
-    QCOMPARE(document.kind.str(), std::string("Comparison of 4 arms"));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 4 variants"));
 
     const report::Section* settings = find(document, "Results");
     const auto* figures = first<report::FigureRow>(settings);

@@ -33,7 +33,7 @@ bool containsText(const LocalizedText& message, const char* part)
 /// Returns the value and the note of a figure, or an empty string if the page has none of that name.
 std::string figureOf(const RunPage& page, const std::string& name)
 {
-    for (const auto& figures : {page.keyFigures, page.otherFigures}) {
+    for (const auto& figures : {page.keyFigures, page.errorFigures, page.otherFigures}) {
         for (const KeyMetric& figure : figures) {
             if (figure.name.str() == name) {
                 return figure.value.str() + "|" + figure.note.str();

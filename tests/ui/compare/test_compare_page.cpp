@@ -179,7 +179,10 @@ void TestComparePage::theFormAndTheResultSurviveARebuild()
     user::choose(*rig.page, "Setting", "Latency");
     rig.type("Values", "1, 5");
     user::control<QSpinBox>(*rig.page, "Number of seeds").setValue(2);
+    QCOMPARE(rig.lab.setField("network.loss", "0.5"), QString());
+    QCOMPARE(rig.lab.setField("network.latency_ms", "77"), QString());  // The variants replace this value.
     QVERIFY(rig.compare());
+    QVERIFY(user::visibleText(*rig.page).contains("GoSGD · loss 50 % · Simulated time"));
 
     Scenario other = tinyScenario();
     other.title["en"] = "Another";

@@ -76,6 +76,7 @@ private Q_SLOTS:
                  double(run->summary->final.metrics.messagesSent));
         const auto& events = user::control<QTreeWidget>(dialog, QStringLiteral("Event log"));
         QCOMPARE(events.findItems(QStringLiteral("Run finished"), Qt::MatchExactly, 2).size(), 1);
+        QVERIFY(!user::visibleText(dialog).contains(QStringLiteral("Messages delivered")));
         user::click(dialog, QStringLiteral("Close"));
         QVERIFY(!dialog.isVisible());
     }

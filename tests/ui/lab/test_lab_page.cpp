@@ -93,7 +93,7 @@ private Q_SLOTS:
         startAndWaitForAScore();
         QCOMPARE(m_lab->selected()->scenario.clock, Clock::live);
         QCOMPARE(m_lab->selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
-        for (const char* name : {"Accuracy", "Loss", "Parameter divergence"}) {
+        for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
             QTRY_VERIFY2_WITH_TIMEOUT(!chart(name).lines.empty(), name, kPatienceMs);
         }
     }
@@ -103,7 +103,7 @@ private Q_SLOTS:
         startAndWaitForAScore();
         QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"), Qt::Key_End);
         QTRY_COMPARE_WITH_TIMEOUT(status().network.loss, 1.0, kPatienceMs);
-        for (const char* name : {"Accuracy", "Loss", "Parameter divergence"}) {
+        for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
             QTRY_COMPARE(chart(name).marks.size(), std::size_t{1});
         }
         QVERIFY(!user::control<QAbstractButton>(*m_page, "Restore all").isEnabled());  // A setting is not a fault.
@@ -169,6 +169,17 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shows("Disconnected: A."), kPatienceMs);
     }
 
+    void aFaultButtonActsOnTheClickedWorker()
+    {
+        startAndWaitForAScore();
+        const auto& crash = user::control<QAbstractButton>(*m_page, "Crash");
+        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().nodeRect(1).center().toPoint());
+        QWidget* menu = QApplication::activePopupWidget();  // It receives all clicks while it is open.
+        QVERIFY(menu != nullptr);
+        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->mapFromGlobal(crash.mapToGlobal(crash.rect().center())));
+        QTRY_VERIFY_WITH_TIMEOUT(shows("Down: B."), kPatienceMs);
+    }
+
     void earlierRunsStayAndCanBeSelected()
     {
         startAndWaitForAScore();
@@ -210,7 +221,7 @@ private Q_SLOTS:
         startAndWaitForAScore();
         user::click(*m_page, "Crash");
         QTRY_VERIFY_WITH_TIMEOUT(map().describe(2).front() != "C", kPatienceMs);
-        QWidget* view = user::control<TimeChart>(*m_page, "Loss").viewport();
+        QWidget* view = user::control<TimeChart>(*m_page, "Training loss").viewport();
         QTest::mousePress(view, Qt::LeftButton, {}, {1, 20});
         QCOMPARE(map().describe(2).front(), "C");
         QTest::mouseRelease(view, Qt::LeftButton);
@@ -305,7 +316,7 @@ private Q_SLOTS:
                 QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"),
                                 random() % 2 == 0 ? Qt::Key_End : Qt::Key_Home);
             },
-            [&] { QTest::keyClick(&user::control<TimeChart>(*m_page, "Loss"), Qt::Key_Left); },
+            [&] { QTest::keyClick(&user::control<TimeChart>(*m_page, "Training loss"), Qt::Key_Left); },
             [&] { runs().selectRow(int(random() % 4)); }};
         for (int i = 0; i < 400; ++i) {
             if (i % 3 == 0) {

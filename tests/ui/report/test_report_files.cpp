@@ -156,7 +156,7 @@ void TestReportFiles::aComparisonIsReadBackInBothLanguages()
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     for (const char* part :
-         {"Comparison of 4 arms", "Gossip probability 10", "non-IID (few classes each)", "IID (uniform)"}) {
+         {"Comparison of 4 variants", "Gossip probability 10", "non-IID (few classes each)", "IID (uniform)"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
     for (const char* part : {"ゴシップ確率 10", "均等（IID）"}) {

@@ -42,10 +42,8 @@ void Classification::setThreshold(double threshold)
 {
     rule.threshold = threshold;
     for (Sample& sample : firstSamples) {
-        datasets::SamplePrediction& prediction = sample.prediction;
-        if (prediction.verdict != datasets::Verdict::none) {
-            prediction.verdict =
-                prediction.defectScore >= threshold ? datasets::Verdict::defect : datasets::Verdict::good;
+        if (sample.prediction.verdict != datasets::Verdict::none) {
+            datasets::decideVerdict(sample.prediction, *findGoodClass(classNames, rule.goodClass), threshold);
         }
     }
 }

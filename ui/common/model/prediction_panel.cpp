@@ -55,10 +55,9 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
                      << percentText(prediction.answer.probabilities[label], 0);
         return tile;
     }
-    // The most probable class is named only where it does not contradict the decision.
     tile.caption << QString::fromStdString(datasets::verdictText(prediction))
                  << PredictionPanel::tr("defect score %1").arg(percentText(prediction.defectScore, 0));
-    if (prediction.verdict == datasets::Verdict::defect && result.classNames[label] != result.rule.goodClass) {
+    if (prediction.verdict == datasets::Verdict::defect) {
         tile.caption << name;
     }
     return tile;

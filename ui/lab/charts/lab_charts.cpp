@@ -54,7 +54,7 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
       m_lossPanel(new QWidget),
       m_lowerRow(new QWidget),
       m_main(new TimeChart(tr("Accuracy"), kCurveLabelWidth)),
-      m_loss(new TimeChart(tr("Loss"), 0)),
+      m_loss(new TimeChart(tr("Training loss"), 0)),
       m_divergence(new TimeChart(tr("Parameter divergence"), 0)),
       m_observed(new TimeChart({}, kCurveLabelWidth))
 {
@@ -92,7 +92,7 @@ void LabCharts::refresh(std::optional<double> momentS)
     const LabMoment moment = !run ? LabMoment() : momentS ? run->momentAt(*momentS) : run->latest();
     const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
     m_headline->setText(headline(moment.scored.get()));
-    m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss) + mutedHtml(tr("— training&nbsp; - - test")));
+    m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss) + mutedHtml(tr("- - test loss")));
     m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance));
     m_lossPanel->setVisible(isTraining);
     m_main->setContent(isTraining ? contents.scores() : contents.values());

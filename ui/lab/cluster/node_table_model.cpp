@@ -37,7 +37,7 @@ QStringList NodeTableModel::cellsOf(const gossip::PcStatus& pc)
             pc.workers.empty() ? none
             : servers > 0      ? tr("%1 + server").arg(workers)
                                : workers,
-            ifHeard(timeText(pc.heardAgoS.value_or(0.0))),
+            ifHeard(secondsText(pc.heardAgoS.value_or(0.0))),
             ifHeard(byteCountText(reported.residentBytes)),
             ifHeard(byteCountText(reported.exchangeBytes)),
             pc.modelledBytes ? byteCountText(*pc.modelledBytes, reported.exchangeBytes) : none,

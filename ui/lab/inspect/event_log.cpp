@@ -129,7 +129,7 @@ EventLog::EventLog(const std::vector<Event>& events, const Scenario& scenario, Q
     for (const Event& logged : events) {
         const QString what = loggedEventText(logged);
         auto* row =
-            new QTreeWidgetItem(QStringList{timeText(logged.timeS), loggedEventSubject(logged, scenario), what});
+            new QTreeWidgetItem(QStringList{secondsText(logged.timeS), loggedEventSubject(logged, scenario), what});
         row->setToolTip(2, what);
         if (logged.kind == EventKind::diverged || logged.kind == EventKind::failed) {
             row->setForeground(2, theme().failedText);

@@ -36,16 +36,11 @@ QLayout* makeKeyMetricGrid(const std::vector<report::KeyMetric>& metrics)
 
 QString runSmallPrint(const report::RunPage& page)
 {
-    QStringList metrics;
-    for (const report::KeyMetric& metric : page.otherFigures) {
-        const QString text = RunPageView::tr("%1: %2").arg(engineText(metric.name), engineText(metric.value));
-        metrics << (metric.note.text.empty() ? text : RunPageView::tr("%1 (%2)").arg(text, engineText(metric.note)));
-    }
-    QStringList lines{metrics.join(RunPageView::tr(" · "))};
+    QStringList lines;
     for (const LocalizedText& note : page.notes) {
         lines << engineText(note);
     }
-    return lines.join(u'\n').trimmed();
+    return lines.join(u'\n');
 }
 
 }  // namespace
@@ -60,6 +55,7 @@ RunPageView::RunPageView(const QString& headline, const report::RunPage& page, Q
         column->addWidget(makePlainLabel(engineText(warning), "warning"));
     }
     column->addLayout(makeKeyMetricGrid(page.keyFigures));
+    column->addLayout(makeKeyMetricGrid(page.errorFigures));
     QLabel* smallPrint = makePlainLabel(runSmallPrint(page), "muted");
     smallPrint->setFont(uiFont(12));
     column->addWidget(smallPrint);

@@ -14,9 +14,36 @@
 #include <gossip/scenario/parser.h>
 
 #include <QMenu>
+#include <QMouseEvent>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace gossip::ui {
+
+namespace {
+
+/// An open menu swallows the next click. This one takes a click on a button of the window for its item of that name.
+class NodeMenu : public QMenu {
+public:
+    using QMenu::QMenu;
+
+protected:
+    void mousePressEvent(QMouseEvent* press) override
+    {
+        const QWidget* behind = parentWidget()->window();
+        const auto* button =
+            qobject_cast<QPushButton*>(behind->childAt(behind->mapFromGlobal(press->globalPosition().toPoint())));
+        for (QAction* item : actions()) {
+            if (button != nullptr && button->text() == item->text() && !rect().contains(press->pos())) {
+                setAttribute(Qt::WA_NoMouseReplay);  // Some platforms would press the button as well.
+                item->trigger();
+            }
+        }
+        QMenu::mousePressEvent(press);
+    }
+};
+
+}  // namespace
 
 MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     : QWidget(parent),
@@ -81,7 +108,7 @@ QString MapPanel::caption(std::optional<double> momentS) const
 
 void MapPanel::showNodeMenu(int node)
 {
-    auto* menu = new QMenu(this);
+    auto* menu = new NodeMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     addMenuHeading(*menu, m_map->describe(node).join(u'\n'));
     menu->addSeparator();

@@ -111,11 +111,12 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
     return found;
 }
 
-QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenario& experiment)
+QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenario& experiment,
+                                         const std::vector<std::string>& ignored)
 {
     QStringList found;
     const bool isSameProtocol = scenario.protocol.id == experiment.protocol.id;
-    if (!isSameProtocol) {
+    if (!isSameProtocol && std::ranges::count(ignored, "protocol.id") == 0) {
         found << protocolText(scenario.protocol.id);
     }
     std::vector<std::string> keys;
@@ -131,7 +132,7 @@ QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenari
     }
     for (const std::string& key : keys) {
         const std::string value = fieldValue(scenario, key);
-        if (value == fieldValue(experiment, key)) {
+        if (value == fieldValue(experiment, key) || std::ranges::count(ignored, key) > 0) {
             continue;
         }
         const std::optional<Fault> command = settingCommand(scenario, key);

@@ -24,6 +24,9 @@ public:
     /// Returns the faults and the changes of settings, in order. Of the steps of one slider movement, only the last
     /// counts.
     static std::vector<RunMark> marks(const LabRun& run);
+    /// Names the settings in which \p scenario differs from \p experiment, apart from the keys in \p ignored.
+    static QStringList settingDifferences(const Scenario& scenario, const Scenario& experiment,
+                                          const std::vector<std::string>& ignored = {});
     /// Lists how \p run differs from \p experiment: in its settings, and in what happened while it ran.
     static QString differences(const LabRun& run, const Scenario& experiment);
     /// Like differences(), but only the first of them, short enough for the end of a curve. It may be empty.
@@ -39,7 +42,6 @@ public:
 
 private:
     static QString markLabel(const Fault& fault, const Scenario& scenario);
-    static QStringList settingDifferences(const Scenario& scenario, const Scenario& experiment);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);
 };
 

@@ -41,7 +41,7 @@ struct ComparisonResult {
     ExperimentPlan plan;
     std::vector<ArmResult> arms;  ///< In the order of the plan.
     bool isComplete = false;
-    LocalizedText verdict;  ///< One sentence about the score or, for workloads without data, the consensus distance.
+    LocalizedText verdict;  ///< It is about the score or, for workloads without data, the consensus distance.
     std::optional<std::size_t> leader;  ///< The arm with the best mean among those that compete.
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
 

@@ -17,7 +17,8 @@ namespace gossip::report {
 struct RunPage {
     LocalizedText headline;               ///< The result in one sentence.
     std::vector<KeyMetric> keyFigures;    ///< At most four, with notes that are short enough for a card.
-    std::vector<KeyMetric> otherFigures;  ///< They follow the key figures. Any figure's note may be empty.
+    std::vector<KeyMetric> errorFigures;  ///< The missed defects and false alarms, if there is a good class.
+    std::vector<KeyMetric> otherFigures;  ///< The window leaves these out. Any figure's note may be empty.
     std::vector<LocalizedText> warnings;  ///< One for each entry of Summary::warnings, in the same order.
     std::vector<LocalizedText> notes;     ///< Small print: how the numbers were obtained.
     /// False if the class table would only count the missed defects and false alarms again, by another rule.
