@@ -32,7 +32,7 @@ std::string studySitesText(const StudyPage& page)
 {
     std::vector<TableRow> lines{{page.siteColumns[0].str(), page.siteColumns[1].str(), page.siteColumns[2].str()}};
     for (const StudyPage::SiteRow& row : page.sites) {
-        lines.push_back({elided(row.site), row.alone.str(), row.together.str()});
+        lines.push_back({elided(row.site), row.errors.str(), row.falseAlarms.str()});
     }
     return tableText(lines) + "\n";
 }

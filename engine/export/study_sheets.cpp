@@ -80,7 +80,7 @@ void writeStudyPageSheet(StudySheetWriter sheet, const StudyPage& page)
     }
     sheet.addRow(std::vector(page.siteColumns.begin(), page.siteColumns.end()), true);
     for (const StudyPage::SiteRow& row : page.sites) {
-        sheet.addRow({LocalizedText{"%1", {row.site}}, row.alone, row.together}, row.gainsMost);
+        sheet.addRow({LocalizedText{"%1", {row.site}}, row.errors, row.falseAlarms}, row.gainsMost);
     }
     sheet.addRow({});
     for (const LocalizedText& sentence : page.evidence) {

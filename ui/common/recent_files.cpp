@@ -51,7 +51,7 @@ QString recentFileLabel(const QString& path)
     const bool isStudy = parts.hasCaptured(1) || parts.hasCaptured(3);
     return (isStudy ? QCoreApplication::translate("gossip::ui::RecentFiles", "Study of %1 (%2)")
                     : QCoreApplication::translate("gossip::ui::RecentFiles", "%1 (%2)"))
-        .arg(parts.captured(2), began.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm")));
+        .arg(parts.captured(2), began.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
 }
 
 }  // namespace gossip::ui

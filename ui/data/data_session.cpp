@@ -88,17 +88,19 @@ void DataSession::startStudy()
 
 void DataSession::offerStudyOnPcs()
 {
-    const auto start = [this, found = m_import.found()](std::shared_ptr<NodeAgent> agent, const Scenario& scenario) {
+    const auto start = [this, found = m_import.found()](std::shared_ptr<NodeAgent> agent, const Scenario& scenario,
+                                                        const ProductionAssumptions& prices) {
         m_study.startOnPcs(std::move(agent),
-                           {scenario, found->data, datasets::doubtsAbout(found->report, scenario.dataset)});
+                           {scenario, found->data, datasets::doubtsAbout(found->report, scenario.dataset), {}, prices});
         setStep(Step::result);
     };
-    Q_EMIT pcsRequested({m_import.scenario(), m_import.found()->data, start});
+    Q_EMIT pcsRequested(
+        {m_import.scenario(), m_import.found()->data, start, m_study.earlierPrices(m_import.scenario())});
 }
 
 void DataSession::offerToResumeOnPcs()
 {
-    const auto resume = [this](std::shared_ptr<NodeAgent> agent, const Scenario&) {
+    const auto resume = [this](std::shared_ptr<NodeAgent> agent, const Scenario&, const ProductionAssumptions&) {
         m_study.resumeOnPcs(std::move(agent));
     };
     Q_EMIT pcsRequested({m_study.study()->scenario, nullptr, resume});

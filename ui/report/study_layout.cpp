@@ -39,7 +39,7 @@ void paintSiteTable(QPainter& painter, const QRectF& rect, const StudyPage& page
     };
     drawSiteRow(page.siteColumns, {.color = QStringLiteral("muted")});
     for (const StudyPage::SiteRow& row : page.sites) {
-        drawSiteRow({LocalizedText{"%1", {row.site}}, row.alone, row.together}, {.isBold = row.gainsMost});
+        drawSiteRow({LocalizedText{"%1", {row.site}}, row.errors, row.falseAlarms}, {.isBold = row.gainsMost});
     }
 }
 

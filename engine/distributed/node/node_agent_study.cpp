@@ -18,6 +18,7 @@ namespace gossip {
 namespace {
 
 constexpr std::size_t kMaxSitesTitleLength = 40;
+constexpr double kSitesValidationShare = 0.15;  ///< What the import proposes for enough data on one PC.
 
 /// Returns \p given as a study trains it on the PCs \p sites: each gets one worker, with the steps of a worker so far.
 Scenario scenarioForSites(const Scenario& given, const std::vector<std::string>& sites)
@@ -27,6 +28,10 @@ Scenario scenarioForSites(const Scenario& given, const std::vector<std::string>&
     scenario.workers = {
         .count = int(sites.size()), .speed = {}, .stepMs = scenario.workers.stepMs, .names = sites, .groups = {}};
     scenario.dataset.partition = {};
+    if (given.dataset.split.validationShare <= 0.0) {
+        // The import has seen one site's data only, but a shared model's threshold is chosen on those of all sites.
+        scenario.dataset.split.validationShare = kSitesValidationShare;
+    }
     scenario.topology = {};
     scenario.topologyChanges.clear();
     scenario.traces = {};

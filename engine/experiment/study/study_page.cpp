@@ -58,24 +58,23 @@ double longestStudyBar(const StudyPage::Chart& chart)
 StudyPage::Chart studyRateChart(const Study& study, bool isOwn)
 {
     StudyPage::Chart chart;
-    std::string falseAlarms;
     for (const StudyArm arm : kStudyArms) {
         StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(study, arm));
-        const TestResult* result = chartedResult(study, arm, isOwn);
-        if (result != nullptr) {
+        if (const TestResult* result = chartedResult(study, arm, isOwn)) {
             bar.value = result->missed.value_or(result->score);
             bar.text = {"%1", {wording::roundedPercent(bar.value.mean)}};
         }
-        falseAlarms += falseAlarms.empty() ? "" : " / ";
-        falseAlarms += result != nullptr && result->falseAlarms ? wording::roundedPercent(result->falseAlarms->mean)
-                                                                : std::string("–");
     }
+    const auto falseAlarms = [&](StudyArm arm) {
+        const TestResult* result = chartedResult(study, arm, isOwn);
+        return result && result->falseAlarms ? wording::roundedPercent(result->falseAlarms->mean) : std::string("–");
+    };
     const std::string count = formatCount(study::decidingSamples(study.data));
     if (study.data.goodClass) {
         chart.title = {GOSSIP_TEXT("Missed defects"), {}};
-        chart.caption = {isOwn ? GOSSIP_TEXT("Out of %2 defects · false alarms %1")
-                               : GOSSIP_TEXT("If they appear at your site · false alarms %1"),
-                         {falseAlarms, count}};
+        chart.caption = {isOwn ? GOSSIP_TEXT("%3 defects · false alarms: %1 alone, %2 together")
+                               : GOSSIP_TEXT("False alarms: %1 alone, %2 together"),
+                         {falseAlarms(StudyArm::local), falseAlarms(StudyArm::gossip), count}};
     } else {
         chart.title = {GOSSIP_TEXT("Balanced accuracy"), {}};
         chart.caption = {isOwn ? GOSSIP_TEXT("Out of %1 samples · guessing gives %2")
@@ -132,10 +131,9 @@ std::vector<StudyPage::SiteRow> studySiteRows(const Study& study)
 {
     const auto& alone = study.arm(StudyArm::local).bySite;
     const auto& together = study.arm(StudyArm::gossip).bySite;
-    const auto countText = [&study](const StudySiteResult& site) {
-        return LocalizedText{
-            study.data.goodClass ? GOSSIP_TEXT("%1 out of %2 (%3)") : GOSSIP_TEXT("%1 out of %2"),
-            {formatCount(site.errors.count), formatCount(site.errors.total), formatCount(site.falseAlarms.count)}};
+    const auto change = [](const Proportion& from, const Proportion& to) {
+        return LocalizedText{GOSSIP_TEXT("%1 → %2 of %3"),
+                             {formatCount(from.count), formatCount(to.count), formatCount(from.total)}};
     };
     const auto errorRates = [](const StudySiteResult& site) {
         return (site.errors.total > 0 ? site.errors.rate() : 0.0) +
@@ -144,7 +142,9 @@ std::vector<StudyPage::SiteRow> studySiteRows(const Study& study)
     std::vector<StudyPage::SiteRow> rows;
     std::vector<double> gains;
     for (std::size_t site = 0; site < std::min(alone.size(), together.size()); ++site) {
-        rows.push_back({study.data.sites[site], countText(alone[site]), countText(together[site])});
+        rows.push_back(
+            {study.data.sites[site], change(alone[site].errors, together[site].errors),
+             study.data.goodClass ? change(alone[site].falseAlarms, together[site].falseAlarms) : LocalizedText()});
         gains.push_back(errorRates(alone[site]) - errorRates(together[site]));
     }
     const auto best = std::ranges::max_element(gains);
@@ -166,11 +166,10 @@ LocalizedText studyStatusText(const Study& study)
           {GOSSIP_TEXT("The thresholds were not chosen at these prices, so the costs may be too high. Repeat the study "
                        "with these prices before you decide."),
            {}});
-    const StudyArmResult& alone = study.arm(StudyArm::local);
-    addIf(study.data.isOnSeveralPcs && !alone.hasDiverged && !alone.other,
-          {GOSSIP_TEXT("The test on other sites’ parts was not made, and the lone models stay at their sites, because "
-                       "not every site consents (policy.share_lone_model)."),
-           {}});
+    addIf(wording::lacksConsent(study),
+          {GOSSIP_TEXT("The test on other sites’ parts was not made. It passes each site’s own model around, so every "
+                       "site must allow it: put %1 in node.json beside the member file, and restart the node."),
+           {R"({"policy": {"share_lone_model": true}})"}});
     addIf(study.data.doubts.isSynthetic,
           {GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."), {}});
     return status;
@@ -183,6 +182,9 @@ LocalizedText roundedAmount(double amount, const std::string& currency)
     // More than two significant digits would pretend to a precision that an estimate lacks.
     const double step = std::pow(10.0, std::floor(std::log10(std::max(amount, 10.0))) - 1.0);
     const double rounded = std::round(amount / step) * step;
+    if (rounded == 0.0) {  // Japanese calls the other amounts approximate.
+        return {currency == "JPY" ? GOSSIP_TEXT("¥0") : currency == "USD" ? GOSSIP_TEXT("$0") : "0 %1", {currency}};
+    }
     // English counts in thousands and uses the first argument. Japanese counts in ten thousands and uses the second.
     return {currency == "JPY"   ? GOSSIP_TEXT("¥%1")
             : currency == "USD" ? GOSSIP_TEXT("$%1")
@@ -207,12 +209,10 @@ StudyPage studyPage(const Study& study)
     page.foundTitle = {hasDefects ? GOSSIP_TEXT("Found only together") : GOSSIP_TEXT("Right only together"), {}};
     page.missedTitle = {hasDefects ? GOSSIP_TEXT("Still missed") : GOSSIP_TEXT("Still wrong"), {}};
     if (!study.data.hasSimulatedSites) {
-        page.sitesTitle = {hasDefects ? GOSSIP_TEXT("Who gains: misses (false alarms), first seed")
-                                      : GOSSIP_TEXT("Who gains: errors, first seed"),
-                           {}};
+        page.sitesTitle = {GOSSIP_TEXT("Who gains: alone → together, first seed"), {}};
         page.siteColumns[0] = {GOSSIP_TEXT("Site"), {}};
-        page.siteColumns[1] = {wording::armLabel(study, StudyArm::local), {}};
-        page.siteColumns[2] = {wording::armLabel(study, StudyArm::gossip), {}};
+        page.siteColumns[1] = {hasDefects ? GOSSIP_TEXT("Missed defects") : GOSSIP_TEXT("Misclassified"), {}};
+        page.siteColumns[2] = hasDefects ? LocalizedText{GOSSIP_TEXT("False alarms"), {}} : LocalizedText();
         page.sites = studySiteRows(study);
     }
     const auto best = std::ranges::find(page.sites, true, &StudyPage::SiteRow::gainsMost);

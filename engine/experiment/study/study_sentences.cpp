@@ -127,6 +127,16 @@ bool costsMoreThanToday(const Study& study, const TestResult& result)
     return today && result.yearlyCost && result.yearlyCost->mean > *today;
 }
 
+/// Returns the result of the models that the verdict favors if today's inspection is cheaper still, and otherwise null.
+const TestResult* favoriteDearerThanToday(const Study& study)
+{
+    const bool isAlone = study.verdict == StudyVerdict::alone;
+    const bool hasFavorite =
+        isAlone || study.verdict == StudyVerdict::together || study.verdict == StudyVerdict::togetherIfDefectsSpread;
+    const TestResult& result = study.arm(isAlone ? StudyArm::local : StudyArm::gossip).own;
+    return hasFavorite && !study.data.hasSimulatedSites && costsMoreThanToday(study, result) ? &result : nullptr;
+}
+
 LocalizedText notUsableHeadline(const Study& study)
 {
     const TestResult& best = betterResult(study);
@@ -159,6 +169,28 @@ LocalizedText openHeadline(const Study& study)
                          : GOSSIP_TEXT("Too early to tell: the balanced accuracy is %1 alone and %2 together."),
             {roundedPercent(alone.missed.value_or(alone.score).mean),
              roundedPercent(together.missed.value_or(together.score).mean)}};
+}
+
+LocalizedText verdictHeadline(const Study& study)
+{
+    switch (study.verdict) {
+    case StudyVerdict::checkData:
+        return {GOSSIP_TEXT("Check the data before you trust this result of %1."), {quality(betterResult(study))}};
+    case StudyVerdict::notUsable:
+        return notUsableHeadline(study);
+    case StudyVerdict::together:
+        return ownGainSentence(study);
+    case StudyVerdict::togetherIfDefectsSpread:
+        return spreadHeadline(study);
+    case StudyVerdict::alone:
+        return {study.ownGain.interval && study.ownGain.interval->high < 0.0
+                    ? GOSSIP_TEXT("Training together is worse than training alone, which gives %1.")
+                    : GOSSIP_TEXT("Training alone is enough: %1."),
+                {quality(study.arm(StudyArm::local).own)}};
+    case StudyVerdict::open:
+        break;
+    }
+    return openHeadline(study);
 }
 
 LocalizedText samplesToDecideSentence(const Study& study)
@@ -236,11 +268,10 @@ LocalizedText verdictExplanation(const Study& study)
 
 LocalizedText trialStep(const Study& study, const std::string& bestSite)
 {
-    const StudyArm arm = study.verdict == StudyVerdict::alone ? StudyArm::local : StudyArm::gossip;
-    if (costsMoreThanToday(study, study.arm(arm).own)) {
+    if (favoriteDearerThanToday(study)) {
         return {GOSSIP_TEXT("Keep today’s inspection for now: in this estimate, it costs less."), {}};
     }
-    if (arm == StudyArm::local) {
+    if (study.verdict == StudyVerdict::alone) {
         return {GOSSIP_TEXT("Try each site’s own model beside today’s inspection for a month."), {}};
     }
     if (study.verdict == StudyVerdict::togetherIfDefectsSpread) {
@@ -324,6 +355,12 @@ LocalizedText joined(const LocalizedText& first, const LocalizedText& second)
     return {GOSSIP_TEXT("%1 %2"), {first, second}};
 }
 
+bool lacksConsent(const Study& study)
+{
+    const StudyArmResult& alone = study.arm(StudyArm::local);
+    return study.data.isOnSeveralPcs && !alone.hasDiverged && !alone.other;
+}
+
 LocalizedText headline(const Study& study)
 {
     if (!hasComparison(study)) {
@@ -331,24 +368,13 @@ LocalizedText headline(const Study& study)
         return {GOSSIP_TEXT("“%1” has no result, because its training diverged."),
                 {translatable(armLabel(study, arm))}};
     }
-    switch (study.verdict) {
-    case StudyVerdict::checkData:
-        return {GOSSIP_TEXT("Check the data before you trust this result of %1."), {quality(betterResult(study))}};
-    case StudyVerdict::notUsable:
-        return notUsableHeadline(study);
-    case StudyVerdict::together:
-        return ownGainSentence(study);
-    case StudyVerdict::togetherIfDefectsSpread:
-        return spreadHeadline(study);
-    case StudyVerdict::alone:
-        return {study.ownGain.interval && study.ownGain.interval->high < 0.0
-                    ? GOSSIP_TEXT("Training together is worse than training alone, which gives %1.")
-                    : GOSSIP_TEXT("Training alone is enough: %1."),
-                {quality(study.arm(StudyArm::local).own)}};
-    case StudyVerdict::open:
-        break;
+    if (const TestResult* favorite = favoriteDearerThanToday(study)) {
+        return {
+            GOSSIP_TEXT("Keep today’s inspection for now: it costs %1 a year, and the model’s errors would cost %2."),
+            {roundedAmount(*todaysYearlyCost(study.prices), study.prices.currency),
+             roundedAmount(favorite->yearlyCost->mean, study.prices.currency)}};
     }
-    return openHeadline(study);
+    return verdictHeadline(study);
 }
 
 LocalizedText explanation(const Study& study)
@@ -362,6 +388,9 @@ LocalizedText explanation(const Study& study)
     } else if (study.disagreeingSite) {
         caveat = {GOSSIP_TEXT("The labels of %1 disagree with those of the other sites."),
                   {study.data.sites[*study.disagreeingSite]}};
+    }
+    if (hasComparison(study) && favoriteDearerThanToday(study)) {
+        caveat = joined(verdictHeadline(study), caveat);
     }
     return hasComparison(study) ? joined(caveat, verdictExplanation(study)) : caveat;
 }
@@ -386,6 +415,9 @@ LocalizedText nextStep(const Study& study, const std::string& bestSite)
         return {GOSSIP_TEXT("Do not invest in gossip on this result alone. Try the centralized model, and repeat the "
                             "study with data from real sites."),
                 {}};
+    }
+    if (study.verdict == StudyVerdict::open && lacksConsent(study)) {
+        return {GOSSIP_TEXT("Ask every site to allow the test on other sites’ parts, and repeat the study."), {}};
     }
     if (study.verdict == StudyVerdict::open) {
         return {study.isComplete

@@ -16,6 +16,9 @@ std::string roundedPercent(double rate);
 /// Puts two texts one after the other. Either may be empty.
 LocalizedText joined(const LocalizedText& first, const LocalizedText& second);
 
+/// Returns true if the test on other sites' parts is missing because a site's policy forbids it.
+bool lacksConsent(const Study& study);
+
 LocalizedText headline(const Study& study);
 LocalizedText explanation(const Study& study);
 /// \param bestSite  The site that gains most from training together, or empty.

@@ -74,6 +74,7 @@ private Q_SLOTS:
     void checkDataSaysWhatToFix();
     void notUsableSaysWhetherCentralizedWouldDo();
     void aGainOnOtherPartsComesWithTheResultOnOwnParts();
+    void aCheaperInspectionOfTodayLeadsThePage();
     void aloneIsEnoughOrBetter();
     void openGivesTheRangeAndWhatWouldDecide();
     void simulatedSitesAdviseNoInvestment();
@@ -107,11 +108,11 @@ void TestStudyPage::togetherShowsTheGainAndWhoGains()
                                         "2.0 MB of models instead of 27.0 MB of images.");
     QVERIFY(page.recommended == StudyArm::gossip);
     QCOMPARE(barsOf(page.charts[0]), "19 %, 7 %, 6 %");
-    QCOMPARE(english(page.charts[0].caption), "Out of 68 defects · false alarms 4 % / 3 % / 3 %");
+    QCOMPARE(english(page.charts[0].caption), "68 defects · false alarms: 4 % alone, 3 % together");
     QCOMPARE(barsOf(page.charts[1]), "58 %, 7 %, 6 %");
     QCOMPARE(page.charts[0].axisMax, page.charts[1].axisMax);
     QCOMPARE(barsOf(page.charts[2]), "¥25 million, ¥10 million, ¥9 million");
-    QVERIFY(english(page.sites[2].alone).startsWith("8 out of 20 ("));
+    QVERIFY(english(page.sites[2].errors).contains(QRegularExpression("^8 → \\d of 20$")));
     QVERIFY(page.sites[2].gainsMost && !page.sites[1].gainsMost);
     QVERIFY(english(page.nextStep).endsWith("starting in Bangkok."));
     QCOMPARE(barsOf(studyPage(sampleStudy({.hasGoodClass = false})).charts[0]), "81 %, 93 %, 94 %");
@@ -170,6 +171,19 @@ void TestStudyPage::aGainOnOtherPartsComesWithTheResultOnOwnParts()
     QVERIFY(english(studyPage(study).headline).endsWith("On own parts it makes little difference."));
 }
 
+void TestStudyPage::aCheaperInspectionOfTodayLeadsThePage()
+{
+    for (const auto verdict : {StudyVerdict::together, StudyVerdict::togetherIfDefectsSpread, StudyVerdict::alone}) {
+        Study study = sampleStudy({.verdict = verdict, .hasPrices = true});
+        const QString comparison = english(studyPage(study).headline);
+        study.prices.todaysMonthlyCost = 1e5;
+        study.prices.todaysMissRate = 0.0;
+        QVERIFY(
+            english(studyPage(study).headline).startsWith("Keep today’s inspection for now: it costs ¥1.2 million"));
+        QVERIFY(english(studyPage(study).explanation).startsWith(comparison));
+    }
+}
+
 void TestStudyPage::aloneIsEnoughOrBetter()
 {
     Study study = sampleStudy({StudyVerdict::alone});
@@ -186,6 +200,12 @@ void TestStudyPage::openGivesTheRangeAndWhatWouldDecide()
     QVERIFY(english(page.explanation).contains("About 120 more test defects"));
     const StudyPage priced = studyPage(sampleStudy({.verdict = StudyVerdict::open, .hasPrices = true}));
     QVERIFY(english(priced.explanation).contains("a loss of ¥3.6 million and a saving of ¥14 million"));
+
+    Study onPcs = sampleStudy({StudyVerdict::open});
+    onPcs.data.isOnSeveralPcs = true;
+    onPcs.arms[0].other.reset();
+    QVERIFY(english(studyPage(onPcs).nextStep).startsWith("Ask every site to allow the test"));
+    QVERIFY(english(studyPage(onPcs).status).contains("node.json"));
 }
 
 void TestStudyPage::simulatedSitesAdviseNoInvestment()

@@ -197,7 +197,7 @@ void TestStudyScreen::enterPrices()
         user::control<QLineEdit>(window(), name).setText(text);
     }
     click("Apply");
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!session().isReading(), kPatienceMs);
     processPendingEvents();
 }
 
@@ -465,6 +465,8 @@ void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
         QVERIFY(tiles.count() > 0);
         for (int i = 0; i < tiles.count(); ++i) {
             QCOMPARE(tiles.item(i)->text().left(2), decisions[i]);
+            QCOMPARE(tiles.item(i)->font().bold(), decisions[i] == "NG");
+            QVERIFY(tiles.item(i)->text().endsWith(files[i].right(5)));
         }
         QVERIFY(shows(QString("OK: %1 · NG: %2").arg(decisions.count("OK")).arg(decisions.count("NG"))));
         int missed = 0;
@@ -509,8 +511,10 @@ void TestStudyScreen::aStudyRunsOnSeveralPcs()
     const test::NodeThread b(path("B.member"), {a.address}, {}, path("parts/B"));
     QTest::keyClicks(&user::control<QLineEdit>(*dialog, "Address of a PC"), QString::fromStdString(a.address) + u'\r');
     QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
+    enterPrices();
     click(start);
     QVERIFY(shows("Training on several PCs…"));
+    QTRY_VERIFY_WITH_TIMEOUT(shows("The PCs have finished"), kPatienceMs);
 
     m_rig.language().setChoice("ja");
     processPendingEvents();
@@ -521,10 +525,12 @@ void TestStudyScreen::aStudyRunsOnSeveralPcs()
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     QVERIFY(shows("A, B · 2 sites · 240 images") && shows("Provisional result") && shows("was not made"));
     QVERIFY(user::findIn<QPushButton>(window(), "Watch it train") == nullptr);
-    enterPrices();
-    QVERIFY(shows("not chosen at these prices"));
+    QVERIFY(shows("Cost of errors per year") && !shows("not chosen at these prices"));
+    QVERIFY(user::findIn<QPushButton>(window(), "Prices…") == nullptr);
+    QVERIFY(QDir(session().folder()).dirName().startsWith("study-plant-"));
     click("Use the model");
     user::choose(window(), "Model", "The model trained by all-reduce");
+    QVERIFY(user::findIn<QPushButton>(window(), "Reset") == nullptr);
     QVERIFY(QFile::exists(exportTo("from-pcs")));
 
     click("2 Result");

@@ -52,7 +52,9 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(button("invitePc")->isEnabled(), kWaitMs);
         }
         QVERIFY(textOfLabel("clusterProblems").contains(QStringLiteral("already a member")));
-        QTRY_VERIFY(textOfLabel("nextStep").contains(QStringLiteral("gossiplab-cli cluster node --join A.member")));
+        QTRY_VERIFY(
+            textOfLabel("nextStep").contains(QStringLiteral("gossiplab-cli cluster node --join NAME.member --data")));
+        QVERIFY(!user::visibleText(*dialog).contains(QStringLiteral("backup")));
 
         const gossip::DatasetPtr data = *gossip::datasets::load(endlessScenario().dataset, {});
         const NodeThread a(folder.filePath(QStringLiteral("A.member")).toStdString(), {}, data);

@@ -108,7 +108,7 @@ private Q_SLOTS:
             QVERIFY(predictions.item(i)->text().contains(QString::fromStdString(dataset.classNames[label])));
             QVERIFY(!predictions.item(i)->icon().isNull());
         }
-        QCOMPARE(predictions.item(3)->text(), QStringLiteral("unreadable"));
+        QVERIFY(predictions.item(3)->text().startsWith(QStringLiteral("unreadable\n")));
     }
 
     void aWorkloadWithoutDataHasNoModelSections()

@@ -197,6 +197,7 @@ void TestStudyReport::amountsAreSaidAsInJapanese()
     QCOMPARE(japanese.text(roundedAmount(73662696.0, "JPY")), "約7,400万円");
     QCOMPARE(japanese.text(roundedAmount(123456789.0, "JPY")), "約1.2億円");
     QCOMPARE(japanese.text(roundedAmount(8260.0, "JPY")), "約8,300円");
+    QCOMPARE(japanese.text(roundedAmount(0.0, "JPY")), "0円");
     QCOMPARE(japanese.text(roundedAmount(1234567.0, "USD")), "約120万ドル");
 }
 

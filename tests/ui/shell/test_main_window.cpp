@@ -96,7 +96,7 @@ private Q_SLOTS:
     void recentWorkIsNamedByItsDataAndLocalTime()
     {
         const QString time =
-            QDateTime::fromString("2026-01-31T23:59:58Z", Qt::ISODate).toLocalTime().toString("yyyy-MM-dd HH:mm");
+            QDateTime::fromString("2026-01-31T23:59:58Z", Qt::ISODate).toLocalTime().toString("yyyy-MM-dd HH:mm:ss");
         const QList<std::pair<QString, QString>> labels = {
             {"study-部品-20260131T235958Z", "Study of 部品 (" + time + ")"},
             {"line-2-study-20260131T235958Z-2", "Study of line-2 (" + time + ")"},

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/inspection.h>
 
 #include <functional>
 #include <memory>
@@ -13,7 +14,8 @@ struct StudyOffer {
     Scenario scenario;
     DatasetPtr localData;  ///< Null if the study has already begun.
     /// Starts or resumes the study. The scenario has the classes and categories that the user has listed.
-    std::function<void(std::shared_ptr<NodeAgent>, const Scenario&)> start;
+    std::function<void(std::shared_ptr<NodeAgent>, const Scenario&, const ProductionAssumptions&)> start;
+    ProductionAssumptions prices = {};  ///< A new study chooses its thresholds at these prices.
 };
 
 }  // namespace gossip::ui

@@ -11,6 +11,7 @@
 #include <QDir>
 #include <QDragEnterEvent>
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QLocale>
 #include <QMimeData>
 #include <QProgressBar>
@@ -43,6 +44,8 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
     const LocalizedText& problem = prediction.rejection.text.empty() ? prediction.warning : prediction.rejection;
     SampleTile tile;
     tile.image = sample.image;
+    tile.fileName = QFileInfo(sample.file).fileName();
+    tile.isRejected = prediction.verdict == datasets::Verdict::defect;
     tile.details = problem.text.empty() ? source : PredictionPanel::tr("%1: %2").arg(source, engineText(problem));
     if (!prediction.rejection.text.empty()) {
         tile.caption << PredictionPanel::tr("unreadable");
@@ -56,7 +59,7 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
         return tile;
     }
     tile.caption << QString::fromStdString(datasets::verdictText(prediction))
-                 << PredictionPanel::tr("defect score %1").arg(percentText(prediction.defectScore, 0));
+                 << PredictionPanel::tr("defect score %1").arg(percentText(prediction.defectScore));
     if (prediction.verdict == datasets::Verdict::defect) {
         tile.caption << name;
     }

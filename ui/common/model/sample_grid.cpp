@@ -13,7 +13,7 @@ namespace {
 
 constexpr Px kTileImageSide(64);
 constexpr Px kTileWidth(108);
-constexpr Px kTileHeight(126);
+constexpr Px kTileHeight(142);
 constexpr std::size_t kTilesInOneRow = 5;
 
 QIcon tileIcon(const QImage& image)
@@ -51,10 +51,15 @@ void SampleGrid::setTiles(const std::vector<SampleTile>& tiles)
     setGridSize(hasImages ? tileSize : QSize());
     for (const SampleTile& tile : tiles) {
         auto* entry = new QListWidgetItem(this);
+        if (tile.isRejected) {
+            entry->setForeground(theme().failedText);
+        }
         if (hasImages) {
             entry->setIcon(tileIcon(tile.image));
-            entry->setText(tile.caption.join(u'\n'));
-            entry->setFont(uiFont(11));
+            entry->setFont(uiFont(11, tile.isRejected));
+            const QString name =
+                QFontMetrics(entry->font()).elidedText(tile.fileName, Qt::ElideMiddle, tileSize.width() - 12);
+            entry->setText((tile.caption.join(u'\n') + u'\n' + name).trimmed());
             entry->setTextAlignment(Qt::AlignHCenter | Qt::AlignTop);
             entry->setSizeHint(tileSize);
             entry->setToolTip(Qt::convertFromPlainText(tile.details, Qt::WhiteSpaceNormal));

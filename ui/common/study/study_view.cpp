@@ -80,7 +80,7 @@ QString studySitesHtml(const StudyPage& page)
         row({engineText(page.siteColumns[0]), engineText(page.siteColumns[1]), engineText(page.siteColumns[2])},
             QStringLiteral("color:") + theme().muted.name());
     for (const StudyPage::SiteRow& site : page.sites) {
-        rows += row({QString::fromStdString(site.site), engineText(site.alone), engineText(site.together)},
+        rows += row({QString::fromStdString(site.site), engineText(site.errors), engineText(site.falseAlarms)},
                     site.gainsMost ? QStringLiteral("font-weight:bold") : QString());
     }
     return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);

@@ -82,7 +82,7 @@ void StudyProgress::refresh()
     if (experiment.phase() == StudyPhase::running) {
         m_bar->setValue(int(experiment.progress().fraction * kStudyProgressSteps));
     } else if (m_session.isActiveOnPcs()) {
-        m_bar->setValue(int(m_session.shareDoneOnPcs() * kStudyProgressSteps));
+        m_bar->setValue(int(m_session.runsDoneOnPcs().rate() * kStudyProgressSteps));
     } else if (!experiment.isActive()) {
         m_bar->setValue(0);
     }

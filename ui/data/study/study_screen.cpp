@@ -59,6 +59,10 @@ void StudyScreen::refresh()
     const bool isOnPcs = shown.study() ? shown.study()->data.isOnSeveralPcs : shown.isActiveOnPcs();
     if (hasResults) {
         m_view->setPage(studyPage(*shown.study()), shown.images());
+    } else if (const Proportion done = shown.runsDoneOnPcs(); shown.isActiveOnPcs() && done.count > 0) {
+        m_view->setQuestion(
+            tr("The PCs have finished %1 of at least %2 training runs.").arg(done.count).arg(done.total),
+            tr("A first result appears once the PCs have trained alone, by gossip and by all-reduce."));
     } else if (shown.isActive() || shown.study()) {
         m_view->setQuestion(
             tr("Is gossip worth it on your data?"),
@@ -68,7 +72,8 @@ void StudyScreen::refresh()
     } else {
         m_view->setQuestion(shown.failure().isEmpty() ? tr("Reading the study…") : QString(), {});
     }
-    m_view->setOffersPrices(hasResults && shown.study()->data.goodClass);
+    // Several PCs test at one threshold only, so later prices would judge thresholds that do not fit them.
+    m_view->setOffersPrices(hasResults && !isOnPcs && shown.study()->data.goodClass);
     m_failure->setText(shown.failure());
     m_failure->setVisible(!shown.failure().isEmpty());
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.

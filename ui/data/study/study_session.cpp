@@ -56,14 +56,19 @@ void StudySession::start(const Scenario& scenario)
     });
 }
 
+ProductionAssumptions StudySession::earlierPrices(const Scenario& scenario) const
+{
+    const auto earlier = m_pricesByDataPath.find(scenario.dataset.path);
+    return earlier == m_pricesByDataPath.end() ? ProductionAssumptions() : earlier->second;
+}
+
 void StudySession::startOnPcs(std::shared_ptr<NodeAgent> agent, NewSiteStudy wanted)
 {
     close();
-    m_dataPath = wanted.scenario.dataset.path;
-    if (const auto earlier = m_pricesByDataPath.find(m_dataPath); earlier != m_pricesByDataPath.end()) {
-        wanted.prices = earlier->second;
-    }
-    const QString target = reserveRunFolder(m_reservation, wanted.scenario, "study-");
+    m_pricesByDataPath[wanted.scenario.dataset.path] = wanted.prices;
+    Scenario named = wanted.scenario;
+    named.name = agent->status().name;  // The folder names the report, which is not about this PC's data alone.
+    const QString target = reserveRunFolder(m_reservation, named, "study-");
     runOnPcs(std::move(agent), target, std::move(wanted));
 }
 
@@ -75,7 +80,7 @@ void StudySession::runOnPcs(std::shared_ptr<NodeAgent> agent, const QString& tar
             return m_loader.load(spec, [&stop](double) { return !stop.stop_requested(); });
         };
         const auto onProgress = [&](std::size_t finished, std::size_t total) {
-            m_onPcs.post([this, target, share = double(finished) / double(total)] { onSavedOnPcs(target, share); });
+            m_onPcs.post([this, target, done = Proportion{finished, total}] { onSavedOnPcs(target, done); });
         };
         const Result<void> outcome = nodes->runStudy({QDir::toNativeSeparators(target).toStdString(), newStudy, load,
                                                       onProgress, [&stop] { return !stop.stop_requested(); }});
@@ -85,18 +90,18 @@ void StudySession::runOnPcs(std::shared_ptr<NodeAgent> agent, const QString& tar
             Q_EMIT changed();
         };
     };
-    m_shareDoneOnPcs = 0.0;
+    m_runsDoneOnPcs = {};
     m_failure = m_onPcs.startCancelable(work);
     Q_EMIT changed();
 }
 
 /// The folder holds a study only from the end of its first run.
-void StudySession::onSavedOnPcs(const QString& target, double shareDone)
+void StudySession::onSavedOnPcs(const QString& target, Proportion runsDone)
 {
     if (std::exchange(m_folder, target) != target) {
         addRecentFile(RecentKind::experiments, target);
     }
-    m_shareDoneOnPcs = shareDone;
+    m_runsDoneOnPcs = runsDone;
     requestRead();
 }
 

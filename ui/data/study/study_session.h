@@ -43,13 +43,15 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
     [[nodiscard]] bool isActive() const { return m_experiment.isActive() || isActiveOnPcs(); }
     [[nodiscard]] bool isActiveOnPcs() const { return m_onPcs.isBusy(); }
-    [[nodiscard]] double shareDoneOnPcs() const { return m_shareDoneOnPcs; }  ///< From 0 to 1.
+    [[nodiscard]] Proportion runsDoneOnPcs() const { return m_runsDoneOnPcs; }  ///< The total is a lower bound.
     /// True while study() may be older than the folder.
     [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] bool canResume() const { return !isActive() && !isReading() && study() && !study()->isComplete; }
+    /// Returns the prices that were last entered for the data of \p scenario, or blank ones.
+    [[nodiscard]] ProductionAssumptions earlierPrices(const Scenario& scenario) const;
 
     /// The next four replace the study, which must not be active.
-    /// A study starts with the prices that were entered for the previous study of the same data.
+    /// A study on one PC starts with the prices that were entered for the previous study of the same data.
     void start(const Scenario& scenario);
     void startOnPcs(std::shared_ptr<NodeAgent> agent, NewSiteStudy wanted);
     void open(const QString& folder);  ///< Needs neither the data nor permission to write.
@@ -75,7 +77,7 @@ private:
     static Result<void> readFolder(const std::string& folder, const std::optional<ProductionAssumptions>& newPrices,
                                    Contents& contents);
     void runOnPcs(std::shared_ptr<NodeAgent> agent, const QString& target, std::optional<NewSiteStudy> wanted);
-    void onSavedOnPcs(const QString& target, double shareDone);
+    void onSavedOnPcs(const QString& target, Proportion runsDone);
     void onPhaseChanged();
     void onUpdated();
     void requestRead();
@@ -92,7 +94,7 @@ private:
     std::size_t m_finishedRuns = 0;  ///< As of the latest request to read the results.
     bool m_isReadRequested = false;
     bool m_resumesAfterOpening = false;
-    double m_shareDoneOnPcs = 0.0;
+    Proportion m_runsDoneOnPcs;
     FolderReservation m_reservation;
     // The jobs are declared last, so that their tasks end before the other members are destroyed.
     BackgroundJob m_reading;

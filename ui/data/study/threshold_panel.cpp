@@ -116,6 +116,7 @@ void ThresholdPanel::refreshSlider()
     setRole(m_origin, isByHand ? "warning" : "muted");
     m_origin->setText(isByHand ? tr("Set by hand. It changes the trial and the export, but not the result.")
                                : tr("The threshold that the study reports."));
+    m_reset->setVisible(curve.size() > 1);
     m_reset->setEnabled(isByHand);
 }
 

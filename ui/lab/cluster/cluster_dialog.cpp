@@ -3,6 +3,7 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/prices/price_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/role.h"
@@ -68,7 +69,7 @@ ClusterDialog::ClusterDialog(LabSession& lab, QWidget* window) : QDialog(window)
     makeButtons();
     layOut();
     setTexts();
-    resize(QSize(52, 21) * fontMetrics().height());
+    resize(QSize(56, 30) * fontMetrics().height());
     const QSettings settings;
     m_address->setText(settings.value(QLatin1String(kPeersKey)).toString());
     join(settings.value(QLatin1String(kMemberKey)).toString());
@@ -109,6 +110,7 @@ void ClusterDialog::makeButtons()
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
     m_start = makeButton("startOnPcs", [this] { m_study ? startStudy() : prepareStart(); });
+    m_prices = makeButton("studyPrices", [this] { askForPrices(); });
     m_watch = makeButton("watchPcs", [this] { attachToRun(m_lab.nextScenario(), {}); });
     m_leave = makeButton("leavePcs", [this] { m_lab.control().leave(); });
     m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
@@ -158,7 +160,7 @@ void ClusterDialog::layOut()
     column->addWidget(m_report);
     column->addWidget(m_next);
     column->addWidget(m_problems);
-    addRow({m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
+    addRow({m_prices, m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
 }
 
 void ClusterDialog::setTexts()
@@ -191,6 +193,8 @@ void ClusterDialog::setTexts()
         name(m_start, tr("Run the study on these PCs"),
              tr("Each PC trains and tests on its own data, and sends only models and counts."));
     }
+    name(m_prices, tr("Prices…"), tr("The thresholds are chosen at these prices, so enter them before the start."));
+    m_prices->setVisible(m_study && m_study->localData);
     name(m_watch, tr("Watch the run"),
          tr("Shows and records the current run from now on. If the run has ended, fetches its result."));
     name(m_leave, tr("Stop watching"), tr("Stops recording in this window. The run continues on the PCs."));
@@ -234,15 +238,17 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
         return tr("“%1” is running on these PCs.").arg(scenarioTitle(status.run->scenario));
     }
     if (absent != status.pcs.end()) {
-        return tr("Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add "
-                  "--data FOLDER):\ngossiplab-cli cluster node --join %1.member")
-            .arg(QString::fromStdString(absent->name), QString::number(gossip::kClusterPort));
+        return tr("Copy each member file to its PC, and run this command there. Port %1 must be open. Built-in data "
+                  "need no --data.\ngossiplab-cli cluster node --join NAME.member --data FOLDER")
+            .arg(gossip::kClusterPort);
     }
     if (status.pcs.empty()) {
         return tr("Invite each PC that will train, including this one if it takes part.");
     }
     if (m_study && !status.connectedNodes().empty()) {
-        return tr("Ready for the study. Every node must have been started with --data.");
+        return !m_study->localData
+                   ? tr("Ready for the study.")
+                   : tr("Ready for the study. Enter any prices now, because they cannot be changed later.");
     }
     return status.connectedNodes().empty() ? tr("No PC is responding.")
                                            : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab.settings()));
@@ -345,7 +351,8 @@ void ClusterDialog::changeMembers(const MemberTask& task, bool needsConfirmation
         }
         const bool hasFailed = !change || (needsConfirmation && !change->isConfirmed);
         m_error = hasFailed ? lines.join(u'\n') : QString();
-        m_report->setText(hasFailed ? QString() : lines.join(u'\n'));
+        // It is usual that no node is running yet when a PC is invited.
+        m_report->setText(change && change->isConfirmed ? lines.join(u'\n') : QString());
         refresh();
     };
     m_report->setText(tr("Contacting the PCs…"));
@@ -446,12 +453,21 @@ void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
     }
 }
 
+void ClusterDialog::askForPrices()
+{
+    auto* dialog = new PriceDialog(m_study->prices, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &PriceDialog::entered, this,
+            [this](const ProductionAssumptions& prices) { m_study->prices = prices; });
+    dialog->open();
+}
+
 void ClusterDialog::startStudy()
 {
     StudyOffer offer = *m_study;
     if (confirmListedValues(offer.scenario, offer.localData)) {
         hide();  // The main window shows the study, or why it cannot start.
-        offer.start(m_agent, offer.scenario);
+        offer.start(m_agent, offer.scenario, offer.prices);
     }
 }
 

@@ -27,8 +27,8 @@ struct StudyPage {
     };
     struct SiteRow {
         std::string site;
-        LocalizedText alone;  ///< Such as "8 of 20".
-        LocalizedText together;
+        LocalizedText errors;       ///< Alone and together, such as "8 → 2 of 20".
+        LocalizedText falseAlarms;  ///< Empty without a good class.
         bool gainsMost = false;
     };
 
