@@ -155,11 +155,6 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
     if (!step.observed.empty() && !isOneOf(metricNames, step.observed)) {
         return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
     }
-    if (!step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
-        return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
-                                 "such as [0.1, 0.5]"),
-                     {pathTo(path, "limits")});
-    }
     return {};
 }
 
@@ -292,6 +287,21 @@ std::optional<std::string> findUnknownPlaceholder(const std::vector<LessonStep>&
     return unknown;
 }
 
+/// Checks that a step has limits only if its result is predicted, and that it has them if the prediction needs them.
+Result<void> checkLimits(const LessonStep& step, std::size_t index, bool isOpenQuestion)
+{
+    const std::string path = pathTo(pathTo(std::string(kStepsFile) + ": steps", index), "limits");
+    if (isOpenQuestion && !step.limits.empty()) {
+        return error(GOSSIP_TEXT("%1: a step without an explanation is an open question and has no limits"), {path});
+    }
+    if (!isOpenQuestion && !step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
+        return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
+                                 "such as [0.1, 0.5]"),
+                     {path});
+    }
+    return {};
+}
+
 /// Adds the texts of one language to the lesson and its steps.
 Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const lesson::LessonContent& content,
                             const std::string& file)
@@ -313,6 +323,7 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
         }
         LessonStep& step = lesson.steps[i];
         const lesson::StepContent& stepContent = content.steps[i];
+        GOSSIP_TRY(checkLimits(step, i, stepContent.explanation.empty()));
         const std::string line = std::to_string(stepContent.line);
         const std::size_t answers = step.limits.empty() ? 0 : step.limits.size() + 1;
         if (stepContent.answers.size() != answers) {

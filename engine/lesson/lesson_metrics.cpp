@@ -114,12 +114,15 @@ std::string formatLessonValue(const std::string& metric, double value)
     return formatFixed(percent, percent < 0.095 ? 2 : percent < 9.95 ? 1 : 0) + " %";
 }
 
-LocalizedText describeTypicalResult(const LessonStep& step)
+std::optional<LocalizedText> describeTypicalResult(const LessonStep& step)
 {
     const auto format = [&step](double value) { return formatLessonValue(step.observed, value); };
-    return {GOSSIP_TEXT("Over %1 seeds: median %2, range %3 to %4."),
-            {std::to_string(kTypicalSeeds), format(step.typical->median), format(step.typical->minimum),
-             format(step.typical->maximum)}};
+    if (!step.typical || format(step.typical->minimum) == format(step.typical->maximum)) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("Over %1 seeds: median %2, range %3 to %4."),
+                         {std::to_string(kTypicalSeeds), format(step.typical->median), format(step.typical->minimum),
+                          format(step.typical->maximum)}};
 }
 
 std::size_t correctAnswerIndex(const LessonStep& step, double measured)

@@ -118,8 +118,8 @@ Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const
         }
         const std::vector<LessonMetrics>& seeds = answers.at(step.id);
         blocks.emplace_back(measuredTable(step, seeds, language));
-        if (step.typical) {
-            blocks.emplace_back(Paragraph{Kind::note, {describeTypicalResult(step)}});
+        if (const std::optional<LocalizedText> typical = describeTypicalResult(step)) {
+            blocks.emplace_back(Paragraph{Kind::note, {*typical}});
         }
         blocks.emplace_back(
             modelAnswerParagraph(fillPlaceholders(step.explanation.at(language), lesson, seeds.front(), observed)));

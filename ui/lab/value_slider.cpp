@@ -6,9 +6,6 @@
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
-#include <QMouseEvent>
-#include <QStyle>
-
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -41,7 +38,6 @@ ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::f
     column->setSpacing(0);
     column->addLayout(labels);
     column->addWidget(m_slider);
-    m_slider->installEventFilter(this);
     m_delay.setSingleShot(true);
     m_delay.setInterval(kSliderThrottleMs);
     connect(m_slider, &QSlider::valueChanged, this, [this](int index) {
@@ -70,18 +66,6 @@ void ValueSlider::showValue(double value)
     m_slider->setValue(int(nearest - m_values.begin()));
     m_value = m_lastReported = value;
     refresh();
-}
-
-/// A click on the groove moves the handle there, so that any value is one movement away.
-bool ValueSlider::eventFilter(QObject* watched, QEvent* event)
-{
-    if (event->type() == QEvent::MouseButtonPress && m_slider->isEnabled()) {
-        constexpr int kHandleWidth = 18;
-        const int x = static_cast<QMouseEvent*>(event)->pos().x() - kHandleWidth / 2;
-        m_slider->setValue(
-            QStyle::sliderValueFromPosition(0, m_slider->maximum(), x, m_slider->width() - kHandleWidth));
-    }
-    return QWidget::eventFilter(watched, event);
 }
 
 void ValueSlider::refresh()

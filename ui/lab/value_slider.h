@@ -29,9 +29,6 @@ public:
 Q_SIGNALS:
     void valuePicked(double value);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     void refresh();
 

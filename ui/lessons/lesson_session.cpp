@@ -108,11 +108,8 @@ QString LessonSession::explanation() const
         }
     }
     const std::string pattern = textInCurrentLanguage(step().explanation).toStdString();
-    QString text = QString::fromStdString(fillPlaceholders(pattern, lesson(), *progress().metrics, earlier));
-    if (step().typical) {
-        text += u' ' + engineText(describeTypicalResult(step()));
-    }
-    return withLocalPercentSigns(text);
+    return withLocalPercentSigns(
+        QString::fromStdString(fillPlaceholders(pattern, lesson(), *progress().metrics, earlier)));
 }
 
 }  // namespace gossip::ui

@@ -14,6 +14,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QRegularExpression>
 #include <QSlider>
 
 #include <map>
@@ -31,6 +32,13 @@ QStringList setupParagraphs(const Lesson& lesson)
                               textInCurrentLanguage(lesson.notation)};
     paragraphs.removeAll(QString());
     return paragraphs;
+}
+
+/// Keeps each number on the same line as its unit.
+QString withUnbrokenUnits(QString text)
+{
+    static const QRegularExpression space(QStringLiteral("(?<=[0-9]) (?=%|m?s\\b)"));
+    return text.replace(space, QString(QChar(QChar::Nbsp)));
 }
 
 }  // namespace
@@ -82,8 +90,8 @@ QLayout* LessonStrip::makeHeadingRow()
             [this] { showNotes(m_modelAnswer->text(), {textInCurrentLanguage(m_session.step().modelAnswer)}); });
     connect(m_setup, &QPushButton::clicked, this,
             [this] { showNotes(m_setup->text(), setupParagraphs(m_session.lesson())); });
-    connect(m_back, &QPushButton::clicked, this, [this] { m_session.goToStep(m_session.stepIndex() - 1); });
-    connect(m_next, &QPushButton::clicked, this, [this] { m_session.goToStep(m_session.stepIndex() + 1); });
+    connect(m_back, &QPushButton::clicked, this, [this] { goToStep(m_session.stepIndex() - 1); });
+    connect(m_next, &QPushButton::clicked, this, [this] { goToStep(m_session.stepIndex() + 1); });
     connect(leave, &QPushButton::clicked, &m_session, &LessonSession::end);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
@@ -113,11 +121,17 @@ QLayout* LessonStrip::makeAnswerRow()
     return row;
 }
 
+void LessonStrip::goToStep(std::size_t index)
+{
+    m_text->setFocus();  // A button that becomes disabled would pass the focus on to "Leave lesson".
+    m_session.goToStep(index);
+}
+
 /// The box is not modal, so that the student can use the formula while setting up a run.
 void LessonStrip::showNotes(const QString& title, const QStringList& paragraphs)
 {
-    auto* box =
-        new QMessageBox(QMessageBox::NoIcon, title, paragraphs.join(QStringLiteral("\n\n")), QMessageBox::Close, this);
+    const QString text = withUnbrokenUnits(paragraphs.join(QStringLiteral("\n\n")));
+    auto* box = new QMessageBox(QMessageBox::NoIcon, title, text, QMessageBox::Close, this);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setModal(false);
@@ -147,8 +161,9 @@ void LessonStrip::refreshTexts()
     m_description->setText(scenarioDescription(m_session.step().scenario));
     m_text->setFont(uiFont(14));
     m_text->setMinimumHeight(2 * m_text->fontMetrics().lineSpacing());  // The charts keep their size between steps.
-    m_text->setText(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation);
-    m_verdict->setText(m_session.isRunning() ? QString() : verdict());
+    m_text->setText(
+        withUnbrokenUnits(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation));
+    m_verdict->setText(m_session.isRunning() ? QString() : withUnbrokenUnits(verdict()));
 }
 
 void LessonStrip::refreshAnswers()
@@ -166,7 +181,7 @@ void LessonStrip::refreshAnswers()
     }
     m_answers->setExclusive(true);
 
-    const bool asksPercentage = !step.observed.empty() && step.answers.empty();
+    const bool asksPercentage = step.hasAnswer() && step.answers.empty();
     const QSignalBlocker blocker(m_percent);
     m_percent->setValue(guess.value_or(0));
     m_percent->setFixedWidth(kGuessSliderWidth.rounded());
@@ -218,19 +233,27 @@ QString LessonStrip::verdict() const
     }
     const std::optional<double> measured = m_session.measured();
     if (!measured) {
-        return tr("No result: the run ended before this could be measured.");
+        return step.observed == "time_to_target" ? tr("The workers did not reach the target accuracy.")
+                                                 : tr("No result: the run ended before this could be measured.");
     }
     if (step.hasAnswer() && progress.hasAddedFaults) {
         return tr("You added faults, so the explanation may not apply. Start the run again.");
     }
     const QString value = withLocalPercentSigns(QString::fromStdString(formatLessonValue(step.observed, *measured)));
-    if (step.answers.empty() || !progress.guess) {
-        return tr("Measured: %1").arg(value);
+    if (!step.hasAnswer()) {
+        return tr("Measured in the last run: %1").arg(value);
     }
-    const std::size_t correct = correctAnswerIndex(step, *measured);
-    return progress.guess == int(correct) ? tr("Measured: %1. Your prediction was correct.").arg(value)
-                                          : tr("Measured: %1. The correct answer is \"%2\".")
-                                                .arg(value, textInCurrentLanguage(step.answers[correct]));
+    QString text = tr("Measured: %1.").arg(value);
+    if (!step.answers.empty()) {
+        const std::size_t correct = correctAnswerIndex(step, *measured);
+        text = progress.guess == int(correct) ? tr("Measured: %1. Your prediction was correct.").arg(value)
+                                              : tr("Measured: %1. The correct answer is \"%2\".")
+                                                    .arg(value, textInCurrentLanguage(step.answers[correct]));
+    }
+    if (const std::optional<LocalizedText> typical = describeTypicalResult(step)) {
+        text += u' ' + engineText(*typical);
+    }
+    return text;
 }
 
 }  // namespace gossip::ui

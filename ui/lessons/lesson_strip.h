@@ -3,6 +3,8 @@
 
 #include <QFrame>
 
+#include <cstddef>
+
 class QButtonGroup;
 class QLabel;
 class QLayout;
@@ -26,6 +28,7 @@ public:
 private:
     QLayout* makeHeadingRow();
     QLayout* makeAnswerRow();
+    void goToStep(std::size_t index);
     void showNotes(const QString& title, const QStringList& paragraphs);
     void refresh();
     void refreshTexts();

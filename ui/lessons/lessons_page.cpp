@@ -75,7 +75,10 @@ LessonsPage::LessonsPage(LessonSession& session, QWidget* parent)
     centered->addStretch(1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
-    column->addWidget(scrollable(sheet));
+    column->setSpacing(0);
+    column->addWidget(scrollable(sheet), 1);
+    column->addWidget(makeLessonRule());
+    column->addLayout(makeStatusRow());  // It stays in view however long the list is.
 }
 
 QWidget* LessonsPage::makeContent()
@@ -99,8 +102,6 @@ QWidget* LessonsPage::makeContent()
             column->addWidget(makeLessonLabel(tr("%1: %2").arg(name, engineText(lesson.error())), "error", 13));
         }
     }
-    column->addWidget(makeLessonRule());
-    column->addLayout(makeStatusRow());
     column->addStretch(1);
     return content;
 }
@@ -143,6 +144,8 @@ QLayout* LessonsPage::makeStatusRow()
     connect(cancel, &QPushButton::clicked, &m_job, &BackgroundJob::requestStop);
     connect(&m_job, &BackgroundJob::busyChanged, cancel, &QWidget::setVisible);
     auto* row = new QHBoxLayout;
+    row->setContentsMargins(12, 6, 12, 6);
+    row->setSpacing(8);
     row->addWidget(openButton);
     row->addWidget(m_status, 1);
     row->addWidget(cancel);

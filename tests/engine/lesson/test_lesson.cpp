@@ -30,6 +30,7 @@ private Q_SLOTS:
     void valuesHaveTheirUnit();
     void theMeanErrorIsRelativeToTheTrueMean();
     void answersLieBetweenLimits();
+    void aRangeOfOneValueIsNotDescribed();
     void centralizedTrainingCountsOneWorker();
 
 private:
@@ -136,6 +137,8 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("falling limits", "lesson.json", "[0.08, 0.25]", "[0.25, 0.08]",
         "steps[2].limits[1]: 0.08 is out of range; it must be between 0.25 and");
     row("no limits", "lesson.json", ", \"limits\": [0.08, 0.25]", "", "steps[2].limits: only accuracies");
+    row("a graded open question", "lesson.json", "[\"exchange_rate\"]", "[\"exchange_rate\"], \"limits\": [0.1]",
+        "steps[3].limits: a step without an explanation is an open question");
     row("no median", "lesson.json", "\"limits\": [0.08, 0.25]",
         "\"limits\": [0.08, 0.25], \"typical\": [0.1, 0.2]}, {\"id\": \"next\"",
         "steps[2].typical: expected three numbers");
@@ -231,6 +234,16 @@ void TestLesson::answersLieBetweenLimits()
     QCOMPARE(correctAnswerIndex(step, 0.0), std::size_t(0));
     QCOMPARE(correctAnswerIndex(step, 0.3), std::size_t(1));
     QCOMPARE(correctAnswerIndex(step, 1.0), std::size_t(2));
+}
+
+void TestLesson::aRangeOfOneValueIsNotDescribed()
+{
+    LessonStep step;
+    QVERIFY(!describeTypicalResult(step));
+    step.typical = TypicalResult{0.349, 0.35, 0.351};
+    QVERIFY(!describeTypicalResult(step));
+    step.typical->maximum = 0.4;
+    QVERIFY(describeTypicalResult(step).has_value());
 }
 
 void TestLesson::centralizedTrainingCountsOneWorker()

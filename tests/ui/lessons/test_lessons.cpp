@@ -40,17 +40,18 @@ constexpr const char* kGraphsScenario = R"({"schema_version": 1, "workload": "av
     "workload_options": {"dimension": 1, "start": "ramp"}, "workers": {"count": 8, "step_ms": 100},
     "protocol": {"id": "d-psgd"}, "topology": {"id": "ring"}, "stop": {"seconds": 2}, "recording": {"every_s": 0.25}})";
 constexpr const char* kGraphsSteps = R"({"schema_version": 1, "steps": [
-    {"id": "ring", "observe": "differences_left", "limits": [0.9]},
+    {"id": "ring", "observe": "differences_left", "limits": [0.9], "typical": [0.1, 0.2, 0.3]},
     {"id": "star", "do": {"topology.id": "star"}, "observe": "differences_left", "limits": [0.9]},
     {"id": "complete", "do": {"topology.id": "complete"}},
-    {"id": "weights", "do": {"protocol.id": "gosgd", "protocol.probability": 0.5}, "observe": "mean_error",
-     "limits": [0.9]},
-    {"id": "steps", "observe": "steps_done", "limits": [0.9]},
-    {"id": "try", "controls": ["links"], "observe": "differences_left", "limits": [0.9]}]})";
+    {"id": "weights", "do": {"protocol.id": "gosgd", "protocol.probability": 0.5}, "observe": "mean_error"},
+    {"id": "steps", "observe": "steps_done"},
+    {"id": "try", "controls": ["links"], "observe": "differences_left"}]})";
 constexpr const char* kTrainingScenario = R"({"schema_version": 1, "dataset": {"id": "stripes"}, "clock": "simulated",
-    "model": {"id": "softmax"}, "protocol": {"id": "gosgd"}, "stop": {"seconds": 1}})";
+    "model": {"id": "softmax"}, "protocol": {"id": "gosgd"}, "stop": {"seconds": 1},
+    "training": {"learning_rate": 0.0001}, "evaluation": {"goal": 0.99}})";
 constexpr const char* kTrainingSteps = R"({"schema_version": 1, "steps": [
-    {"id": "guess", "observe": "accuracy_mean"}, {"id": "try", "controls": ["exchange_rate"]}]})";
+    {"id": "guess", "observe": "accuracy_mean"},
+    {"id": "try", "controls": ["exchange_rate"], "observe": "time_to_target"}]})";
 
 QByteArray stepText(const QByteArray& id, bool hasChoices, const QByteArray& ending = {})
 {
@@ -85,7 +86,10 @@ struct LessonRig {
 
     void begin(const std::string& id) { session.begin(*datasets::findLesson(id)); }
     void click(const QString& name) const { user::click(*page, name); }
-    [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*page).contains(text); }
+    [[nodiscard]] bool shows(const QString& text) const
+    {
+        return user::visibleText(*page).replace(QChar::Nbsp, u' ').contains(text);
+    }
     [[nodiscard]] bool isEnabled(const QString& name) const
     {
         return user::control<QAbstractButton>(*page, name).isEnabled();
@@ -145,6 +149,9 @@ private Q_SLOTS:
     void theWorksheetAndTheAnswerKeyAreSaved();
     void aStoppedRunGivesNoAnswer();
     void anAccuracyIsGuessedWithASlider();
+    void aMissedTargetIsDrawnAndNamed();
+    void overlappingFaultsAreShadedOnce();
+    void theStatusStaysInViewBelowALongList();
     void leavingRestoresTheLab();
     void anotherExperimentEndsTheLesson();
     void everyStepFitsTheStrip();
@@ -166,8 +173,8 @@ void TestLessons::initTestCase()
     writeLesson("graphs", kGraphsScenario, kGraphsSteps,
                 "# Graphs\n\nA summary.\n\n" + stepText("ring", true, "### explain\n\n{differences_left} is left.") +
                     stepText("star", true, "### explain\n\nCompare with {ring} on the ring.") +
-                    stepText("complete", false) + stepText("weights", true) + stepText("steps", true) +
-                    stepText("try", true, "### answer\n\nLink opposite workers."));
+                    stepText("complete", false) + stepText("weights", false) + stepText("steps", false) +
+                    stepText("try", false, "### answer\n\nLink opposite workers."));
     writeLesson("training", kTrainingScenario, kTrainingSteps,
                 "# Training\n\nA summary.\n\n" + stepText("guess", false, "### explain\n\nIt learns.") +
                     stepText("try", false));
@@ -193,11 +200,15 @@ void TestLessons::aStudentGoesThroughALesson()
     QVERIFY(!user::findIn<QSlider>(*rig.page, "Latency"));
     rig.click("Less");
     QVERIFY(rig.runToEnd());
-    QVERIFY(rig.shows("Your prediction was correct."));
+    QVERIFY(rig.shows("Your prediction was correct. Over 20 seeds: median 20 %, range 10 % to 30 %."));
+    QVERIFY(user::visibleText(*rig.strip).contains("\u00A0% is left."));
     QVERIFY(!rig.isEnabled("More"));
     const QString onRing = QString::fromStdString(formatLessonValue("differences_left", *rig.session.measured()));
 
+    user::control<QPushButton>(*rig.page, "Next").setFocus();
     rig.click("Next");
+    QTest::keyClick(rig.page->focusWidget(), Qt::Key_Space);
+    QVERIFY(rig.session.isActive());
     QVERIFY(!rig.isEnabled("Start"));
     rig.click("More");
     QVERIFY(rig.runToEnd());
@@ -211,6 +222,7 @@ void TestLessons::aStudentGoesThroughALesson()
     }
     QVERIFY(!user::findIn<QPushButton>(*rig.page, "Model answer"));
     QVERIFY(rig.runToEnd());
+    QVERIFY(rig.shows("Measured in the last run: ") && !rig.shows("prediction"));
     QVERIFY(rig.isEnabled("Model answer"));
     QVERIFY(!rig.isEnabled("Next"));
 }
@@ -273,8 +285,9 @@ void TestLessons::everyStepStaysOnTheChart()
     QVERIFY(rig.runToEnd());
     rig.begin("graphs");
     QVERIFY(rig.chart("Consensus distance").lines.empty());
-    const QStringList charts = {"Consensus distance", "Consensus distance", "Parameter divergence",
-                                "Mean of the values", "Steps per worker",   "Consensus distance"};
+    const QStringList charts = {"Consensus distance",   "Consensus distance",
+                                "Parameter divergence", "Mean of the values (weighted in push-sum)",
+                                "Steps per worker",     "Consensus distance"};
     for (int step = 0; step < 6; ++step) {
         rig.session.goToStep(std::size_t(step));
         rig.session.setGuess(0);
@@ -350,10 +363,49 @@ void TestLessons::anAccuracyIsGuessedWithASlider()
     QTest::keyClick(&user::control<QSlider>(*rig.page, "Your prediction"), Qt::Key_PageUp);
     QVERIFY(rig.shows("Your prediction: " + percentText(0.1, 0)));
     QVERIFY(rig.isEnabled("Start"));
+    auto& slider = user::control<QSlider>(*rig.page, "Your prediction");
+    QTest::mouseClick(&slider, Qt::LeftButton, {}, QPoint(slider.width() * 4 / 5, slider.height() / 2));
+    QVERIFY(std::abs(*rig.session.progress().guess - 80) <= 5);
 
     rig.session.goToStep(1);
+    QVERIFY(!user::findIn<QSlider>(*rig.page, "Your prediction"));
     QVERIFY(user::findIn<QSlider>(*rig.page, "Gossip probability"));
     QVERIFY(!user::findIn<QSlider>(*rig.page, "Latency"));
+}
+
+void TestLessons::aMissedTargetIsDrawnAndNamed()
+{
+    LessonRig rig;
+    rig.begin("training");
+    QVERIFY(!rig.labelsOf("Accuracy").contains("99 %"));
+    rig.session.goToStep(1);
+    QVERIFY(rig.runToEnd());
+    QVERIFY(rig.labelsOf("Accuracy").contains("99 %"));
+    QVERIFY(rig.shows("did not reach the target accuracy"));
+}
+
+void TestLessons::overlappingFaultsAreShadedOnce()
+{
+    const auto pictureWith = [](std::size_t faults) {
+        TimeChart chart("Accuracy", 0);
+        chart.resize(300, 200);
+        ChartContent content;
+        content.marks.assign(faults, RunMark{0.25, 0.75, QString()});
+        chart.setContent(content);
+        const QImage image = chart.grab().toImage();
+        return image.copy(image.width() / 2, image.height() / 4, 1, image.height() / 2);
+    };
+    QVERIFY(pictureWith(1) != pictureWith(0));
+    QCOMPARE(pictureWith(4), pictureWith(1));
+}
+
+void TestLessons::theStatusStaysInViewBelowALongList()
+{
+    LessonRig rig;
+    LessonsPage list(rig.session);
+    list.resize(1000, 200);
+    list.show();
+    QTRY_VERIFY(!user::control<QPushButton>(list, "Open a lesson folder…").visibleRegion().isEmpty());
 }
 
 void TestLessons::leavingRestoresTheLab()

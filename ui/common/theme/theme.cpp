@@ -6,9 +6,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QProxyStyle>
 #include <QSettings>
 #include <QStyle>
-#include <QStyleFactory>
 #include <QWidget>
 
 #include <algorithm>
@@ -180,6 +180,19 @@ double luminance(const QColor& color)
     return 0.2126 * linear(color.redF()) + 0.7152 * linear(color.greenF()) + 0.0722 * linear(color.blueF());
 }
 
+/// The Fusion style, except that a click on a slider's groove moves the handle there.
+class JumpingSliderStyle : public QProxyStyle {
+public:
+    JumpingSliderStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
+
+    int styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
+                  QStyleHintReturn* result) const override
+    {
+        return hint == SH_Slider_AbsoluteSetButtons ? int(Qt::LeftButton)
+                                                    : QProxyStyle::styleHint(hint, option, widget, result);
+    }
+};
+
 }  // namespace
 
 ThemeStore::ThemeStore(QObject* parent) : QObject(parent), m_choice(storedThemeChoice())
@@ -189,7 +202,7 @@ ThemeStore::ThemeStore(QObject* parent) : QObject(parent), m_choice(storedThemeC
     // Without this attribute, a widget keeps the font size it had when the style sheet was first applied to it.
     QCoreApplication::setAttribute(Qt::AA_UseStyleSheetPropagationInWidgetStyles);
     (void)systemIsDark();  // Cache the result before the theme replaces the system palette.
-    qApp->setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
+    qApp->setStyle(new JumpingSliderStyle);
     apply();
 }
 

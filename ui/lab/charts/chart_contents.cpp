@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/chart_contents.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/plot_layout/axis_steps.h"
@@ -135,6 +136,15 @@ ChartContent ChartContents::scores() const
     return content;
 }
 
+void ChartContents::addTarget(ChartContent& content) const
+{
+    const double target = m_lab.shownScenario().effectiveTargetAccuracy();
+    const QList<QPointF> ends = {{0.0, 100.0 * target}, {content.endS, 100.0 * target}};
+    ChartContent::Line& line =
+        content.lines.emplace_back(ChartContent::Line{ends, curvePen(theme().ink, 1.0), percentText(target, 0)});
+    line.hasKey = true;
+}
+
 ChartContent ChartContents::values() const
 {
     ChartContent content = m_common;
@@ -155,7 +165,7 @@ ChartContent ChartContents::losses() const
 {
     ChartContent content = withOtherRuns(ChartContent::Scale::linear, &LabCurves::trainLoss, false);
     if (m_selected) {
-        addCurve(content, m_selected->curves().testLoss, curvePen(theme().ink, 1.2, Qt::DashLine));
+        addCurve(content, m_selected->curves().testLoss, curvePen(theme().primary, 1.2, Qt::DashLine));
         addCurve(content, m_selected->curves().trainLoss, curvePen(theme().primary, 1.8));
     }
     return content;

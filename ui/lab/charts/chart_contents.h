@@ -22,6 +22,8 @@ public:
     [[nodiscard]] ChartContent divergences() const;
     /// Returns one labeled line per run.
     [[nodiscard]] ChartContent allRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve) const;
+    /// Adds a horizontal line at the target accuracy to a chart of scores.
+    void addTarget(ChartContent& content) const;
 
     /// Appends one line for each unbroken stretch of \p curve. The last gets the label.
     static void addCurve(ChartContent& content, const SeriesBuffer& curve, const QPen& pen, const QString& label = {});

@@ -95,7 +95,11 @@ void LabCharts::refresh(std::optional<double> momentS)
     m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss) + mutedHtml(tr("- - test loss")));
     m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance));
     m_lossPanel->setVisible(isTraining);
-    m_main->setContent(isTraining ? contents.scores() : contents.values());
+    ChartContent upper = isTraining ? contents.scores() : contents.values();
+    if (m_observedMetric == "time_to_target") {
+        contents.addTarget(upper);
+    }
+    m_main->setContent(std::move(upper));
     m_loss->setContent(contents.losses());
     m_divergence->setContent(contents.divergences());
     refreshObserved(contents);
@@ -114,7 +118,7 @@ void LabCharts::refreshObserved(const ChartContents& contents)
     };
     const std::map<std::string, Course> courses = {
         {"differences_left", {tr("Consensus distance"), Scale::logarithmic, &LabCurves::divergence}},
-        {"mean_error", {tr("Mean of the values"), Scale::linear, &LabCurves::valueMean}},
+        {"mean_error", {tr("Mean of the values (weighted in push-sum)"), Scale::linear, &LabCurves::valueMean}},
         {"steps_done", {tr("Steps per worker"), Scale::linear, &LabCurves::stepsPerWorker}},
         {"traffic_share", {tr("Data sent (MB)"), Scale::linear, &LabCurves::megabytesSent}}};
     const bool isShown = courses.contains(m_observedMetric);

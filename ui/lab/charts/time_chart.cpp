@@ -9,6 +9,7 @@
 #include <QGraphicsLayout>
 #include <QKeyEvent>
 #include <QLineSeries>
+#include <QPainterPath>
 #include <QValueAxis>
 
 #include <algorithm>
@@ -212,12 +213,17 @@ void TimeChart::drawMarks(QPainter& painter) const
 {
     const QRectF plot = plotRect();
     double labelLimit = viewport()->width();
+    QPainterPath periods;  // They are filled together, so that overlapping faults do not darken the chart.
+    periods.setFillRule(Qt::WindingFill);
     // The latest marks come first, because they keep their labels if there is not room for all.
     for (auto mark = m_content.marks.rbegin(); mark != m_content.marks.rend(); ++mark) {
         const double left = positionOf({mark->fromS, 1.0}).x();
         const double width = mark->untilS ? positionOf({*mark->untilS, 1.0}).x() - left : 0.0;
-        painter.fillRect(QRectF(left, plot.top(), std::max(1.0, width), plot.height()),
-                         translucent(theme().cut, width > 1.0 ? 0.10F : 0.55F));
+        if (width > 1.0) {
+            periods.addRect(left, plot.top(), width, plot.height());
+        } else {
+            painter.fillRect(QRectF(left, plot.top(), 1.0, plot.height()), translucent(theme().cut, 0.55F));
+        }
         const double labelWidth = painter.fontMetrics().horizontalAdvance(mark->label) + scaled(8.0);
         const double labelLeft = std::min(left, labelLimit - labelWidth);
         if (m_labelWidth > 0 && labelLeft + labelWidth - scaled(8.0) >= left && labelLeft >= 0.0) {
@@ -226,6 +232,7 @@ void TimeChart::drawMarks(QPainter& painter) const
             labelLimit = labelLeft;
         }
     }
+    painter.fillPath(periods, translucent(theme().cut, 0.10F));
 }
 
 void TimeChart::drawForeground(QPainter* painter, const QRectF&)

@@ -105,7 +105,7 @@ NodePainter::Look NodePainter::lookOf(int node, const LabMoment* moment) const
         look.number = percentText(scoreOf(*look.scored, m_scenario.evaluation.metric), 0);
     } else if (moment->measured && index < moment->measured->workers.size() && moment->measured->workers[index].value) {
         const WorkerRow& row = moment->measured->workers[index];
-        look.number = numberText(row.value, 2);
+        look.number = numberText(row.value, 3);
         if (row.sumWeight) {
             look.weight = numberText(row.sumWeight, *row.sumWeight < 0.01 ? 2 : 3);  // Leading zeros take room.
         }

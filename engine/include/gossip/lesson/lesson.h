@@ -39,9 +39,9 @@ struct LessonStep {
     Scenario scenario;  ///< Has the lesson's title, and the step's introductory text as its description.
     /// What the student may change: "exchange_rate", "loss", "faults" or "links".
     std::vector<std::string> controls;
-    std::string observed;  ///< The metric to guess (see lessonMetrics()). Empty if nothing is guessed.
+    std::string observed;  ///< The metric to measure (see lessonMetrics()). May be empty.
     /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
-    /// guessed as a percentage instead.
+    /// guessed as a percentage instead. An open question has none, because nothing is guessed.
     std::vector<double> limits;
     std::vector<LessonText> answers;  ///< Has one element more than `limits`.
     LessonText question;
@@ -88,8 +88,9 @@ std::size_t correctAnswerIndex(const LessonStep& step, double measured);
 /// Formats \p value of the lesson metric \p metric with its unit.
 std::string formatLessonValue(const std::string& metric, double value);
 
-/// Returns the sentence that states the median and range of a step that has a typical result.
-LocalizedText describeTypicalResult(const LessonStep& step);
+/// Returns the sentence that states the median and range of a step's typical result, or nullopt if the step has none
+/// or the range is a single value.
+std::optional<LocalizedText> describeTypicalResult(const LessonStep& step);
 
 /// Replaces each {name} in \p text with the result of \p lookup. A name is either a metric of the step's run, such as
 /// {traffic_share}, or the id of an earlier step, which stands for the value observed there.
