@@ -59,6 +59,10 @@ function(gossip_test_base target)
         GOSSIP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_link_libraries(${target} PUBLIC gossip_engine gossip_datasets Qt6::Test nlohmann_json::nlohmann_json ${arg_LIBRARIES})
     target_precompile_headers(${target} PRIVATE <QtTest> <functional> <map> <random> ${arg_HEADERS})
+    if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+        # It suspects every function that takes a temporary and returns a reference, such as user::control().
+        target_compile_options(${target} PUBLIC -Wno-dangling-reference)
+    endif()
     if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
         target_compile_options(${target} PUBLIC -Wno-conversion)   # Its QTRY_ macros narrow a number.
     endif()

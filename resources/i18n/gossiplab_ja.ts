@@ -566,10 +566,6 @@
         <translation>試行は%1回のみで、結果のばらつきを推定するには不足しています。</translation>
     </message>
     <message>
-        <source>There is no verdict: each candidate diverged or did not learn.</source>
-        <translation>すべての候補が発散したか学習できなかったため、判定できません。</translation>
-    </message>
-    <message>
         <source>Traffic to target</source>
         <translation>目標到達までの通信量</translation>
     </message>
@@ -2256,10 +2252,6 @@
     <message>
         <source>simulated time</source>
         <translation>シミュレーション時間</translation>
-    </message>
-    <message>
-        <source>%1 gets no verdict: it failed to learn in %2 of %3 runs.</source>
-        <translation>%1は%3回中%2回で学習できなかったため、判定の対象外です。</translation>
     </message>
     <message>
         <source>%1: a grid needs the number of values; add a count</source>
@@ -5342,10 +5334,6 @@
         <translation>このフォルダーにはグラフがありません。実行または比較のフォルダーを指定してください。</translation>
     </message>
     <message>
-        <source>This would compare %1 arms, but the limit is %2</source>
-        <translation>比較する条件が%1通りになりますが、上限は%2通りです</translation>
-    </message>
-    <message>
         <source>%1 is set in two ways; remove one of them</source>
         <translation>%1が2か所で指定されています。どちらかを削除してください</translation>
     </message>
@@ -5374,16 +5362,8 @@
         <translation>%1は指定した通信量に合いませんでした。最も近い通信頻度での通信量は%2です。</translation>
     </message>
     <message>
-        <source>%1: %3 for %2; no other arm has a comparable result.</source>
-        <translation>%1：%2は%3です。比較できる結果はほかにありません。</translation>
-    </message>
-    <message>
         <source>%1: %2 is ahead with %3, but a winner needs at least three seeds.</source>
         <translation>%1：%2が%3で上回っていますが、最良と判定するにはシードが3つ以上必要です。</translation>
-    </message>
-    <message>
-        <source>%1: no clear winner; %2 (%3) and %4 (%5) cannot be told apart.</source>
-        <translation>%1：%2（%3）と%4（%5）に明確な差はありません。</translation>
     </message>
     <message>
         <source>%1: %2 (%3) is best, ahead of %4 (%5).</source>
@@ -5414,10 +5394,6 @@
         <translation>通信量と%1</translation>
     </message>
     <message>
-        <source>Arm</source>
-        <translation>条件</translation>
-    </message>
-    <message>
         <source>Exchange rate</source>
         <translation>通信頻度</translation>
     </message>
@@ -5438,24 +5414,12 @@
         <translation>%1には終了した実行がまだないため、報告書を作成できません。</translation>
     </message>
     <message>
-        <source>Comparison of %1 arms on synthetic data</source>
-        <translation>%1条件の比較（合成データ）</translation>
-    </message>
-    <message>
-        <source>Comparison of %1 arms</source>
-        <translation>%1条件の比較</translation>
-    </message>
-    <message>
         <source>%1 · seeds: %2</source>
         <translation>%1 · シード数：%2</translation>
     </message>
     <message>
         <source>Results</source>
         <translation>結果</translation>
-    </message>
-    <message>
-        <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading arm is embedded in this file; drop the file on the window to open it.</source>
-        <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
     <message>
         <source>Sparse broadcast</source>
@@ -6062,14 +6026,6 @@
         <translation>学習が終わっていないか発散したため、このモデルはありません。</translation>
     </message>
     <message>
-        <source>Out of %2 defects · false alarms %1</source>
-        <translation>不良%2件で評価 · 過検出は上から %1</translation>
-    </message>
-    <message>
-        <source>If they appear at your site · false alarms %1</source>
-        <translation>自拠点でも発生する場合 · 過検出は上から %1</translation>
-    </message>
-    <message>
         <source>Out of %1 samples · guessing gives %2</source>
         <translation>%1件で評価 · 当て推量では%2</translation>
     </message>
@@ -6092,10 +6048,6 @@
     <message>
         <source>Today’s inspection: %1</source>
         <translation>現在の検査：%1</translation>
-    </message>
-    <message>
-        <source>%1 out of %2</source>
-        <translation>%2件中%1件</translation>
     </message>
     <message>
         <source>Provisional result, after %1 of %2 seeds.</source>
@@ -6626,18 +6578,6 @@
         <translation>不良が広がった場合の年間費用</translation>
     </message>
     <message>
-        <source>%1 out of %2 (%3)</source>
-        <translation>%2件中%1件（%3件）</translation>
-    </message>
-    <message>
-        <source>Who gains: misses (false alarms), first seed</source>
-        <translation>拠点別の見逃し（過検出）：1回目の試行</translation>
-    </message>
-    <message>
-        <source>Who gains: errors, first seed</source>
-        <translation>拠点別の誤判定：1回目の試行</translation>
-    </message>
-    <message>
         <source>Keep today’s inspection: alone or together, the models’ errors would cost more, at best %1 a year.</source>
         <translation>現時点では導入を推奨しません。単独でも共同でも、誤判定の費用が年間%1以上となり、現在の検査より高くつきます。</translation>
     </message>
@@ -6698,16 +6638,96 @@
         <translation>判定しきい値はこの単価で選んだものではないため、費用が高めに出ている可能性があります。判断の前に、この単価で導入評価をやり直してください。</translation>
     </message>
     <message>
-        <source>The test on other sites’ parts was not made, and the lone models stay at their sites, because not every site consents (policy.share_lone_model).</source>
-        <translation>全拠点の同意（policy.share_lone_model）がないため、他拠点の部品でのテストは未実施で、単独モデルは各拠点に残ります。</translation>
-    </message>
-    <message>
         <source>Images and warnings about the data come from this PC only, and labels that differ between sites can go unnoticed. Check the data at each site.</source>
         <translation>画像とデータの警告は、このPCのものだけです。拠点間のラベルの食い違いを検出できないこともあります。データは各拠点で確認してください。</translation>
     </message>
     <message>
         <source>The command below repeats the run, without any faults or changes that were added by hand. The scenario is embedded in this file; drop the file on the window to open it.</source>
         <translation>次のコマンドで再実行できます。実行中に手動で加えた障害や変更は含まれません。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
+    </message>
+    <message>
+        <source>This would compare %1 variants, but the limit is %2</source>
+        <translation>比較する条件が%1通りになりますが、上限は%2通りです</translation>
+    </message>
+    <message>
+        <source>%1: the exported model failed to learn in %2 of %3 runs.</source>
+        <translation>%1：エクスポートされるモデルは、%3回中%2回で学習できていません。</translation>
+    </message>
+    <message>
+        <source>There is no verdict: no variant has a result.</source>
+        <translation>結果のある条件がないため、判定できません。</translation>
+    </message>
+    <message>
+        <source>%1 at %2 of traffic</source>
+        <translation>通信量%2での%1</translation>
+    </message>
+    <message>
+        <source>%1: %3 for %2; no other variant has a comparable result.</source>
+        <translation>%1：%2は%3です。比較できる結果はほかにありません。</translation>
+    </message>
+    <message>
+        <source>%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance. Try more seeds.</source>
+        <translation>%1：優劣は判定できません。試行%6回では、%2（%3）と%4（%5）の差は偶然の可能性があります。試行回数を増やしてください。</translation>
+    </message>
+    <message>
+        <source>%3 defects · false alarms: %1 alone, %2 together</source>
+        <translation>不良%3件で評価 · 過検出：単独%1、共同%2</translation>
+    </message>
+    <message>
+        <source>False alarms: %1 alone, %2 together</source>
+        <translation>過検出：単独%1、共同%2</translation>
+    </message>
+    <message>
+        <source>%1 → %2 of %3</source>
+        <translation>%3件中 %1→%2件</translation>
+    </message>
+    <message>
+        <source>The test on other sites’ parts was not made. It passes each site’s own model around, so every site must allow it: put %1 in node.json beside the member file, and restart the node.</source>
+        <translation>他拠点の製品でのテストは未実施です。単独モデルを他拠点に渡すため、全拠点の許可が必要です。許可するには、招待ファイルと同じフォルダーのnode.jsonに%1と書き、ノードを起動し直します。</translation>
+    </message>
+    <message>
+        <source>¥0</source>
+        <translation>0円</translation>
+    </message>
+    <message>
+        <source>$0</source>
+        <translation>0ドル</translation>
+    </message>
+    <message>
+        <source>Who gains: alone → together, first seed</source>
+        <translation>拠点別の件数：単独→共同（1回目の試行）</translation>
+    </message>
+    <message>
+        <source>Misclassified</source>
+        <translation>誤判定</translation>
+    </message>
+    <message>
+        <source>Keep today’s inspection for now: it costs %1 a year, and the model’s errors would cost %2.</source>
+        <translation>当面は現在の検査の継続をおすすめします。年間費用は、現在の検査が%1、モデルの誤判定が%2です。</translation>
+    </message>
+    <message>
+        <source>Ask every site to allow the test on other sites’ parts, and repeat the study.</source>
+        <translation>他拠点の製品でのテストを全拠点に許可してもらい、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>条件</translation>
+    </message>
+    <message>
+        <source>%1 For centralized training, the table includes the data upload, but the curves do not.</source>
+        <translation>%1 1か所に集約して学習する場合のデータ転送は、表には含まれますが、曲線には含まれません。</translation>
+    </message>
+    <message>
+        <source>Comparison of %1 variants on synthetic data</source>
+        <translation>%1条件の比較（合成データ）</translation>
+    </message>
+    <message>
+        <source>Comparison of %1 variants</source>
+        <translation>%1条件の比較</translation>
+    </message>
+    <message>
+        <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading variant is embedded in this file; drop the file on the window to open it.</source>
+        <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
 </context>
 <context>
@@ -7049,12 +7069,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>モデルの保存先の選択</translation>
     </message>
     <message>
-        <source>Copy %1.member to its PC and run this command there (port %2 must be open; for your own images, add --data FOLDER):
-gossiplab-cli cluster node --join %1.member</source>
-        <translation>%1.memberをそのPCにコピーし、次のコマンドを実行してください。ポート%2の開放が必要です。お手持ちの画像を使う場合は「--data フォルダー」を追加します。
-gossiplab-cli cluster node --join %1.member</translation>
-    </message>
-    <message>
         <source>In this run, each PC uses its own data. First drop the images for testing the model on this window, and click “Open in the Lab”.</source>
         <translation>この実行では、各PCがそれぞれのデータを使います。先にモデルのテスト用の画像をこのウィンドウにドロップし、「ラボで開く」をクリックしてください。</translation>
     </message>
@@ -7067,8 +7081,26 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>各PCが自分のデータで学習とテストを行い、モデルと件数だけを送ります。</translation>
     </message>
     <message>
-        <source>Ready for the study. Every node must have been started with --data.</source>
-        <translation>導入評価を開始できます。すべてのノードを--data付きで起動しておいてください。</translation>
+        <source>Prices…</source>
+        <translation>単価を入力…</translation>
+    </message>
+    <message>
+        <source>The thresholds are chosen at these prices, so enter them before the start.</source>
+        <translation>判定しきい値はこの単価で決めるため、開始前に入力してください。</translation>
+    </message>
+    <message>
+        <source>Copy each member file to its PC, and run this command there. Port %1 must be open. Built-in data need no --data.
+gossiplab-cli cluster node --join NAME.member --data FOLDER</source>
+        <translation>招待ファイルを各PCにコピーし、次のコマンドを実行してください。ポート%1の開放が必要です。内蔵データの場合、--dataは不要です。
+gossiplab-cli cluster node --join PC名.member --data フォルダー</translation>
+    </message>
+    <message>
+        <source>Ready for the study.</source>
+        <translation>導入評価を開始できます。</translation>
+    </message>
+    <message>
+        <source>Ready for the study. Enter any prices now, because they cannot be changed later.</source>
+        <translation>導入評価を開始できます。単価は後から変更できないため、使う場合は先に入力してください。</translation>
     </message>
 </context>
 <context>
@@ -7258,8 +7290,8 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>試行%1回</translation>
     </message>
     <message>
-        <source>%1 Point here to see all %2 warnings.</source>
-        <translation>%1 ここにポインターを合わせると、%2件の警告をすべて表示します。</translation>
+        <source>%1 Point here to see all warnings.</source>
+        <translation>%1 ここにポインターを合わせると、すべての警告を表示します。</translation>
     </message>
 </context>
 <context>
@@ -8083,16 +8115,8 @@ gossiplab-cli cluster node --join %1.member</translation>
         <translation>正解率</translation>
     </message>
     <message>
-        <source>Loss</source>
-        <translation>損失</translation>
-    </message>
-    <message>
         <source>Parameter divergence</source>
         <translation>パラメータのばらつき</translation>
-    </message>
-    <message>
-        <source>— training&amp;nbsp; - - test</source>
-        <translation>— 学習&amp;nbsp; - - テスト</translation>
     </message>
     <message>
         <source>The workers’ values</source>
@@ -8121,6 +8145,14 @@ gossiplab-cli cluster node --join %1.member</translation>
     <message>
         <source>Data sent (MB)</source>
         <translation>通信量（MB）</translation>
+    </message>
+    <message>
+        <source>Training loss</source>
+        <translation>学習損失</translation>
+    </message>
+    <message>
+        <source>- - test loss</source>
+        <translation>- - テスト損失</translation>
     </message>
 </context>
 <context>
@@ -9088,21 +9120,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::RunPageView</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source> · </source>
-        <translation>・</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::RunSession</name>
     <message>
         <source>This member file only allows observing. The run was not changed.</source>
@@ -9307,6 +9324,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>A first result appears once the PCs have trained alone, by gossip and by all-reduce.</source>
         <translation>各PCで単独、共同、All-reduceの学習が終わると、最初の結果を表示します。</translation>
+    </message>
+    <message>
+        <source>The PCs have finished %1 of at least %2 training runs.</source>
+        <translation>%2回以上の学習のうち、%1回が終わりました。</translation>
     </message>
 </context>
 <context>
