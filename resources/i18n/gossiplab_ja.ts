@@ -6729,6 +6729,10 @@
         <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading variant is embedded in this file; drop the file on the window to open it.</source>
         <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれており、ウィンドウにドロップすると開けます。</translation>
     </message>
+    <message>
+        <source>%1: a step without an explanation is an open question and has no limits</source>
+        <translation>%1：解説のないステップは自由課題のため、limitsは指定できません</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8135,10 +8139,6 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
         <translation>コンセンサス距離</translation>
     </message>
     <message>
-        <source>Mean of the values</source>
-        <translation>値の平均</translation>
-    </message>
-    <message>
         <source>Steps per worker</source>
         <translation>PC1台あたりのステップ数</translation>
     </message>
@@ -8153,6 +8153,10 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
     <message>
         <source>- - test loss</source>
         <translation>- - テスト損失</translation>
+    </message>
+    <message>
+        <source>Mean of the values (weighted in push-sum)</source>
+        <translation>値の平均（Push-sumでは重み付き）</translation>
     </message>
 </context>
 <context>
@@ -8371,16 +8375,24 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
         <translation>障害を追加したため、解説と合わない場合があります。もう一度実行してください。</translation>
     </message>
     <message>
-        <source>Measured: %1</source>
-        <translation>結果：%1</translation>
-    </message>
-    <message>
         <source>Measured: %1. Your prediction was correct.</source>
         <translation>結果は%1で、予想どおりでした。</translation>
     </message>
     <message>
         <source>Measured: %1. The correct answer is &quot;%2&quot;.</source>
         <translation>結果は%1で、正解は「%2」でした。</translation>
+    </message>
+    <message>
+        <source>The workers did not reach the target accuracy.</source>
+        <translation>目標正解率に届きませんでした。</translation>
+    </message>
+    <message>
+        <source>Measured in the last run: %1</source>
+        <translation>前回の実行結果：%1</translation>
+    </message>
+    <message>
+        <source>Measured: %1.</source>
+        <translation>結果は%1でした。</translation>
     </message>
 </context>
 <context>
