@@ -92,6 +92,7 @@ inside() {
     mapfile -t network < <(env | grep -iE '^((https?|no)_proxy|pip_index_url|hf_endpoint)=')
     # shellcheck disable=SC2016  # the inner shells expand these
     unshare --mount --pid --fork --kill-child bash -euc '
+        mount --bind "$0" "$0"   # Tests can make namespaces of their own only if the root is a mount point.
         mount -t proc proc "$0/proc"
         mount -t tmpfs tmpfs "$0/dev/shm"
         if [[ -n ${CCACHE_DIR:-} ]]; then

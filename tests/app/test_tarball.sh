@@ -27,7 +27,8 @@ lab="/home/user/my programs"
 
 make_bare_system() {
     local file
-    mkdir -p "$bare"/{proc,dev,tmp} "$bare$lab"
+    mkdir -p "$bare"/{proc,dev,tmp,usr/{bin,lib,lib64}} "$bare$lab"
+    ln -s usr/{bin,lib,lib64} "$bare"   # Debian 13 lists its files under /usr, and Debian 12 outside it.
     chmod 1777 "$bare/tmp"
     mount -t proc proc "$bare/proc"
     mount --bind /dev "$bare/dev"

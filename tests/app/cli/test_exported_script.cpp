@@ -36,6 +36,7 @@ struct Answer {
     QString className;
     QString verdict;
     std::vector<double> probabilities;
+    double probabilityOfGood = 0.0;
 };
 using Answers = QMap<QString, Answer>;  ///< The key is the file, followed by the row for a table.
 
@@ -65,6 +66,9 @@ Answers answersOf(const Ended& ended)
         };
         Answer answer{cell("class"), cell("verdict"), {}};
         for (const std::string& column : table->columns) {
+            if (column == "p(good)") {
+                answer.probabilityOfGood = cell(column).toDouble();
+            }
             if (column.starts_with("p(")) {
                 answer.probabilities.push_back(cell(column).toDouble());
             }
@@ -205,7 +209,8 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
     int rejectedByThreshold = 0;
     for (const QString& file : answers.keys()) {
         correct += answers[file].className == QFileInfo(file).dir().dirName() ? 1 : 0;
-        rejectedByThreshold += answers[file].className == "good" && answers[file].verdict == "NG" ? 1 : 0;
+        const bool seemsGood = answers[file].probabilityOfGood > 0.5;
+        rejectedByThreshold += seemsGood && answers[file].verdict == "NG" ? 1 : 0;
     }
     // Agreement would mean little if the model had not learned, or if the threshold never mattered.
     QVERIFY2(correct > kImages * 2 / 3, qPrintable(QString::number(correct)));
