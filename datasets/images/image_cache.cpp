@@ -27,7 +27,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr const char* kCacheExtension = ".pictures";
+constexpr const char* kCacheExtension = ".images";
 constexpr const char* kPartialCacheExtension = ".part";
 
 /// Header of a cache file. It is followed by `textBytes` of JSON, the pixels, and a CRC-32 of all preceding bytes.

@@ -33,7 +33,7 @@ nlohmann::json levelToJson(double level)
 
 nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
 {
-    nlohmann::json document{{"kind", "pictures"},
+    nlohmann::json document{{"kind", "images"},
                             {"height", settings.shape.height},
                             {"width", settings.shape.width},
                             {"colour", settings.shape.channels == 1 ? "grey" : "rgb"},

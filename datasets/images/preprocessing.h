@@ -13,7 +13,7 @@
 /// Converts an image file to a sample. The settings are one JSON value (Dataset::preprocessing), stored in the run
 /// folder and the model file:
 ///
-///     {"kind": "pictures", "height": 48, "width": 48, "colour": "grey", "fit": "pad", "range": [0, 4095]}
+///     {"kind": "images", "height": 48, "width": 48, "colour": "grey", "fit": "pad", "range": [0, 4095]}
 ///
 /// The EXIF orientation is applied and transparent pixels are composited over white. Images are scaled down by area
 /// averaging and up by linear interpolation. `pad` fills with the mean color of the image border, and `range` gives the

@@ -371,7 +371,7 @@ Result<void> GraphBuilder::build()
         return onnxExportError("its scaling does not fit " + std::to_string(channels) + " channels");
     }
     if (!hasConsistentInput(m_model)) {
-        return onnxExportError("its first layer takes more than the pictures hold");
+        return onnxExportError("its first layer takes more than the images hold");
     }
     const auto shapes = nn::layerShapes(m_model.layers, m_model.input);
     if (!shapes) {

@@ -14,7 +14,7 @@
 
 namespace gossip::io {
 
-inline constexpr const char* kImageInputName = "pictures";
+inline constexpr const char* kImageInputName = "images";
 inline constexpr const char* kTableInputName = "rows";
 inline constexpr const char* kProbabilitiesOutputName = "probabilities";
 inline constexpr const char* kLogitsTensorName = "logits";  ///< The input of the softmax.
@@ -57,7 +57,7 @@ bool hasConsistentInput(const TrainedModel& model);
 /// Returns the statistics of the training samples, per channel or table input.
 data::Standardization sampleStatistics(const TrainedModel& model);
 
-/// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
+/// Serializes the model as ONNX (opset 13). The input "images" holds N×C×H×W floats from 0 to 255, with a dynamic N;
 /// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The only output
 /// is "probabilities", N×classes. The metadata hold the class names, the provenance and everything
 /// else that fromOnnx() needs. The result passes the ONNX checker.

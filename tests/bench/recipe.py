@@ -105,7 +105,7 @@ def linear_probe(model, images):
     with open(images, newline="") as rows:
         for row in csv.DictReader(rows):
             pixels = numpy.asarray(Image.open(images.parent / row["file"]).convert("L"), numpy.float32)[None, None]
-            splits[row["split"]][0].append(session.run([features], {"pictures": pixels})[0].ravel())
+            splits[row["split"]][0].append(session.run([features], {"images": pixels})[0].ravel())
             splits[row["split"]][1].append(row["class"])
     probe = pipeline.make_pipeline(preprocessing.StandardScaler(), linear_model.LogisticRegressionCV(
         Cs=[0.001, 0.01, 0.1, 1], cv=3, class_weight="balanced", scoring="balanced_accuracy", max_iter=300))

@@ -37,7 +37,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     static const std::string how = datasets::defaultPreprocessing({3, 16, 16});
     static const std::string deep =
-        R"({"kind":"pictures","height":16,"width":16,"colour":"rgb","fit":"pad","range":[-0.5,4095]})";
+        R"({"kind":"images","height":16,"width":16,"colour":"rgb","fit":"pad","range":[-0.5,4095]})";
     LocalizedText warning;
     const auto sample = datasets::applyPreprocessing(size % 2 == 0 ? how : deep, {data, size}, &warning);
     if (sample) {

@@ -18,8 +18,8 @@ std::vector<QByteArray> fuzz::seeds()
     return {
         QByteArray::fromStdString(test::trainingSetFromTable(QByteArray(kTable.data(), kTable.size())).preprocessing),
         QByteArray::fromStdString(datasets::defaultPreprocessing({3, 4, 4})),
-        R"({"kind":"pictures","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})",
-        R"({"kind":"pictures","height":4,"width":5,"colour":"rgb","fit":"pad","range":[-0.5,2],"pixel_types":["float"]})"};
+        R"({"kind":"images","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})",
+        R"({"kind":"images","height":4,"width":5,"colour":"rgb","fit":"pad","range":[-0.5,2],"pixel_types":["float"]})"};
 }
 
 /// Parses the preprocessing description of a model file and applies it to one image and one table.

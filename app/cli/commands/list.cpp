@@ -131,8 +131,8 @@ Json datasetsJson()
                         {"label", dataset.label},
                         {"help", dataset.help},
                         {"classes", dataset.classNames},
-                        {"train_pictures", dataset.trainCount},
-                        {"test_pictures", dataset.testCount},
+                        {"train_images", dataset.trainCount},
+                        {"test_images", dataset.testCount},
                         {"shape", shapeJson(dataset.shape)},
                         {"available", dataset.available},
                         {"where_to_get", dataset.installHint.str()}});

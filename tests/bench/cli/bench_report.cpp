@@ -41,7 +41,7 @@ std::string ratioCell(double value)
 std::string stepTable(const BenchReport& report)
 {
     std::string text = "Training step, one worker on one thread (gather, forward, backward, update)\n" +
-                       padded("", 24) + benchCell("ms") + benchCell("pictures/s") + benchCell("physical") +
+                       padded("", 24) + benchCell("ms") + benchCell("images/s") + benchCell("physical") +
                        benchCell("of physical") + benchCell("gather ms") + benchCell("update ms") + "\n";
     for (const bench::StepTime& step : report.steps) {
         text += padded(step.model + ", " + std::to_string(step.batch), 24) + millisecondsCell(step.stepS) +
@@ -64,7 +64,7 @@ std::string stepTable(const BenchReport& report)
 std::string evaluationTable(const BenchReport& report)
 {
     std::string text = "\nEvaluation on one thread (gather, forward, scoring)\n" + padded("", 24) +
-                       benchCell("pictures") + benchCell("ms") + benchCell("pictures/s") + "\n";
+                       benchCell("images") + benchCell("ms") + benchCell("images/s") + "\n";
     for (const bench::EvaluationTime& time : report.evaluations) {
         text += padded(time.model, 24) + benchCell(formatCount(time.images)) + millisecondsCell(time.seconds) +
                 benchCell(formatCount(std::uint64_t(double(time.images) / time.seconds))) + "\n";
@@ -98,7 +98,7 @@ std::string gossipText(const bench::GossipCost& cost)
 {
     return "\nGoSGD with easgd-cnn, " + std::to_string(cost.workers) + " workers\n" + padded("", 24) +
            benchCell("p = 0") + benchCell("p = " + formatFixed(cost.probability, 1)) + benchCell("cost") +
-           benchCell("of passes") + "\n" + padded("pictures/s", 24) + benchCell(formatFixed(cost.isolated, 0)) +
+           benchCell("of passes") + "\n" + padded("images/s", 24) + benchCell(formatFixed(cost.isolated, 0)) +
            benchCell(formatFixed(cost.gossip, 0)) + benchCell(formatPercent(1.0 - cost.gossip / cost.isolated)) +
            benchCell(formatFixed(100.0 * cost.exchangeShare, 2) + " %") + "\n";
 }
@@ -106,7 +106,7 @@ std::string gossipText(const bench::GossipCost& cost)
 std::string scalingTable(const bench::ScalingReport& scaling)
 {
     std::string text = "\nLive runs of " + scaling.model + ", p = 0.1\n" + padded("", 24) + benchCell("threads") +
-                       benchCell("pictures/s") + benchCell("of 1 worker") + benchCell("cores used") +
+                       benchCell("images/s") + benchCell("of 1 worker") + benchCell("cores used") +
                        benchCell("steps each") + benchCell("min / max") + "\n";
     const double one = scaling.rows.front().imagesPerSecond;
     for (const bench::ScalingRow& row : scaling.rows) {

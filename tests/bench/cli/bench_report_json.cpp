@@ -13,7 +13,7 @@ Json stepJson(const bench::StepTime& step)
     return {{"model", step.model},
             {"batch", step.batch},
             {"step_s", step.stepS},
-            {"pictures_per_second", step.batch / step.stepS},
+            {"images_per_second", step.batch / step.stepS},
             {"physical_limit_s", step.physicalLimitS > 0.0 ? Json(step.physicalLimitS) : Json()},
             {"gather_s", step.gatherS},
             {"update_s", step.updateS}};
@@ -21,7 +21,7 @@ Json stepJson(const bench::StepTime& step)
 
 Json evaluationJson(const bench::EvaluationTime& time)
 {
-    return {{"model", time.model}, {"pictures", time.images}, {"seconds", time.seconds}};
+    return {{"model", time.model}, {"images", time.images}, {"seconds", time.seconds}};
 }
 
 Json exchangeJson(const bench::ExchangeThroughput& time)
@@ -48,8 +48,8 @@ Json gossipJson(const bench::GossipCost& cost)
 {
     return {{"workers", cost.workers},
             {"probability", cost.probability},
-            {"isolated_pictures_per_second", cost.isolated},
-            {"gossip_pictures_per_second", cost.gossip},
+            {"isolated_images_per_second", cost.isolated},
+            {"gossip_images_per_second", cost.gossip},
             {"exchange_share", cost.exchangeShare}};
 }
 
@@ -59,7 +59,7 @@ Json scalingJson(const bench::ScalingReport& scaling)
     for (const bench::ScalingRow& row : scaling.rows) {
         rows.push_back({{"workers", row.workers},
                         {"threads", row.threads},
-                        {"pictures_per_second", row.imagesPerSecond},
+                        {"images_per_second", row.imagesPerSecond},
                         {"cores", row.cores},
                         {"steps_each", row.stepsEach},
                         {"fewest_to_most_steps", row.fairness}});

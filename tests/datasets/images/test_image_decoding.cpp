@@ -54,7 +54,7 @@ namespace {
 std::string preprocessingJson(int height, int width, const char* color, const char* fit = "stretch", int black = 0,
                               int white = 65535)
 {
-    return QStringLiteral(R"({"kind": "pictures", "height": %1, "width": %2, "colour": "%3", "fit": "%4",)"
+    return QStringLiteral(R"({"kind": "images", "height": %1, "width": %2, "colour": "%3", "fit": "%4",)"
                           R"( "range": [%5, %6]})")
         .arg(height)
         .arg(width)
@@ -446,7 +446,7 @@ void TestImageDecoding::invalidPreprocessingIsRejected_data()
     QTest::newRow("nothing") << "";
     QTest::newRow("no JSON") << "{";
     QTest::newRow("a list") << "[]";
-    QTest::newRow("of a table") << QString(good).replace(QStringLiteral("pictures"), QStringLiteral("table"));
+    QTest::newRow("of a table") << QString(good).replace(QStringLiteral("images"), QStringLiteral("table"));
     QTest::newRow("a size of 0") << QString(good).replace(QStringLiteral("32"), QStringLiteral("0"));
     QTest::newRow("a giant size") << QString(good).replace(QStringLiteral("32"), QStringLiteral("1000000"));
     QTest::newRow("a size that no integer holds")

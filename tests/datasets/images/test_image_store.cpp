@@ -64,7 +64,7 @@ private:
     /// Returns the path of the cache file, or an empty string unless there is exactly one.
     [[nodiscard]] QString cacheFilePath() const
     {
-        const QStringList files = cache().entryList({QStringLiteral("*.pictures")}, QDir::Files);
+        const QStringList files = cache().entryList({QStringLiteral("*.images")}, QDir::Files);
         return files.size() == 1 ? cache().filePath(files.front()) : QString();
     }
 

@@ -535,7 +535,7 @@ void TestIndustrialImages::aBrighterClassIsNotCalledSharper()
 void TestIndustrialImages::modelsWithoutPixelTypesFlagByTheirRange()
 {
     const auto stored = [](const std::string& range) {
-        return R"({"kind":"pictures","height":8,"width":8,"colour":"grey","fit":"pad","range":)" + range + "}";
+        return R"({"kind":"images","height":8,"width":8,"colour":"grey","fit":"pad","range":)" + range + "}";
     };
     const Values shares = sharesOf(7);
     QCOMPARE(predictionWarning(stored("[0,65535]"), written(grayImage(shares), "png")), "");

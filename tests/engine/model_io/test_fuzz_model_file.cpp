@@ -40,7 +40,7 @@ io::TrainedModel smallModel()
     model.mean = {128.0F};
     model.deviation = {64.0F};
     model.classNames = {"good", "bad"};
-    model.preprocessing = R"({"kind": "pictures"})";
+    model.preprocessing = R"({"kind": "images"})";
     model.inspection = {"good", 0.25};
     return model;
 }

@@ -50,7 +50,7 @@ TrainedModel linearModel()
     model.deviation = {40.0F, 0.1F};
     model.classNames = {"good", "きず", "a \"dent\""};
     model.provenance = R"({"name": "x"})";
-    model.preprocessing = R"({"kind": "pictures"})";
+    model.preprocessing = R"({"kind": "images"})";
     model.inspection = {"good", 0.1};
     return model;
 }
@@ -186,7 +186,7 @@ void TestModelFile::predictionsMatchThoseOfTheRun_data()
 {
     QTest::addColumn<QString>("model");
     QTest::newRow("mlp") << R"(, "model": {"id": "mlp"})";
-    QTest::newRow("convolutions on the centre of the pictures") << R"(, "model": {"layers": [
+    QTest::newRow("convolutions on the centre of the images") << R"(, "model": {"layers": [
         {"kind": "convolution", "filters": 8, "kernel": 3, "padding": 1}, {"kind": "relu"}, {"kind": "max-pool", "kernel": 2},
         {"kind": "dropout"}, {"kind": "average-pool", "kernel": 2, "stride": 1}, {"kind": "linear", "units": 4}]})";
 }
@@ -255,12 +255,12 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
 void TestModelFile::theDescriptionStatesTheContract()
 {
     TrainedModel model = linearModel();
-    model.preprocessing = R"({"kind": "pictures", "fit": "cut", "range": [16, 4095]})";
+    model.preprocessing = R"({"kind": "images", "fit": "cut", "range": [16, 4095]})";
     QVERIFY(bool(io::writeModel(model, file())));
     nlohmann::json json = description();
     QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
     QVERIFY(json["good_class"] == "good" && json["threshold"] == 0.1);
-    QCOMPARE(json["input"].dump(), std::string(R"({"name":"pictures","shape":["N",2,9,6],"type":"float32"})"));
+    QCOMPARE(json["input"].dump(), std::string(R"({"name":"images","shape":["N",2,9,6],"type":"float32"})"));
     QCOMPARE(json["outputs"].dump(), std::string(R"(["probabilities"])"));
     QVERIFY(json["preprocessing"]["fit"] == "cut");
     QCOMPARE(json["preprocessing"]["range_16_bit"].dump(), std::string("[16,4095]"));
@@ -361,11 +361,11 @@ void TestModelFile::foreignOrModifiedModelsAreRefused_data()
         std::string& input = entryOf(proto, "input");
         input.replace(input.find("40.0"), 4, "0.0");
     });
-    strange("pictures without end", "(parameters)", [](auto& proto) {
+    strange("images without end", "(parameters)", [](auto& proto) {
         std::string& input = entryOf(proto, "input");
         input.replace(input.find("[2,9,6]"), 7, "[2,2147483647,2147483647]");
     });
-    strange("pictures smaller than what is seen", "(parameters)", [](auto& proto) {
+    strange("images smaller than what is seen", "(parameters)", [](auto& proto) {
         std::string& input = entryOf(proto, "input");
         input.replace(input.find("[2,9,6]"), 7, "[2,4,6]");
     });

@@ -156,7 +156,7 @@ void TestOnnx::dropoutIsLeftOutAndPoolingWithoutStrideUsesItsKernel()
 void TestOnnx::inputLeavesTheNumberOfImagesFree()
 {
     const onnx::ModelProto proto = parsed(*toOnnx(smallModel()));
-    QCOMPARE(proto.graph().input(0).name(), std::string("pictures"));
+    QCOMPARE(proto.graph().input(0).name(), std::string("images"));
     const auto& input = proto.graph().input(0).type().tensor_type().shape();
     QCOMPARE(input.dim_size(), 4);
     QCOMPARE(input.dim(0).dim_param(), std::string("N"));

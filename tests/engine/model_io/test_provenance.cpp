@@ -72,12 +72,12 @@ void TestProvenance::textCanBeEmbeddedInAnyFormat()
 void TestProvenance::aUserDatasetIsFoundFromAnotherFolder()
 {
     Scenario scenario = someScenario();
-    scenario.dataset.path = "/data/here/pictures";
+    scenario.dataset.path = "/data/here/images";
     const std::string text = provenanceJson(scenario, "/data/here");
     QCOMPARE(text.find("/data/here"), std::string::npos);
     const auto found = readProvenance(text, "/elsewhere");
     QVERIFY(bool(found));
-    QCOMPARE(found->scenario.dataset.path, std::string("/elsewhere/pictures"));
+    QCOMPARE(found->scenario.dataset.path, std::string("/elsewhere/images"));
 }
 
 void TestProvenance::changesAreReported_data()

@@ -227,7 +227,7 @@ private Q_SLOTS:
     void otherImageSettingsAreRefusedWithTheRemedy()
     {
         const auto prepared = [](const nlohmann::json& changes) {
-            auto settings = R"({"kind": "pictures", "height": 12, "width": 12, "colour": "grey", "fit": "cut",
+            auto settings = R"({"kind": "images", "height": 12, "width": 12, "colour": "grey", "fit": "cut",
                                 "range": [0, 4095], "pixel_types": ["uint16"]})"_json;
             settings.update(changes);
             return changed(stripes(), [&](Dataset& data) { data.preprocessing = settings.dump(); });

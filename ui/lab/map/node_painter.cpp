@@ -164,12 +164,12 @@ void NodePainter::paintCard(QPainter& painter, int worker, const Look& look) con
 
 void NodePainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
 {
-    QBrush picture(tile.image);
-    picture.setTransform(QTransform::fromTranslate(place.left(), place.top())
-                             .scale(place.width() / tile.image.width(), place.height() / tile.image.height()));
+    QBrush brush(tile.image);
+    brush.setTransform(QTransform::fromTranslate(place.left(), place.top())
+                           .scale(place.width() / tile.image.width(), place.height() / tile.image.height()));
     const bool isAnswered = scored != nullptr && scored->exampleAnswers.contains(tile.sample);
     const bool isWrong = isAnswered && scored->exampleAnswers.at(tile.sample) != tile.label;
-    painter.setBrush(picture);
+    painter.setBrush(brush);
     painter.setPen(isWrong ? QPen(theme().failed, 2.2) : QPen(Qt::NoPen));
     painter.drawRoundedRect(place, 4.0, 4.0);
     if (isAnswered) {
