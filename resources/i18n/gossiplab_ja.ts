@@ -8782,8 +8782,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>最初の%1件のみ表示しています。</translation>
     </message>
     <message>
-        <source>defect score %1</source>
-        <translation>不良スコア %1</translation>
+        <source>score %1</source>
+        <translation>スコア %1</translation>
     </message>
 </context>
 <context>

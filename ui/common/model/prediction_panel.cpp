@@ -59,7 +59,7 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
         return tile;
     }
     tile.caption << QString::fromStdString(datasets::verdictText(prediction))
-                 << PredictionPanel::tr("defect score %1").arg(percentText(prediction.defectScore));
+                 << PredictionPanel::tr("score %1").arg(percentText(prediction.defectScore));
     if (prediction.verdict == datasets::Verdict::defect) {
         tile.caption << name;
     }
