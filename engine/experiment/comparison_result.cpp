@@ -254,8 +254,7 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
     addArm(rival.value_or(order[1]));
     if (rival) {
         arguments.emplace_back(std::to_string(result.plan.seeds.size()));
-        return {GOSSIP_TEXT("%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance. Try "
-                            "more seeds."),
+        return {GOSSIP_TEXT("%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance."),
                 arguments};
     }
     result.hasWinner = result.arms[order.front()].warnings.empty();

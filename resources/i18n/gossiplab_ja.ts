@@ -6666,8 +6666,8 @@
         <translation>%1：%2は%3です。比較できる結果はほかにありません。</translation>
     </message>
     <message>
-        <source>%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance. Try more seeds.</source>
-        <translation>%1：優劣は判定できません。試行%6回では、%2（%3）と%4（%5）の差は偶然の可能性があります。試行回数を増やしてください。</translation>
+        <source>%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance.</source>
+        <translation>%1：優劣は判定できません。試行%6回では、%2（%3）と%4（%5）の差は偶然の可能性があります。</translation>
     </message>
     <message>
         <source>%3 defects · false alarms: %1 alone, %2 together</source>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/recent_files.h"
 
+#include "ui/common/runs_folder.h"
+
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QFileInfo>
-#include <QRegularExpression>
 #include <QSettings>
-#include <QTimeZone>
 
 namespace gossip::ui {
 
@@ -40,18 +39,13 @@ void addRecentFile(RecentKind kind, const QString& path)
 
 QString recentFileLabel(const QString& path)
 {
-    static const QRegularExpression generated(QStringLiteral(R"(^(study-)?(.+?)(-study)?-(\d{8})T(\d{6})Z(-\d+)?$)"));
-    const QString name = QFileInfo(path).fileName();
-    const QRegularExpressionMatch parts = generated.match(name);
-    const QDateTime began(QDate::fromString(parts.captured(4), QStringLiteral("yyyyMMdd")),
-                          QTime::fromString(parts.captured(5), QStringLiteral("HHmmss")), QTimeZone::utc());
-    if (!began.isValid()) {
-        return name;
+    const RunFolderName name = parseRunFolderName(path);
+    if (!name.began.isValid()) {
+        return name.subject;
     }
-    const bool isStudy = parts.hasCaptured(1) || parts.hasCaptured(3);
-    return (isStudy ? QCoreApplication::translate("gossip::ui::RecentFiles", "Study of %1 (%2)")
-                    : QCoreApplication::translate("gossip::ui::RecentFiles", "%1 (%2)"))
-        .arg(parts.captured(2), began.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
+    return (name.isStudy ? QCoreApplication::translate("gossip::ui::RecentFiles", "Study of %1 (%2)")
+                         : QCoreApplication::translate("gossip::ui::RecentFiles", "%1 (%2)"))
+        .arg(name.subject, name.began.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
 }
 
 }  // namespace gossip::ui

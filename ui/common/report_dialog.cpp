@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/runs_folder.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
@@ -22,7 +23,6 @@
 #include <QLocale>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QUrl>
@@ -165,10 +165,9 @@ gossip::report::StudyReportOptions ReportDialog::studyOptions() const
 QString ReportDialog::proposedPath() const
 {
     const QDir documents(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
-    QString name = QDir(QString::fromStdString(m_folder)).dirName();
     // This file goes to people who have no use for the prefix and time stamp of the folder.
-    name.remove(QRegularExpression(QStringLiteral(R"(^study-|-\d{8}T\d{6}Z.*$)")));
-    name = tr("Study-report_%1_%2").arg(name, QDate::currentDate().toString(Qt::ISODate));
+    const QString subject = parseRunFolderName(QString::fromStdString(m_folder)).subject;
+    const QString name = tr("Study-report_%1_%2").arg(subject, QDate::currentDate().toString(Qt::ISODate));
     const QString stem = (documents.exists() ? documents : QDir::home()).filePath(name);
     const QString ending = QLatin1Char('.') + m_format->currentData().toString();
     QString path = stem + ending;

@@ -4,6 +4,7 @@
 #include <gossip/run_store/summary_writer.h>
 #include <gossip/spec/scenario.h>
 
+#include <QDateTime>
 #include <QString>
 
 #include <string>
@@ -18,5 +19,14 @@ void setRunsFolder(const QString& folder);
 /// \param prefix  Prepended to the scenario's name: "study-", "comparison-", or empty for a single run.
 QString reserveRunFolder(gossip::FolderReservation& reservation, gossip::Scenario scenario,
                          const std::string& prefix = {});
+
+/// The parts of a generated folder name, such as study-parts-20260131T235959Z.
+struct RunFolderName {
+    QString subject;  ///< The scenario's name, or the whole name if the user chose it.
+    QDateTime began;  ///< Invalid if the user chose the name.
+    bool isStudy = false;
+};
+
+RunFolderName parseRunFolderName(const QString& path);
 
 }  // namespace gossip::ui

@@ -2,6 +2,7 @@
 #include "distributed/transport/address.h"
 
 #include <gossip/core/utf8.h>
+#include <gossip/distributed/members.h>
 #include <gossip/spec/scenario.h>
 
 #include <arpa/inet.h>

@@ -59,13 +59,12 @@ void StudyScreen::refresh()
     const bool isOnPcs = shown.study() ? shown.study()->data.isOnSeveralPcs : shown.isActiveOnPcs();
     if (hasResults) {
         m_view->setPage(studyPage(*shown.study()), shown.images());
-    } else if (const Proportion done = shown.runsDoneOnPcs(); shown.isActiveOnPcs() && done.count > 0) {
-        m_view->setQuestion(
-            tr("The PCs have finished %1 of at least %2 training runs.").arg(done.count).arg(done.total),
-            tr("A first result appears once the PCs have trained alone, by gossip and by all-reduce."));
     } else if (shown.isActive() || shown.study()) {
+        const Proportion done = shown.runsDoneOnPcs();
         m_view->setQuestion(
-            tr("Is gossip worth it on your data?"),
+            shown.isActiveOnPcs() && done.count > 0
+                ? tr("The PCs have finished %1 of at least %2 training runs.").arg(done.count).arg(done.total)
+                : tr("Is gossip worth it on your data?"),
             isOnPcs ? tr("A first result appears once the PCs have trained alone, by gossip and by all-reduce.")
                     : tr("The study trains each site alone, all sites together, and one centralized model. A "
                          "first result appears once each has been trained."));

@@ -80,6 +80,7 @@ void LabSession::load(const Scenario& scenario)
     m_runs.clear();
     m_lessonStep = 0;
     m_experiment = scenario;
+    m_earlierParameters = scenario.protocol.parameters;
     setSettings(scenario);
 }
 
@@ -152,8 +153,9 @@ QString LabSession::setField(const std::string& path, const std::string& json)
 {
     Scenario changed = path == kWorkerCountKey ? beforeResizing(m_settings, m_experiment) : m_settings;
     if (path == "protocol.id") {
-        // A visit to a protocol without, say, a gossip probability must not lose the experiment's value of it.
-        changed.protocol.parameters.merge(std::map(m_experiment.protocol.parameters));
+        // A visit to a protocol without, say, a gossip probability must not lose its value.
+        changed.protocol.parameters.merge(m_earlierParameters);
+        m_earlierParameters = changed.protocol.parameters;
     }
     // The user sees the value that is tuned for the chosen protocol, so the change starts from that value.
     if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(m_settings, path)) {
@@ -198,6 +200,7 @@ void LabSession::onStarted()
         m_runs.clear();
         m_lessonStep = 0;
         m_experiment = m_settings = m_control.scenario();
+        m_earlierParameters = m_settings.protocol.parameters;
         Q_EMIT settingsChanged();
     }
     m_active = std::make_shared<LabRun>();

@@ -7,6 +7,7 @@
 
 #include <QObject>
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -89,6 +90,7 @@ private:
     DatasetLoader& m_loader;
     RunSession m_control;
     Scenario m_experiment;
+    std::map<std::string, double> m_earlierParameters;  ///< Of the protocols that were chosen before this one.
     Scenario m_settings;
     std::vector<LabRunPtr> m_runs;
     int m_lessonStep = 0;  ///< 0 outside a lesson.
