@@ -21,7 +21,6 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kMinFractionShownAsPercent = 0.001;  ///< Smaller fractions are shown as powers of two.
 const QString kDash = QStringLiteral("–");
 
 struct FormatTr {
