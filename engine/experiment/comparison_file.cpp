@@ -330,7 +330,7 @@ private:
         for (Draft& draft : m_drafts) {
             Json own{{"protocol.id", draft.protocol}};
             for (const auto& item : draft.settings.items()) {
-                const std::string key = item.key();
+                const std::string& key = item.key();
                 if (key == "seed" || (key == experiment::kLearningRateKey && !m_plan.learningRates.empty())) {
                     return alreadySet(key);
                 }
