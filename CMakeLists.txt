@@ -33,11 +33,11 @@ elseif(GOSSIP_GUI)
 endif()
 
 add_subdirectory(engine)
+add_subdirectory(datasets)
 if(GOSSIP_SANITIZE)
-    # Optimizing instrumented code is slow, and pays only in the engine, where the tests spend their time.
+    # Optimizing instrumented code is slow, and pays only in the two parts above, where the tests spend their time.
     add_compile_options(-O0)
 endif()
-add_subdirectory(datasets)
 if(GOSSIP_GUI)
     add_subdirectory(ui)
 endif()
