@@ -109,8 +109,8 @@ gossip_add_tests(engine unit gossip_test)
 gossip_add_tests(datasets unit gossip_test)
 gossip_add_tests(app/cli command gossip_test)
 if(GOSSIP_SANITIZE STREQUAL thread)
-    # test_allocations replaces operator new, and so does this part of the sanitizer.
-    target_link_options(tests_engine_cluster PRIVATE -fno-sanitize-link-c++-runtime)
+    # test_allocations replaces operator new, and so does the sanitizer. That test starts no threads, and is not run.
+    target_link_options(tests_engine_cluster PRIVATE LINKER:--allow-multiple-definition)
 endif()
 add_library(no_file_locks MODULE support/no_file_locks.cpp)
 set_target_properties(no_file_locks PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

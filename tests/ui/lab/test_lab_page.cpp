@@ -292,10 +292,10 @@ private Q_SLOTS:
     void returningToAProtocolReturnsToTheUsersValue()
     {
         m_lab->restoreSettings();
-        QCOMPARE(m_lab->setField("protocol.p", "0.37"), QString());
+        QCOMPARE(m_lab->setField("protocol.probability", "0.37"), QString());
         user::choose(*m_page, "Protocol", "Local only");
         user::choose(*m_page, "Protocol", "GoSGD");
-        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("p"), 0.37);
+        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("probability"), 0.37);
     }
 
     void aTunedSettingCanBeSetToAnyValue()

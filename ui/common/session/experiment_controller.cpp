@@ -42,6 +42,7 @@ struct ExperimentController::Impl {
     void showOutcome(gossip::ExperimentOutcome outcome);
     void poll();
     void finish();
+    [[nodiscard]] std::function<bool(double)> loadReporter(const std::stop_token& stop);
     [[nodiscard]] gossip::DataLoader loader(const std::stop_token& stop);
 
     ExperimentController* controller;
@@ -68,21 +69,18 @@ void ExperimentController::Impl::setPhase(Phase next)
     }
 }
 
-gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& stop)
+/// Returns a callback for any thread that reports the progress of loading, and cancels it once \p stop is stopped.
+std::function<bool(double)> ExperimentController::Impl::loadReporter(const std::stop_token& stop)
 {
-    // Does not capture `this`, which the experiment may briefly outlive. The controller outlives both.
-    const auto report = [owner = controller, stop](double share) {
-        QMetaObject::invokeMethod(
-            owner,
-            [owner, share] {
-                if (owner->phase() == Phase::preparing) {
-                    Q_EMIT owner->loadProgress(share);
-                }
-            },
-            Qt::QueuedConnection);
+    return [this, stop](double share) {
+        preparation.post([this, share] { Q_EMIT controller->loadProgress(share); });
         return !stop.stop_requested();
     };
-    return [&from = data, report](const gossip::Scenario& scenario) {
+}
+
+gossip::DataLoader ExperimentController::Impl::loader(const std::stop_token& stop)
+{
+    return [&from = data, report = loadReporter(stop)](const gossip::Scenario& scenario) {
         return scenario.workload == gossip::Workload::training ? from.load(scenario, report)
                                                                : gossip::Result<gossip::DatasetPtr>(nullptr);
     };
@@ -205,7 +203,9 @@ ExperimentController::ExperimentController(DatasetLoader& data, QObject* parent)
 
 ExperimentController::~ExperimentController()
 {
-    m_impl->preparation.requestStop();  // A running experiment still loads its data with the token of its preparation.
+    // A running experiment still loads its data through the job that prepared it, so it must end first.
+    m_impl->preparation.requestStop();
+    m_impl->experiment.reset();
 }
 
 ExperimentController::Phase ExperimentController::phase() const
@@ -236,10 +236,7 @@ void ExperimentController::planAndStart(const Planner& planner)
     }
     m_impl->prepare([this, planner](const std::stop_token& stop) {
         PreparedExperiment prepared;
-        auto planned = planner([this, &stop](double share) {
-            m_impl->preparation.post([this, share] { Q_EMIT loadProgress(share); });
-            return !stop.stop_requested();
-        });
+        auto planned = planner(m_impl->loadReporter(stop));
         if (planned) {
             prepared.plan = std::move(*planned);
         } else {
