@@ -6,10 +6,9 @@
 #include <gossip/core/process.h>
 #include <gossip/nn/table_data.h>
 
-#include <tbb/parallel_for.h>
-#include <tbb/task_arena.h>
-
 #include <algorithm>
+#include <atomic>
+#include <future>
 #include <utility>
 
 namespace gossip {
@@ -42,6 +41,35 @@ std::vector<FeatureJob> readCachedFeatures(const Dataset& images, const FeatureC
     return missing;
 }
 
+/// Returns false if \p progress, which only the calling thread calls, cancels the work. The threads are not TBB's,
+/// because ThreadSanitizer cannot see how tbb::parallel_for synchronizes.
+bool extractInParallel(const std::vector<FeatureJob>& jobs, const FeatureExtractor& extractor,
+                       const FeatureCache& cache, const BackboneProgress& progress)
+{
+    const auto threads = std::size_t(threadBudget());
+    std::atomic<std::size_t> next = threads;
+    const auto extractFrom = [&](std::size_t first, const BackboneProgress& report) {
+        for (std::size_t i = first; i < jobs.size(); i = next++) {
+            if (report && !report(double(i) / double(jobs.size()))) {
+                next = jobs.size();
+                return false;
+            }
+            extractor.extract(jobs[i].image, jobs[i].features);
+            cache.write(jobs[i].image, jobs[i].features);
+        }
+        return true;
+    };
+    std::vector<std::future<bool>> helpers;
+    for (std::size_t first = 1; first < std::min(threads, jobs.size()); ++first) {
+        helpers.push_back(std::async(extractFrom, first, BackboneProgress()));
+    }
+    const bool isComplete = extractFrom(0, progress);
+    for (std::future<bool>& helper : helpers) {
+        helper.get();
+    }
+    return isComplete;
+}
+
 }  // namespace
 
 Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const BackboneProgress& progress)
@@ -58,18 +86,8 @@ Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const Ba
     const FeatureCache cache(*backbone, dataset.shape);
     const std::vector<FeatureJob> jobs = readCachedFeatures(dataset, cache, table);
 
-    tbb::task_arena arena(threadBudget());
-    const std::size_t perReport = 8 * std::size_t(threadBudget());
-    for (std::size_t first = 0; first < jobs.size(); first += perReport) {
-        if (progress && !progress(double(first) / double(jobs.size()))) {
-            return error(GOSSIP_TEXT("Loading the dataset was canceled"));
-        }
-        arena.execute([&] {
-            tbb::parallel_for(first, std::min(first + perReport, jobs.size()), [&](std::size_t i) {
-                (*extractor)->extract(jobs[i].image, jobs[i].features);
-                cache.write(jobs[i].image, jobs[i].features);
-            });
-        });
+    if (!extractInParallel(jobs, **extractor, cache, progress)) {
+        return error(GOSSIP_TEXT("Loading the dataset was canceled"));
     }
     if (!jobs.empty()) {
         cache.trim();

@@ -14,7 +14,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("app", "datasets", "engine", "ui")
 MAX_FILES_PER_FOLDER = 40
 # The sizes that were reached, rounded up. Lower them when code goes; raise one only for a feature that is worth it.
-MAX_CODE_LINES = {"app": 4_520, "datasets": 13_180, "engine": 59_050, "ui": 19_560}
+MAX_CODE_LINES = {"app": 4_520, "datasets": 13_180, "engine": 59_060, "ui": 19_560}
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
 FEATURES = {"lab", "data", "compare", "lessons", "help"}
 
