@@ -83,9 +83,9 @@ if [[ $headless == no ]]; then
 fi
 
 echo "No window: running the first scenario on the command line (Ctrl-C stops it cleanly)." >&2
-results="runs/two-plants-$(date -u +%Y%m%dT%H%M%SZ)-$$"
+results="runs/three-factories-$(date -u +%Y%m%dT%H%M%SZ)-$$"
 status=0
-$build/bin/gossiplab-cli run two-plants --out "$results" || status=$?
+$build/bin/gossiplab-cli run three-factories --out "$results" || status=$?
 if [[ -e $results/summary.json ]]; then
     echo "The results lie in $PWD/$results: figures (*.csv, summary.json) and the trained model (model.onnx)." >&2
 fi
