@@ -314,7 +314,9 @@ void TestComparisonRuns::aStoppedComparisonLeavesWhatItHas()
     const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
     const auto comparison = started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
                                     {.protocols = kComparedProtocols, .seeds = {1, 2}, .folder = folder, .threads = 2});
-    while (comparison->active().empty() || comparison->active()[0].curve.size() < 3) {
+    // The second run may get well ahead before the first one has begun.
+    const auto isFirstWithCurve = [](const TrialResult& row) { return row.run == 0 && row.curve.size() >= 3; };
+    while (std::ranges::none_of(comparison->active(), isFirstWithCurve)) {
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
     comparison->requestStop();
