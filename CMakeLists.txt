@@ -32,10 +32,20 @@ elseif(GOSSIP_GUI)
     find_package(Qt6 6.4 REQUIRED COMPONENTS ${qt_components})
 endif()
 
-add_subdirectory(engine)
+# The layers, from the lowest to the highest; see resources/docs/architecture.md.
+include_directories(${PROJECT_SOURCE_DIR})
+add_subdirectory(engine/core)
+add_subdirectory(engine/learning)
+add_subdirectory(engine/exchange)
+add_subdirectory(engine/run)
 add_subdirectory(datasets)
+add_subdirectory(engine/experiment)
+add_subdirectory(engine/remote)
+add_subdirectory(engine/report)
+gossip_add_group(gossip_engine gossip_remote gossip_report)
+
 if(GOSSIP_SANITIZE)
-    # Optimizing instrumented code is slow, and pays only in the two parts above, where the tests spend their time.
+    # Optimizing instrumented code is slow, and pays only in the layers above, where the tests spend their time.
     add_compile_options(-O0)
 endif()
 if(GOSSIP_GUI)

@@ -9,7 +9,7 @@ usage: app/install-packages.sh run|mpi|tarball|test [--list]
 
   run     what building and running the lab needs
   mpi     the same, and OpenMPI for runs on a compute cluster
-  tarball the same as run, and what app/make-tarball.sh needs
+  tarball the same as run, and what app/packaging/make-tarball.sh needs
   test    all that, and what tests and measurements need: Google Benchmark, locales, Python, PyTorch, clang,
           and the checkers of the Debian package
   --list  only print the packages' names

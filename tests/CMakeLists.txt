@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The folders mirror the source tree, and each becomes one program. Every test_<name>.cpp is one CTest test of that name:
-#     ctest --preset dev -R test_network       or       build/dev/bin/tests_engine_network test_network [function]
+#     ctest --preset dev -R test_network       or       build/dev/bin/tests_engine_exchange_network test_network [function]
 # Labels say what kind of test it is:  ctest --preset dev -L property
 
 find_program(PYTHON_PROGRAM python3 HINTS /usr/bin)
@@ -30,8 +30,6 @@ if(GOSSIP_SANITIZE)
     set(test_timeout 3000)
 endif()
 
-# Tests may include the engine's internal headers.
-include_directories(${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/engine)
 add_compile_definitions(QT_NO_KEYWORDS)
 
 # lld links the many test programs several times faster. The product keeps the default linker, as for its users.
@@ -74,7 +72,7 @@ function(gossip_add_test name label)
     set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${test_timeout} ENVIRONMENT "${test_environment}")
 endfunction()
 
-# Builds the test_*.cpp directly in the folder as one program, such as tests_engine_network, and adds each as a test.
+# Builds the test_*.cpp directly in the folder as one program, such as tests_engine_exchange_network, and adds each as a test.
 function(gossip_add_test_program folder label base)
     string(REPLACE "/" "_" program tests_${folder})
     file(GLOB sources CONFIGURE_DEPENDS ${folder}/test_*.cpp)
@@ -110,13 +108,13 @@ gossip_add_tests(datasets unit gossip_test)
 gossip_add_tests(app/cli command gossip_test)
 if(GOSSIP_SANITIZE STREQUAL thread)
     # test_allocations replaces operator new, and so does the sanitizer. That test starts no threads, and is not run.
-    target_link_options(tests_engine_cluster PRIVATE LINKER:--allow-multiple-definition)
+    target_link_options(tests_engine_run_workers PRIVATE LINKER:--allow-multiple-definition)
 endif()
 add_library(no_file_locks MODULE support/no_file_locks.cpp)
 set_target_properties(no_file_locks PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_dependencies(tests_app_cli no_file_locks)
 gossip_add_tests(bench command gossip_test)
-foreach(name tests_bench tests_engine_nn tests_engine_run)
+foreach(name tests_bench tests_engine_learning_nn tests_engine_run)
     target_link_libraries(${name} PRIVATE gossip_bench)
 endforeach()
 if(GOSSIP_GUI)
@@ -154,14 +152,14 @@ set_property(TEST
 
 # The convolution kernels have separate code for processors without AVX-512.
 foreach(name test_layers test_golden)
-    gossip_add_test(${name}_avx2 differential tests_engine_nn ${name})
+    gossip_add_test(${name}_avx2 differential tests_engine_learning_nn ${name})
 endforeach()
 # The lessons' stated spread of accuracies was also measured with AVX2.
 set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
 
 # Several PCs as processes, in network namespaces where those can be created.
 function(gossip_add_cluster_test name script)
-    gossip_add_test(${name} cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/distributed/${script} ${ARGN})
+    gossip_add_test(${name} cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/remote/${script} ${ARGN})
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
     set_property(TEST ${name} PROPERTY RUN_SERIAL ON)
 endfunction()
@@ -184,7 +182,7 @@ if(TARGET gossiplab-mpi AND NOT GOSSIP_SANITIZE)   # The sanitizers report on Op
     set_property(TEST test_slurm PROPERTY LABELS stress)
 endif()
 target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
-target_link_libraries(tests_engine_distributed PRIVATE gossip::zeromq)
+target_link_libraries(tests_engine_remote PRIVATE gossip::zeromq)
 
 gossip_add_test(test_many_comparison_kills stress tests_app_cli test_cli_compare killedAgainAndAgainItEndsAsIfNeverKilled)
 set_property(TEST test_many_comparison_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)

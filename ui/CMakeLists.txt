@@ -5,7 +5,6 @@ add_compile_definitions(QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII)
 # Reports and charts are drawn without a window, also by the command line, so these two modules use no widgets.
 gossip_add_module(gossip_ui_plot_layout plot_layout
     LIBRARIES Qt6::Gui)
-target_include_directories(gossip_ui_plot_layout PUBLIC ${PROJECT_SOURCE_DIR})
 gossip_add_module(gossip_ui_report report
     MODULES gossip_engine gossip_ui_plot_layout
     LIBRARIES Qt6::Gui Qt6::Svg)

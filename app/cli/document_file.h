@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/export/run_export.h>
-#include <gossip/report/report.h>
+#include "engine/report/export/run_export.h"
+#include "engine/report/report.h"
 
 #include <string>
 

@@ -9,10 +9,9 @@
 #include "cli/poll_until_ended.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/run_store/summary_writer.h>
+#include "engine/core/text/format.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <memory>

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "cli/scenario_file.h"
-
-#include <gossip/experiment/experiment.h>
+#include "engine/experiment/experiment.h"
 
 #include <CLI/CLI.hpp>
 

@@ -2,9 +2,8 @@
 #include "cli/commands.h"
 #include "cli/common/output.h"
 #include "cli/help_text.h"
-
-#include <gossip/core/process.h>
-#include <gossip/nn/versions.h>
+#include "engine/core/system/process.h"
+#include "engine/learning/nn/versions.h"
 
 #include <CLI/CLI.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/distributed/rank_link.h>
+#include "engine/core/result.h"
+#include "engine/remote/mpi/rank_link.h"
 
 #include <memory>
 

@@ -4,16 +4,15 @@
 #include "cli/cluster/cluster_support.h"
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/core/format.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/report/run_page.h>
-#include <gossip/run_store/cluster_result_text.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/run_store/summary_writer.h>
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/report/run_page.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <optional>

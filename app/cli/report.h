@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
-#include <gossip/metrics/records.h>
-#include <gossip/run/failure.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/run/failure.h"
+#include "engine/run/metrics/records.h"
 
 #include <optional>
 #include <string>

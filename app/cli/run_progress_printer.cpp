@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/run_progress_printer.h"
 
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
-
-#include <gossip/network/event_format.h>
+#include "engine/core/text/format.h"
+#include "engine/exchange/network/event_format.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <cmath>
 

@@ -2,10 +2,9 @@
 #pragma once
 
 #include "cli/status_line.h"
-
-#include <gossip/metrics/records.h>
-#include <gossip/run/time_left.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/time_left.h"
 
 #include <optional>
 #include <string>

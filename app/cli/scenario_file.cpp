@@ -6,12 +6,11 @@
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
-#include "datasets/catalog/inspect.h"
-
-#include <gossip/core/format.h>
-#include <gossip/core/process.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/process.h"
+#include "engine/core/text/format.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
 
 #include <map>
 #include <string>

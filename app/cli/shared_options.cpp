@@ -2,8 +2,7 @@
 #include "cli/shared_options.h"
 
 #include "cli/common/numbers.h"
-
-#include <gossip/run_store/prices_file.h>
+#include "engine/run/folder/prices_file.h"
 
 namespace gossip::cli {
 namespace {

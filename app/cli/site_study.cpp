@@ -4,8 +4,7 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <memory>
 #include <utility>

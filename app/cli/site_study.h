@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/distributed/site_study_options.h>
+#include "engine/remote/node/site_study_options.h"
 
 #include <optional>
 #include <string>

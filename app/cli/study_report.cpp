@@ -3,8 +3,7 @@
 
 #include "cli/common/terminal_format.h"
 #include "cli/report.h"
-
-#include <gossip/experiment/study_page.h>
+#include "engine/experiment/study/study_page.h"
 
 #include <vector>
 

@@ -3,14 +3,13 @@
 
 #include "cli/common/signals.h"
 #include "cli/status_line.h"
-#include "datasets/catalog/inspect.h"
-
-#include <gossip/backbone/pretrained.h>
-#include <gossip/core/format.h>
-#include <gossip/model_io/provenance.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/text/format.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/provenance.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/catalog/model_decision.h"
 #include "datasets/import/import.h"
-
-#include <gossip/core/result.h>
+#include "engine/core/result.h"
+#include "engine/experiment/proposal/model_decision.h"
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Warnings, sanitizers and ccache, for every target of the project.
+# Warnings, optimization, sanitizers and ccache, for every target of the project.
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wno-sign-conversion)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
@@ -18,6 +18,12 @@ elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 if(GOSSIP_WERROR)
     add_compile_options(-Werror)
+endif()
+
+# Most of the code handles settings, files, wording and widgets, where optimizing costs build time and gains nothing.
+if(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+    add_compile_options(-Og)
+    set(GOSSIP_HOT_OPTIONS -O3)
 endif()
 
 if(GOSSIP_SANITIZE)

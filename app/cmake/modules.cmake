@@ -1,13 +1,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# gossip_add_module(<target> <folder>... [MODULES <target>...] [LIBRARIES <library>...])
+# A precompiled header serves only the optimization level that it was built with, so there is one per level.
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+foreach(level hot cold)
+    add_library(gossip_headers_${level} OBJECT ${PROJECT_BINARY_DIR}/empty.cpp)
+    target_link_libraries(gossip_headers_${level} PRIVATE nlohmann_json::nlohmann_json)
+    target_precompile_headers(gossip_headers_${level} PRIVATE
+        <algorithm> <filesystem> <functional> <map> <memory> <mutex> <optional> <random> <set> <string> <thread> <vector>)
+endforeach()
+target_compile_options(gossip_headers_hot PRIVATE ${GOSSIP_HOT_OPTIONS})
+target_precompile_headers(gossip_headers_cold PRIVATE <nlohmann/json.hpp>)
+
+# gossip_add_module(<target> <folder>... [HOT] [MODULES <target>...] [LIBRARIES <library>...])
 #
 # Defines a static library from the sources directly in the given folders.
-#   MODULES    are the project's modules whose headers it includes. They must be defined already, which rules out
-#              cycles. tests/arch checks every #include against these lists.
+#   HOT        optimizes it fully. Use it for code that runs per step, per message or per pixel.
+#   MODULES    are the modules and layers that it builds on. They must be defined already, which rules out cycles.
+#              tests/arch checks that it includes only their headers and those that they build on.
 #   LIBRARIES  are third-party libraries that it uses privately.
 function(gossip_add_module target)
-    cmake_parse_arguments(arg "" "" "MODULES;LIBRARIES" ${ARGN})
+    cmake_parse_arguments(arg "HOT" "" "MODULES;LIBRARIES" ${ARGN})
     foreach(module IN LISTS arg_MODULES)
         if(NOT TARGET ${module})
             message(FATAL_ERROR "${target} depends on ${module}, which must be defined before it.")
@@ -16,10 +28,40 @@ function(gossip_add_module target)
 
     add_library(${target} STATIC)
     foreach(folder IN LISTS arg_UNPARSED_ARGUMENTS)
+        get_filename_component(folder ${folder} ABSOLUTE)
         file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
         target_sources(${target} PRIVATE ${sources})
-        file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
+        file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${folder})
         set_property(GLOBAL APPEND_STRING PROPERTY GOSSIP_MODULE_GRAPH "${path};${target};${arg_MODULES}\n")
     endforeach()
-    target_link_libraries(${target} PUBLIC ${arg_MODULES} PRIVATE ${arg_LIBRARIES})
+    target_link_libraries(${target} PUBLIC ${arg_MODULES} nlohmann_json::nlohmann_json PRIVATE ${arg_LIBRARIES})
+    if(arg_HOT)
+        target_compile_options(${target} PRIVATE ${GOSSIP_HOT_OPTIONS})
+        set_property(TARGET ${target} PROPERTY GOSSIP_HOT ON)
+    endif()
+endfunction()
+
+# gossip_add_layer(<target>)
+#
+# Defines one target for all modules of the current folder, and gives them the precompiled headers.
+function(gossip_add_layer target)
+    get_directory_property(modules BUILDSYSTEM_TARGETS)
+    foreach(module IN LISTS modules)
+        get_target_property(is_hot ${module} GOSSIP_HOT)
+        if(is_hot)
+            target_precompile_headers(${module} REUSE_FROM gossip_headers_hot)
+        else()
+            target_precompile_headers(${module} REUSE_FROM gossip_headers_cold)
+        endif()
+    endforeach()
+    gossip_add_group(${target} ${modules})
+    set_property(GLOBAL APPEND PROPERTY GOSSIP_LIBRARY_TARGETS ${modules})
+endfunction()
+
+# gossip_add_group(<target> <member>...)
+function(gossip_add_group target)
+    add_library(${target} INTERFACE)
+    target_link_libraries(${target} INTERFACE ${ARGN})
+    set_property(GLOBAL APPEND_STRING PROPERTY GOSSIP_MODULE_GRAPH ";${target};${ARGN}\n")
+    set_property(GLOBAL APPEND PROPERTY GOSSIP_LIBRARY_TARGETS ${target})
 endfunction()

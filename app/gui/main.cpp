@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/lesson_catalog.h"
+#include "engine/core/system/process.h"
+#include "engine/experiment/lesson/lesson_catalog.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
@@ -7,8 +8,6 @@
 #include "ui/help/manual.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/termination_notifier.h"
-
-#include <gossip/core/process.h>
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -77,7 +76,7 @@ QString openFromCommandLine(gossip::ui::MainWindow& window, const QCommandLinePa
     if (!given.isEmpty()) {
         return QCoreApplication::translate("main", "To start a lesson, use: gossiplab --lesson ID");
     }
-    const auto lesson = gossip::datasets::findLesson(arguments.value(QStringLiteral("lesson")).toStdString());
+    const auto lesson = gossip::findLesson(arguments.value(QStringLiteral("lesson")).toStdString());
     if (!lesson) {
         return gossip::ui::engineText(lesson.error());
     }

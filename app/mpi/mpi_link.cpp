@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The module that gossiplab-cli loads when an MPI launcher has started it. Nothing else links MPI.
-#include <gossip/distributed/rank_link.h>
+#include "engine/remote/mpi/rank_link.h"
 
 #include <mpi.h>
 

@@ -2,10 +2,9 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/learning/data/dataset.h"
 
 #include <filesystem>
 #include <string>

@@ -2,9 +2,8 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
 
 #include <cstddef>
 #include <cstdint>

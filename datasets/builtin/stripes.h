@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
+#include "engine/learning/data/dataset.h"
 
 #include <string>
 #include <vector>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/learning/data/dataset.h"
 
 #include <string>
 #include <vector>

@@ -9,11 +9,10 @@
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
-
-#include <gossip/backbone/backbone.h>
-#include <gossip/core/standard_folders.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/scenario/data_path.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/standard_folders.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/backbone/backbone.h"
 
 #include <algorithm>
 #include <array>

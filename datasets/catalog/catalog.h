@@ -2,11 +2,10 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/data_outline.h>
-#include <gossip/data/dataset.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/data_outline.h"
+#include "engine/learning/data/dataset.h"
 
 #include <functional>
 #include <string>

@@ -3,9 +3,8 @@
 
 #include "datasets/common/load_progress.h"
 #include "datasets/import/user_dataset.h"
-
-#include <gossip/core/result.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/dataset_spec.h"
 
 namespace gossip::datasets {
 

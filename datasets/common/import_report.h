@@ -2,9 +2,8 @@
 #pragma once
 
 #include "datasets/common/manifest.h"
-
-#include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
 
 #include <cstddef>
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/common/labels.h"
 
-#include <gossip/core/class_names.h>
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/class_names.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>

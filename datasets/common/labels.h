@@ -9,7 +9,7 @@
 #include <vector>
 
 /// The rules for the names of classes, sites and splits, which folders, lists and tables share.
-/// The usual names of the good class are known to findGoodClass() in <gossip/metrics/inspection.h>.
+/// The usual names of the good class are known to findGoodClass() in engine/learning/scores/inspection.h.
 namespace gossip::datasets {
 
 /// Values of Sample::reason.

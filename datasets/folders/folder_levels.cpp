@@ -4,9 +4,8 @@
 #include "datasets/common/labels.h"
 #include "datasets/io/ascii.h"
 #include "datasets/io/file_names.h"
-
-#include <gossip/core/class_names.h>
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/class_names.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>

@@ -3,8 +3,7 @@
 
 #include "datasets/images/image_decoder_backends.h"
 #include "datasets/io/file_kind.h"
-
-#include <gossip/core/inflate.h>
+#include "engine/core/inflate.h"
 
 #include <optional>
 #include <utility>

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "datasets/images/pixel_properties.h"
-
-#include <gossip/core/result.h>
+#include "engine/core/result.h"
 
 #include <cstdint>
 #include <memory>

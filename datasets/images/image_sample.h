@@ -4,9 +4,8 @@
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_store.h"
 #include "datasets/images/pixel_levels.h"
-
-#include <gossip/data/dataset.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/learning/data/dataset.h"
 
 #include <cstdint>
 #include <set>

@@ -5,9 +5,8 @@
 #include "datasets/images/image_cache.h"
 #include "datasets/images/image_sample.h"
 #include "datasets/io/fast_hash.h"
-
-#include <gossip/core/mutex.h>
-#include <gossip/core/process.h>
+#include "engine/core/mutex.h"
+#include "engine/core/system/process.h"
 
 #include <algorithm>
 #include <bit>

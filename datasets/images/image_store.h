@@ -5,9 +5,8 @@
 #include "datasets/images/pixel_levels.h"
 #include "datasets/images/pixel_properties.h"
 #include "datasets/io/image_files.h"
-
-#include <gossip/data/dataset.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/learning/data/dataset.h"
 
 namespace gossip::datasets {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/pixel_levels.h"
 
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
 
 #include <algorithm>
 #include <cmath>

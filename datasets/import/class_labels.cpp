@@ -3,10 +3,9 @@
 
 #include "datasets/common/labels.h"
 #include "datasets/tables/column_roles.h"
-
-#include <gossip/core/class_names.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/metrics/inspection.h>
+#include "engine/core/text/class_names.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/scores/inspection.h"
 
 #include <nlohmann/json.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/data_warnings.h"
 
-#include <gossip/core/format.h>
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <map>

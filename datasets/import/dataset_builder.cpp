@@ -5,8 +5,7 @@
 #include "datasets/import/class_labels.h"
 #include "datasets/import/split.h"
 #include "datasets/io/file_names.h"
-
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
 
 #include <algorithm>
 #include <map>

@@ -3,8 +3,7 @@
 
 #include "datasets/common/import_report.h"
 #include "datasets/import/parts.h"
-
-#include <gossip/data/dataset.h>
+#include "engine/learning/data/dataset.h"
 
 #include <span>
 

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "datasets/images/image_scaler.h"
-
-#include <gossip/data/dataset.h>
+#include "engine/learning/data/dataset.h"
 
 #include <array>
 #include <cstddef>

@@ -2,8 +2,7 @@
 #include "datasets/import/image_warnings.h"
 
 #include "datasets/import/shortcut_detection.h"
-
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
 
 #include <algorithm>
 #include <cmath>

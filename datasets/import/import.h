@@ -4,10 +4,9 @@
 #include "datasets/common/import_report.h"
 #include "datasets/common/load_progress.h"
 #include "datasets/io/image_files.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -57,11 +56,5 @@ LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data);
 /// Threading: blocks, so do not call it on the GUI thread.
 /// \param samples  Indices into ImportReport::samples, in any order.
 std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side);
-
-/// Returns the split assignment of every sample as CSV with the columns name, class, site, part, split and reason.
-std::string splitAssignmentCsv(const ImportReport& report);
-
-/// Returns the whole report as JSON, including the split assignment.
-std::string toJson(const ImportReport& report);
 
 }  // namespace gossip::datasets

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/parts.h"
 
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
 
 #include <algorithm>
 #include <numeric>

@@ -2,12 +2,11 @@
 #include "datasets/import/proposal.h"
 
 #include "datasets/import/import.h"
-
-#include <gossip/backbone/pretrained.h>
-#include <gossip/core/utf8.h>
-#include <gossip/metrics/class_scores.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/nn/table_data.h>
+#include "engine/core/text/utf8.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/learning/scores/class_scores.h"
+#include "engine/learning/scores/inspection.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-
-#include <gossip/core/process.h>
-#include <gossip/nn/table_data.h>
+#include "engine/core/system/process.h"
+#include "engine/learning/nn/table_data.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,8 +9,8 @@
 namespace gossip::datasets {
 namespace {
 
-// These are CPU-seconds from the measurements in tests/bench/results/recipe.md. A step is one of `stop.steps`, with the
-// proposed batch size, and its time covers all runs of the study.
+// These are CPU-seconds from the measurements in resources/docs/results/recipe.md. A step is one of `stop.steps`, with
+// the proposed batch size, and its time covers all runs of the study.
 constexpr double kBackboneSecondsPerPixel = 0.58e-6;
 constexpr double kHeadSecondsPerStep = 5e-3;
 constexpr double kSoftmaxSecondsPerStep = 0.5e-3;

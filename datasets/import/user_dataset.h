@@ -7,9 +7,8 @@
 #include "datasets/images/image_store.h"
 #include "datasets/import/parts.h"
 #include "datasets/tables/table_source.h"
-
-#include <gossip/data/data_outline.h>
-#include <gossip/data/dataset.h>
+#include "engine/learning/data/data_outline.h"
+#include "engine/learning/data/dataset.h"
 
 #include <memory>
 #include <optional>

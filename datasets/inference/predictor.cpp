@@ -7,9 +7,8 @@
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
 #include "datasets/io/text_encoding.h"
-
-#include <gossip/core/mutex.h>
-#include <gossip/core/string_utils.h>
+#include "engine/core/mutex.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>

@@ -3,11 +3,10 @@
 
 #include "datasets/common/load_progress.h"
 #include "datasets/tables/table_values.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/model_io/model_file.h>
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/learning/scores/inspection.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/byte_source.h"
 
-#include <gossip/core/inflate.h>
+#include "engine/core/inflate.h"
 
 #include <array>
 #include <cerrno>

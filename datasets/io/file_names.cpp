@@ -4,9 +4,8 @@
 #include "datasets/io/ascii.h"
 #include "datasets/io/text_encoding.h"
 #include "datasets/io/unicode_normalization.h"
-
-#include <gossip/core/string_utils.h>
-#include <gossip/core/utf8.h>
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 #include <array>

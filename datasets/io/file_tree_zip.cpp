@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_tree.h"
-
-#include <gossip/core/zip_archive.h>
+#include "engine/core/zip_archive.h"
 
 #include <fstream>
 #include <utility>

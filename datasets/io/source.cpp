@@ -3,8 +3,7 @@
 
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
-
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <filesystem>

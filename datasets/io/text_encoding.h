@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
+#include "engine/core/result.h"
 
 #include <cstdint>
 #include <span>

@@ -2,8 +2,7 @@
 #include "datasets/io/unicode_normalization.h"
 
 #include "datasets/io/ascii.h"
-
-#include <gossip/core/utf8.h>
+#include "engine/core/text/utf8.h"
 
 #include <utf8proc.h>
 

@@ -3,8 +3,7 @@
 
 #include "datasets/common/labels.h"
 #include "datasets/tables/column_summary.h"
-
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <nlohmann/json.hpp>
 

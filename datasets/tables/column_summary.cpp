@@ -3,8 +3,7 @@
 
 #include "datasets/common/labels.h"
 #include "datasets/io/ascii.h"
-
-#include <gossip/core/class_names.h>
+#include "engine/core/text/class_names.h"
 
 #include <algorithm>
 #include <array>

@@ -6,10 +6,9 @@
 #include "datasets/io/text_encoding.h"
 #include "datasets/tables/formats/text_grid.h"
 #include "datasets/tables/formats/workbook.h"
-
-#include <gossip/core/inflate.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/core/utf8.h>
+#include "engine/core/inflate.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 #include <cmath>

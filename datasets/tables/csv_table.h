@@ -2,9 +2,8 @@
 #pragma once
 
 #include "datasets/tables/formats/cell_grid.h"
-
-#include <gossip/core/result.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/dataset_spec.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -58,7 +57,7 @@ Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string&
 
 /// Parses a plain number: an optional sign, digits with an optional decimal sign, and an optional exponent. Returns
 /// nullopt for anything else, and from 1e30, which instruments write for an overload.
-/// engine/model_io/predict.py repeats this for exported models, so the two must be changed together.
+/// engine/learning/model_files/predict.py repeats this for exported models, so the two must be changed together.
 /// \param decimal  "." or ",".
 std::optional<double> parsePlainNumber(std::string_view cell, std::string_view decimal);
 

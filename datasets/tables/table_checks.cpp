@@ -5,9 +5,8 @@
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/target_leakage.h"
-
-#include <gossip/core/string_utils.h>
-#include <gossip/core/utf8.h>
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 #include <cmath>

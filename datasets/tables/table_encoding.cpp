@@ -3,8 +3,7 @@
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/table_source.h"
 #include "datasets/tables/target_leakage.h"
-
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "datasets/common/manifest.h"
-
-#include <gossip/core/result.h>
+#include "engine/core/result.h"
 
 #include <cstddef>
 #include <optional>

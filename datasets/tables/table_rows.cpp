@@ -2,8 +2,7 @@
 #include "datasets/tables/table_rows.h"
 
 #include "datasets/io/unicode_normalization.h"
-
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>

@@ -7,8 +7,7 @@
 #include "datasets/tables/column_roles.h"
 #include "datasets/tables/table_checks.h"
 #include "datasets/tables/table_preprocessing.h"
-
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <bit>

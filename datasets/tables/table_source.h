@@ -4,11 +4,10 @@
 #include "datasets/common/manifest.h"
 #include "datasets/io/file_tree.h"
 #include "datasets/tables/csv_table.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/data_outline.h>
-#include <gossip/data/dataset.h>
-#include <gossip/spec/dataset_spec.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/learning/data/data_outline.h"
+#include "engine/learning/data/dataset.h"
 
 #include <span>
 #include <string>

@@ -4,8 +4,7 @@
 #include "datasets/common/labels.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_preprocessing.h"
-
-#include <gossip/core/utf8.h>
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 #include <cmath>

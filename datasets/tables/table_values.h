@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-/// Converts the rows of a new table to the inputs of a trained model. engine/model_io/predict.py repeats this for
-/// exported models, so the two must be changed together.
+/// Converts the rows of a new table to the inputs of a trained model. engine/learning/model_files/predict.py repeats
+/// this for exported models, so the two must be changed together.
 namespace gossip::datasets {
 
 /// The mean and the standard deviation of each model input over the training rows. Every model has them for its

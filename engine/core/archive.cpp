@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/archive.h>
+#include "engine/core/archive.h"
 
-#include "core/checksum.h"
-#include "core/little_endian.h"
+#include "engine/core/checksum.h"
+#include "engine/core/little_endian.h"
 
 #include <bit>
 #include <cmath>

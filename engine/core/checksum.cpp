@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/checksum.h"
+#include "engine/core/checksum.h"
 
 #include <zlib.h>
 

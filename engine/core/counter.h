@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/archive.h>
+#include "engine/core/archive.h"
 
 #include <atomic>
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // This file is compiled without errno support for sqrt, so that the loops over lanes can be vectorized.
-#include "core/gaussian_noise.h"
+#include "engine/core/gaussian_noise.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/philox.h>
+#include "engine/core/philox.h"
 
 #include <span>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/inflate.h>
+#include "engine/core/inflate.h"
 
 #include <zlib.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/philox.h>
+#include "engine/core/philox.h"
 
-#include <gossip/core/archive.h>
+#include "engine/core/archive.h"
 
 #include <cmath>
 #include <numbers>

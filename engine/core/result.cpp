@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/result.h>
+#include "engine/core/result.h"
 
 namespace gossip {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/vector_ops.h"
+#include "engine/core/vector_ops.h"
 
 #include <array>
 #include <bit>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/version.h"
+#include "engine/core/version.h"
 
 namespace gossip {
 

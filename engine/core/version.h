@@ -8,4 +8,7 @@ namespace gossip {
 /// Returns the version set in the top-level CMakeLists.txt, e.g. "1.0.0".
 std::string programVersion();
 
+/// The name under which an exported file embeds the version and the scenario that produced it.
+inline constexpr const char* kProvenanceName = "gossiplab";
+
 }  // namespace gossip

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The layout of the end records is that of PKWARE's APPNOTE.TXT 6.3.10, sections 4.3.14 to 4.3.16.
-#include <gossip/core/zip_archive.h>
+#include "engine/core/zip_archive.h"
 
-#include "core/files.h"
-#include "core/little_endian.h"
-
-#include <gossip/core/inflate.h>
+#include "engine/core/inflate.h"
+#include "engine/core/little_endian.h"
+#include "engine/core/system/files.h"
 
 #include <zip.h>
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Adds a protocol and compares it with GoSGD at equal traffic, on non-IID data: each worker sees only a few digits.
+#include "engine/core/system/process.h"
+#include "engine/exchange/protocols/registration.h"
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/experiment/experiment.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/scenario/parser.h"
+
 #include <datasets/catalog/catalog.h>
-#include <gossip/core/process.h>
-#include <gossip/experiment/comparison_result.h>
-#include <gossip/experiment/experiment.h>
-#include <gossip/protocols/registration.h>
-#include <gossip/run_store/summary_writer.h>
-#include <gossip/scenario/parser.h>
 
 #include <cstdio>
 

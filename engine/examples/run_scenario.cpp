@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs a scenario and reads its metrics: eight workers learn handwritten digits with GoSGD over a lossy network.
+#include "engine/core/system/process.h"
+#include "engine/run/run.h"
+#include "engine/run/scenario/parser.h"
+
 #include <datasets/catalog/catalog.h>
-#include <gossip/core/process.h>
-#include <gossip/run/run.h>
-#include <gossip/scenario/parser.h>
 
 #include <cstdio>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/mutex.h>
-#include <gossip/experiment/experiment.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/mutex.h"
+#include "engine/experiment/experiment.h"
+#include "engine/run/scenario/parser.h"
 
 #include <string>
 #include <utility>

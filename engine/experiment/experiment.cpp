@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/experiment.h>
+#include "engine/experiment/experiment.h"
 
-#include "experiment/experiment_impl.h"
-#include "scenario/json_document.h"
-
-#include <gossip/core/process.h>
+#include "engine/core/json/json_document.h"
+#include "engine/core/system/process.h"
+#include "engine/experiment/experiment_impl.h"
 
 #include <system_error>
 #include <utility>

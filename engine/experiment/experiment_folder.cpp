@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/experiment_folder.h"
+#include "engine/experiment/experiment_folder.h"
 
-#include "core/files.h"
-#include "experiment/planning.h"
-#include "experiment/study/study_folder.h"
-#include "experiment/trial_directory.h"
-
-#include <gossip/experiment/comparison_result.h>
-#include <gossip/scenario/data_path.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/files.h"
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/experiment/planning.h"
+#include "engine/experiment/study/study_folder.h"
+#include "engine/experiment/trial_directory.h"
+#include "engine/run/scenario/effective_settings.h"
 
 #include <filesystem>
 #include <system_error>

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/experiment_impl.h"
+#include "engine/experiment/experiment_impl.h"
 
-#include "data/fingerprint.h"
-#include "experiment/claims.h"
-#include "experiment/experiment_folder.h"
-#include "experiment/planning.h"
-#include "experiment/trial_directory.h"
-#include "experiment/trial_metrics.h"
-#include "run/run_setup.h"
-
-#include <gossip/core/process.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/run/time_left.h>
+#include "engine/core/system/process.h"
+#include "engine/experiment/comparison/claims.h"
+#include "engine/experiment/experiment_folder.h"
+#include "engine/experiment/planning.h"
+#include "engine/experiment/trial_directory.h"
+#include "engine/experiment/trial_metrics.h"
+#include "engine/learning/data/fingerprint.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/run_setup.h"
+#include "engine/run/time_left.h"
 
 #include <filesystem>
 #include <set>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/folder_lock.h"
-#include "core/system_info.h"
-#include "experiment/dataset_cache.h"
-#include "experiment/trial_directory.h"
-
-#include <gossip/core/mutex.h>
-#include <gossip/experiment/experiment.h>
-#include <gossip/run/run.h>
+#include "engine/core/mutex.h"
+#include "engine/core/system/folder_lock.h"
+#include "engine/core/system/system_info.h"
+#include "engine/experiment/dataset_cache.h"
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/trial_directory.h"
+#include "engine/run/run.h"
 
 #include <algorithm>
 #include <atomic>

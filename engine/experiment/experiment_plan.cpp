@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/experiment_plan.h>
+#include "engine/experiment/experiment_plan.h"
 
-#include "experiment/axes.h"
-#include "experiment/planning.h"
-#include "experiment/study/study_folder.h"
-#include "scenario/protocol_overrides.h"
-#include "scenario/scenario_document.h"
-
-#include <gossip/core/utf8.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/protocols/protocol.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/text/utf8.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol.h"
+#include "engine/experiment/comparison/axes.h"
+#include "engine/experiment/planning.h"
+#include "engine/experiment/study/study_folder.h"
+#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/protocol_overrides.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
 #include <set>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "scenario/json_document.h"
-
-#include <gossip/experiment/experiment_plan.h>
-#include <gossip/experiment/trial_result.h>
+#include "engine/core/json/json_document.h"
+#include "engine/experiment/experiment_plan.h"
+#include "engine/experiment/trial_result.h"
 
 #include <string>
 #include <vector>

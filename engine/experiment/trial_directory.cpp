@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/trial_directory.h"
+#include "engine/experiment/trial_directory.h"
 
-#include "core/elapsed.h"
-#include "core/files.h"
-#include "experiment/dataset_cache.h"
-#include "experiment/trial_metrics.h"
-#include "run_store/summary_json.h"
-#include "scenario/json_document.h"
-
-#include <gossip/experiment/experiment.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/elapsed.h"
+#include "engine/core/json/json_document.h"
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/files.h"
+#include "engine/experiment/dataset_cache.h"
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/trial_metrics.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_json.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <chrono>

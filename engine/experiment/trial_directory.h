@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/experiment_plan.h>
-#include <gossip/experiment/trial_result.h>
-#include <gossip/run/run.h>
+#include "engine/experiment/experiment_plan.h"
+#include "engine/experiment/trial_result.h"
+#include "engine/run/run.h"
 
 #include <cstddef>
 #include <functional>

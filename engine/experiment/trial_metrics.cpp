@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/trial_metrics.h"
+#include "engine/experiment/trial_metrics.h"
 
-#include "experiment/planning.h"
-#include "metrics/run_state_names.h"
-#include "run_store/csv_builder.h"
-#include "scenario/json_document.h"
-#include "spec/enum_names.h"
-
-#include <gossip/metrics/learning_check.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/protocols/catalog.h>
+#include "engine/core/json/json_document.h"
+#include "engine/core/spec/enum_names.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/experiment/planning.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/metrics/learning_check.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/run_state_names.h"
 
 #include <algorithm>
 #include <cmath>

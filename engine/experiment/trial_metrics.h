@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "run_store/summary_json.h"
-
-#include <gossip/experiment/trial_result.h>
-#include <gossip/metrics/derived_metrics.h>
+#include "engine/experiment/trial_result.h"
+#include "engine/run/folder/summary_json.h"
+#include "engine/run/metrics/derived_metrics.h"
 
 #include <array>
 #include <cstdint>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/comparison_report.h>
+#include "engine/report/comparison_report.h"
 
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/report/curves.h>
-#include <gossip/scenario/key_labels.h>
+#include "engine/core/text/format.h"
+#include "engine/report/curves.h"
+#include "engine/report/report_format.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/scenario/key_labels.h"
 
 #include <algorithm>
 #include <functional>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/curves.h>
+#include "engine/report/curves.h"
 
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/report/dash_pattern.h>
+#include "engine/core/text/format.h"
+#include "engine/report/dash_pattern.h"
+#include "engine/report/report_format.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/dash_pattern.h>
+#include "engine/report/dash_pattern.h"
 
-#include <gossip/protocols/catalog.h>
+#include "engine/exchange/protocols/catalog.h"
 
 #include <algorithm>
 

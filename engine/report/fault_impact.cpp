@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/fault_impact.h"
+#include "engine/report/fault_impact.h"
 
-#include <gossip/metrics/outage_tracker.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/network/active_faults.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/spec/fault_kinds.h>
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/metrics/outage_tracker.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/run_store/run_files.h>
+#include "engine/run/folder/run_files.h"
 
 #include <optional>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/figure.h>
+#include "engine/report/figure.h"
 
-#include "report/report_format.h"
+#include "engine/report/report_format.h"
 
 #include <algorithm>
 #include <cmath>

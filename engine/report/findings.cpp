@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/findings.h"
+#include "engine/report/findings.h"
 
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
+#include "engine/core/text/format.h"
+#include "engine/report/report_format.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <cmath>

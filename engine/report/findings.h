@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "report/fault_impact.h"
-
-#include <gossip/metrics/inspection.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/report/fault_impact.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,24 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/report.h>
+#include "engine/report/report.h"
 
-#include "data/fingerprint.h"
-#include "report/findings.h"
-#include "report/report_format.h"
-#include "report/sections.h"
-#include "report/study_report.h"
-
-#include <gossip/core/format.h>
-#include <gossip/distributed/node_agent.h>
-#include <gossip/experiment/experiment.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/model_io/model_file.h>
-#include <gossip/report/comparison_report.h>
-#include <gossip/run_store/cluster_result_text.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/scenario/command_line.h>
-#include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/key_labels.h>
-#include <gossip/scenario/model_label.h>
+#include "engine/core/text/format.h"
+#include "engine/experiment/experiment.h"
+#include "engine/learning/data/fingerprint.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/report/comparison_report.h"
+#include "engine/report/findings.h"
+#include "engine/report/report_format.h"
+#include "engine/report/sections.h"
+#include "engine/report/study_report.h"
+#include "engine/run/evaluation_interval.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/scenario/command_line.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/model_label.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/report_format.h"
+#include "engine/report/report_format.h"
 
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/spec/fault_kinds.h>
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <ctime>

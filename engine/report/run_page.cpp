@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/run_page.h>
+#include "engine/report/run_page.h"
 
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/learning_check.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/threshold.h>
-#include <gossip/metrics/traffic.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/cluster_result_text.h>
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/scores/threshold.h"
+#include "engine/report/report_format.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/learning_check.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
 #include <utility>

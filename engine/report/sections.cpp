@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/sections.h"
+#include "engine/report/sections.h"
 
-#include <gossip/distributed/node_agent.h>
-#include <gossip/metrics/derived_metrics.h>
+#include "engine/run/metrics/derived_metrics.h"
 
 #include <algorithm>
 #include <utility>

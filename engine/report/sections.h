@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "report/fault_impact.h"
-#include "report/report_format.h"
-
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/traffic.h>
-#include <gossip/report/report.h>
-#include <gossip/report/run_page.h>
-#include <gossip/run_store/cluster_result.h>
-#include <gossip/run_store/run_files.h>
+#include "engine/report/fault_impact.h"
+#include "engine/report/report.h"
+#include "engine/report/report_format.h"
+#include "engine/report/run_page.h"
+#include "engine/run/folder/cluster_result.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
 
 #include <cstdint>
 #include <optional>

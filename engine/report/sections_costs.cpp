@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/sections.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/threshold.h>
+#include "engine/core/text/format.h"
+#include "engine/learning/scores/threshold.h"
+#include "engine/report/sections.h"
 
 #include <algorithm>
 #include <array>

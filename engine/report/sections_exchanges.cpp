@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/sections.h"
-
-#include "report/findings.h"
-#include "report/report_format.h"
-
-#include <gossip/protocols/catalog.h>
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/report/findings.h"
+#include "engine/report/report_format.h"
+#include "engine/report/sections.h"
 
 #include <algorithm>
 #include <numeric>

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/sections.h"
-
-#include "report/findings.h"
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/derived_metrics.h>
+#include "engine/core/text/format.h"
+#include "engine/report/findings.h"
+#include "engine/report/report_format.h"
+#include "engine/report/sections.h"
+#include "engine/run/metrics/derived_metrics.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/sections.h"
-
-#include "report/findings.h"
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/report/curves.h>
-#include <gossip/report/dash_pattern.h>
-#include <gossip/run_store/cluster_result_text.h>
-#include <gossip/spec/fault_kinds.h>
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/text/format.h"
+#include "engine/report/curves.h"
+#include "engine/report/dash_pattern.h"
+#include "engine/report/findings.h"
+#include "engine/report/report_format.h"
+#include "engine/report/sections.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <utility>

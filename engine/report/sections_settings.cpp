@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/sections.h"
-
-#include "report/findings.h"
-#include "report/report_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/key_labels.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/text/format.h"
+#include "engine/report/findings.h"
+#include "engine/report/report_format.h"
+#include "engine/report/sections.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <array>

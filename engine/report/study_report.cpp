@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "report/study_report.h"
+#include "engine/report/study_report.h"
 
-#include "report/report_format.h"
-
-#include <gossip/core/utf8.h>
-#include <gossip/experiment/study_page.h>
+#include "engine/core/text/utf8.h"
+#include "engine/experiment/study/study_page.h"
+#include "engine/report/report_format.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/study.h>
-#include <gossip/report/report.h>
+#include "engine/experiment/study/study.h"
+#include "engine/report/report.h"
 
 namespace gossip::report {
 

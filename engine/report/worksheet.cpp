@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/worksheet.h>
+#include "engine/report/worksheet.h"
 
-#include "report/report_format.h"
+#include "engine/report/report_format.h"
 
 #include <functional>
 

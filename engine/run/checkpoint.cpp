@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/checkpoint.h"
+#include "engine/run/checkpoint.h"
 
-#include "cluster/work.h"
-#include "core/files.h"
-
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/files.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/parser.h"
+#include "engine/run/workers/work.h"
 
 #include <algorithm>
 #include <filesystem>

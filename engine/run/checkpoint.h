@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "data/fingerprint.h"
-#include "run/run_setup.h"
-#include "run_store/run_folder.h"
-
-#include <gossip/core/archive.h>
+#include "engine/core/archive.h"
+#include "engine/learning/data/fingerprint.h"
+#include "engine/run/folder/run_folder.h"
+#include "engine/run/run_setup.h"
 
 #include <chrono>
 #include <functional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/evaluation_interval.h"
+#include "engine/run/evaluation_interval.h"
 
-#include <gossip/run/time_left.h>
+#include "engine/run/time_left.h"
 
 #include <algorithm>
 #include <cmath>
@@ -50,6 +50,16 @@ double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, d
         seconds = std::min(seconds, std::max(kWatchedIntervalS, lastCostS / kMaxEvaluationShare));
     }
     return roundedDownInterval(std::max({seconds, scenario.workers.stepMs * 1e-3, kShortestIntervalS}));
+}
+
+std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS)
+{
+    if (scenario.clock != Clock::distributed || firstS <= evaluationIntervalS(scenario, {}, 0.0)) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("Recording began %1 s into the run: the target accuracy may have been reached "
+                                     "earlier, and traffic from PCs that failed before then is not counted."),
+                         {std::to_string(std::llround(std::ceil(firstS)))}};
 }
 
 }  // namespace gossip

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/records.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/run/metrics/records.h"
+
+#include <optional>
 
 namespace gossip {
 
@@ -16,5 +19,9 @@ inline constexpr double kFixedEvaluationIntervalS = 2.0;
 /// \param lastCostS  How long the latest evaluation took on the live clock. Long live runs are evaluated every second
 /// for those who watch them, as long as that is a small share of the work.
 double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, double lastCostS);
+
+/// Returns a warning if the recording of a distributed run, whose first row is at \p firstS seconds, began after the
+/// run did. Otherwise returns nullopt.
+std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS);
 
 }  // namespace gossip

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/evaluation_job.h"
+#include "engine/run/evaluation_job.h"
 
-#include "core/system_info.h"
+#include "engine/core/system/system_info.h"
 
 #include <algorithm>
 

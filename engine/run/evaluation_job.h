@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/work.h"
-#include "metrics/score_accumulator.h"
-#include "nn/net.h"
-
-#include <gossip/core/aligned.h>
-#include <gossip/core/mutex.h>
-#include <gossip/metrics/records.h>
-#include <gossip/run/run.h>
+#include "engine/core/aligned.h"
+#include "engine/core/mutex.h"
+#include "engine/learning/nn/net.h"
+#include "engine/learning/scores/score_accumulator.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/run.h"
+#include "engine/run/workers/work.h"
 
 #include <atomic>
 #include <map>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/run/failure.h>
+#include "engine/run/failure.h"
 
-#include "scenario/json_document.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/class_scores.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/json/json_document.h"
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/scores/class_scores.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <cmath>

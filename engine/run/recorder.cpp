@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/recorder.h"
+#include "engine/run/recorder.h"
 
-#include "metrics/consensus.h"
-#include "run/evaluation_interval.h"
-
-#include <gossip/metrics/primary_metric.h>
+#include "engine/run/evaluation_interval.h"
+#include "engine/run/metrics/consensus.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/scheduler.h"
-#include "metrics/consensus_rate.h"
-#include "metrics/target_tracker.h"
-#include "run/evaluation_job.h"
-#include "run/run_coordinator.h"
-#include "run/scored_model.h"
-#include "run/update_queue.h"
-#include "run_store/run_folder.h"
+#include "engine/run/clocks/scheduler.h"
+#include "engine/run/evaluation_job.h"
+#include "engine/run/folder/run_folder.h"
+#include "engine/run/metrics/consensus_rate.h"
+#include "engine/run/metrics/target_tracker.h"
+#include "engine/run/run_coordinator.h"
+#include "engine/run/scored_model.h"
+#include "engine/run/update_queue.h"
 
 #include <algorithm>
 #include <deque>

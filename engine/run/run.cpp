@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/run/run.h>
+#include "engine/run/run.h"
 
-#include "cluster/event_queue.h"
-#include "model_io/model_export.h"
-#include "run/evaluation_job.h"
-#include "run/run_impl.h"
-
-#include <gossip/core/process.h>
+#include "engine/core/system/process.h"
+#include "engine/learning/model_files/model_export.h"
+#include "engine/run/clocks/event_queue.h"
+#include "engine/run/evaluation_job.h"
+#include "engine/run/run_impl.h"
 
 #include <new>
 #include <system_error>

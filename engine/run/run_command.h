@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/command.h"
+#include "engine/run/workers/command.h"
 
 #include <cstdint>
 #include <variant>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/lost_weight_ledger.h"
-#include "cluster/nodes.h"
-#include "run/run_command.h"
-#include "run/run_setup.h"
-
-#include <gossip/run_store/cluster_result.h>
+#include "engine/run/folder/cluster_result.h"
+#include "engine/run/run_command.h"
+#include "engine/run/run_setup.h"
+#include "engine/run/workers/lost_weight_ledger.h"
+#include "engine/run/workers/nodes.h"
 
 #include <cstdint>
 #include <functional>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/run_impl.h"
+#include "engine/run/run_impl.h"
 
-#include "cluster/live_scheduler.h"
-
-#include <gossip/run_store/run_files.h>
+#include "engine/run/clocks/live_scheduler.h"
+#include "engine/run/folder/run_files.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/lost_weight_ledger.h"
-#include "cluster/scheduler.h"
-#include "model_io/onnx_writer.h"
-#include "run/checkpoint.h"
-#include "run/recorder.h"
-#include "run/run_coordinator.h"
-#include "run/run_setup.h"
-#include "run/scored_model.h"
-#include "run/update_queue.h"
-#include "run_store/run_folder.h"
-
-#include <gossip/core/mutex.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/run/run.h>
+#include "engine/core/mutex.h"
+#include "engine/learning/model_files/onnx_writer.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/checkpoint.h"
+#include "engine/run/clocks/scheduler.h"
+#include "engine/run/folder/run_folder.h"
+#include "engine/run/recorder.h"
+#include "engine/run/run.h"
+#include "engine/run/run_coordinator.h"
+#include "engine/run/run_setup.h"
+#include "engine/run/scored_model.h"
+#include "engine/run/update_queue.h"
+#include "engine/run/workers/lost_weight_ledger.h"
 
 #include <atomic>
 #include <memory>

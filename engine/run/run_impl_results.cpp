@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The outputs of a run: its summary, result files and trained model.
-#include "run/run_impl.h"
-
-#include "core/vector_ops.h"
-#include "metrics/consensus.h"
-#include "model_io/model_export.h"
-
-#include <gossip/backbone/pretrained.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/traffic.h>
-#include <gossip/model_io/provenance.h>
-#include <gossip/nn/table_data.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/run/failure.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/effective_settings.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/model_files/model_export.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/run/failure.h"
+#include "engine/run/metrics/consensus.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
+#include "engine/run/run_impl.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/provenance.h"
 
 #include <algorithm>
 #include <cmath>

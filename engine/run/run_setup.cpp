@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/run_setup.h"
+#include "engine/run/run_setup.h"
 
-#include "core/system_info.h"
-#include "data/augment.h"
-#include "data/labels.h"
-
-#include <gossip/core/aligned.h>
-#include <gossip/core/format.h>
-#include <gossip/core/philox.h>
-#include <gossip/core/process.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/data/augment.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/network/active_faults.h>
-#include <gossip/nn/table_data.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/protocols/protocol.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/aligned.h"
+#include "engine/core/philox.h"
+#include "engine/core/system/process.h"
+#include "engine/core/system/system_info.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol.h"
+#include "engine/learning/data/augment.h"
+#include "engine/learning/data/labels.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <array>

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/work.h"
-#include "data/fingerprint.h"
-#include "model_io/initial_model.h"
-#include "nn/net.h"
-
-#include <gossip/core/result.h>
-#include <gossip/data/dataset.h>
-#include <gossip/metrics/records.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/data/fingerprint.h"
+#include "engine/learning/model_files/initial_model.h"
+#include "engine/learning/nn/net.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/workers/work.h"
 
 #include <memory>
 #include <optional>

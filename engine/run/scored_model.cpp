@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/scored_model.h"
+#include "engine/run/scored_model.h"
 
-#include <gossip/metrics/class_scores.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/metrics/learning_check.h>
+#include "engine/learning/scores/class_scores.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/metrics/learning_check.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
-#include <gossip/metrics/records.h>
-#include <gossip/run_store/cluster_result.h>
-#include <gossip/run_store/predictions.h>
+#include "engine/learning/data/dataset.h"
+#include "engine/run/folder/cluster_result.h"
+#include "engine/run/folder/predictions.h"
+#include "engine/run/metrics/records.h"
 
 #include <optional>
 #include <string>

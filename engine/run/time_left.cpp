@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/run/time_left.h>
+#include "engine/run/time_left.h"
 
 #include <algorithm>
 

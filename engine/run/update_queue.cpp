@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/update_queue.h"
+#include "engine/run/update_queue.h"
 
 #include <utility>
 

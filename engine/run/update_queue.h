@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/cluster_host.h"
-
-#include <gossip/core/mutex.h>
-#include <gossip/metrics/run_status.h>
+#include "engine/core/mutex.h"
+#include "engine/run/metrics/run_status.h"
+#include "engine/run/workers/cluster_host.h"
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# resources/CHANGELOG.md as a Debian changelog (-v form=debian -v maintainer='Name <address>') or as AppStream's releases
+# resources/docs/CHANGELOG.md as a Debian changelog (-v form=debian -v maintainer='Name <address>') or as AppStream's releases
 # (-v form=appstream). Read are "## VERSION (DATE)", "### Heading", "- point" and plain paragraphs, a line each.
 
 function in_xml(text)

@@ -27,7 +27,7 @@ string(REPLACE "@open@" "[" collected "${collected}")
 string(REPLACE "@close@" "]" collected "${collected}")
 file(WRITE ${FOLDER}/engine_texts.cpp "const char* texts[] = {\n${collected}};\n")
 
-set(common -I ${ROOT} -I ${ROOT}/engine/include ${ROOT}/ui ${ROOT}/app/gui ${FOLDER}/engine_texts.cpp -extensions cpp,h -locations none -no-obsolete -silent)
+set(common -I ${ROOT} ${ROOT}/ui ${ROOT}/app/gui ${FOLDER}/engine_texts.cpp -extensions cpp,h -locations none -no-obsolete -silent)
 execute_process(COMMAND ${LUPDATE} ${common} -target-language ja_JP -ts ${FOLDER}/gossiplab_ja.ts RESULT_VARIABLE japanese)
 execute_process(COMMAND ${LUPDATE} ${common} -pluralonly -target-language en_US -ts ${FOLDER}/gossiplab_en.ts RESULT_VARIABLE english)
 file(REMOVE ${FOLDER}/engine_texts.cpp)

@@ -62,7 +62,7 @@ has_window() {
 window_has_loaded() { grep -qs "$lab/plugins/$1" /proc/[0-9]*/maps; }
 
 make_bare_system
-tarball=$("$(dirname "$0")/../../app/make-tarball.sh" "$1" "$work")
+tarball=$("$(dirname "$0")/../../app/packaging/make-tarball.sh" "$1" "$work")
 tar --extract --file "$tarball" --directory "$bare$lab" --strip-components=1
 ln -s "$lab"/bin/gossiplab{,-cli} "$home"
 chown 12345:12345 "$home"

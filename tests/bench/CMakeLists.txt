@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Benchmarks. They measure and assert nothing; results/speed.md has their latest output.
+# Benchmarks. They measure and assert nothing; resources/docs/results/speed.md has their latest output.
 
 # gossiplab-bench: how fast this machine trains and exchanges, next to its limits.
-gossip_add_module(gossip_bench engine MODULES gossip_run LIBRARIES gossip::dnnl TBB::tbb)
+gossip_add_module(gossip_bench engine HOT MODULES gossip_run LIBRARIES gossip::dnnl TBB::tbb)
 file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h)
 add_executable(gossiplab-bench ${cli_sources})
 target_link_libraries(gossiplab-bench PRIVATE gossip_bench gossip_cli_common nlohmann_json::nlohmann_json)
@@ -17,10 +17,14 @@ if(GOSSIP_SANITIZE)
     return()
 endif()
 
+# No test runs the remaining programs, so they are built only on request.
+add_custom_target(benchmarks)
+
 # The first two need a display. The last one takes the screenshots of the manual.
 if(GOSSIP_GUI)
     foreach(name window_latency start_up screenshots)
-        add_executable(${name} ${name}.cpp)
+        add_executable(${name} EXCLUDE_FROM_ALL ${name}.cpp)
+        add_dependencies(benchmarks ${name})
         target_link_libraries(${name} PRIVATE gossip_ui_shell Qt6::Test)
     endforeach()
 endif()
@@ -28,7 +32,9 @@ endif()
 find_package(benchmark QUIET)
 if(benchmark_FOUND)
     foreach(name parts simulator wire)
-        add_executable(bench_${name} ${name}.cpp)
+        add_executable(bench_${name} EXCLUDE_FROM_ALL ${name}.cpp)
+        add_dependencies(benchmarks bench_${name})
+        target_compile_options(bench_${name} PRIVATE ${GOSSIP_HOT_OPTIONS})
         target_link_libraries(bench_${name} PRIVATE gossip_engine gossip_bench gossip::zeromq benchmark::benchmark)
     endforeach()
 endif()

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Microbenchmarks of the individual parts of a training step and of an exchange.
-#include <gossip/core/aligned.h>
-
-#include "core/vector_ops.h"
-#include "data/batches.h"
-#include "metrics/score_accumulator.h"
-#include "nn/net.h"
-#include "nn/sgd.h"
-
-#include <gossip/core/philox.h>
+#include "engine/core/aligned.h"
+#include "engine/core/philox.h"
+#include "engine/core/vector_ops.h"
+#include "engine/learning/data/batches.h"
+#include "engine/learning/nn/net.h"
+#include "engine/learning/nn/sgd.h"
+#include "engine/learning/scores/score_accumulator.h"
 
 #include <benchmark/benchmark.h>
 

@@ -4,7 +4,8 @@
 //   screenshots en|ja [--frames]
 //
 // With --frames, it saves only scene 3 of the guided demo, as frame-000.png and so on. All data are synthetic.
-#include "datasets/catalog/demo.h"
+#include "engine/experiment/demo.h"
+#include "engine/experiment/lesson/lesson.h"
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/bundled_files.h"
@@ -23,8 +24,6 @@
 #include "ui/lab/session/run_texts.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_sessions.h"
-
-#include <gossip/lesson/lesson.h>
 
 #include <QDir>
 #include <QDropEvent>
@@ -184,7 +183,7 @@ void captureYourData(MainWindow& window, bool isJapanese)
     while (study.isActive()) {  // The study may take longer than waitUntil() allows.
         QTest::qWait(kSettleMs);
     }
-    study.setPrices(gossip::datasets::demoPrices());
+    study.setPrices(gossip::demoPrices());
     waitUntil([&] { return !study.isReading() && !study.models().empty(); });
     capture(window, QStringLiteral("result"));
 

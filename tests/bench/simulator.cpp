@@ -2,11 +2,9 @@
 // Measures the simulator's events per second on one thread without training; the arguments are the number of workers
 // and the vector length. Step times vary by a tenth, half of the steps exchange, and the latency is 1 ms.
 // Also measures the steps per second of simulated training; the arguments are the numbers of workers and threads.
+#include "engine/run/run.h"
 #include "tests/bench/engine/bench_case.h"
-
 #include "tests/bench/engine/vector_cluster.h"
-
-#include <gossip/run/run.h>
 
 #include <benchmark/benchmark.h>
 #include <malloc.h>

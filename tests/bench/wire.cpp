@@ -2,9 +2,8 @@
 // Measures sending models over the loopback interface at three levels: plain ZeroMQ with CURVE, the Wire on top of it,
 // and a complete push from the Transport to the receiver's inbox and its acknowledgment. With one model in flight, the
 // time is the round-trip latency.
-#include "distributed/session/reliable_channel.h"
-
-#include "distributed/transport/encrypted_mesh.h"
+#include "engine/remote/session/reliable_channel.h"
+#include "engine/remote/transport/encrypted_mesh.h"
 #include "tests/support/cluster_rig.h"
 
 #include <benchmark/benchmark.h>

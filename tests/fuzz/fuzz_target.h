@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/core/utf8.h>
+#include "engine/core/result.h"
+#include "engine/core/text/utf8.h"
 
 #include <QByteArray>
 #include <QDir>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model_io/embedded_text.h"
+#include "engine/report/export/embedded_text.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/fuzz/fuzz_target.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model_io/initial_model.h"
-#include "model_io/safetensors.h"
-#include "tests/engine/nn/safetensors_file.h"
+#include "engine/learning/model_files/initial_model.h"
+#include "engine/learning/model_files/safetensors.h"
+#include "tests/engine/learning/nn/safetensors_file.h"
 #include "tests/fuzz/fuzz_target.h"
 
 using namespace gossip;

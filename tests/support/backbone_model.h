@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model_io/onnx_writer.h"
+#include "engine/core/philox.h"
+#include "engine/learning/model_files/onnx_writer.h"
 #include "tests/support/random_backbone.h"
-
-#include <gossip/core/philox.h>
 
 #include <cstdint>
 #include <span>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/system/atomic_file.h"
+#include "engine/run/folder/cluster_result.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/core/atomic_file.h>
-#include <gossip/run_store/cluster_result.h>
 
 #include <filesystem>
 #include <string>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/vector_ops.h"
+#include "engine/core/vector_ops.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/support/serial_scheduler.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <cmath>
 #include <memory>

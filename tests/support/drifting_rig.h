@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/simulated_scheduler.h"
+#include "engine/run/clocks/simulated_scheduler.h"
 #include "tests/support/cluster_rig.h"
 #include "tests/support/run_files.h"
 

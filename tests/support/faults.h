@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/network/active_faults.h>
+#include "engine/exchange/network/active_faults.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/backbone/pretrained.h"
 #include "tests/support/programs.h"
-
-#include <gossip/backbone/pretrained.h>
 
 #include <QCryptographicHash>
 #include <QDir>

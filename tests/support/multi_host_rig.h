@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "distributed/session/reliable_channel.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/remote/session/reliable_channel.h"
 #include "tests/support/cluster_rig.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <set>
 

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/distributed/node_agent.h>
+#include "engine/remote/node/node_agent.h"
 
 #include <algorithm>
 #include <thread>

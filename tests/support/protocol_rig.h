@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/exchange/protocols/catalog.h"
 #include "tests/support/cluster_rig.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QString>
 

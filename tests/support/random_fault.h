@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/philox.h>
-#include <gossip/spec/fault.h>
+#include "engine/core/philox.h"
+#include "engine/core/spec/fault.h"
 
 #include <array>
 

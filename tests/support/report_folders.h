@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/experiment.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/experiment/experiment.h>
 
 #include <string>
 #include <vector>

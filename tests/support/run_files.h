@@ -2,9 +2,8 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/run/run.h>
-#include <gossip/scenario/parser.h>
+#include "engine/run/run.h"
+#include "engine/run/scenario/parser.h"
 
 #include <QByteArray>
 #include <QFile>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/event_calendar.h"
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/core/philox.h>
+#include "engine/core/philox.h"
+#include "engine/run/clocks/event_calendar.h"
 
 #include <algorithm>
 #include <numeric>

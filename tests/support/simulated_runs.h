@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/scenario.h"
 #include "tests/support/cluster_rig.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/spec/scenario.h>
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "data/initial_vector.h"
+#include "engine/learning/data/initial_vector.h"
 
 #include <vector>
 

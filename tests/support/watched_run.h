@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/exchange/network/event_format.h"
+#include "engine/run/run.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/network/event_format.h>
-#include <gossip/run/run.h>
 
 #include <algorithm>
 #include <chrono>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/background_job.h"
 
+#include "engine/core/system/process.h"
 #include "ui/common/engine_text.h"
-
-#include <gossip/core/process.h>
 
 #include <system_error>
 #include <utility>

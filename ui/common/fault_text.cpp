@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/fault_text.h"
 
+#include "engine/core/spec/fault_kinds.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
-
-#include <gossip/spec/fault_kinds.h>
 
 #include <QStringList>
 

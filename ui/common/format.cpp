@@ -2,14 +2,13 @@
 #include "ui/common/format.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/scores/threshold.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/scenario/key_labels.h"
 #include "ui/common/engine_text.h"
-
-#include <gossip/core/format.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/threshold.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/cluster_result_text.h>
-#include <gossip/scenario/key_labels.h>
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/records.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
+#include "engine/run/metrics/records.h"
 
 #include <QString>
 #include <QStringList>
@@ -15,7 +15,7 @@
 #include <vector>
 
 /// Functions that format numbers and names for display in the current language. Numbers are rounded by
-/// <gossip/core/format.h>; this layer only adds the separators of the locale and translated units.
+/// engine/core/text/format.h; this layer only adds the separators of the locale and translated units.
 namespace gossip::ui {
 
 /// Formats a fraction as a percentage, such as "80.7 %". Returns a dash if the value is missing or not finite.

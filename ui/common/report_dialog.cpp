@@ -2,13 +2,12 @@
 #include "ui/common/report_dialog.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/report/report_file.h"
-
-#include <gossip/export/run_export.h>
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/report.h"
 #include "ui/common/background_job.h"
-
-#include <gossip/report/report.h>
 
 #include <QDialog>
 #include <QString>

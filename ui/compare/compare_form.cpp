@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_form.h"
 
-#include <gossip/scenario/key_labels.h>
+#include "engine/run/scenario/key_labels.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/experiment_plan.h>
+#include "engine/experiment/experiment_plan.h"
 
 #include <QString>
 

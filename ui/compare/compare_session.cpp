@@ -2,14 +2,13 @@
 #include "ui/compare/compare_session.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/report/comparison_report.h"
+#include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/report/report_file.h"
-
-#include <gossip/export/run_export.h>
-#include <gossip/report/comparison_report.h>
 
 #include <QFileInfo>
 

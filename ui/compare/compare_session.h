@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/comparison/comparison_result.h"
 #include "ui/common/background_job.h"
 #include "ui/common/session/experiment_controller.h"
 #include "ui/compare/compare_form.h"
-
-#include <gossip/experiment/comparison_result.h>
 
 #include <QObject>
 

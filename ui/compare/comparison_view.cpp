@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/comparison_view.h"
 
+#include "engine/report/comparison_report.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/plot/plot_view.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/run_texts.h"
-
-#include <gossip/report/comparison_report.h>
-#include <gossip/scenario/parser.h>
 
 #include <QBoxLayout>
 #include <QHeaderView>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/comparison_result.h>
-#include <gossip/report/report.h>
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/report/report.h"
 
 #include <QWidget>
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/data_session.h"
 
-#include "datasets/catalog/inspect.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/learning/backbone/pretrained.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"
-
-#include <gossip/backbone/pretrained.h>
 
 #include <QFileInfo>
 

@@ -2,16 +2,15 @@
 #include "ui/help/manual_tables.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/topology/topology_catalog.h"
+#include "engine/learning/nn/model_catalog.h"
+#include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
-
-#include <gossip/nn/model_catalog.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/key_labels.h>
-#include <gossip/scenario/parser.h>
-#include <gossip/topology/topology_catalog.h>
 
 #include <QCoreApplication>
 #include <QRegularExpression>

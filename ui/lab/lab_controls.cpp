@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/lab_controls.h"
 
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/key_labels.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/role.h"
@@ -10,10 +13,6 @@
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
 #include "ui/lab/value_slider.h"
-
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/key_labels.h>
 
 #include <QComboBox>
 #include <QGridLayout>

@@ -2,14 +2,13 @@
 #include "ui/lab/run_bar.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/run/time_left.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
-
-#include <gossip/run/time_left.h>
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/run_list.h"
 
+#include "engine/run/metrics/primary_metric.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
-
-#include <gossip/metrics/primary_metric.h>
 
 #include <QHeaderView>
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/lesson/lesson.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/lesson/lesson.h>
 
 #include <QObject>
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lessons/lessons_page.h"
 
-#include "datasets/catalog/lesson_catalog.h"
+#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/report/worksheet.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
@@ -12,8 +13,6 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lessons/lesson_session.h"
 #include "ui/report/report_file.h"
-
-#include <gossip/report/worksheet.h>
 
 #include <QBoxLayout>
 #include <QDir>
@@ -93,7 +92,7 @@ QWidget* LessonsPage::makeContent()
                                          "explanation. Every lesson ends with an open question."),
                                       "muted", 14));
     int number = 0;
-    for (const std::filesystem::path& folder : datasets::lessonFolders()) {
+    for (const std::filesystem::path& folder : lessonFolders()) {
         column->addWidget(makeLessonRule());
         if (const Result<Lesson> lesson = readLesson(folder.string())) {
             column->addLayout(makeLessonRow(++number, *lesson));
@@ -137,7 +136,7 @@ QLayout* LessonsPage::makeStatusRow()
     auto* openButton = new QPushButton(tr("Open a lesson folder…"));
     setRole(openButton, "link");
     openButton->setToolTip(tr("To keep your own lessons in this list, put their folders in %1.")
-                               .arg(QString::fromStdString(datasets::userLessonsFolder().string())));
+                               .arg(QString::fromStdString(userLessonsFolder().string())));
     auto* cancel = new QPushButton(tr("Cancel"));
     cancel->hide();
     connect(openButton, &QPushButton::clicked, this, &LessonsPage::openFolder);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/lesson/lesson.h"
 #include "ui/common/background_job.h"
-
-#include <gossip/lesson/lesson.h>
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/report/report.h>
+#include "engine/report/report.h"
 
 #include <QColor>
 #include <QFont>

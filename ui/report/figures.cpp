@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/figures.h"
 
+#include "engine/core/text/format.h"
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/report/figure_parts.h"
-
-#include <gossip/core/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/figure.h"
 #include "ui/report/canvas.h"
 #include "ui/report/report_language.h"
-
-#include <gossip/report/figure.h>
 
 #include <vector>
 

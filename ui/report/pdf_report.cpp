@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/pdf_report.h"
 
+#include "engine/run/scenario/provenance.h"
 #include "ui/report/figures.h"
 #include "ui/report/image_grid_layout.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
 #include "ui/report/study_layout.h"
 #include "ui/report/table_layout.h"
-
-#include <gossip/model_io/provenance.h>
 
 #include <QBuffer>
 #include <QPageLayout>

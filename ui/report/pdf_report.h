@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/report.h"
 #include "ui/report/report_language.h"
-
-#include <gossip/report/report.h>
 
 #include <QByteArray>
 

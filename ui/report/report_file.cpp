@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/report_file.h"
 
+#include "engine/run/scenario/provenance.h"
 #include "ui/report/pdf_report.h"
 #include "ui/report/slide.h"
-
-#include <gossip/model_io/provenance.h>
 
 #include <QFileInfo>
 #include <QFontDatabase>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/export/run_export.h>
-#include <gossip/report/report.h>
+#include "engine/core/result.h"
+#include "engine/report/export/run_export.h"
+#include "engine/report/report.h"
 
 #include <string>
 

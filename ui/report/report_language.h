@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/report/report.h>
+#include "engine/core/result.h"
+#include "engine/report/report.h"
 
 #include <QString>
 #include <QTranslator>

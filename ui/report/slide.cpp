@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/slide.h"
 
+#include "engine/run/scenario/provenance.h"
 #include "ui/report/figures.h"
 #include "ui/report/painter_canvas.h"
 #include "ui/report/pdf_updates.h"
-
-#include <gossip/model_io/provenance.h>
 
 #include <QBuffer>
 #include <QFileInfo>

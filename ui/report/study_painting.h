@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/study/study_page.h"
 #include "ui/report/report_language.h"
-
-#include <gossip/experiment/study_page.h>
 
 #include <QRectF>
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/report.h"
 #include "ui/report/pagination.h"
 #include "ui/report/report_language.h"
-
-#include <gossip/report/report.h>
 
 #include <vector>
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/about_dialog.h"
 
+#include "engine/learning/nn/versions.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-
-#include <gossip/nn/versions.h>
 
 #include <QIcon>
 #include <QLabel>

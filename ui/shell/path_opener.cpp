@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/path_opener.h"
 
+#include "engine/experiment/experiment.h"
+#include "engine/run/scenario/provenance.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/scenario_io.h"
 #include "ui/shell/window_sessions.h"
-
-#include <gossip/experiment/experiment.h>
-#include <gossip/model_io/provenance.h>
 
 #include <QDir>
 #include <QFileInfo>

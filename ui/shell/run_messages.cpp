@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/run_messages.h"
 
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/shell/window_sessions.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QFileDialog>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/failure.h"
 #include "ui/common/message_bar.h"
-
-#include <gossip/run/failure.h>
 
 #include <QObject>
 

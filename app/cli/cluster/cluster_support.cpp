@@ -4,9 +4,8 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
-
-#include <gossip/core/format.h>
-#include <gossip/run_store/cluster_result_text.h>
+#include "engine/core/text/format.h"
+#include "engine/run/folder/cluster_result_text.h"
 
 #include <algorithm>
 #include <cstddef>

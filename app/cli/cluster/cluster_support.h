@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
-#include <gossip/distributed/node_agent.h>
-#include <gossip/run_store/cluster_result.h>
+#include "engine/core/result.h"
+#include "engine/remote/node/node_agent.h"
+#include "engine/run/folder/cluster_result.h"
 
 #include <functional>
 #include <string>

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/cluster/subcommands.h"
-
 #include "cli/cluster/cluster_support.h"
+#include "cli/cluster/subcommands.h"
 #include "cli/common/output.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/core/string_utils.h>
-#include <gossip/distributed/node_agent.h>
-#include <gossip/distributed/run_start.h>
+#include "engine/core/text/string_utils.h"
+#include "engine/remote/node/node_agent.h"
+#include "engine/remote/session/run_start.h"
 
 #include <CLI/CLI.hpp>
 

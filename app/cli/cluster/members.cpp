@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/cluster/subcommands.h"
-
+#include "engine/remote/transport/members.h"
 #include "cli/cluster/cluster_support.h"
+#include "cli/cluster/subcommands.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/shared_options.h"
-
-#include <gossip/distributed/members.h>
-#include <gossip/distributed/node_agent.h>
+#include "engine/remote/node/node_agent.h"
 
 #include <CLI/CLI.hpp>
 

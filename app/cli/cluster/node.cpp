@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/cluster/subcommands.h"
-
 #include "cli/cluster/cluster_support.h"
+#include "cli/cluster/subcommands.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/distributed/node_agent.h>
+#include "engine/remote/node/node_agent.h"
 
 #include <CLI/CLI.hpp>
 

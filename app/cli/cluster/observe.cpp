@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/cluster/subcommands.h"
-
 #include "cli/cluster/cluster_support.h"
+#include "cli/cluster/subcommands.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -12,10 +11,10 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/import/import.h"
-
-#include <gossip/distributed/node_agent.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/run_store/summary_writer.h>
+#include "engine/learning/scores/inspection.h"
+#include "engine/remote/node/node_agent.h"
+#include "engine/run/evaluation_interval.h"
+#include "engine/run/folder/summary_writer.h"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

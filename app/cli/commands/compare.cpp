@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
 #include "cli/experiment_command.h"
@@ -8,9 +7,8 @@
 #include "cli/report.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
-
-#include <gossip/protocols/catalog.h>
-#include <gossip/report/comparison_report.h>
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/report/comparison_report.h"
 
 #include <CLI/CLI.hpp>
 

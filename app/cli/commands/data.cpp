@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/shared_options.h"
-
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/data_notes.h"
+#include "cli/shared_options.h"
 #include "cli/user_data.h"
 #include "datasets/folders/folder_levels.h"
 #include "datasets/import/import.h"
-
-#include <gossip/core/atomic_file.h>
-#include <gossip/core/format.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/model_label.h>
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/atomic_file.h"
+#include "engine/core/text/format.h"
+#include "engine/experiment/proposal/import_export.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/model_label.h"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

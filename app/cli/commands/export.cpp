@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-
 #include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
@@ -8,14 +7,13 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/core/format.h>
-#include <gossip/core/string_utils.h>
-#include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study_model.h>
-#include <gossip/export/run_export.h>
-#include <gossip/run/run.h>
-#include <gossip/run_store/run_files.h>
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study_model.h"
+#include "engine/report/export/run_export.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/run.h"
 
 #include <CLI/CLI.hpp>
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
@@ -8,15 +7,14 @@
 #include "cli/report.h"
 #include "cli/scenario_file.h"
 #include "datasets/catalog/catalog.h"
-#include "datasets/catalog/lesson_catalog.h"
-
-#include <gossip/core/format.h>
-#include <gossip/nn/model_catalog.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/parser.h>
-#include <gossip/topology/topology.h>
-#include <gossip/topology/topology_catalog.h>
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/topology/topology.h"
+#include "engine/exchange/topology/topology_catalog.h"
+#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/learning/nn/model_catalog.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/parser.h"
 
 #include <CLI/CLI.hpp>
 
@@ -202,7 +200,7 @@ Json lessonJson(const Lesson& lesson)
 Json lessonsJson()
 {
     Json list = Json::array();
-    for (const std::filesystem::path& folder : datasets::lessonFolders()) {
+    for (const std::filesystem::path& folder : lessonFolders()) {
         if (const Result<Lesson> lesson = readLesson(folder.string())) {
             list.push_back(lessonJson(*lesson));
         }
@@ -302,7 +300,7 @@ std::string protocolNamesText(const Json& list)
 /// Validates one lesson, which may also be given by its folder, and prints it. Returns the exit code.
 Result<int> printLesson(const ListArguments& arguments)
 {
-    const Result<Lesson> lesson = datasets::findLesson(arguments.id);
+    const Result<Lesson> lesson = findLesson(arguments.id);
     GOSSIP_TRY(lesson);
     Json entry = lessonJson(*lesson);
     std::string text =

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
-
-#include <gossip/backbone/pretrained.h>
-#include <gossip/core/format.h>
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/backbone/pretrained.h"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

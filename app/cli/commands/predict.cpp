@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/shared_options.h"
-
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/json.h"
+#include "cli/shared_options.h"
 #include "cli/status_line.h"
 #include "datasets/inference/predictor.h"
+#include "engine/core/text/format.h"
+#include "engine/run/folder/cluster_result_text.h"
 
 #include <CLI/CLI.hpp>
-#include <gossip/core/format.h>
-#include <gossip/run_store/cluster_result_text.h>
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/run.h"
 #include "cli/commands.h"
-#include "cli/shared_options.h"
-
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -10,19 +9,18 @@
 #include "cli/report.h"
 #include "cli/run_progress_printer.h"
 #include "cli/scenario_file.h"
-
-#include <gossip/data/partition.h>
-#include <gossip/distributed/rank_run.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/records.h>
-#include <gossip/run/failure.h>
-#include <gossip/run/run.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/run_store/summary_writer.h>
-#include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/parser.h>
-#include <gossip/spec/scenario.h>
+#include "cli/shared_options.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/partition.h"
+#include "engine/remote/mpi/rank_run.h"
+#include "engine/run/failure.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/parser.h"
 
 #include <CLI/CLI.hpp>
 

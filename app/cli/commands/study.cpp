@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/study/study.h"
 #include "cli/commands.h"
-
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/experiment_command.h"
@@ -10,13 +10,11 @@
 #include "cli/study_report.h"
 #include "cli/user_data.h"
 #include "datasets/catalog/catalog.h"
-#include "datasets/catalog/inspect.h"
-
-#include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study.h>
-#include <gossip/run_store/summary_writer.h>
-#include <gossip/scenario/command_line.h>
-#include <gossip/scenario/parser.h>
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/scenario/command_line.h"
+#include "engine/run/scenario/parser.h"
 
 #include <CLI/CLI.hpp>
 

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "cli/common/numbers.h"
-
-#include <gossip/core/process.h>
+#include "engine/core/system/process.h"
 
 #include <CLI/CLI.hpp>
 

@@ -2,8 +2,7 @@
 #include "cli/common/terminal_format.h"
 
 #include "cli/common/numbers.h"
-
-#include <gossip/core/utf8.h>
+#include "engine/core/text/utf8.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>

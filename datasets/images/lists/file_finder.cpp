@@ -2,8 +2,7 @@
 #include "datasets/images/lists/file_finder.h"
 
 #include "datasets/io/file_names.h"
-
-#include <gossip/core/class_names.h>
+#include "engine/core/text/class_names.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,9 +4,8 @@
 #include "datasets/common/labels.h"
 #include "datasets/folders/name_rules.h"
 #include "datasets/io/unicode_normalization.h"
-
-#include <gossip/core/class_names.h>
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/class_names.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <set>

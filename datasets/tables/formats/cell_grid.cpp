@@ -2,8 +2,7 @@
 #include "datasets/tables/formats/cell_grid.h"
 
 #include "datasets/common/labels.h"
-
-#include <gossip/core/utf8.h>
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 

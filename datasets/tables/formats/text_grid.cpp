@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/text_grid.h"
 
-#include <gossip/core/csv_splitter.h>
+#include "engine/core/text/csv_splitter.h"
 
 #include <algorithm>
 #include <vector>

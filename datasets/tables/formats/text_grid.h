@@ -2,8 +2,7 @@
 #pragma once
 
 #include "datasets/tables/formats/cell_grid.h"
-
-#include <gossip/core/result.h>
+#include "engine/core/result.h"
 
 #include <string>
 #include <string_view>

@@ -5,10 +5,9 @@
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
 #include "datasets/tables/formats/workbook_numbers.h"
-
-#include <gossip/core/string_utils.h>
-#include <gossip/core/utf8.h>
-#include <gossip/core/zip_archive.h>
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
+#include "engine/core/zip_archive.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/workbook_numbers.h"
 
-#include <gossip/core/string_utils.h>
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/conclusion.h"
+#include "engine/experiment/study/conclusion.h"
 
-#include "experiment/study/verdict.h"
+#include "engine/experiment/study/verdict.h"
 
 namespace gossip::study {
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "experiment/study/scorer.h"
-
-#include <gossip/experiment/study.h>
+#include "engine/experiment/study/scorer.h"
+#include "engine/experiment/study/study.h"
 
 #include <cstddef>
 #include <cstdint>

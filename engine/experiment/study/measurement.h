@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/statistics.h>
-#include <gossip/run_store/predictions.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/scores/statistics.h"
+#include "engine/run/folder/predictions.h"
 
 #include <cstdint>
 #include <map>

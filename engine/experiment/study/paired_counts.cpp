@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/paired_counts.h"
+#include "engine/experiment/study/paired_counts.h"
 
 #include <algorithm>
 #include <map>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "experiment/study/study_samples.h"
-
-#include <gossip/run_store/predictions.h>
+#include "engine/experiment/study/study_samples.h"
+#include "engine/run/folder/predictions.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/scorer.h"
+#include "engine/experiment/study/scorer.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "experiment/study/measurement.h"
-#include "experiment/study/study_samples.h"
-#include "metrics/defect_scores.h"
-
-#include <gossip/experiment/study.h>
+#include "engine/experiment/study/measurement.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_samples.h"
+#include "engine/learning/scores/defect_scores.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -37,8 +36,8 @@ struct TestedModel {
 /// For each test sample, the share of the sites that get it wrong.
 using ErrorsBySeed = std::map<std::uint64_t, SampleValues>;
 
-/// Turns the answers of models into a study's numbers, as engine/docs/comparisons.md defines them. It is immutable, and
-/// the data and samples must outlive it. All answers must be for these samples.
+/// Turns the answers of models into a study's numbers, as resources/docs/comparisons.md defines them. It is immutable,
+/// and the data and samples must outlive it. All answers must be for these samples.
 class Scorer {
 public:
     Scorer(const StudyData& data, const StudySamples& samples, const ProductionAssumptions& prices = {});

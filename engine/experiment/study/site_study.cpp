@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/site_study.h"
+#include "engine/experiment/study/site_study.h"
 
-#include "core/files.h"
-#include "experiment/study/conclusion.h"
-#include "scenario/json_document.h"
-
-#include <gossip/run_store/prices_file.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/json/json_document.h"
+#include "engine/core/system/files.h"
+#include "engine/experiment/study/conclusion.h"
+#include "engine/run/folder/prices_file.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/study_folder.h"
+#include "engine/experiment/study/study_folder.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "experiment/study/scorer.h"
-#include "experiment/study/study_samples.h"
-
-#include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study.h>
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/study/scorer.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_samples.h"
 
 #include <optional>
 #include <string>

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/study.h>
-
-#include "core/files.h"
-#include "experiment/study/study_samples.h"
+#include "engine/core/system/files.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_samples.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/study.h>
-
-#include "experiment/study/site_study.h"
-#include "experiment/study/study_folder.h"
-#include "scenario/json_archive.h"
-#include "scenario/json_document.h"
-
-#include <gossip/experiment/study_page.h>
-#include <gossip/run_store/prices_file.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/parser.h>
+#include "engine/core/json/json_archive.h"
+#include "engine/core/json/json_document.h"
+#include "engine/core/spec/data_path.h"
+#include "engine/experiment/study/site_study.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_folder.h"
+#include "engine/experiment/study/study_page.h"
+#include "engine/run/folder/prices_file.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <array>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/study_model.h>
+#include "engine/experiment/study/study_model.h"
 
-#include "experiment/study/site_study.h"
-#include "experiment/study/study_folder.h"
-#include "scenario/json_document.h"
-
-#include <gossip/core/utf8.h>
+#include "engine/core/json/json_document.h"
+#include "engine/core/text/utf8.h"
+#include "engine/experiment/study/site_study.h"
+#include "engine/experiment/study/study_folder.h"
 
 #include <algorithm>
 #include <filesystem>

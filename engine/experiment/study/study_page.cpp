@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/study_page.h>
+#include "engine/experiment/study/study_page.h"
 
-#include "experiment/study/study_sentences.h"
-#include "experiment/study/verdict.h"
-
-#include <gossip/backbone/pretrained.h>
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
+#include "engine/experiment/study/study_sentences.h"
+#include "engine/experiment/study/verdict.h"
+#include "engine/learning/backbone/pretrained.h"
 
 #include <algorithm>
 #include <cmath>

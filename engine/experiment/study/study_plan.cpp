@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/study.h>
-
-#include "experiment/planning.h"
-#include "experiment/study/study_folder.h"
-
-#include <gossip/data/partition.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/nn/table_data.h>
-#include <gossip/protocols/catalog.h>
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/experiment/planning.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_folder.h"
+#include "engine/learning/data/partition.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/run/metrics/derived_metrics.h"
 
 #include <algorithm>
 #include <cmath>

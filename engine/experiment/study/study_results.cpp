@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/study.h>
-
-#include "core/files.h"
-#include "experiment/study/conclusion.h"
-#include "experiment/study/site_study.h"
-#include "experiment/study/study_folder.h"
-#include "run_store/summary_json.h"
-
-#include <gossip/run_store/prices_file.h>
+#include "engine/core/system/files.h"
+#include "engine/experiment/study/conclusion.h"
+#include "engine/experiment/study/site_study.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_folder.h"
+#include "engine/run/folder/prices_file.h"
+#include "engine/run/folder/summary_json.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/study_samples.h"
+#include "engine/experiment/study/study_samples.h"
 
-#include "run_store/csv_builder.h"
-#include "run_store/csv_reader.h"
-
-#include <gossip/core/utf8.h>
+#include "engine/core/text/utf8.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/folder/csv_reader.h"
 
 #include <algorithm>
 #include <array>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/study_sentences.h"
+#include "engine/experiment/study/study_sentences.h"
 
-#include "experiment/study/verdict.h"
-
-#include <gossip/core/format.h>
-#include <gossip/experiment/study_page.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/scenario/model_label.h>
+#include "engine/core/text/format.h"
+#include "engine/experiment/study/study_page.h"
+#include "engine/experiment/study/verdict.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/scenario/model_label.h"
 
 #include <cmath>
 #include <numeric>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/study.h>
+#include "engine/experiment/study/study.h"
 
 #include <cstdint>
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/verdict.h"
+#include "engine/experiment/study/verdict.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/study.h>
+#include "engine/experiment/study/study.h"
 
 #include <cstdint>
 #include <optional>
 
-/// The rules that engine/docs/comparisons.md states under "The verdict". All functions are pure.
+/// The rules that resources/docs/comparisons.md states under "The verdict". All functions are pure.
 namespace gossip::study {
 
 /// With fewer decidingSamples(), a narrow interval does not show that there is no gain.

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/format.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/cifar_files.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
-
-#include <gossip/core/format.h>
-#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QJsonArray>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/provenance.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
-
-#include <gossip/model_io/provenance.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/effective_settings.h>
 
 #include <QDir>
 #include <QRegularExpression>

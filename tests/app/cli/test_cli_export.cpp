@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/provenance.h"
 #include "tests/support/programs.h"
-
-#include <gossip/model_io/provenance.h>
-#include <gossip/scenario/effective_settings.h>
 
 #include <QJsonArray>
 #include <QStandardPaths>

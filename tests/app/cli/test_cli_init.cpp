@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/engine/nn/safetensors_file.h"
+#include "engine/core/philox.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/run/folder/run_files.h"
+#include "tests/engine/learning/nn/safetensors_file.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/core/philox.h>
-#include <gossip/model_io/model_file.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QDirIterator>
 #include <nlohmann/json.hpp>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
-#include "model_io/model_export.h"
-#include "model_io/onnx_reader.h"
+#include "engine/learning/model_files/model_export.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/learning/model_files/onnx_reader.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/model_io/model_file.h>
 
 #include <QDir>
 #include <QJsonArray>

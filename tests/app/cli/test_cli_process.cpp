@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nn/kernels/simd.h"
+#include "engine/learning/nn/kernels/simd.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/support/programs.h"
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/folder/run_files.h"
 #include "tests/datasets/support/idx_files.h"
-
-#include <gossip/run_store/run_files.h>
 
 #include <QDir>
 #include <QFile>

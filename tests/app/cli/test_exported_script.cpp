@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Python script beside an exported model gives the answers of `predict`, with Pillow and onnxruntime alone.
 #include "datasets/tables/csv_table.h"
+#include "engine/core/philox.h"
+#include "engine/experiment/study/study.h"
+#include "engine/learning/model_files/model_file.h"
 #include "tests/support/onnx_runtime.h"
 #include "tests/support/programs.h"
 #include "tests/support/random_backbone.h"
-
-#include <gossip/core/philox.h>
-#include <gossip/experiment/study.h>
-#include <gossip/model_io/model_file.h>
 
 #include <QDir>
 #include <QDirIterator>

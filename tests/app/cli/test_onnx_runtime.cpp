@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exported ONNX models compute the same outputs in onnxruntime and OpenCV, which share no code with ours.
-#include "model_io/onnx_writer.h"
-#include "nn/net.h"
+#include "engine/core/aligned.h"
+#include "engine/core/philox.h"
+#include "engine/learning/model_files/onnx_writer.h"
+#include "engine/learning/nn/net.h"
 #include "tests/support/backbone_model.h"
 #include "tests/support/nn_fixtures.h"
 #include "tests/support/onnx_runtime.h"
 #include "tests/support/pretrained_weights.h"
 #include "tests/support/programs.h"
-
-#include <gossip/core/aligned.h>
-#include <gossip/core/philox.h>
 
 #include <QtTest>
 

@@ -186,7 +186,7 @@ void TestPackage::theDesktopFilesAreValid()
     const Ended metainfo =
         runProgram(QStringLiteral("appstreamcli"),
                    words("validate --no-net") << installed("share/metainfo/org.gossiplab.gossiplab.metainfo.xml"));
-    // AppStream 1.0 warns that the project has no home page yet (see app/cmake/package.cmake).
+    // AppStream 1.0 warns that the project has no home page yet (see app/packaging/package.cmake).
     const QString& validatorOutput = metainfo.out;
     const bool lacksOnlyThat =
         validatorOutput.contains(QStringLiteral("url-homepage-missing")) &&

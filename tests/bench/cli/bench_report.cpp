@@ -2,8 +2,7 @@
 #include "tests/bench/cli/bench_report.h"
 
 #include "cli/common/terminal_format.h"
-
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
 
 #include <cmath>
 

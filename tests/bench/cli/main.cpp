@@ -2,11 +2,10 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "engine/core/system/process.h"
+#include "engine/core/text/format.h"
 #include "tests/bench/cli/bench_report.h"
 #include "tests/bench/engine/bench.h"
-
-#include <gossip/core/format.h>
-#include <gossip/core/process.h>
 
 #include <chrono>
 #include <cstdio>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "run/run_setup.h"
+#include "engine/run/run_setup.h"
 
 #include <string>
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/elapsed.h"
+#include "engine/core/elapsed.h"
+#include "engine/core/spec/scenario.h"
 #include "tests/bench/engine/bench.h"
 #include "tests/bench/engine/load_monitor.h"
-
-#include <gossip/spec/scenario.h>
 
 #include <algorithm>
 #include <chrono>

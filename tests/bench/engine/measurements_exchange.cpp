@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/aligned.h"
+#include "engine/core/vector_ops.h"
 #include "tests/bench/engine/measurements.h"
-
-#include "core/vector_ops.h"
-
-#include <gossip/core/aligned.h>
 
 #include <cstring>
 

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/system/system_info.h"
+#include "engine/learning/nn/net.h"
+#include "engine/run/run.h"
 #include "tests/bench/engine/measurements.h"
-
-#include "core/system_info.h"
-#include "nn/net.h"
-
-#include <gossip/run/run.h>
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/vector_ops.h"
 #include "tests/bench/engine/measurements.h"
-
-#include "core/vector_ops.h"
 #include "tests/bench/engine/vector_cluster.h"
 
 #include <algorithm>

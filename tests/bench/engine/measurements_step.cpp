@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/nn/sgd.h"
+#include "engine/run/evaluation_job.h"
 #include "tests/bench/engine/measurements.h"
-
-#include "nn/sgd.h"
-#include "run/evaluation_job.h"
 
 #include <numeric>
 

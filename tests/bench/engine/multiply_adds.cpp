@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/multiply_adds.h"
 
-#include "nn/kernels/simd.h"
-#include "nn/shapes.h"
+#include "engine/learning/nn/kernels/simd.h"
+#include "engine/learning/nn/shapes.h"
 
 #ifdef __x86_64__
 #include <immintrin.h>

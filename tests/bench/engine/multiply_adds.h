@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "nn/net.h"
+#include "engine/learning/nn/net.h"
 #include "tests/bench/engine/bench_session.h"
 
 #include <vector>

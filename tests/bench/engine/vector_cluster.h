@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/lost_weight_ledger.h"
-#include "cluster/simulated_scheduler.h"
+#include "engine/run/clocks/simulated_scheduler.h"
+#include "engine/run/workers/lost_weight_ledger.h"
 
 #include <cstdint>
 #include <memory>

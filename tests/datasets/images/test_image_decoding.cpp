@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/checksum.h"
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_scaler.h"
 #include "datasets/images/preprocessing.h"
+#include "engine/core/checksum.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/images.h"
 

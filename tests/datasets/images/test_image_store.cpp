@@ -3,9 +3,8 @@
 #include "datasets/images/image_cache.h"
 #include "datasets/images/image_store.h"
 #include "datasets/images/preprocessing.h"
+#include "engine/core/system/process.h"
 #include "tests/datasets/support/images.h"
-
-#include <gossip/core/process.h>
 
 #include <QTemporaryDir>
 #include <QtTest>

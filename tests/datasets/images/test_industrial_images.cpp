@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/checksum.h"
-#include "datasets/catalog/inspect.h"
 #include "datasets/images/image_sample.h"
 #include "datasets/images/preprocessing.h"
+#include "engine/core/checksum.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/tiff_files.h"
 #include "tests/datasets/support/user_files.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QTemporaryFile>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/system_info.h"
-#include "datasets/catalog/inspect.h"
 #include "datasets/images/image_source.h"
 #include "datasets/import/import.h"
+#include "engine/core/system/system_info.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/memory_tree.h"
 #include "tests/datasets/support/user_files.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QElapsedTimer>
 #include <QTemporaryDir>

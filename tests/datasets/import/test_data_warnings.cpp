@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/inspect.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/import.h"
 #include "datasets/import/parts.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/user_files.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QtTest>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/folders/folder_levels.h"
 #include "datasets/images/image_source.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/memory_tree.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QtTest>
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/inspect.h"
 #include "datasets/import/near_duplicates.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/nearest_neighbor.h"
 #include "tests/datasets/support/user_files.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QImage>
 #include <QTemporaryDir>

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the choice of the proposed model.
 #include "datasets/catalog/catalog.h"
-#include "datasets/catalog/inspect.h"
-#include "datasets/catalog/model_decision.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/experiment/proposal/model_decision.h"
+#include "engine/learning/backbone/pretrained.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/pretrained_weights.h"
 #include "tests/support/random_backbone.h"
-
-#include <gossip/backbone/pretrained.h>
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the scenario that is proposed for a user dataset: the first run should be good, and a second one identical.
-#include "datasets/import/proposal.h"
-
 #include "datasets/import/import.h"
-
-#include <gossip/core/philox.h>
-#include <gossip/run/run.h>
-#include <gossip/scenario/parser.h>
+#include "datasets/import/proposal.h"
+#include "engine/core/philox.h"
+#include "engine/run/run.h"
+#include "engine/run/scenario/parser.h"
 
 #include <QTest>
 
@@ -111,7 +109,7 @@ void TestProposal::theBudgetIsInSteps()
     QCOMPARE(scenario.protocol.parameters.at("probability") * steps, 1500.0);  // The traffic stays the same.
 }
 
-/// The expected CPU-seconds are those of tests/bench/results/recipe.md.
+/// The expected CPU-seconds are those of resources/docs/results/recipe.md.
 void TestProposal::theDurationIsNearTheMeasuredOne()
 {
     Scenario scenario;

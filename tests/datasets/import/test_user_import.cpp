@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
-#include "datasets/catalog/inspect.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
+#include "engine/experiment/proposal/import_export.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/user_files.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/common/labels.h"
-
-#include <gossip/core/class_names.h>
-#include <gossip/metrics/inspection.h>
+#include "engine/core/text/class_names.h"
+#include "engine/learning/scores/inspection.h"
 
 #include <QtTest>
 

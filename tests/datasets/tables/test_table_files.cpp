@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/inspect.h"
-#include "run_store/csv_builder.h"
-#include "run_store/csv_reader.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/experiment/proposal/inspect.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/folder/csv_reader.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/tables.h"
 #include "tests/datasets/support/workbooks.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
-#include <gossip/core/string_utils.h>
 #include <xlsxwriter.h>
 
 #include <algorithm>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/tables.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <functional>
 

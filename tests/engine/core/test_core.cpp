@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/rounding.h"
-#include "core/vector_ops.h"
-
-#include <gossip/core/aligned.h>
-#include <gossip/core/archive.h>
-#include <gossip/core/philox.h>
-#include <gossip/core/result.h>
-#include <gossip/core/sum_weight.h>
+#include "engine/core/aligned.h"
+#include "engine/core/archive.h"
+#include "engine/core/philox.h"
+#include "engine/core/result.h"
+#include "engine/core/rounding.h"
+#include "engine/core/sum_weight.h"
+#include "engine/core/vector_ops.h"
 
 #include <QTest>
 

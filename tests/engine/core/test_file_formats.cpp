@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model_io/embedded_text.h"
+#include "engine/core/inflate.h"
+#include "engine/core/text/csv_splitter.h"
+#include "engine/core/zip_archive.h"
+#include "engine/report/export/embedded_text.h"
 #include "tests/datasets/support/user_files.h"
-
-#include <gossip/core/csv_splitter.h>
-#include <gossip/core/inflate.h>
-#include <gossip/core/zip_archive.h>
 
 #include <QScopeGuard>
 #include <QTemporaryDir>

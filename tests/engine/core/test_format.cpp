@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/format.h>
+#include "engine/core/text/format.h"
 
 #include <QTest>
 

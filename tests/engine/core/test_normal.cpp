@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/gaussian_noise.h"
+#include "engine/core/gaussian_noise.h"
 
 #include <QTest>
 

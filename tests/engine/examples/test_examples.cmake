@@ -27,11 +27,11 @@ file(REMOVE_RECURSE ${scratch})
 run(${CMAKE_COMMAND} --install ${BUILD} --component development --prefix ${scratch}/first)
 file(RENAME ${scratch}/first ${prefix})
 
-# A public header includes only the standard library and other public headers.
+# Every header of ours that an installed header includes is installed too.
 file(GLOB_RECURSE headers ${prefix}/include/*.h)
 expect(headers)
 foreach(header IN LISTS headers)
-    file(STRINGS ${header} includes REGEX "^#include .*\\.h(pp)?[\">]")
+    file(STRINGS ${header} includes REGEX "^#include \"")
     foreach(line IN LISTS includes)
         string(REGEX MATCH "[\"<]([^\">]+)" ignored "${line}")
         if(NOT EXISTS ${prefix}/include/gossiplab/${CMAKE_MATCH_1})

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/experiment/experiment.h"
+#include "engine/run/folder/predictions.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/traffic.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/experiment/comparison_result.h>
-#include <gossip/experiment/experiment.h>
-#include <gossip/metrics/traffic.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/predictions.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QDir>
 #include <QTemporaryDir>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/claims.h"
-#include "experiment/experiment_folder.h"
-#include "experiment/trial_directory.h"
+#include "engine/experiment/comparison/claims.h"
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/experiment_folder.h"
+#include "engine/experiment/trial_directory.h"
+#include "engine/run/folder/run_files.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/experiment/experiment.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QDir>
 #include <QFile>

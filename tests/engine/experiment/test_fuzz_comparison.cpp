@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/experiment.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/mutated_json.h"
-
-#include <gossip/experiment/experiment.h>
 
 #include <QTest>
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the counts of a study on several PCs give the same numbers as the samples, and that bad ones are refused.
-#include "experiment/study/site_study.h"
-
-#include <gossip/experiment/study_page.h>
+#include "engine/experiment/study/site_study.h"
+#include "engine/experiment/study/study_page.h"
 
 #include <QtTest>
 

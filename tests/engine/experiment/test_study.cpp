@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study.h>
-#include <gossip/experiment/study_model.h>
-#include <gossip/scenario/parser.h>
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_model.h"
+#include "engine/run/scenario/parser.h"
 
 #include <QTemporaryDir>
 #include <QtTest>

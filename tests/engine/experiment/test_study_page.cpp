@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what the page of a study says, from hand-made results.
+#include "engine/experiment/study/study_page.h"
 #include "tests/support/sample_studies.h"
-
-#include <gossip/experiment/study_page.h>
 
 #include <QRegularExpression>
 #include <QTest>

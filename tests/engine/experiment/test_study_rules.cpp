@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "experiment/study/scorer.h"
-#include "experiment/study/verdict.h"
+#include "engine/experiment/study/scorer.h"
+#include "engine/experiment/study/verdict.h"
 
 #include <QTemporaryDir>
 #include <QtTest>

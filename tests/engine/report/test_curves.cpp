@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report/curves.h>
+#include "engine/report/curves.h"
 
 #include <QTest>
 

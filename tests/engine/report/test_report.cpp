@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/report/report.h"
+#include "engine/run/scenario/key_labels.h"
 #include "tests/support/report_folders.h"
-
-#include <gossip/experiment/comparison_result.h>
-#include <gossip/report/report.h>
-#include <gossip/scenario/key_labels.h>
 
 #include <QDir>
 #include <QRegularExpression>

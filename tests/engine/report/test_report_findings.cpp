@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the findings of a report at the thresholds where their wording changes.
-#include "report/findings.h"
-#include "report/report_format.h"
-
-#include <gossip/metrics/class_scores.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/report/run_page.h>
-#include <gossip/scenario/parser.h>
+#include "engine/learning/scores/class_scores.h"
+#include "engine/report/findings.h"
+#include "engine/report/report_format.h"
+#include "engine/report/run_page.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/scenario/parser.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/evaluation_job.h"
+#include "engine/run/evaluation_job.h"
 #include "tests/bench/engine/bench_case.h"
 
 #include <QtTest>

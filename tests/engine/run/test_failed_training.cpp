@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cluster/simulated_scheduler.h"
 #include "datasets/catalog/catalog.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/run/clocks/simulated_scheduler.h"
+#include "engine/run/failure.h"
+#include "engine/run/folder/run_files.h"
 #include "tests/support/cluster_rig.h"
 #include "tests/support/watched_run.h"
-
-#include <gossip/model_io/model_file.h>
-#include <gossip/run/failure.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
+#include "engine/run/failure.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/support/file_size_limit.h"
 #include "tests/support/watched_run.h"
-
-#include <gossip/run/failure.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QTemporaryDir>

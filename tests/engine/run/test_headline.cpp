@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/protocols/catalog.h>
 
 #include <QTest>
 

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "distributed/session/command_log.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/backbone/backbone.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/remote/session/command_log.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/scenario/provenance.h"
 #include "tests/datasets/support/tables.h"
-#include "tests/engine/nn/safetensors_file.h"
+#include "tests/engine/learning/nn/safetensors_file.h"
 #include "tests/support/random_backbone.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/backbone/backbone.h>
-#include <gossip/model_io/model_file.h>
-#include <gossip/model_io/provenance.h>
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/run_files.h>
 
 #include <filesystem>
 #include <fstream>

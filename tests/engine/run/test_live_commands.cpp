@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
 #include "tests/support/live_rig.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QTest>
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/scenario/fields.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
-
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/scenario/fields.h>
 
 #include <QDir>
 #include <QTemporaryDir>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/support/faults.h"
 #include "tests/support/watched_run.h"
-
-#include <gossip/metrics/inspection.h>
-#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QFile>

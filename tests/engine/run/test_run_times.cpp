@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run/checkpoint.h"
-
-#include <gossip/run/time_left.h>
+#include "engine/run/checkpoint.h"
+#include "engine/run/time_left.h"
 
 #include <QTest>
 

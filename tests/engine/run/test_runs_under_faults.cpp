@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
-
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

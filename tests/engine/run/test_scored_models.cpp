@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run_store/summary_json.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/folder/predictions.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_json.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/metrics/traffic.h>
-#include <gossip/run_store/predictions.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cluster/lost_weight_ledger.h"
-#include "core/vector_ops.h"
-#include "run/run_setup.h"
+#include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/run_setup.h"
+#include "engine/run/workers/lost_weight_ledger.h"
 #include "tests/support/cluster_rig.h"
 #include "tests/support/run_files.h"
 #include "tests/support/serial_scheduler.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QTemporaryDir>
 #include <QTest>

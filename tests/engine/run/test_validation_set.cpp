@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/export/run_export.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "tests/support/run_files.h"
-
-#include <gossip/export/run_export.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the colors of theme.json numerically: contrast (WCAG 2), and color difference (CIEDE2000) under protanopia,
 // deuteranopia and tritanopia (Machado, Oliveira and Fernandes 2009, severity 1).
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/report/dash_pattern.h"
+#include "engine/report/figure.h"
 #include "ui/common/theme/theme.h"
-
-#include <gossip/protocols/catalog.h>
-#include <gossip/report/dash_pattern.h>
-#include <gossip/report/figure.h>
 
 #include <QFile>
 #include <QImage>

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/comparison_report.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
@@ -11,9 +13,6 @@
 #include "ui/compare/compare_session.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/report/comparison_report.h>
-#include <gossip/scenario/parser.h>
 
 #include <QFileInfo>
 #include <QLineEdit>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the steps "Result" and "Use the model" in the window, on a tiny dataset.
 #include "datasets/inference/predictor.h"
+#include "engine/experiment/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/node_thread.h"
 #include "tests/ui/support/cut_off.h"
@@ -11,8 +12,6 @@
 #include "ui/common/report_dialog.h"
 #include "ui/common/study/study_view.h"
 #include "ui/lab/cluster/cluster_dialog.h"
-
-#include <gossip/experiment/study_page.h>
 
 #include <QDir>
 #include <QFileDialog>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the manual matches the program and is complete in both languages.
-#include "metrics/run_state_names.h"
-#include "run_store/run_tables.h"
-#include "scenario/keys.h"
-#include "spec/enum_names.h"
+#include "engine/core/spec/enum_names.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/run/folder/run_tables.h"
+#include "engine/run/metrics/run_state_names.h"
+#include "engine/run/scenario/keys/keys.h"
 #include "ui/common/language.h"
 #include "ui/help/manual.h"
-
-#include <gossip/experiment/comparison_result.h>
-#include <gossip/protocols/catalog.h>
 
 #include <QDesktopServices>
 #include <QDir>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/demo.h"
+#include "engine/experiment/demo.h"
+#include "engine/experiment/study/study_page.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
@@ -7,8 +8,6 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/lab/session/examples.h"
-
-#include <gossip/experiment/study_page.h>
 
 #include <QSettings>
 #include <QTemporaryDir>
@@ -74,7 +73,7 @@ private Q_SLOTS:
 
         user::click(page, "Next (Space)");
         const QString result = user::visibleText(page);
-        QVERIFY(result.contains(engineText(studyPage(*datasets::shippedDemoStudy()).headline)));
+        QVERIFY(result.contains(engineText(studyPage(*shippedDemoStudy()).headline)));
         for (const char* caveat :
              {"synthetic", "computed in advance", "prices are examples", "next month’s production"}) {
             QVERIFY2(result.contains(caveat), caveat);

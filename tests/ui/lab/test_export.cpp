@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/model_file.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
-
-#include <gossip/model_io/model_file.h>
 
 #include <QApplication>
 #include <QFileDialog>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/run_page.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/common/model/mistakes_view.h"
 #include "ui/common/model/prediction_panel.h"
 #include "ui/common/sample_image.h"
 #include "ui/lab/inspect/exchange_matrix.h"
 #include "ui/lab/inspect/inspect_dialog.h"
-
-#include <gossip/report/run_page.h>
 
 #include <QDropEvent>
 #include <QListWidget>

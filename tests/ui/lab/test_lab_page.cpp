@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/data/partition.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
@@ -8,9 +10,6 @@
 #include "ui/lab/map/cluster_map.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/data/partition.h>
-#include <gossip/scenario/parser.h>
 
 #include <QMenu>
 #include <QSettings>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/settings/settings_sheet.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QLineEdit>
 #include <QTableWidget>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/lesson_catalog.h"
+#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/run/scenario/parser.h"
 #include "tests/support/programs.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/format.h"
@@ -14,8 +15,6 @@
 #include "ui/lessons/lesson_session.h"
 #include "ui/lessons/lesson_strip.h"
 #include "ui/lessons/lessons_page.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QFileDialog>
@@ -62,7 +61,7 @@ QByteArray stepText(const QByteArray& id, bool hasChoices, const QByteArray& end
 /// Adds a lesson to the user's own, so that the tests do not depend on the wording of the bundled ones.
 void writeLesson(const char* id, const QByteArray& scenario, const QByteArray& steps, const QByteArray& text)
 {
-    const QDir folder(QString::fromStdString((datasets::userLessonsFolder() / id).string()));
+    const QDir folder(QString::fromStdString((userLessonsFolder() / id).string()));
     QVERIFY(folder.mkpath("."));
     for (const auto& [name, content] :
          {std::pair("scenario.json", scenario), std::pair("lesson.json", steps), std::pair("en.md", text)}) {
@@ -84,7 +83,7 @@ struct LessonRig {
         page->show();
     }
 
-    void begin(const std::string& id) { session.begin(*datasets::findLesson(id)); }
+    void begin(const std::string& id) { session.begin(*findLesson(id)); }
     void click(const QString& name) const { user::click(*page, name); }
     [[nodiscard]] bool shows(const QString& text) const
     {
@@ -438,7 +437,7 @@ void TestLessons::everyStepFitsTheStrip()
     for (const char* language : {"en", "ja"}) {
         m_language->setChoice(language);
         LessonRig rig;
-        for (const std::filesystem::path& folder : datasets::lessonFolders()) {
+        for (const std::filesystem::path& folder : lessonFolders()) {
             rig.begin(folder.string());
             for (std::size_t index = 0; index < rig.session.lesson().steps.size(); ++index) {
                 rig.session.goToStep(index);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report files by reading them back with independent programs.
 #include "datasets/catalog/catalog.h"
+#include "engine/run/scenario/provenance.h"
 #include "tests/support/programs.h"
 #include "tests/support/report_folders.h"
 #include "ui/report/pagination.h"
@@ -8,8 +9,6 @@
 #include "ui/report/report_file.h"
 #include "ui/report/report_language.h"
 #include "ui/report/slide.h"
-
-#include <gossip/model_io/provenance.h>
 
 #include <QImage>
 #include <QProcess>

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report and the workbook of a study by reading them back with poppler and openpyxl.
 #include "datasets/catalog/catalog.h"
-#include "report/study_report.h"
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study_page.h"
+#include "engine/report/study_report.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
 #include "tests/support/sample_studies.h"
@@ -9,9 +11,6 @@
 #include "ui/common/report_dialog.h"
 #include "ui/report/report_file.h"
 #include "ui/report/report_language.h"
-
-#include <gossip/experiment/experiment.h>
-#include <gossip/experiment/study_page.h>
 
 #include <QCheckBox>
 #include <QComboBox>

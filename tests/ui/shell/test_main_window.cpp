@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the main window: its pages and menus, what it opens, and how it quits.
-#include "datasets/catalog/lesson_catalog.h"
+#include "engine/experiment/lesson/lesson_catalog.h"
 #include "tests/support/report_folders.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
@@ -68,7 +68,7 @@ private Q_SLOTS:
     {
         window().open("averaging");
         window().setPage(Page::lessons);
-        window().beginLesson(*datasets::findLesson(datasets::lessonFolders().front().string()));
+        window().beginLesson(*findLesson(lessonFolders().front().string()));
         QCOMPARE(window().page(), Page::lab);
         dropFiles(window(), {bundledPath("scenarios/two-plants.json")});
         QVERIFY(!window().sessions().lessons.isActive());
@@ -78,7 +78,7 @@ private Q_SLOTS:
     void aLessonIsNotStoredAsTheSettings()
     {
         window().open("two-plants");
-        window().beginLesson(*datasets::findLesson(datasets::lessonFolders().front().string()));
+        window().beginLesson(*findLesson(lessonFolders().front().string()));
         m_rig.restart();
         QCOMPARE(m_rig.lab().settings().name, std::string("two-plants"));
     }

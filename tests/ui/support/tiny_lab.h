@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QSettings>
 #include <QTemporaryDir>

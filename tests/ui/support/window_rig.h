@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "tests/ui/support/waiting.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_sessions.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QDropEvent>
 #include <QMenuBar>

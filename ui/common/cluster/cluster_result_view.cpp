@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/cluster/cluster_result_view.h"
 
+#include "engine/run/folder/cluster_result_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
-
-#include <gossip/run_store/cluster_result_text.h>
 
 #include <QBoxLayout>
 #include <QGridLayout>

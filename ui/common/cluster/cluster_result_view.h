@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/run_store/cluster_result.h>
+#include "engine/run/folder/cluster_result.h"
 
 #include <QFrame>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/distributed/node_agent.h>
-#include <gossip/metrics/inspection.h>
+#include "engine/learning/scores/inspection.h"
+#include "engine/remote/node/node_agent.h"
 
 #include <functional>
 #include <memory>

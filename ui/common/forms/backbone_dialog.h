@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/backbone/pretrained.h"
 #include "ui/common/background_job.h"
-
-#include <gossip/backbone/pretrained.h>
 
 #include <QDialog>
 

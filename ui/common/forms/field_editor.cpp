@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/field_editor.h"
 
+#include "engine/run/scenario/key_labels.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/forms/backbone_dialog.h"
@@ -9,8 +10,6 @@
 #include "ui/common/forms/value_text.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-
-#include <gossip/scenario/key_labels.h>
 
 #include <QBoxLayout>
 #include <QCheckBox>

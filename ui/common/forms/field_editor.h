@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/scenario/fields.h>
+#include "engine/run/scenario/fields.h"
 
 #include <QWidget>
 

@@ -3,10 +3,9 @@
 
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/nn/table_data.h"
 #include "ui/common/forms/value_text.h"
-
-#include <gossip/backbone/pretrained.h>
-#include <gossip/nn/table_data.h>
 
 #include <algorithm>
 

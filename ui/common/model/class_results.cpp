@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/model/class_results.h"
 
+#include "engine/learning/scores/class_scores.h"
 #include "ui/common/format.h"
 #include "ui/common/model/rotated_header.h"
 #include "ui/common/theme/theme.h"
-
-#include <gossip/metrics/class_scores.h>
 
 #include <QAbstractTableModel>
 #include <QLocale>

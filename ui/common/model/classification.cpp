@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/model/classification.h"
 
+#include "engine/run/folder/cluster_result_text.h"
 #include "ui/common/sample_image.h"
-
-#include <gossip/run_store/cluster_result_text.h>
 
 #include <QFileInfo>
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/model/mistakes_view.h"
 
+#include "engine/learning/scores/inspection.h"
 #include "ui/common/format.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/sample_grid.h"
 #include "ui/common/model/table_row.h"
 #include "ui/common/sample_image.h"
-
-#include <gossip/metrics/inspection.h>
 
 #include <QBoxLayout>
 #include <QCoreApplication>

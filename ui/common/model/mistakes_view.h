@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
-#include <gossip/metrics/records.h>
+#include "engine/learning/data/dataset.h"
+#include "engine/run/metrics/records.h"
 
 #include <QWidget>
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/model_files/model_file.h"
 #include "ui/common/background_job.h"
 #include "ui/common/model/classification.h"
-
-#include <gossip/model_io/model_file.h>
 
 #include <QFrame>
 #include <QStringList>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/plot/plot_view.h"
 
+#include "engine/report/report.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/report/painter_canvas.h"
-
-#include <gossip/report/report.h>
 
 #include <QHelpEvent>
 #include <QKeyEvent>

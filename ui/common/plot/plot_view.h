@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/figure.h"
 #include "ui/report/canvas.h"
 #include "ui/report/figures.h"
-
-#include <gossip/report/figure.h>
 
 #include <QWidget>
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/prices/price_dialog.h"
 
+#include "engine/experiment/study/study.h"
+#include "engine/run/folder/prices_file.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
-
-#include <gossip/experiment/study.h>
-#include <gossip/run_store/prices_file.h>
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/inspection.h>
+#include "engine/learning/scores/inspection.h"
 
 #include <QDialog>
 

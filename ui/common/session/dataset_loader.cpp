@@ -2,8 +2,7 @@
 #include "ui/common/session/dataset_loader.h"
 
 #include "datasets/import/import.h"
-
-#include <gossip/scenario/parser.h>
+#include "engine/run/scenario/parser.h"
 
 #include <string>
 

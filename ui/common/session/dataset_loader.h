@@ -2,8 +2,7 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
-
-#include <gossip/core/mutex.h>
+#include "engine/core/mutex.h"
 
 namespace gossip::ui {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/session/scenario_io.h"
 
+#include "engine/core/spec/data_path.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
-
-#include <gossip/scenario/data_path.h>
-#include <gossip/scenario/parser.h>
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
 
 #include <QString>
 

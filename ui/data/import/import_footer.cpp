@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_footer.h"
 
+#include "engine/run/scenario/model_label.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/forms/backbone_dialog.h"
@@ -9,8 +10,6 @@
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_session.h"
 #include "ui/data/import/training_dialog.h"
-
-#include <gossip/scenario/model_label.h>
 
 #include <QBoxLayout>
 #include <QProgressBar>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_session.h"
 
-#include "datasets/catalog/model_decision.h"
+#include "engine/experiment/proposal/model_decision.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QFileInfo>
 

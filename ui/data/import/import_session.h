@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/catalog/inspect.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/experiment/proposal/inspect.h"
 #include "ui/common/background_job.h"
 #include "ui/data/import/example_images.h"
-
-#include <gossip/spec/scenario.h>
 
 #include <QObject>
 #include <QStringList>

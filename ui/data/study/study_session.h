@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_model.h"
+#include "engine/remote/node/site_study_options.h"
+#include "engine/run/folder/summary_writer.h"
 #include "ui/common/background_job.h"
 #include "ui/common/session/experiment_controller.h"
-
-#include <gossip/distributed/site_study_options.h>
-#include <gossip/experiment/study.h>
-#include <gossip/experiment/study_model.h>
-#include <gossip/run_store/summary_writer.h>
 
 #include <QObject>
 #include <QString>

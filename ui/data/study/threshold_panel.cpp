@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/threshold_panel.h"
 
+#include "engine/experiment/study/study_page.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/study/model_choice.h"
-
-#include <gossip/experiment/study_page.h>
 
 #include <QGridLayout>
 #include <QLocale>

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/chart_contents.h"
 
+#include "engine/exchange/protocols/catalog.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/report/canvas.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <array>

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/lab_charts.h"
 
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/metrics/primary_metric.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/protocols/catalog.h>
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/records.h>
+#include "engine/run/metrics/records.h"
 
 #include <QWidget>
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/cluster/cluster_dialog.h"
 
+#include "engine/remote/session/run_start.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/prices/price_dialog.h"
@@ -10,9 +12,6 @@
 #include "ui/lab/cluster/fetch_result_dialog.h"
 #include "ui/lab/cluster/listed_values_dialog.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/distributed/run_start.h>
-#include <gossip/scenario/parser.h>
 
 #include <QBoxLayout>
 #include <QDateTime>

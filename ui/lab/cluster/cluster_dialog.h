@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/remote/node/node_agent.h"
 #include "ui/common/background_job.h"
 #include "ui/common/cluster/study_offer.h"
 #include "ui/lab/cluster/node_table_model.h"
-
-#include <gossip/distributed/node_agent.h>
 
 #include <QCheckBox>
 #include <QDialog>

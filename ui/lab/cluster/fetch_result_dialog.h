@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/remote/node/node_agent.h"
 #include "ui/common/background_job.h"
-
-#include <gossip/distributed/node_agent.h>
 
 #include <QDialog>
 #include <QString>

@@ -2,9 +2,8 @@
 #include "ui/lab/demo/demo_session.h"
 
 #include "datasets/catalog/catalog.h"
-#include "datasets/catalog/demo.h"
-
-#include <gossip/scenario/fields.h>
+#include "engine/experiment/demo.h"
+#include "engine/run/scenario/fields.h"
 
 #include <algorithm>
 
@@ -21,9 +20,9 @@ DemoSession::DemoSession(DatasetLoader& loader, const Scenario& together, QObjec
     : QObject(parent),
       m_lab(loader),
       m_probability(fieldValue(together, kProbabilityKey)),
-      m_study(datasets::shippedDemoStudy())
+      m_study(shippedDemoStudy())
 {
-    m_lab.load(datasets::demoScenario(together));
+    m_lab.load(demoScenario(together));
     connect(&m_lab, &LabSession::updated, this, &DemoSession::watchTrainingAlone);
     if (m_study) {
         loadImages();
@@ -67,7 +66,7 @@ void DemoSession::advance()
 void DemoSession::watchTrainingAlone()
 {
     const LabRunPtr run = m_lab.runInProgress();
-    if (m_levelAlone || !run || run->latest().status.steps < datasets::kDemoAloneSteps) {
+    if (m_levelAlone || !run || run->latest().status.steps < kDemoAloneSteps) {
         return;
     }
     const SeriesBuffer& scores = run->curves().score;

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/study/study.h"
 #include "ui/common/background_job.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/experiment/study.h>
 
 namespace gossip::ui {
 

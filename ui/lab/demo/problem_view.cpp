@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/demo/problem_view.h"
 
+#include "engine/learning/data/partition.h"
 #include "ui/common/format.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
-
-#include <gossip/data/partition.h>
 
 #include <QPainter>
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/event_log.h"
 
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/exchange/network/event_format.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
-
-#include <gossip/network/event_format.h>
-#include <gossip/spec/fault_kinds.h>
 
 #include <QHeaderView>
 

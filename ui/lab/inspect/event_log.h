@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/network/events.h>
-#include <gossip/spec/scenario.h>
+#include "engine/core/spec/scenario.h"
+#include "engine/exchange/network/events.h"
 
 #include <QTreeWidget>
 

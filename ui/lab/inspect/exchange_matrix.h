@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/scenario.h"
+#include "engine/exchange/network/events.h"
 #include "ui/common/plot/plot_view.h"
-
-#include <gossip/network/events.h>
-#include <gossip/spec/scenario.h>
 
 #include <QStringList>
 

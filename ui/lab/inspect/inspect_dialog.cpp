@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/inspect_dialog.h"
 
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/primary_metric.h"
 #include "ui/common/cluster/cluster_result_view.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
@@ -14,10 +17,6 @@
 #include "ui/lab/inspect/exchange_matrix.h"
 #include "ui/lab/inspect/run_model.h"
 #include "ui/lab/inspect/run_page_view.h"
-
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/run_store/run_files.h>
 
 #include <QBoxLayout>
 #include <QGridLayout>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_exporter.h"
 
+#include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
 #include "ui/report/report_file.h"
-
-#include <gossip/export/run_export.h>
 
 #include <QDir>
 #include <QWidget>

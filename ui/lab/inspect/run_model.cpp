@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_model.h"
 
-#include <gossip/export/run_export.h>
+#include "engine/report/export/run_export.h"
 
 #include <QTemporaryDir>
 

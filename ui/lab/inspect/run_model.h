@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/model_files/model_file.h"
 #include "ui/lab/session/lab_run.h"
-
-#include <gossip/model_io/model_file.h>
 
 #include <memory>
 #include <string>

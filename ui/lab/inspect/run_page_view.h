@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/report/run_page.h>
+#include "engine/report/run_page.h"
 
 #include <QWidget>
 

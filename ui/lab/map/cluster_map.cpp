@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/cluster_map.h"
 
+#include "engine/exchange/protocols/catalog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QKeyEvent>
 #include <QPainter>

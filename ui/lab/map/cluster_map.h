@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/exchange/topology/topology.h"
 #include "ui/lab/map/message_animator.h"
 #include "ui/lab/map/node_painter.h"
-
-#include <gossip/topology/topology.h>
 
 #include <QElapsedTimer>
 #include <QPixmap>

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/map_panel.h"
 
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/theme/menu_heading.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/map/cluster_map.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
-
-#include "ui/common/theme/menu_heading.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QMenu>
 #include <QMouseEvent>

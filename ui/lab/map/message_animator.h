@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/network/events.h>
+#include "engine/exchange/network/events.h"
 
 #include <vector>
 

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/node_painter.h"
 
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/data/partition.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/metrics/primary_metric.h"
 #include "ui/common/format.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/run_texts.h"
-
-#include <gossip/data/partition.h>
-#include <gossip/metrics/inspection.h>
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/protocols/catalog.h>
 
 #include <QPainter>
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/examples.h"
 
-#include "datasets/catalog/demo.h"
+#include "engine/experiment/demo.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/session/scenario_io.h"
-
-#include <gossip/scenario/parser.h>
 
 #include <QCoreApplication>
 
@@ -16,7 +15,7 @@ namespace gossip::ui {
 std::vector<LabExample> labExamples()
 {
     const std::pair<const char*, const char*> all[] = {
-        {datasets::kDemoScenario,
+        {kDemoScenario,
          QT_TRANSLATE_NOOP("Examples", "Watch each factory learn the defects that only the others have seen.")},
         {"two-plants", QT_TRANSLATE_NOOP("Examples", "Disconnect the sites, and each forgets the other’s classes.")},
         {"iid-reference", QT_TRANSLATE_NOOP("Examples", "With evenly mixed data, even rare gossip is enough.")},

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_run.h"
 
-#include <gossip/metrics/primary_metric.h>
-#include <gossip/protocols/catalog.h>
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/metrics/outage_tracker.h"
+#include "engine/run/run.h"
 #include "ui/lab/session/series_buffer.h"
-
-#include <gossip/metrics/outage_tracker.h>
-#include <gossip/run/run.h>
 
 #include <QString>
 

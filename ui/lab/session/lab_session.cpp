@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_session.h"
 
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
-
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/parser.h>
 
 #include <QSettings>
 

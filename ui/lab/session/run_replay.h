@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/run_status.h>
-#include <gossip/run_store/run_files.h>
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/run_status.h"
 
 #include <cstddef>
 #include <memory>

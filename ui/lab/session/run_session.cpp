@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_session.h"
 
+#include "engine/remote/node/node_agent.h"
+#include "engine/run/evaluation_interval.h"
+#include "engine/run/failure.h"
+#include "engine/run/metrics/learning_check.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/run_replay.h"
-
-#include <gossip/distributed/node_agent.h>
-#include <gossip/metrics/learning_check.h>
-#include <gossip/run/failure.h>
 
 #include <QDir>
 #include <QFileInfo>

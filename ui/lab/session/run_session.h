@@ -2,16 +2,15 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/remote/node/node_agent.h"
+#include "engine/run/failure.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/run.h"
 #include "ui/common/background_job.h"
-
-#include <gossip/data/dataset.h>
-#include <gossip/distributed/node_agent.h>
-#include <gossip/metrics/records.h>
-#include <gossip/run/failure.h>
-#include <gossip/run/run.h>
-#include <gossip/run_store/run_files.h>
-#include <gossip/run_store/summary_writer.h>
-#include <gossip/spec/scenario.h>
 
 #include <QObject>
 #include <QString>

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_texts.h"
 
+#include "engine/report/run_page.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/key_labels.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
 #include "ui/lab/session/lab_faults.h"
-
-#include <gossip/report/run_page.h>
-#include <gossip/scenario/effective_settings.h>
-#include <gossip/scenario/fields.h>
-#include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
 

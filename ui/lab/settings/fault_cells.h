@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/spec/fault_kinds.h>
+#include "engine/core/spec/fault_kinds.h"
 
 #include <QJsonObject>
 #include <QString>

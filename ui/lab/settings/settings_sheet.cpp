@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/settings/settings_sheet.h"
 
+#include "engine/run/scenario/effective_settings.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
@@ -10,8 +11,6 @@
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/settings/fault_table.h"
-
-#include <gossip/scenario/effective_settings.h>
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/mutex.h"
+
+#include <cstddef>
+#include <memory>
+#include <new>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+
+/// Allocates memory aligned to 64 bytes, the size of a cache line and of the widest vector register.
+template <class T>
+struct AlignedAllocator {
+    using value_type = T;
+    static constexpr std::align_val_t kAlignment{64};
+
+    AlignedAllocator() = default;
+    template <class U>
+    explicit AlignedAllocator(const AlignedAllocator<U>&)
+    {}
+    T* allocate(std::size_t n) { return static_cast<T*>(::operator new(n * sizeof(T), kAlignment)); }
+    void deallocate(T* p, std::size_t) { ::operator delete(p, kAlignment); }
+    bool operator==(const AlignedAllocator&) const = default;
+};
+
+/// A flat parameter array that holds the whole model of one worker.
+using FlatArray = std::vector<float, AlignedAllocator<float>>;
+
+/// A pool of equally sized flat arrays for message payloads, so that no allocation is needed in the steady state.
+/// Threading: thread-safe. The pool must outlive every array acquired from it.
+class ArrayPool {
+public:
+    explicit ArrayPool(std::size_t size) : m_size(size) {}
+
+    /// Deleter that returns an array to its pool.
+    struct Deleter {
+        ArrayPool* pool = nullptr;
+        void operator()(FlatArray* array) const { pool->recycle(std::unique_ptr<FlatArray>(array)); }
+    };
+    using PooledArray = std::unique_ptr<FlatArray, Deleter>;
+
+    /// Returns the number of floats in each array.
+    [[nodiscard]] std::size_t arraySize() const { return m_size; }
+
+    /// Returns a free array, allocating one if necessary. A reused array keeps its previous contents.
+    [[nodiscard]] PooledArray acquire()
+    {
+        const Lock lock(m_mutex);
+        if (m_free.empty()) {
+            return PooledArray(new FlatArray(m_size), Deleter{this});
+        }
+        PooledArray loan(m_free.back().release(), Deleter{this});
+        m_free.pop_back();
+        return loan;
+    }
+
+private:
+    void recycle(std::unique_ptr<FlatArray> array)
+    {
+        const Lock lock(m_mutex);
+        m_free.push_back(std::move(array));
+    }
+
+    std::size_t m_size;
+    Mutex m_mutex;
+    std::vector<std::unique_ptr<FlatArray>> m_free GOSSIP_GUARDED_BY(m_mutex);
+};
+
+}  // namespace gossip

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/aligned.h"
+#include "engine/core/result.h"
+
+#include <atomic>
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace gossip {
+
+/// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
+/// changes.
+inline constexpr std::uint32_t kStateVersion = 17;
+
+/// Upper bound on any time in a run, in seconds.
+inline constexpr double kMaxTimeS = 1e12;
+
+/// Saves values to bytes or loads them from bytes, for checkpoints and for messages between processes. A type lists its
+/// fields once, in a function that serves both directions:
+///
+///     void Example::serialize(Archive& archive)
+///     {
+///         archive(m_round, m_waiting);
+///         archive.bounded(m_partner, 0, m_workers - 1);
+///         archive.parameters(m_anchor);
+///         archive.require(!m_waiting || !m_anchor.empty());
+///     }
+///
+/// Saving checks nothing and changes nothing, and serialize() must not change its object unless isLoading().
+///
+/// Loading treats the bytes as untrusted: values are range-checked, nothing is read past the end, and no more elements
+/// are created than the input has bytes. The first failure is remembered and all later values load as zero or empty.
+/// The caller therefore checks only once, with end(), and discards the loaded objects if that fails.
+///
+/// The format is a header with the version, the values in little-endian order without names or type tags, and a CRC-32.
+/// An integer takes as many bytes as its type, so changing the type of a field changes the format.
+/// Threading: use from one thread at a time.
+class Archive {
+public:
+    /// \param expectedBytes  Capacity to reserve, so that a large state is not copied while it grows.
+    [[nodiscard]] static Archive forSaving(std::size_t expectedBytes = 0);
+    /// Validates the header, version and checksum of \p bytes, which must outlive the archive.
+    [[nodiscard]] static Archive forLoading(std::string_view bytes);
+
+    [[nodiscard]] bool isLoading() const { return m_isLoading; }
+
+    /// Saves or loads each of \p values, which may be:
+    /// - a bool, an integer, a float, a string, or a double, which must be finite (see anyNumber());
+    /// - an ArrayPool::PooledArray, which may be null;
+    /// - a type with a member `serialize(Archive&)`, or with a function `serialize(Archive&, T&)` in its namespace;
+    /// - an atomic, optional, variant, vector or map of these.
+    template <class... T>
+    void operator()(T&... values)
+    {
+        (field(values), ...);
+    }
+
+    /// Saves or loads an integer or a double. Loading fails unless it is in [minimum, maximum].
+    template <class T>
+    void bounded(T& value, std::type_identity_t<T> minimum, std::type_identity_t<T> maximum)
+    {
+        field(value);
+        if (m_isLoading && (failed() || value < minimum || value > maximum)) {
+            fail();
+            value = T{};
+        }
+    }
+    /// Saves or loads times or durations [s]. Loading fails unless they are in [0, kMaxTimeS].
+    void seconds(std::same_as<double> auto&... values) { (bounded(values, 0.0, kMaxTimeS), ...); }
+    /// Saves or loads floats or doubles that may be NaN or infinite. Each is stored as a double.
+    template <std::floating_point... T>
+    void anyNumber(T&... values)
+    {
+        (storedAs<double>(values, [this](double& number) { bitsOf(number); }), ...);
+    }
+    /// Saves or loads an enumeration in one byte. Loading fails if the value is beyond the enumerator \p last.
+    template <class Enum>
+    void enumeration(Enum& value, Enum last)
+    {
+        storedAs<std::uint8_t>(value, [&](std::uint8_t& number) { bounded(number, 0, std::uint8_t(last)); });
+    }
+
+    /// Saves or loads floats without their count, which the loading side must know.
+    void floats(std::span<float> values);
+    /// Saves or loads an array that is either empty or as long as those of arrayPool().
+    void parameters(FlatArray& array);
+
+    /// Saves or loads a vector, deque or set of any length. \p serializeItem is called with each element.
+    template <class Container, class Function>
+    void sequence(Container& items, Function serializeItem);
+    /// Saves or loads a vector, deque or set of numbers, each of which is checked as by bounded().
+    template <class Container, class T = typename Container::value_type>
+    void boundedSequence(Container& items, std::type_identity_t<T> minimum, std::type_identity_t<T> maximum)
+    {
+        sequence(items, [&](T& item) { bounded(item, minimum, maximum); });
+    }
+    /// Saves or loads a map. \p serializeEntry is called with each key and its value.
+    template <class Key, class Value, class Function>
+    void map(std::map<Key, Value>& entries, Function serializeEntry);
+    /// Saves or loads an optional. \p serializeValue is called with the value if there is one.
+    template <class T, class Function>
+    void optional(std::optional<T>& value, Function serializeValue);
+    /// Like optional(), but a missing value takes the same room, filled with T{}.
+    template <class T, class Function>
+    void paddedOptional(std::optional<T>& value, Function serializeValue);
+
+    /// Saves \p value and returns it, or returns the loaded one. This suits a condition on which further fields depend.
+    bool flag(bool value);
+    /// Saves a number of elements and returns it, or returns the loaded one. Loading fails if the remaining input is
+    /// too short for that many elements of \p bytesEach bytes.
+    std::size_t count(std::size_t elements, std::size_t bytesEach = 1);
+    /// Starts a named section. Loading checks the name and uses it in error messages.
+    void section(std::string_view name);
+    /// Makes loading fail unless \p condition holds. Use it for values that are possible alone but not together.
+    void require(bool condition);
+
+    /// Sets the pool that lends arrays to loaded objects. The engine does so before it calls Protocol::serialize().
+    void setArrayPool(ArrayPool& pool) { m_arrayPool = &pool; }
+    /// Returns the pool, which must have been set. Its arrays have the size of the parameters.
+    [[nodiscard]] ArrayPool& arrayPool() const { return *m_arrayPool; }
+
+    /// Ends saving: appends the checksum and hands over the bytes.
+    [[nodiscard]] std::string finish();
+    /// Ends loading. Succeeds if the whole input was consumed and nothing failed.
+    [[nodiscard]] Result<void> end();
+    [[nodiscard]] bool failed() const { return m_failure.has_value(); }
+
+private:
+    static_assert(sizeof(int) == 4 && sizeof(std::size_t) == 8, "Fields of these types are part of the format.");
+
+    explicit Archive(bool isLoading) : m_isLoading(isLoading) {}
+
+    void field(bool& value);
+    void field(float& value) { floats({&value, 1}); }
+    void field(double& value);
+    void field(std::string& value);
+    void field(FlatArray& values);
+    void field(ArrayPool::PooledArray& array);
+    template <class T>
+    void field(std::atomic<T>& value)
+    {
+        T plain = value;
+        field(plain);
+        if (m_isLoading) {
+            value = plain;
+        }
+    }
+    template <class T>
+    void field(std::optional<T>& value)
+    {
+        optional(value, [this](T& held) { field(held); });
+    }
+    template <class T>
+    void field(std::vector<T>& items)
+    {
+        sequence(items, [this](T& item) { field(item); });
+    }
+    template <class Key, class Value>
+    void field(std::map<Key, Value>& entries)
+    {
+        map(entries, [this](Key& key, Value& value) { (*this)(key, value); });
+    }
+    template <class... Kinds>
+    void field(std::variant<Kinds...>& value);
+    template <class T>
+    void field(T& value);
+
+    /// Saves or loads \p value by way of a copy of another type.
+    template <class Stored, class T, class Function>
+    void storedAs(T& value, Function serializeCopy)
+    {
+        auto copy = static_cast<Stored>(value);
+        serializeCopy(copy);
+        if (m_isLoading) {
+            value = static_cast<T>(copy);
+        }
+    }
+    void bitsOf(double& value);
+    void littleEndian(std::uint64_t& value, std::size_t bytes);
+    [[nodiscard]] std::string_view readBytes(std::size_t bytes);
+    void fail();
+
+    bool m_isLoading;
+    std::string m_saved;
+    std::string_view m_remaining;
+    std::string m_section;
+    std::optional<Error> m_failure;
+    ArrayPool* m_arrayPool = nullptr;
+};
+
+template <class Container, class Function>
+void Archive::sequence(Container& items, Function serializeItem)
+{
+    using Item = typename Container::value_type;
+    std::size_t left = count(items.size());
+    if (!m_isLoading) {
+        for (const Item& item : items) {
+            serializeItem(const_cast<Item&>(item));  // The elements of a set are constant, and saving only reads them.
+        }
+        return;
+    }
+    for (items.clear(); left > 0; --left) {
+        Item item{};
+        serializeItem(item);
+        if (failed()) {
+            return;
+        }
+        items.insert(items.end(), std::move(item));
+    }
+}
+
+template <class Key, class Value, class Function>
+void Archive::map(std::map<Key, Value>& entries, Function serializeEntry)
+{
+    std::size_t left = count(entries.size());
+    if (!m_isLoading) {
+        for (auto& entry : entries) {
+            Key key = entry.first;
+            serializeEntry(key, entry.second);
+        }
+        return;
+    }
+    for (entries.clear(); left > 0; --left) {
+        Key key{};
+        Value value{};
+        serializeEntry(key, value);
+        if (failed()) {
+            return;
+        }
+        entries.insert_or_assign(std::move(key), std::move(value));
+    }
+}
+
+template <class T, class Function>
+void Archive::optional(std::optional<T>& value, Function serializeValue)
+{
+    const bool hasValue = flag(value.has_value());
+    if (m_isLoading && hasValue) {
+        value = T{};
+    } else if (m_isLoading) {
+        value.reset();
+    }
+    if (value) {
+        serializeValue(*value);
+    }
+}
+
+template <class T, class Function>
+void Archive::paddedOptional(std::optional<T>& value, Function serializeValue)
+{
+    const bool hasValue = flag(value.has_value());
+    T held = value.value_or(T{});
+    serializeValue(held);
+    if (m_isLoading) {
+        value = hasValue ? std::optional<T>(held) : std::nullopt;
+    }
+}
+
+template <class... Kinds>
+void Archive::field(std::variant<Kinds...>& value)
+{
+    auto index = std::uint8_t(value.index());
+    bounded(index, 0, sizeof...(Kinds) - 1);
+    if (m_isLoading) {
+        int position = 0;
+        ((position++ == index ? void(value.template emplace<Kinds>()) : void()), ...);
+    }
+    std::visit([this](auto& held) { this->field(held); }, value);
+}
+
+template <class T>
+void Archive::field(T& value)
+{
+    if constexpr (std::is_integral_v<T>) {
+        storedAs<std::uint64_t>(value, [this](std::uint64_t& bits) { littleEndian(bits, sizeof(T)); });
+    } else if constexpr (requires(Archive & archive) { value.serialize(archive); }) {
+        value.serialize(*this);
+    } else {
+        serialize(*this, value);
+    }
+}
+
+/// Saves \p value in an archive of its own.
+template <class T>
+[[nodiscard]] std::string toBytes(const T& value)
+{
+    Archive archive = Archive::forSaving();
+    archive(const_cast<T&>(value));  // Saving only reads.
+    return archive.finish();
+}
+
+/// Loads what toBytes() saved. Returns nullopt unless \p bytes are exactly one valid T.
+template <class T>
+[[nodiscard]] std::optional<T> fromBytes(std::string_view bytes)
+{
+    Archive archive = Archive::forLoading(bytes);
+    T value{};
+    archive(value);
+    return archive.end() ? std::optional<T>(std::move(value)) : std::nullopt;
+}
+
+}  // namespace gossip

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+
+#include <nlohmann/json.hpp>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Strict JSON parsing, and the error messages for rejected keys and values.
+namespace gossip::scenario {
+
+/// Preserves the order of keys, so that groups and faults are listed as they were written.
+using Json = nlohmann::ordered_json;
+
+inline constexpr std::size_t kMaxDocumentBytes = 1024 * 1024;
+inline constexpr int kMaxDepth = 16;
+inline constexpr std::size_t kMaxKeys = 1000;  ///< Per JSON object.
+/// 2^53 − 1, the largest integer that every JSON parser reads exactly.
+inline constexpr double kMaxSafeInteger = 9007199254740991.0;
+
+/// Parses one JSON value. Rejects text longer than kMaxDocumentBytes, nesting deeper than kMaxDepth, duplicate keys,
+/// NaN and Infinity.
+Result<Json> parseStrictJson(std::string_view text);
+/// Like parseStrictJson(), but returns nullopt if \p text is not JSON at all. The value of an override is then treated
+/// as plain text.
+Result<std::optional<Json>> parseIfJson(std::string_view text);
+
+/// Formats a value for an error message: as JSON, truncated to 40 characters.
+std::string formatForError(const Json& value);
+std::string formatForError(double value);
+std::string join(const std::vector<std::string>& parts);  ///< Joins with commas: "a, b, c".
+/// Returns "section.key", or just "key" if \p section is empty.
+std::string pathTo(const std::string& section, const std::string& key);
+std::string pathTo(const std::string& list, std::size_t index);  ///< Returns "list[3]", for example.
+
+/// Returns the error for an unknown key. It suggests the most similar allowed key, if one is close enough.
+Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed);
+Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed);
+Error listedTwice(const std::string& path, const Json& value);
+Error outOfRange(const std::string& path, const Json& value, double minimum, double maximum);
+
+}  // namespace gossip::scenario

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+
+#include <array>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The string names of enumerators, as used in JSON and in the files of a run folder.
+namespace gossip {
+
+/// Specialized for each enumeration; `kAll` lists its enumerators with their names.
+template <class E>
+struct EnumNames;
+
+template <>
+struct EnumNames<Workload> {
+    static constexpr std::array<std::pair<Workload, const char*>, 3> kAll{
+        {{Workload::training, "training"}, {Workload::averaging, "averaging"}, {Workload::randomWalk, "random-walk"}}};
+};
+
+template <>
+struct EnumNames<StartPattern> {
+    static constexpr std::array<std::pair<StartPattern, const char*>, 4> kAll{{{StartPattern::random, "random"},
+                                                                               {StartPattern::spike, "spike"},
+                                                                               {StartPattern::camps, "camps"},
+                                                                               {StartPattern::ramp, "ramp"}}};
+};
+
+template <>
+struct EnumNames<PartitionKind> {
+    static constexpr std::array<std::pair<PartitionKind, const char*>, 7> kAll{{{PartitionKind::iid, "iid"},
+                                                                                {PartitionKind::dirichlet, "dirichlet"},
+                                                                                {PartitionKind::shards, "shards"},
+                                                                                {PartitionKind::labels, "labels"},
+                                                                                {PartitionKind::quantity, "quantity"},
+                                                                                {PartitionKind::groups, "groups"},
+                                                                                {PartitionKind::sites, "sites"}}};
+};
+
+template <>
+struct EnumNames<Metric> {
+    static constexpr std::array<std::pair<Metric, const char*>, 2> kAll{
+        {{Metric::accuracy, "accuracy"}, {Metric::balancedAccuracy, "balanced_accuracy"}}};
+};
+
+template <>
+struct EnumNames<ImportColor> {
+    static constexpr std::array<std::pair<ImportColor, const char*>, 3> kAll{
+        {{ImportColor::automatic, "auto"}, {ImportColor::gray, "grey"}, {ImportColor::rgb, "rgb"}}};
+};
+
+template <>
+struct EnumNames<ImportFit> {
+    static constexpr std::array<std::pair<ImportFit, const char*>, 3> kAll{
+        {{ImportFit::pad, "pad"}, {ImportFit::stretch, "stretch"}, {ImportFit::cut, "cut"}}};
+};
+
+template <>
+struct EnumNames<ImportRange> {
+    static constexpr std::array<std::pair<ImportRange, const char*>, 2> kAll{
+        {{ImportRange::automatic, "auto"}, {ImportRange::full, "full"}}};
+};
+
+template <>
+struct EnumNames<MissingValues> {
+    static constexpr std::array<std::pair<MissingValues, const char*>, 2> kAll{
+        {{MissingValues::fill, "fill"}, {MissingValues::drop, "drop"}}};
+};
+
+template <>
+struct EnumNames<Answer> {
+    static constexpr std::array<std::pair<Answer, const char*>, 3> kAll{
+        {{Answer::unanswered, "ask"}, {Answer::yes, "yes"}, {Answer::no, "no"}}};
+};
+
+template <>
+struct EnumNames<FolderRole> {
+    static constexpr std::array<std::pair<FolderRole, const char*>, 5> kAll{{{FolderRole::site, "site"},
+                                                                             {FolderRole::split, "split"},
+                                                                             {FolderRole::label, "class"},
+                                                                             {FolderRole::part, "part"},
+                                                                             {FolderRole::ignore, "ignore"}}};
+};
+
+template <>
+struct EnumNames<Schedule> {
+    static constexpr std::array<std::pair<Schedule, const char*>, 5> kAll{{{Schedule::constant, "constant"},
+                                                                           {Schedule::step, "step"},
+                                                                           {Schedule::cosine, "cosine"},
+                                                                           {Schedule::linear, "linear"},
+                                                                           {Schedule::wsd, "wsd"}}};
+};
+
+template <>
+struct EnumNames<Sampling> {
+    static constexpr std::array<std::pair<Sampling, const char*>, 2> kAll{
+        {{Sampling::shuffle, "shuffle"}, {Sampling::balanced, "balanced"}}};
+};
+
+template <>
+struct EnumNames<CorruptMode> {
+    static constexpr std::array<std::pair<CorruptMode, const char*>, 5> kAll{{{CorruptMode::nan, "nan"},
+                                                                              {CorruptMode::noise, "noise"},
+                                                                              {CorruptMode::signFlip, "sign-flip"},
+                                                                              {CorruptMode::scale, "scale"},
+                                                                              {CorruptMode::labelFlip, "label-flip"}}};
+};
+
+template <>
+struct EnumNames<Optimizer> {
+    static constexpr std::array<std::pair<Optimizer, const char*>, 2> kAll{
+        {{Optimizer::sgd, "sgd"}, {Optimizer::adamw, "adamw"}}};
+};
+
+template <>
+struct EnumNames<FailureKind> {
+    static constexpr std::array<std::pair<FailureKind, const char*>, 7> kAll{
+        {{FailureKind::other, "other"},
+         {FailureKind::diverged, "diverged"},
+         {FailureKind::memory, "memory"},
+         {FailureKind::diskFull, "disk_full"},
+         {FailureKind::folder, "folder"},
+         {FailureKind::data, "data"},
+         {FailureKind::alreadyFinished, "already_finished"}}};
+};
+
+template <>
+struct EnumNames<Compression> {
+    static constexpr std::array<std::pair<Compression, const char*>, 3> kAll{
+        {{Compression::none, "none"}, {Compression::bf16, "bf16"}, {Compression::int8, "int8"}}};
+};
+
+template <>
+struct EnumNames<Clock> {
+    static constexpr std::array<std::pair<Clock, const char*>, 3> kAll{
+        {{Clock::live, "live"}, {Clock::simulated, "simulated"}, {Clock::distributed, "distributed"}}};
+};
+
+template <>
+struct EnumNames<Evaluator> {
+    static constexpr std::array<std::pair<Evaluator, const char*>, 2> kAll{
+        {{Evaluator::observer, "observer"}, {Evaluator::local, "local"}}};
+};
+
+/// Returns the name of an enumerator, or an empty string if it has none.
+template <class E>
+std::string nameOf(E value)
+{
+    for (const auto& [each, name] : EnumNames<E>::kAll) {
+        if (each == value) {
+            return name;
+        }
+    }
+    return {};
+}
+
+/// Returns the enumerator with the given name, or nullopt if there is none.
+template <class E>
+std::optional<E> enumFromName(const std::string& name)
+{
+    for (const auto& [each, eachName] : EnumNames<E>::kAll) {
+        if (name == eachName) {
+            return each;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Returns the names of all enumerators of \p E.
+template <class E>
+std::vector<std::string> allEnumNames()
+{
+    std::vector<std::string> names;
+    for (const auto& [each, name] : EnumNames<E>::kAll) {
+        names.emplace_back(name);
+    }
+    return names;
+}
+
+}  // namespace gossip

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+/// The `protocol` section of a scenario.
+namespace gossip {
+
+/// The communication protocol and its parameters (`protocol`).
+struct ProtocolSpec {
+    std::string id = "gosgd";
+    /// Timeout for waiting on other nodes; 0 waits forever. If unset, the protocol's default applies.
+    std::optional<double> timeoutS;
+    /// For example {"probability", 0.02}. A resolved scenario has all of the protocol's parameters.
+    std::map<std::string, double> parameters;
+};
+
+/// Settings that a comparison changes for individual protocols, as protocol → key → value. The keys are the training
+/// keys `learning_rate`, `momentum`, `nesterov` (0 or 1) and `weight_decay`, as well as `timeout_s` and the protocol's
+/// own parameters. A value that the user gives for all protocols removes the entries of its key.
+using ProtocolOverrides = std::map<std::string, std::map<std::string, double>>;
+
+/// Returns the exchange probability at the start of a run, or nullopt if the protocol has none.
+std::optional<double> initialExchangeProbability(const ProtocolSpec& spec);
+
+/// The id of centralized training, in which one worker has all the data.
+inline constexpr const char* kPooledId = "pooled";
+bool isPooled(const ProtocolSpec& spec);
+
+}  // namespace gossip

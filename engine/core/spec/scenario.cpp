@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/scenario.h"
+
+#include "engine/core/spec/enum_names.h"
+
+#include <algorithm>
+
+namespace gossip {
+
+std::vector<int> Scenario::groupOfWorker() const
+{
+    if (workers.groups.empty()) {
+        return {};
+    }
+    std::vector<int> groups(std::size_t(std::max(workers.count, 0)), -1);
+    for (std::size_t g = 0; g < workers.groups.size(); ++g) {
+        for (const int worker : workers.groups[g].second) {
+            if (worker >= 0 && worker < workers.count) {
+                groups[std::size_t(worker)] = int(g);
+            }
+        }
+    }
+    return groups;
+}
+
+std::size_t Scenario::topologyChangeCountAt(double timeS) const
+{
+    const auto next = std::partition_point(topologyChanges.begin(), topologyChanges.end(),
+                                           [timeS](const TopologyChange& each) { return each.atS <= timeS; });
+    return std::size_t(next - topologyChanges.begin());
+}
+
+std::string Scenario::workerName(int worker) const
+{
+    if (worker == kServerNode) {
+        return "server";
+    }
+    const bool named = worker >= 0 && std::size_t(worker) < workers.names.size();
+    return named ? workers.names[std::size_t(worker)] : std::to_string(worker);
+}
+
+std::string clockName(Clock clock)
+{
+    return nameOf(clock);
+}
+
+int effectiveWorkerCount(const Scenario& scenario)
+{
+    return isPooled(scenario.protocol) ? 1 : scenario.workers.count;
+}
+
+}  // namespace gossip

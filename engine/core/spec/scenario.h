@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/fault.h"
+#include "engine/core/spec/network_spec.h"
+#include "engine/core/spec/protocol_spec.h"
+#include "engine/core/spec/training_spec.h"
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// The Scenario type, which holds everything that defines a run. Its JSON form is the interface shared by the GUI and
+/// the command line.
+namespace gossip {
+
+enum class Workload { training, averaging, randomWalk };
+enum class StartPattern { random, spike, camps, ramp };
+enum class Metric { accuracy, balancedAccuracy };
+enum class Clock { live, simulated, distributed };
+enum class Evaluator { observer, local };
+
+/// The number, speed, names and grouping of the workers (`workers`).
+struct WorkersSpec {
+    int count = 8;
+    std::vector<double> speed;  ///< Relative speed of each worker. If empty, all speeds are 1.
+    /// On the live clock, the minimum interval between the starts of a worker's steps. On the simulated clock, the mean
+    /// duration of a step.
+    double stepMs = 0.0;
+    bool measureStep = false;        ///< Simulated clock: measure stepMs when the run starts.
+    double stepJitter = 0.0;         ///< Simulated clock: σ of the log-normal step durations.
+    std::vector<std::string> names;  ///< If empty, the workers are named "0", "1", …
+    Groups groups;                   ///< Maps a group name to worker indices. May be empty.
+};
+
+/// Stop conditions. The run ends when the first one is met; a value of 0 disables a condition.
+struct StopSpec {
+    double epochs = 0.0;
+    double seconds = 0.0;         ///< On the run's clock, excluding pauses.
+    std::uint64_t steps = 0;      ///< Summed over all workers.
+    double targetAccuracy = 0.0;  ///< From 0 to 1. It must be confirmed by the next evaluation.
+};
+
+/// How often and on how many test images the models are evaluated (`evaluation`).
+struct EvaluationSpec {
+    double everyS = 0.0;  ///< 0 fits the interval to the length of the run, for at least 40 evaluations.
+    int samples = 500;    ///< The number of test samples during the run; 0 uses all, as the final evaluation does.
+    double goal = 0.8;    ///< Target accuracy (0 to 1) that is plotted and timed but does not stop the run.
+    Metric metric = Metric::accuracy;  ///< The metric used for target accuracies and comparisons.
+};
+
+/// The largest number of members (PCs and observers) of a distributed cluster.
+inline constexpr int kMaxMembers = 64;
+
+/// Settings of a distributed run on several PCs (`nodes`).
+struct NodesSpec {
+    /// Maps a PC to its workers and possibly kServerNode. If empty, they are distributed over the PCs present at the
+    /// start.
+    Groups hosts;
+    int minPeers = 0;  ///< Number of PCs required at the start; 0 requires all of `hosts`.
+    double heartbeatMs = 500.0;
+    double silentS = 2.0;      ///< Nothing is sent to a PC that has been silent for this long.
+    double deadAfterS = 30.0;  ///< After this long a silent PC is considered dead, although it may still rejoin.
+    int inboxModels = 2;       ///< Number of large models that a PC accepts concurrently.
+    Evaluator evaluation = Evaluator::observer;  ///< With `local`, no model is sent to an observer.
+
+    bool operator==(const NodesSpec&) const = default;
+};
+
+/// The complete definition of a run. The fields mirror the keys of the JSON document.
+struct Scenario {
+    std::string name = "untitled";
+    std::uint64_t seed = 1;
+    Workload workload = Workload::training;
+    int dimension = 60;  ///< For averaging and random-walk: length of each worker's vector.
+    /// For averaging: the pattern of the workers' initial values.
+    StartPattern start = StartPattern::random;
+    std::vector<double> startValues;  ///< Explicit initial values, one per worker. If empty, `start` applies.
+    DatasetSpec dataset;
+    ModelSpec model;
+    TrainingSpec training;
+    WorkersSpec workers;
+    ProtocolSpec protocol;
+    ProtocolOverrides protocolOverrides;  ///< Used only by comparisons.
+    TopologySpec topology;
+    std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
+    NetworkSpec network;
+    TraceSpec traces;
+    std::vector<Fault> faults;  ///< The fault schedule.
+    Clock clock = Clock::live;
+    NodesSpec nodes;  ///< Used only with the distributed clock.
+    StopSpec stop;
+    double recordingEveryS = 0.5;
+    EvaluationSpec evaluation;
+    double checkpointEveryS = 30.0;            ///< In real time; 0 writes a checkpoint only when the run ends.
+    std::map<std::string, std::string> title;  ///< Display name, keyed by language ("en", "ja"). Defaults to `name`.
+    std::map<std::string, std::string> description;  ///< What the scenario demonstrates, keyed by language.
+
+    /// Returns the group index of every worker (-1 for a worker in no group), or an empty vector if there are no
+    /// groups.
+    [[nodiscard]] std::vector<int> groupOfWorker() const;
+    /// Returns how many of `topologyChanges` have taken effect at \p timeS.
+    [[nodiscard]] std::size_t topologyChangeCountAt(double timeS) const;
+    /// Returns the worker's name, its index if it has no name, or "server" for kServerNode.
+    [[nodiscard]] std::string workerName(int worker) const;
+    /// Returns the test accuracy (0 to 1) for which the time to target is measured: stop.target_accuracy if it is set,
+    /// otherwise evaluation.goal. 0 means that there is no target.
+    [[nodiscard]] double effectiveTargetAccuracy() const
+    {
+        return stop.targetAccuracy > 0.0 ? stop.targetAccuracy : evaluation.goal;
+    }
+};
+
+/// Returns the name of \p clock as it is written in the key `clock`.
+std::string clockName(Clock clock);
+
+/// Returns the number of workers that train: the scenario's count, or 1 for centralized (pooled) training.
+int effectiveWorkerCount(const Scenario& scenario);
+
+}  // namespace gossip

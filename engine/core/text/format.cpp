@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/format.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+
+namespace gossip {
+
+namespace {
+
+/// Limits a time to what an integer can hold. Negative times and NaN give 0.
+double boundedSeconds(double seconds)
+{
+    return std::min(std::max(0.0, seconds), 1e12);
+}
+
+}  // namespace
+
+std::string formatFixed(double value, int decimals)
+{
+    return fmt::format("{:.{}f}", value, decimals);
+}
+
+std::string formatSignificant(double value, int digits)
+{
+    return fmt::format("{:.{}g}", value, digits);
+}
+
+std::string formatShortest(double value)
+{
+    // fmt switches to an exponent at other magnitudes, which would change the sentences in summary.json.
+    std::array<char, 32> text{};
+    return {text.data(), std::to_chars(text.data(), text.data() + text.size(), value).ptr};
+}
+
+std::string formatCount(std::uint64_t count)
+{
+    return count < 1000 ? std::to_string(count) : fmt::format("{},{:03}", formatCount(count / 1000), count % 1000);
+}
+
+std::string formatEstimate(double value)
+{
+    return formatFixed(value, value < 10.0 ? 1 : 0);
+}
+
+std::string formatDistance(double distance)
+{
+    return formatSignificant(distance, 3);
+}
+
+std::string formatRatio(double ratio)
+{
+    const double factor = ratio < 1.0 ? 1.0 / ratio : ratio;
+    const std::string text = factor >= 9.95 ? formatFixed(factor, 0) : formatSignificant(factor, 2);
+    return ratio < 1.0 && text != "1" ? "1/" + text : text;
+}
+
+std::string formatPercent(double share, int decimals)
+{
+    return formatFixed(100.0 * share, decimals) + " %";
+}
+
+std::string formatPercentagePoints(double share)
+{
+    return formatFixed(100.0 * share, 1);
+}
+
+std::string formatCompactPercent(double share)
+{
+    const double percent = 100.0 * share;
+    const bool isWhole = std::abs(percent - std::nearbyint(percent)) < 0.05;
+    return formatPercent(share, isWhole ? 0 : 1);
+}
+
+std::string formatErrorRate(double share)
+{
+    const double percent = 100.0 * share;
+    return formatPercent(share, percent >= 9.95 || percent == 0.0 ? 0 : percent >= 0.995 ? 1 : 2);
+}
+
+std::string formatSeconds(double seconds)
+{
+    return formatFixed(seconds, seconds >= 99.95 ? 0 : seconds >= 9.995 ? 1 : 2);
+}
+
+std::string formatElapsedSeconds(double seconds)
+{
+    constexpr double kTolerance = 1e-6;  // A clock that adds up tenths may fall just short of one.
+    return formatFixed(std::floor(10.0 * boundedSeconds(seconds) + kTolerance) / 10.0, 1);
+}
+
+std::string formatStopwatch(double seconds)
+{
+    const auto whole = std::int64_t(boundedSeconds(seconds));
+    return whole < 3600 ? fmt::format("{}:{:02}", whole / 60, whole % 60)
+                        : fmt::format("{}:{:02}:{:02}", whole / 3600, whole / 60 % 60, whole % 60);
+}
+
+std::string formatDuration(double seconds)
+{
+    const long long whole = std::llround(boundedSeconds(seconds));
+    if (whole < 60) {
+        return fmt::format("{} s", whole);
+    }
+    return whole < 3600 ? fmt::format("{} min {:02} s", whole / 60, whole % 60)
+                        : fmt::format("{} h {:02} min", whole / 3600, whole / 60 % 60);
+}
+
+ByteUnit byteUnit(double bytes)
+{
+    constexpr std::array<ByteUnit, 6> kUnits{
+        {{1.0, "B"}, {1e3, "kB"}, {1e6, "MB"}, {1e9, "GB"}, {1e12, "TB"}, {1e15, "PB"}}};
+    std::size_t unit = 0;
+    while (bytes / kUnits[unit].bytes >= 999.5 && unit + 1 < kUnits.size()) {
+        ++unit;
+    }
+    return kUnits[unit];
+}
+
+std::string formatBytes(double bytes)
+{
+    return formatBytesIn(bytes, byteUnit(bytes));
+}
+
+std::string formatBytesIn(double bytes, ByteUnit unit)
+{
+    return formatFixed(bytes / unit.bytes, unit.bytes > 1.0 ? 1 : 0) + " " + unit.name;
+}
+
+}  // namespace gossip

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/scenario.h"
+#include "engine/exchange/network/events.h"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <optional>
+#include <unordered_map>
+#include <vector>
+
+/// The single source of truth for which faults are active in a run. The cluster acts on it, run updates carry it, and
+/// replaying the events of a run folder reproduces it.
+namespace gossip {
+
+/// One occurrence of a fault, from its start to its end.
+struct FaultInstance {
+    std::uint64_t id = 0;  ///< Assigned in order of creation, starting at 1.
+    Fault fault;           ///< The kind, targets and settings; `atS` is the actual start time.
+    double endedS = std::numeric_limits<double>::infinity();  ///< Infinite while the fault is active.
+
+    [[nodiscard]] bool isActive() const { return endedS == std::numeric_limits<double>::infinity(); }
+    /// Returns the time at which the fault ended or will expire, or infinity if it lasts until it is ended explicitly.
+    [[nodiscard]] double untilS() const;
+
+    bool operator==(const FaultInstance&) const = default;
+};
+
+/// The active and past faults of a run, and their combined effect on nodes and links.
+///
+/// One rule applies to every kind: among the active faults that affect the same worker or link, the latest wins, and
+/// when it ends the previous state returns. Link and network settings are overlaid key by key. `rejoin` ends the
+/// crashes and corruption of its workers, `heal` ends all partitions, and `slow` with factor 1 ends slowdowns. A fault
+/// without a duration ends earlier such faults that it completely overrides, so that moving a slider does not pile them
+/// up, and it is not recorded if it changes nothing.
+///
+/// Workers are numbered as in Fault (kServerNode is the server); queries by node also accept the server's node number,
+/// which follows the workers'. This is a plain value type without synchronization. Queries by node or link take
+/// constant time.
+///
+/// To observe a run in progress, use the instance in RunStatus. To reconstruct the past, construct one from the
+/// scenario and replay the events in order:
+///
+///     ActiveFaults faults(files.scenario, findProtocol(files.scenario.protocol.id)->hasServer);
+///     for (const Event& event : files.events) { faults.replay(event); }
+class ActiveFaults {
+public:
+    ActiveFaults() = default;
+    /// \param hasServer  Whether the protocol has a server (see ProtocolInfo).
+    ActiveFaults(const Scenario& scenario, bool hasServer);
+    /// \param probability  Initial exchange probability of every worker.
+    ActiveFaults(const NetworkSpec& network, int workers, bool hasServer, double probability = 0.0);
+
+    /// The IDs of the faults that an operation started and ended.
+    struct Change {
+        std::vector<std::uint64_t> begun;  ///< The caller must end those that have a duration (`forS`) at untilS().
+        std::vector<std::uint64_t> ended;
+        [[nodiscard]] bool isEmpty() const { return begun.empty() && ended.empty(); }
+    };
+    /// Applies a fault at time \p nowS.
+    /// \param fault  Must name only existing nodes; see restrictedToExistingNodes().
+    Change apply(const Fault& fault, double nowS);
+    /// Ends those of \p ids that are still active.
+    Change end(const std::vector<std::uint64_t>& ids, double nowS);
+    /// Applies a recorded event; events unrelated to faults are ignored. Replaying all events of a run in order
+    /// reproduces its faults.
+    Change replay(const Event& event);
+
+    /// Returns \p fault without the nodes that do not exist, or nullopt if none of its targets exists.
+    [[nodiscard]] std::optional<Fault> restrictedToExistingNodes(const Fault& fault) const;
+
+    /// Returns all instances in ascending precedence. Of the ended ones, only the most recent kMaxEnded are kept.
+    [[nodiscard]] const std::vector<FaultInstance>& all() const { return m_all; }
+    [[nodiscard]] std::vector<FaultInstance> active() const;
+    [[nodiscard]] const FaultInstance* find(std::uint64_t id) const;
+
+    // --- Combined effect ---
+
+    [[nodiscard]] bool isDown(int node) const { return at(node).isDown; }            ///< True if the node is crashed.
+    [[nodiscard]] double slowFactor(int node) const { return at(node).slowFactor; }  ///< 1 means no slowdown.
+    [[nodiscard]] bool isSlowed(int node) const { return slowFactor(node) > 1.0; }
+    [[nodiscard]] std::optional<CorruptMode> corruption(int node) const { return at(node).corruption; }
+    /// Returns the worker's exchange probability, or 0 if the protocol has none.
+    [[nodiscard]] double probability(int worker) const { return at(worker).probability; }
+    [[nodiscard]] double highestProbability() const;  ///< The maximum over all workers.
+    /// Returns the settings common to all links, ignoring faults on individual links.
+    [[nodiscard]] const NetworkSpec& network() const { return m_globalSpec; }
+    /// Returns the current settings of the link from \p from to \p to.
+    [[nodiscard]] NetworkSpec link(int from, int to) const
+    {
+        return m_links.empty() ? m_globalSpec : link(from, to, m_network);
+    }
+    /// Overload for a link whose fault-free settings are \p baseline.
+    [[nodiscard]] NetworkSpec link(int from, int to, const NetworkSpec& baseline) const;
+    /// Returns each node's side of the network partition, with the server last. All are 0 if there is no partition.
+    [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
+    [[nodiscard]] bool isPartitioned() const;
+    [[nodiscard]] bool isPartitionedBetween(int a, int b) const
+    {
+        return m_sides[std::size_t(a)] != m_sides[std::size_t(b)];
+    }
+    /// Returns true if a message could arrive: the nodes are not partitioned and the loss rate is below 1.
+    [[nodiscard]] bool canDeliver(int from, int to) const
+    {
+        return !isPartitionedBetween(from, to) && link(from, to).loss < 1.0;
+    }
+    /// Returns true if faults affect individual links, so that links, and the two directions of a link, may differ.
+    [[nodiscard]] bool hasLinkFaults() const { return !m_links.empty(); }
+
+    static constexpr std::size_t kMaxEnded = 2000;
+
+    /// Restores the instances from a checkpoint of all().
+    void restore(std::vector<FaultInstance> all);
+
+private:
+    /// The cached effect of the active faults on one node.
+    struct Node {
+        double slowFactor = 1.0;
+        double probability = 0.0;
+        std::optional<CorruptMode> corruption;
+        bool isDown = false;
+    };
+    [[nodiscard]] const Node& at(int node) const { return m_nodes[std::size_t(nodeOf(node))]; }
+    [[nodiscard]] int scenarioId(int node) const { return node == m_workers ? kServerNode : node; }
+    /// One link setting. `since` is the 1-based position of the active fault that set it, or 0 if the scenario's value
+    /// applies.
+    struct LinkSetting {
+        std::size_t since = 0;
+        double value = 0.0;
+    };
+    using LinkSettings = std::array<LinkSetting, 4>;  ///< Latency, jitter, bandwidth, loss.
+    static constexpr int kAnyNode = -1;
+    /// Returns the map key of one link or, if \p to is kAnyNode, of all links to and from a node.
+    static std::uint64_t keyOf(int from, int to)
+    {
+        return std::uint64_t(std::uint32_t(from)) << 32 | std::uint32_t(to);
+    }
+    [[nodiscard]] int nodeOf(int name) const { return name == kServerNode ? m_workers : name; }
+    void set(LinkSettings& settings, const Fault& fault) const;
+    [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
+    [[nodiscard]] bool isRedundant(const Fault& fault) const;
+    void begin(const Fault& fault, double nowS, Change& change);
+    void endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change);
+    template <class Which>
+    void endIf(const Which& which, double nowS, Change& change);
+    void pruneEnded();
+    void refresh();
+    void overlay(const Fault& fault);
+    void applyPartition(const Fault& partition);
+
+    NetworkSpec m_network;
+    double m_probability = 0.0;
+    int m_workers = 0;
+    bool m_hasServer = false;
+    std::vector<FaultInstance> m_all;
+    std::uint64_t m_lastId = 0;
+
+    // The fields below are derived from those above by refresh().
+    std::vector<std::size_t> m_activeIndices;  ///< Indices into m_all, ascending.
+    std::vector<Node> m_nodes;                 ///< The server is last.
+    LinkSettings m_globalOverrides{};
+    NetworkSpec m_globalSpec;  ///< m_network with m_globalOverrides applied.
+    /// Overrides for individual links and nodes, keyed by keyOf().
+    std::unordered_map<std::uint64_t, LinkSettings> m_links;
+    std::vector<int> m_sides;
+};
+
+}  // namespace gossip

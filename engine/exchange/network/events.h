@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/fault.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+/// What happens during a run: events, messages and the totals per link. Times are seconds on the run's clock.
+namespace gossip {
+
+/// What an event reports. The names in files are defined in event_format.cpp.
+enum class EventKind {
+    unknown,  ///< A row of events.csv that this version cannot interpret.
+    /// A fault takes effect or ends; see Event::fault and Event::phase. A fault that another one ends
+    /// implicitly (a crash by a rejoin, a slider's value by the next value) gets no event; ActiveFaults derives that.
+    fault,
+
+    // Run events have the subject "run".
+    started,
+    paused,
+    resumed,
+    finished,
+    stopped,
+    stalled,
+    failed,
+
+    // Worker events have the worker as their subject.
+    rejoined,  ///< The detail is from=PEER or alone.
+    diverged,
+    rejected,  ///< The detail is from=SENDER. Only the first rejection per sender is reported.
+    counted,   ///< The detail is workers=N; see Event::counted.
+
+    // Events about another PC have its name as their subject.
+    pcUp,
+    pcSilent,
+    pcDead,
+
+    // Events about PCs that an observer can reach, but that cannot all reach each other, have the subject "network".
+    pcCut,
+    pcHealed
+};
+
+/// One row of events.csv, together with its parsed meaning.
+struct Event {
+    /// A lasting fault ends when it expires or a command ends it.
+    enum class Phase { begins, ends };
+
+    double timeS = 0.0;
+    EventKind kind = EventKind::unknown;
+    std::string subject;  ///< Worker indices separated by spaces, FROM>TO, "network" or "run".
+    std::string detail;   ///< Machine-readable key=value pairs separated by semicolons.
+
+    /// Fault events: the targets and settings. An end that was read from a file has no settings.
+    std::optional<Fault> fault = {};
+    Phase phase = Phase::begins;     ///< Fault events only.
+    std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
+    std::optional<int> worker = {};  ///< Worker events: the worker, or kServerNode for the server.
+    std::optional<int> from = {};    ///< Worker events: the peer.
+    /// For EventKind::counted (RelaySGD): the number of workers that the worker averages over from now on.
+    std::optional<int> counted = {};
+    std::string unknownKind = {};  ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
+};
+
+/// The value of ExchangeRow::to in a row that totals everything a node sent.
+inline constexpr int kAllPeers = -2;
+
+/// One row of exchanges.csv. The server is kServerNode.
+struct ExchangeRow {
+    int from = 0;
+    int to = 0;
+    std::uint64_t sent = 0;
+    std::uint64_t delivered = 0;
+    std::uint64_t lost = 0;
+    std::uint64_t bytes = 0;
+};
+
+/// The delivery status of a message.
+enum class MessageStatus { inFlight, delivered, lost, rejected };
+
+/// Describes a message. It is reported when the message is sent and again, with the same `id`, when its final status is
+/// known. The server's index equals the number of workers.
+struct MessageTrace {
+    std::uint64_t id = 0;
+    int from = 0;
+    int to = 0;
+    MessageStatus status = MessageStatus::inFlight;
+    double sentS = 0.0;
+    double arrivesS = 0.0;  ///< Expected or actual arrival time.
+    bool resent = false;    ///< True for a retransmission of a reliable message.
+    bool request = false;   ///< True if the message requests parameters instead of carrying them.
+};
+
+}  // namespace gossip

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/network/fault_state.h"
+
+#include "engine/core/spec/fault_kinds.h"
+
+#include <optional>
+
+namespace gossip {
+
+void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer)
+{
+    const int least = hasServer ? kServerNode : 0;
+    archive.seconds(fault.atS);
+    archive.enumeration(fault.kind, faultKinds().back().kind);
+    for (std::optional<double>* setting :
+         {&fault.forS, &fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.loss}) {
+        archive.paddedOptional(*setting, [&](double& value) { archive.bounded(value, 0.0, kMaxTimeS); });
+    }
+    archive.boundedSequence(fault.workers, least, nodes - 1);
+    for (int* end : {&fault.from, &fault.to}) {
+        archive.bounded(*end, kNoNode, nodes - 1);
+        archive.require(*end != kServerNode || hasServer);
+    }
+    archive.sequence(fault.groups, [&](std::vector<int>& group) { archive.boundedSequence(group, least, nodes - 1); });
+    archive.bounded(fault.factor, 0.0, kMaxTimeS);
+    archive.bounded(fault.probability, 0.0, 1.0);
+    archive.enumeration(fault.mode, CorruptMode::labelFlip);
+}
+
+void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int nodes, bool hasServer)
+{
+    archive.sequence(instances, [&](FaultInstance& each) {
+        archive(each.id);
+        const bool isActive = archive.flag(each.isActive());
+        double endedS = isActive ? 0.0 : each.endedS;
+        archive.seconds(endedS);
+        if (archive.isLoading() && !isActive) {
+            each.endedS = endedS;
+        }
+        serializeFault(archive, each.fault, nodes, hasServer);
+    });
+}
+
+}  // namespace gossip

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/archive.h"
+#include "engine/exchange/network/active_faults.h"
+
+#include <vector>
+
+namespace gossip {
+
+/// Saves or loads a fault for a checkpoint. Loading fails if it names a node that does not exist.
+/// \param nodes  Number of nodes, including the server.
+void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer);
+
+/// Saves or loads what ActiveFaults::all() returns and ActiveFaults::restore() takes.
+void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int nodes, bool hasServer);
+
+}  // namespace gossip

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/network/network.h"
+
+#include <vector>
+
+namespace gossip {
+
+void Network::SerialResource::serialize(Archive& archive)
+{
+    archive.seconds(freeS, busyS);
+}
+
+void Network::serialize(Archive& archive)
+{
+    archive.section("network");
+    const Lock lock(m_mutex);
+    const int nodes = int(m_nodes.size());
+    archive(m_handling);
+    for (Node& node : m_nodes) {
+        archive(node.random, node.uplink, node.downlink, node.bytes);
+        archive.boundedSequence(node.occupiedUntilS, 0.0, kMaxTimeS);
+    }
+    archive.boundedSequence(m_serverDueS, 0.0, kMaxTimeS);
+    std::vector<ExchangeRow> rows = countedRows();
+    archive.sequence(rows, [&](ExchangeRow& pair) {
+        archive.bounded(pair.from, 0, nodes - 1);
+        archive.bounded(pair.to, kAllPeers, nodes - 1);
+        archive(pair.sent, pair.delivered, pair.lost, pair.bytes);
+    });
+    archive(m_totals.sent, m_totals.delivered, m_totals.lost, m_totals.bytes);
+    if (archive.isLoading()) {
+        m_byPair.clear();
+        for (const ExchangeRow& pair : rows) {
+            ExchangeRow& counted = row(pair.from, pair.to);
+            counted = {counted.from, counted.to, pair.sent, pair.delivered, pair.lost, pair.bytes};
+        }
+    }
+}
+
+}  // namespace gossip

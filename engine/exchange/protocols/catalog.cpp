@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+
+#include "engine/core/mutex.h"
+#include "engine/exchange/network/compression.h"
+#include "engine/exchange/network/network.h"
+#include "engine/exchange/protocols/entries.h"
+#include "engine/exchange/protocols/registration.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+std::vector<ProtocolEntry> builtInEntries()
+{
+    std::vector<ProtocolEntry> all;
+    for (auto& some : {protocol::gossipEntries(), protocol::synchronousEntries(), protocol::serverEntries(),
+                       protocol::outerStepEntries(), protocol::referenceEntries()}) {
+        all.insert(all.end(), some.begin(), some.end());
+    }
+    return all;
+}
+
+/// The entries as registerProtocol() collects them.
+struct Registrations {
+    Mutex mutex;
+    std::vector<ProtocolEntry> entries GOSSIP_GUARDED_BY(mutex) = builtInEntries();
+    bool isClosed GOSSIP_GUARDED_BY(mutex) = false;
+};
+
+Registrations& registrations()
+{
+    static Registrations all;
+    return all;
+}
+
+/// Returns the final list of entries. The first call ends registration.
+const std::vector<ProtocolEntry>& registry()
+{
+    static const std::vector<ProtocolEntry> entries = [] {
+        Registrations& all = registrations();
+        const Lock lock(all.mutex);
+        all.isClosed = true;
+        return all.entries;
+    }();
+    return entries;
+}
+
+bool isWellFormedName(const std::string& name, char separator)
+{
+    constexpr std::size_t kMaxLength = 40;
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == separator; };
+    return !name.empty() && name.size() <= kMaxLength && isLetter(name.front()) &&
+           std::all_of(name.begin(), name.end(), isAllowed);
+}
+
+// The errors of registration are for programmers, so they are not translated.
+Result<void> checkEntry(const ProtocolEntry& entry)
+{
+    const ProtocolInfo& info = entry.info;
+    if (!isWellFormedName(info.id, '-')) {
+        return error("\"%1\" is not a protocol id; use a lowercase letter, then up to 39 more, digits or hyphens",
+                     {info.id});
+    }
+    if (info.label.empty() || !entry.make) {
+        return error("Protocol \"%1\" needs a label and the factory make", {info.id});
+    }
+    if (info.hasServer != bool(entry.makeServer)) {
+        return error("Protocol \"%1\" must set both hasServer and makeServer, or neither", {info.id});
+    }
+    std::set<std::string> keys = {"id", "timeout_s", "learning_rate", "momentum", "nesterov", "weight_decay"};
+    for (const ParameterInfo& parameter : info.parameters) {
+        if (!isWellFormedName(parameter.key, '_') || !keys.insert(parameter.key).second) {
+            return error("Protocol \"%1\": the parameter key \"%2\" is malformed, reserved or repeated",
+                         {info.id, parameter.key});
+        }
+        if (!(parameter.minimum <= parameter.defaultValue && parameter.defaultValue <= parameter.maximum)) {
+            return error("Protocol \"%1\": the default of \"%2\" is out of its range", {info.id, parameter.key});
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<void> registerProtocol(ProtocolEntry entry)
+{
+    GOSSIP_TRY(checkEntry(entry));
+    const std::string& id = entry.info.id;
+    Registrations& all = registrations();
+    const Lock lock(all.mutex);
+    if (std::any_of(all.entries.begin(), all.entries.end(), [&](const ProtocolEntry& e) { return e.info.id == id; })) {
+        return error("Protocol \"%1\" is already registered", {id});
+    }
+    if (all.isClosed) {
+        return error("Protocol \"%1\" must be registered before the catalog is first read, at the start of main()",
+                     {id});
+    }
+    all.entries.push_back(std::move(entry));
+    return {};
+}
+
+const std::vector<ProtocolInfo>& protocols()
+{
+    static const std::vector<ProtocolInfo> infos = [] {
+        std::vector<ProtocolInfo> all;
+        std::transform(registry().begin(), registry().end(), std::back_inserter(all),
+                       [](const ProtocolEntry& e) { return e.info; });
+        return all;
+    }();
+    return infos;
+}
+
+const ProtocolInfo* findProtocol(const std::string& id)
+{
+    const auto found =
+        std::find_if(protocols().begin(), protocols().end(), [&](const ProtocolInfo& p) { return p.id == id; });
+    return found == protocols().end() ? nullptr : &*found;
+}
+
+double effectiveTimeout(const ProtocolSpec& spec)
+{
+    constexpr double kDefaultTimeoutS = 1.0;
+    return spec.timeoutS.value_or(findProtocol(spec.id)->barrier ? 0.0 : kDefaultTimeoutS);
+}
+
+bool isReliable(Delivery delivery, const ProtocolSpec& spec)
+{
+    return delivery == Delivery::protocolDefault ? findProtocol(spec.id)->reliable : delivery == Delivery::reliable;
+}
+
+bool isGossip(const std::string& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    return info != nullptr && info->exchanges && !info->barrier && !info->hasServer;
+}
+
+namespace {
+
+const ProtocolEntry& entryOf(const ProtocolSpec& spec)
+{
+    return *std::find_if(registry().begin(), registry().end(),
+                         [&](const ProtocolEntry& e) { return e.info.id == spec.id; });
+}
+
+}  // namespace
+
+void applyProtocolOverrides(Scenario& scenario)
+{
+    if (const ProtocolEntry& entry = entryOf(scenario.protocol); entry.applyOverrides) {
+        entry.applyOverrides(scenario);
+    }
+}
+
+ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters)
+{
+    const int workers = effectiveWorkerCount(scenario);
+    const Result<Topology> topology = Topology::make(scenario.topology, workers, scenario.seed);
+    const ProtocolEntry& entry = entryOf(scenario.protocol);
+    if (workers < 2 || !topology || !entry.traffic) {
+        return {};
+    }
+    std::map<std::string, double> given = scenario.protocol.parameters;
+    for (const ParameterInfo& parameter : entry.info.parameters) {
+        given.emplace(parameter.key, parameter.defaultValue);
+    }
+    Scenario effective = scenario;
+    effective.protocol.parameters = given;
+    applyProtocolOverrides(effective);
+    const double allNeighbors = double(topology->linkCount()) / workers;
+    const auto cappedNeighbors = [&](double most) {
+        double sum = 0.0;
+        for (int worker = 0; worker < workers; ++worker) {
+            sum += std::min(most, double(topology->out(worker, 0).size()));
+        }
+        return sum / workers;
+    };
+    ExpectedTraffic sent =
+        entry.traffic({.parameters = given,
+                       .workers = workers,
+                       .neighbors = allNeighbors / topology->period(),
+                       .allNeighbors = allNeighbors,
+                       .modelParameters = modelParameters,
+                       .modelBytes = double(wireBytes(modelParameters, effective.network.compression)),
+                       .stepS = scenario.workers.stepMs * 1e-3,
+                       .cappedNeighbors = cappedNeighbors});
+    sent.bytes += sent.messages * double(kHeaderBytes);
+    return sent;
+}
+
+std::unique_ptr<Protocol> makeProtocol(const ProtocolSpec& spec, int workers)
+{
+    return entryOf(spec).make(spec, workers);
+}
+
+std::unique_ptr<Protocol> makeServer(const ProtocolSpec& spec, int workers)
+{
+    const ProtocolEntry& entry = entryOf(spec);
+    return entry.makeServer ? entry.makeServer(spec, workers) : nullptr;
+}
+
+}  // namespace gossip

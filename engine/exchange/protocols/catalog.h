@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/parameter_info.h"
+#include "engine/core/spec/scenario.h"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+/// Descriptions of the protocols that the engine offers, used by forms, help texts and `gossiplab-cli list`.
+namespace gossip {
+
+/// Broad category of a protocol. Charts give each family its own color.
+enum class ProtocolFamily {
+    gossip,     ///< Decentralized exchange between neighbors.
+    allReduce,  ///< Global average after every step.
+    localSgd,   ///< Periodic global average.
+    server,     ///< Exchange through a central server node.
+    isolated,   ///< Local training only, without communication.
+    pooled      ///< Centralized training: one worker trains on all data, regardless of the scenario's worker count.
+};
+
+/// How the exchanges of a protocol drive the workers toward consensus, for predicting the rate of convergence.
+enum class MixingModel {
+    unpredicted,      ///< No prediction is available.
+    neighbors,        ///< Every step applies the mixing matrix of the topology.
+    neighborsInPart,  ///< The mixing matrix is one part of the update. Its gap applies, but no rate is predicted.
+    pushes,  ///< With the exchange probability, a worker pushes to one uniformly chosen neighbor, using sum-weights.
+    pushesInTurn  ///< Like `pushes`, but at regular intervals and to peers in turn. No rate is predicted.
+};
+
+/// Describes a communication protocol, its parameters and its defaults.
+struct ProtocolInfo {
+    std::string id;
+    std::string label;   ///< Display name, marked with GOSSIP_TEXT.
+    std::string help;    ///< Help text, marked with GOSSIP_TEXT.
+    std::string source;  ///< The paper that defines the protocol.
+    std::vector<ParameterInfo> parameters;
+    bool exchanges = true;   ///< False if no worker ever sends (isolated and pooled).
+    bool reliable = false;   ///< Lost messages are retransmitted unless the scenario says otherwise.
+    bool barrier = false;    ///< Workers wait for each other indefinitely unless the scenario sets a timeout.
+    bool hasServer = false;  ///< An extra node holds the output model.
+    ProtocolFamily family = ProtocolFamily::gossip;
+    MixingModel mixing = MixingModel::unpredicted;
+    bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.
+    /// Sends slices of the flat parameter array, whose memory layout depends on the processor.
+    bool sendsFragments = false;
+    /// Why the protocol cannot run on several nodes (GOSSIP_TEXT). Empty if it can.
+    std::string singleNodeReason = {};
+};
+
+/// Returns the built-in protocols followed by the registered ones. The first call closes the catalog (see
+/// registerProtocol()), so the list never changes and pointers into it stay valid. Threading: thread-safe.
+const std::vector<ProtocolInfo>& protocols();
+/// Returns the element of protocols() with this id, or null.
+const ProtocolInfo* findProtocol(const std::string& id);
+/// Returns the timeout for waits in seconds, using the protocol's default if the scenario sets none. 0 means no
+/// timeout.
+double effectiveTimeout(const ProtocolSpec& spec);
+/// Returns whether lost messages are retransmitted, using the protocol's default if \p delivery leaves it open.
+bool isReliable(Delivery delivery, const ProtocolSpec& spec);
+/// Returns true if the protocol's workers exchange models directly, without a server and without a global barrier.
+bool isGossip(const std::string& protocol);
+
+/// The mean traffic of one step of one worker.
+struct ExpectedTraffic {
+    double messages = 0.0;
+    double bytes = 0.0;  ///< Including headers.
+};
+
+/// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the
+/// scenario omits take their defaults.
+/// \param modelParameters  The number of parameters of one model.
+ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters);
+
+}  // namespace gossip

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/common/adaptive_probability.h"
+
+#include "engine/core/vector_ops.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr double kRunningMeanWeight = 0.1;  // Weight of the newest sample.
+
+void updateRunningMean(double& mean, double value)
+{
+    mean = mean > 0.0 ? mean + kRunningMeanWeight * (value - mean) : value;
+}
+
+}  // namespace
+
+AdaptiveProbability::AdaptiveProbability(const Options& options)
+    : m_options(options),
+      m_commanded(options.probability),
+      m_probability(options.probability)
+{
+    if (m_options.kind != Kind::none) {
+        setClamped(m_probability);
+    }
+}
+
+void AdaptiveProbability::setProbability(double probability)
+{
+    if (probability != m_commanded) {
+        m_commanded = m_probability = probability;
+        m_steps = 0;
+    }
+}
+
+void AdaptiveProbability::setClamped(double probability)
+{
+    m_probability = m_commanded > 0.0
+                        ? std::clamp(probability, m_options.minimum, std::max(m_options.minimum, m_options.maximum))
+                        : 0.0;
+}
+
+double AdaptiveProbability::onStep(NodeContext& context)
+{
+    if (m_options.kind == Kind::network) {
+        adaptToNetwork(context);
+    } else if (m_options.kind == Kind::tokens) {
+        const bool canSend = hasToken(context);
+        setClamped(std::exchange(m_hasMixed, false) || m_tokens == m_options.capacity ? m_options.maximum
+                                                                                      : m_commanded);
+        m_probability = canSend ? m_probability : 0.0;
+    } else if (m_options.kind == Kind::schedule && m_options.end > 0.0) {
+        const double part = std::min(1.0, double(++m_steps) / m_options.steps);
+        setClamped(m_commanded * std::pow(m_options.end / m_commanded, part));
+    }
+    return m_probability;
+}
+
+void AdaptiveProbability::adaptToNetwork(const NodeContext& context)
+{
+    constexpr double kLinkUtilization = 0.8;
+    const double nowS = context.nowS();
+    if (m_lastStepS >= 0.0) {
+        updateRunningMean(m_stepS, nowS - m_lastStepS);
+        if (m_pushed) {  // The push was sent at the end of the last step, behind the backlog at that time.
+            const double tookS =
+                context.uplinkBusyS() > 0.0 ? context.uplinkBusyS() + (nowS - m_lastStepS) - m_queueS : 0.0;
+            updateRunningMean(m_messageS, tookS);
+        }
+    }
+    m_lastStepS = nowS;
+    m_pushed = false;
+    setClamped(m_messageS > 0.0 ? kLinkUtilization * m_stepS / m_messageS : m_options.maximum);
+}
+
+bool AdaptiveProbability::hasToken(NodeContext& context)
+{
+    if (m_options.kind != Kind::tokens) {
+        return true;
+    }
+    const auto bytes = double(context.wireSize({.values = context.parameters(), .weight = SumWeight(1.0)}));
+    // Can be negative: threads read the live clock before they lock.
+    const double passedS = std::max(0.0, context.nowS() - m_earnedS);
+    m_tokens = std::min(m_options.capacity, m_tokens + passedS * m_options.bytesPerS / bytes);
+    m_earnedS += passedS;
+    return m_tokens >= 1.0;
+}
+
+void AdaptiveProbability::onPush(const NodeContext& context)
+{
+    if (m_options.kind == Kind::network) {
+        m_pushed = true;
+        m_queueS = context.uplinkBusyS();
+    }
+}
+
+void AdaptiveProbability::onMix(std::span<const float> x, std::span<const float> other)
+{
+    constexpr double kGain = 0.25;
+    constexpr double kMaxRatio = 16.0;  // One exchange at most halves or doubles p.
+    m_hasMixed = true;
+    if (m_options.kind != Kind::consensus) {
+        return;
+    }
+    const double wanted = m_options.target * m_options.target * squaredNorm(x);
+    if (wanted > 0.0) {
+        const double ratio = squaredDistance(x, other) / (2.0 * wanted);
+        setClamped(m_probability * std::pow(std::clamp(ratio, 1.0 / kMaxRatio, kMaxRatio), kGain));
+    }
+}
+
+void AdaptiveProbability::serialize(Archive& archive)
+{
+    archive.bounded(m_commanded, 0.0, 1.0);
+    archive.bounded(m_probability, 0.0, 1.0);
+    archive.bounded(m_lastStepS, -1.0, kMaxTimeS);
+    archive.seconds(m_stepS, m_messageS, m_queueS, m_tokens, m_earnedS);
+    archive(m_steps, m_pushed, m_hasMixed);
+}
+
+}  // namespace gossip

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/exchange/protocols/protocol.h"
+
+#include <algorithm>
+
+namespace gossip {
+
+/// A worker's exchange probability p, optionally adapted within bounds using only local observations. The rules are:
+///
+/// Consensus: at each exchange, p ← p (D²/2 ÷ (target ‖x‖)²)^¼, where D is the distance to the received model. The
+/// squared consensus distance is proportional to 1/p, and D² is twice that on average, so p settles where the relative
+/// consensus distance equals the target. No paper adapts GoSGD's p; this rule is our own, inspired by Kong et al. 2021
+/// (consensus control).
+///
+/// Network: p ← u × (step time ÷ time to transmit one message), using running means and u = 0.8. The worker sends as
+/// often as its link allows without queuing. Based on NetMax (arXiv 2009.05766).
+///
+/// Schedule: p moves geometrically from its initial value to \c end over \c steps local steps, either downward
+/// (post-local SGD, Kong et al.) or upward (AdaComm, arXiv 1810.08313).
+///
+/// Tokens: based on the simple token account of Danner and Jelasity ("Token Account Algorithms", ICDCS 2018). The
+/// worker earns one token for each message's worth of traffic budget, saves up to C, and spends one per message. p is 0
+/// without a token, the maximum when the account is full or in the step after a model was received, and otherwise the
+/// initial value. The worker thus sends at most budget × t by time t, and in any interval at most C messages more than
+/// that interval's budget.
+///
+/// A probability set by a command becomes the new starting point of the adaptation; a probability of 0 is never
+/// adapted.
+class AdaptiveProbability {
+public:
+    enum class Kind { none, consensus, network, schedule, tokens };
+    struct Options {
+        double probability = 0.02;  ///< Initial value of p.
+        Kind kind = Kind::none;
+        double minimum = 0.0;
+        double maximum = 1.0;
+        double target = 0.05;    ///< Consensus rule: target relative distance to the mean.
+        double end = 0.02;       ///< Schedule rule: final value of p.
+        double steps = 1000.0;   ///< Schedule rule: duration in local steps.
+        double bytesPerS = 0.0;  ///< Token rule: traffic budget.
+        double capacity = 1.0;   ///< Token rule: account capacity C.
+    };
+    explicit AdaptiveProbability(const Options& options);
+
+    [[nodiscard]] double probability() const { return m_probability; }
+    /// Sets p by command and restarts the schedule. Repeating the same value has no effect.
+    void setProbability(double probability);
+    /// Updates p at the end of a step.
+    /// \return The probability for this step's exchange decision.
+    double onStep(NodeContext& context);
+    /// True if the budget allows a message now, or there is no budget.
+    [[nodiscard]] bool hasToken(NodeContext& context);
+    void spendToken() { m_tokens = std::max(0.0, m_tokens - 1.0); }
+    /// Call after the worker has sent its parameters.
+    void onPush(const NodeContext& context);
+    /// Call just before the received model \p other is mixed into \p x.
+    void onMix(std::span<const float> x, std::span<const float> other);
+
+    void serialize(Archive& archive);
+
+private:
+    void setClamped(double probability);
+    void adaptToNetwork(const NodeContext& context);
+
+    Options m_options;
+    double m_commanded;  ///< The latest commanded value, or the initial one.
+    double m_probability;
+    std::uint64_t m_steps = 0;
+    double m_lastStepS = -1.0;  ///< Negative before the first step.
+    double m_stepS = 0.0;       ///< This and m_messageS are running means; 0 until measured.
+    double m_messageS = 0.0;
+    bool m_pushed = false;  ///< True if the worker has pushed since the last step.
+    double m_queueS = 0.0;  ///< Uplink backlog ahead of the latest push [s].
+    double m_tokens = 0.0;
+    double m_earnedS = 0.0;   ///< Time up to which tokens have been credited.
+    bool m_hasMixed = false;  ///< True if a model was mixed in since the last step.
+};
+
+}  // namespace gossip

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/rounding.h"
+#include "engine/exchange/protocols/entries.h"
+#include "engine/exchange/protocols/outer_step/decoupled.h"
+#include "engine/exchange/protocols/outer_step/diloco.h"
+#include "engine/exchange/protocols/outer_step/gasloc.h"
+
+#include <algorithm>
+
+namespace gossip::protocol {
+
+namespace {
+
+std::vector<ParameterInfo> outerParameters(double momentum, const std::vector<ParameterInfo>& more = {})
+{
+    std::vector<ParameterInfo> all = {
+        localSteps(50),
+        {.key = "outer_rate",
+         .minimum = 0.01,
+         .maximum = 1.0,
+         .defaultValue = 0.7,
+         .unit = {},
+         .label = GOSSIP_TEXT("Outer learning rate"),
+         .help = GOSSIP_TEXT("Step size of the outer optimizer, applied to the update from each round of local steps. "
+                             "1 applies the full update.")},
+        {.key = "outer_momentum",
+         .minimum = 0.0,
+         .maximum = 0.99,
+         .defaultValue = momentum,
+         .unit = {},
+         .label = GOSSIP_TEXT("Outer momentum"),
+         .help = GOSSIP_TEXT(
+             "Momentum of the outer optimizer. Without global averaging, a high value drives the models apart.")}};
+    all.insert(all.end(), more.begin(), more.end());
+    return all;
+}
+
+OuterStep outerStepOf(const ProtocolSpec& spec)
+{
+    return {spec.parameters.at("outer_rate"), spec.parameters.at("outer_momentum")};
+}
+
+std::unique_ptr<Protocol> makeGasloc(const ProtocolSpec& spec, int workers, Gasloc::Partners partners,
+                                     Gasloc::Momentum momentum)
+{
+    return std::make_unique<Gasloc>(
+        Gasloc::Options{int(spec.parameters.at("tau")), partners, momentum, workers, effectiveTimeout(spec)},
+        outerStepOf(spec));
+}
+
+ExpectedTraffic randomPairsTraffic(const TrafficInputs& c)
+{
+    return trafficOf(double(c.workers - c.workers % 2) / c.workers / c.parameters.at("tau"), c.modelBytes);
+}
+
+ProtocolEntry diloco()
+{
+    return {{.id = "diloco",
+             .label = GOSSIP_TEXT("DiLoCo"),
+             .help = GOSSIP_TEXT(
+                 "Local SGD with an outer momentum step on the averaged update, designed for infrequent communication. "
+                 "Every round waits for the slowest worker, and one crash stalls all workers."),
+             .source = "Douillard et al. 2023, arXiv 2311.08105",
+             .parameters = withClipping(outerParameters(0.9)),
+             .reliable = true,
+             .barrier = true,
+             .family = ProtocolFamily::localSgd,
+             .sendsFragments = true},
+            [](const TrafficInputs& c) { return ringAllReduceTraffic(c, c.parameters.at("tau")); },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<Diloco>(int(spec.parameters.at("tau")), outerStepOf(spec), workers,
+                                                effectiveTimeout(spec));
+            }};
+}
+
+ProtocolEntry gasloc()
+{
+    const ParameterInfo partners{.key = "partners",
+                                 .minimum = 0,
+                                 .maximum = 1,
+                                 .defaultValue = 0,
+                                 .integer = true,
+                                 .unit = {},
+                                 .label = GOSSIP_TEXT("Partners"),
+                                 .help = GOSSIP_TEXT("Who a worker averages with: a new random partner in every round "
+                                                     "(pairs), or all of its neighbors in the topology (neighbours)."),
+                                 .choices = {"pairs", "neighbours"}};
+    return {{.id = "gasloc",
+             .label = GOSSIP_TEXT("GASLoC (variant)"),
+             .help = GOSSIP_TEXT(
+                 "Uses DiLoCo's rounds and outer momentum, but each worker averages only with one random partner or "
+                 "with its neighbors. Traffic is low and there is no server, but partners wait for each other."),
+             .source = "arXiv 2606.11081",
+             .parameters = withRobustAggregation(outerParameters(0.3, {partners})),
+             .reliable = true,
+             .needsFixedLinks = true},
+            [](const TrafficInputs& c) {
+                return Gasloc::Partners(int(c.parameters.at("partners"))) == Gasloc::Partners::pairs
+                           ? randomPairsTraffic(c)
+                           : trafficOf(c.neighbors / c.parameters.at("tau"), c.modelBytes);
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                return makeGasloc(spec, workers, Gasloc::Partners(int(spec.parameters.at("partners"))),
+                                  Gasloc::Momentum::nesterov);
+            }};
+}
+
+ProtocolEntry noloco()
+{
+    return {{.id = "noloco",
+             .label = GOSSIP_TEXT("NoLoCo"),
+             .help = GOSSIP_TEXT(
+                 "After each round of local steps, random pairs move toward their average with momentum. It sends one "
+                 "message per round and needs no all-reduce, but partners wait for each other."),
+             .source = "Kolehmainen et al. 2025, arXiv 2506.10911",
+             .parameters = withRobustAggregation(outerParameters(0.5)),
+             .reliable = true},
+            randomPairsTraffic,
+            [](const ProtocolSpec& spec, int workers) {
+                return makeGasloc(spec, workers, Gasloc::Partners::pairs, Gasloc::Momentum::heavyBall);
+            }};
+}
+
+DecoupledOptions decoupledOptions(const ProtocolSpec& spec, int workers)
+{
+    const auto& parameters = spec.parameters;
+    return {.tau = std::uint32_t(parameters.at("tau")),
+            .fragments = std::uint32_t(parameters.at("fragments")),
+            .quorum = std::max<std::size_t>(1, ceilWithTolerance(parameters.at("quorum") * workers)),
+            .graceS = parameters.at("grace_ms") * 1e-3,
+            .workers = workers,
+            .deliveryTimeoutS = effectiveTimeout(spec)};
+}
+
+ProtocolEntry decoupled()
+{
+    const ParameterInfo quorum{.key = "quorum",
+                               .minimum = 0.0,
+                               .maximum = 1.0,
+                               .defaultValue = 0.5,
+                               .unit = {},
+                               .label = GOSSIP_TEXT("Quorum"),
+                               .help = GOSSIP_TEXT("Fraction of the workers that must send a fragment before the "
+                                                   "server merges it. If fewer are running, nothing is merged.")};
+    const ParameterInfo grace{
+        .key = "grace_ms",
+        .minimum = 0,
+        .maximum = 60000,
+        .defaultValue = 50,
+        .unit = "ms",
+        .label = GOSSIP_TEXT("Grace period"),
+        .help = GOSSIP_TEXT("How long the server waits for the remaining workers once the quorum is reached.")};
+    return {{.id = "decoupled",
+             .label = GOSSIP_TEXT("Decoupled DiLoCo (variant)"),
+             .help = GOSSIP_TEXT(
+                 "Workers send fragments to a server without waiting, and the server merges them once a quorum has "
+                 "arrived. It tolerates stragglers and crashed workers, but the server is a single point of failure."),
+             .source = "arXiv 2604.21428",
+             .parameters = withRobustAggregation(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
+             .reliable = true,
+             .hasServer = true,
+             .family = ProtocolFamily::server,
+             .sendsFragments = true},
+            [](const TrafficInputs& c) {
+                return trafficOf(2.0 * c.parameters.at("fragments") / c.parameters.at("tau"),
+                                 c.modelBytes / c.parameters.at("fragments"));
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<DecoupledLearner>(decoupledOptions(spec, workers));
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                return std::make_unique<DecoupledServer>(decoupledOptions(spec, workers), outerStepOf(spec));
+            }};
+}
+
+}  // namespace
+
+std::vector<ProtocolEntry> outerStepEntries()
+{
+    return {diloco(), gasloc(), noloco(), decoupled()};
+}
+
+}  // namespace gossip::protocol

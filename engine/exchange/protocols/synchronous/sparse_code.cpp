@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/synchronous/sparse_code.h"
+
+#include "engine/core/vector_ops.h"
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
+#include <functional>
+#include <limits>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr unsigned kStepBits = 32;
+
+/// Returns the position of the highest set bit of a positive number.
+unsigned highestBit(std::uint64_t value)
+{
+    return unsigned(63 - std::countl_zero(value));
+}
+
+/// Returns the number of low bits of a gap that are written in binary. The best Golomb divisor for geometric gaps is
+/// about 0.7 times their mean, and this power of two is between 0.5 and 1 times the mean.
+unsigned riceBits(std::size_t count, std::size_t size)
+{
+    return highestBit(std::max<std::size_t>(1, size / std::max<std::size_t>(1, count)));
+}
+
+/// Returns the signed multiple of \p step that is nearest to \p value.
+float levelOf(float value, float step)
+{
+    const float level = std::round(value / step);
+    return std::isnan(level) ? 0.0F : std::clamp(level, -SparseVector::kMaxLevel, SparseVector::kMaxLevel);
+}
+
+class BitWriter {
+public:
+    void bit(bool isSet)
+    {
+        if (m_count % 8 == 0) {
+            m_bytes.push_back(0);
+        }
+        m_bytes.back() = char(m_bytes.back() | int(isSet) << (m_count % 8));
+        ++m_count;
+    }
+    void binary(std::uint64_t value, unsigned bits)
+    {
+        for (unsigned i = 0; i < bits; ++i) {
+            bit((value >> i & 1U) != 0);
+        }
+    }
+    void unary(std::uint64_t value)
+    {
+        for (std::uint64_t i = 0; i <= value; ++i) {
+            bit(i < value);
+        }
+    }
+    void gamma(std::uint64_t value)
+    {
+        unary(highestBit(value));
+        binary(value, highestBit(value));
+    }
+    std::string finish() { return std::move(m_bytes); }
+
+private:
+    std::string m_bytes;
+    std::size_t m_count = 0;
+};
+
+/// Reads what BitWriter wrote. Beyond the end it reads zeros, which end every number.
+class BitReader {
+public:
+    explicit BitReader(std::string_view bytes) : m_bytes(bytes) {}
+
+    bool bit()
+    {
+        const std::size_t at = m_count++;
+        return !isBeyondEnd() && (std::uint8_t(m_bytes[at / 8]) >> (at % 8) & 1) != 0;
+    }
+    std::uint64_t binary(unsigned bits)
+    {
+        std::uint64_t value = 0;
+        for (unsigned i = 0; i < bits; ++i) {
+            value |= std::uint64_t(bit()) << i;
+        }
+        return value;
+    }
+    /// Stops counting at \p limit.
+    std::uint64_t unary(std::uint64_t limit)
+    {
+        std::uint64_t value = 0;
+        while (value < limit && bit()) {
+            ++value;
+        }
+        return value;
+    }
+    /// An overlong code gives a number above every valid one.
+    std::uint64_t gamma()
+    {
+        constexpr unsigned kMaxBits = 40;
+        const auto bits = unsigned(unary(kMaxBits));
+        return std::uint64_t{1} << bits | binary(bits);
+    }
+    [[nodiscard]] bool isBeyondEnd() const { return m_count > 8 * m_bytes.size(); }
+    /// Reads the padding, and returns true if it is zero and ends the input.
+    bool finish() { return binary(unsigned((8 - m_count % 8) % 8)) == 0 && m_count == 8 * m_bytes.size(); }
+
+private:
+    std::string_view m_bytes;
+    std::size_t m_count = 0;
+};
+
+}  // namespace
+
+void SparseVector::addTo(std::span<float> dense, float factor) const
+{
+    for (std::size_t i = 0; i < positions.size(); ++i) {
+        dense[positions[i]] += factor * values[i];
+    }
+}
+
+SparseVector quantizeLargest(std::span<const float> dense, std::size_t count)
+{
+    if (!allFinite(dense)) {
+        return {};
+    }
+    std::vector<float> magnitudes(dense.size() + 1);  // The extra zero is the threshold if all values are to be kept.
+    std::ranges::transform(dense, magnitudes.begin(), [](float value) { return std::abs(value); });
+    const auto firstDropped = magnitudes.begin() + std::ptrdiff_t(std::min(count, dense.size()));
+    std::nth_element(magnitudes.begin(), firstDropped, magnitudes.end(), std::greater());
+    const float threshold = *firstDropped;
+    const float largest = *std::max_element(magnitudes.begin(), firstDropped + 1);
+
+    SparseVector sparse;
+    sparse.step = std::clamp(std::max(2.0F * threshold, largest / SparseVector::kMaxLevel),
+                             std::numeric_limits<float>::min(), std::numeric_limits<float>::max());
+    for (std::size_t i = 0; i < dense.size(); ++i) {
+        if (const float level = std::abs(dense[i]) > threshold ? levelOf(dense[i], sparse.step) : 0.0F; level != 0.0F) {
+            sparse.positions.push_back(std::uint32_t(i));
+            sparse.values.push_back(level * sparse.step);
+        }
+    }
+    return sparse;
+}
+
+std::string encodeSparse(const SparseVector& sparse, std::size_t size)
+{
+    std::vector<std::pair<std::size_t, float>> levels;
+    levels.reserve(sparse.positions.size());
+    for (std::size_t i = 0; i < sparse.positions.size(); ++i) {
+        if (const float level = levelOf(sparse.values[i], sparse.step); level != 0.0F) {
+            levels.emplace_back(sparse.positions[i], level);
+        }
+    }
+    BitWriter writer;
+    writer.binary(std::bit_cast<std::uint32_t>(sparse.step), kStepBits);
+    writer.gamma(levels.size() + 1);
+    const unsigned lowBits = riceBits(levels.size(), size);
+    std::size_t next = 0;
+    for (const auto& [position, level] : levels) {
+        writer.unary((position - next) >> lowBits);
+        writer.binary(position - next, lowBits);
+        writer.bit(level < 0.0F);
+        writer.gamma(std::uint64_t(std::abs(level)));
+        next = position + 1;
+    }
+    return writer.finish();
+}
+
+std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size)
+{
+    BitReader reader(code);
+    SparseVector sparse;
+    sparse.step = std::bit_cast<float>(std::uint32_t(reader.binary(kStepBits)));
+    const std::uint64_t count = reader.gamma() - 1;
+    if (!std::isnormal(sparse.step) || sparse.step < 0.0F || count > size) {
+        return std::nullopt;
+    }
+    const unsigned lowBits = riceBits(count, size);
+    std::uint64_t next = 0;
+    for (std::uint64_t i = 0; i < count; ++i) {
+        const std::uint64_t highPart = reader.unary((size >> lowBits) + 1) << lowBits;
+        const std::uint64_t position = next + highPart + reader.binary(lowBits);
+        const float sign = reader.bit() ? -1.0F : 1.0F;
+        const auto level = float(reader.gamma());
+        const float value = sign * level * sparse.step;
+        if (reader.isBeyondEnd() || position >= size || level > SparseVector::kMaxLevel || !std::isfinite(value)) {
+            return std::nullopt;
+        }
+        sparse.positions.push_back(std::uint32_t(position));
+        sparse.values.push_back(value);
+        next = position + 1;
+    }
+    return reader.finish() ? std::optional(std::move(sparse)) : std::nullopt;
+}
+
+double expectedSparseBytes(std::size_t count, std::size_t size)
+{
+    const unsigned lowBits = riceBits(count, size);
+    // The gaps are about geometric, so their unary part continues with a fixed probability.
+    const double continues = std::pow(1.0 - double(count) / double(size), std::ldexp(1.0, int(lowBits)));
+    const double gapBits = lowBits + 1.0 / (1.0 - continues);
+    constexpr double kSignAndLevelBits = 2.0;
+    const double headerBits = kStepBits + 2.0 * highestBit(count + 1) + 1.0;
+    return std::ceil((headerBits + double(count) * (gapBits + kSignAndLevelBits)) / 8.0);
+}
+
+}  // namespace gossip

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/philox.h"
+#include "engine/exchange/topology/topology.h"
+
+#include <Eigen/Dense>
+#include <Eigen/SparseCore>
+
+#include <algorithm>
+#include <cmath>
+#include <complex>
+#include <numbers>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using SparseMixingMatrix = Eigen::SparseMatrix<double, Eigen::RowMajor>;
+
+constexpr int kMaxDenseWorkers = 1024;
+constexpr int kMaxPairwiseWorkers = 100;  // Push gossip has one unknown per pair of workers.
+constexpr int kMaxIterations = 400;
+/// Residual relative to the gap. For symmetric matrices, the error of the gap is far smaller.
+constexpr double kTolerance = 1e-4;
+
+/// Uses λₖ = Σ_h w_h e^{2πi k h/n}, summed over the hops h of row 0. Circulant matrices share their eigenvectors, so
+/// the eigenvalues of E[WᵀW] are the means of |λₖ|² over the rounds of one period.
+double gapOfCirculant(const Topology& topology)
+{
+    const int n = topology.workers();
+    std::vector<decltype(topology.mixingRow(0))> rows;
+    for (int round = 0; round < topology.period(); ++round) {
+        rows.push_back(topology.mixingRow(0, std::uint64_t(round)));
+    }
+    double largest = 0.0;
+    for (int k = 1; k <= n / 2; ++k) {
+        double squares = 0.0;
+        for (const auto& row : rows) {
+            std::complex<double> eigenvalue = 0.0;
+            for (const auto [hop, weight] : row) {
+                const double turns = double(std::int64_t(hop) * k % n) / n;
+                eigenvalue += std::polar(weight, 2.0 * std::numbers::pi * turns);
+            }
+            squares += std::norm(eigenvalue);
+        }
+        largest = std::max(largest, squares / topology.period());
+    }
+    constexpr double kRounding = 1e-30;  // Below this, the matrix averages exactly.
+    return largest < kRounding ? 1.0 : 1.0 - std::sqrt(largest);
+}
+
+SparseMixingMatrix mixingMatrix(const Topology& topology)
+{
+    std::vector<Eigen::Triplet<double>> entries;
+    for (int worker = 0; worker < topology.workers(); ++worker) {
+        for (const auto [from, weight] : topology.mixingRow(worker)) {
+            entries.emplace_back(worker, from, weight);
+        }
+    }
+    SparseMixingMatrix matrix(topology.workers(), topology.workers());
+    matrix.setFromTriplets(entries.begin(), entries.end());
+    return matrix;
+}
+
+double gapOfDense(const Topology& topology)
+{
+    const Eigen::MatrixXd matrix(mixingMatrix(topology));
+    const Eigen::VectorXd moduli =
+        topology.isSymmetric()
+            ? Eigen::VectorXd(Eigen::SelfAdjointEigenSolver<Eigen::MatrixXd>(matrix, Eigen::EigenvaluesOnly)
+                                  .eigenvalues()
+                                  .cwiseAbs())
+            : Eigen::VectorXd(Eigen::EigenSolver<Eigen::MatrixXd>(matrix, false).eigenvalues().cwiseAbs());
+    std::vector<double> sorted(moduli.begin(), moduli.end());
+    std::nth_element(sorted.begin(), sorted.begin() + 1, sorted.end(), std::greater<>());
+    return 1.0 - sorted[1];
+}
+
+/// Finds a gap by Arnoldi iteration with full orthogonalization.
+/// \param apply  Multiplies a vector by the operator.
+/// \param gapsOf  Maps the operator's eigenvalues to the gaps of their modes, of which the smallest is returned.
+template <class Apply, class GapsOf>
+SpectralGap smallestGap(const Eigen::VectorXd& start, const Apply& apply, const GapsOf& gapsOf)
+{
+    Eigen::MatrixXd basis(start.size(), kMaxIterations + 1);
+    Eigen::MatrixXd hessenberg = Eigen::MatrixXd::Zero(kMaxIterations + 1, kMaxIterations);
+    basis.col(0) = start.normalized();
+    SpectralGap found;
+    for (int k = 1, check = 25; k <= kMaxIterations; ++k) {
+        Eigen::VectorXd next = apply(Eigen::VectorXd(basis.col(k - 1)));
+        for (int twice = 0; twice < 2; ++twice) {  // A single pass loses orthogonality to rounding.
+            const Eigen::VectorXd along = basis.leftCols(k).transpose() * next;
+            next -= basis.leftCols(k) * along;
+            hessenberg.col(k - 1).head(k) += along;
+        }
+        const double rest = next.norm();
+        hessenberg(k, k - 1) = rest;
+        constexpr double kExhausted = 1e-13;
+        if (k == check || rest < kExhausted) {
+            const Eigen::EigenSolver<Eigen::MatrixXd> small(hessenberg.topLeftCorner(k, k));
+            const Eigen::VectorXd gaps = gapsOf(small.eigenvalues());
+            Eigen::Index at = 0;
+            found.gap = gaps.minCoeff(&at);
+            const double residual = rest * std::abs(small.eigenvectors()(k - 1, at));
+            found.converged = residual <= kTolerance * found.gap;
+            if (found.converged || rest < kExhausted) {
+                break;
+            }
+            check *= 2;
+        }
+        basis.col(k) = next / rest;
+    }
+    return found;
+}
+
+/// Iterates on the subspace of zero-sum vectors. W maps that subspace into itself because its columns sum to 1, and its
+/// eigenvalues there are λ₂ … λₙ.
+SpectralGap gapByIteration(const Topology& topology)
+{
+    const SparseMixingMatrix matrix = mixingMatrix(topology);
+    Eigen::VectorXd start(matrix.rows());
+    RandomStream random(1, RandomPurpose::topology, 0xFFFFFFFFU);
+    for (double& each : start) {
+        each = random.normal();
+    }
+    start.array() -= start.mean();
+    return smallestGap(
+        start,
+        [&matrix](const Eigen::VectorXd& x) -> Eigen::VectorXd {
+            const Eigen::VectorXd next = matrix * x;
+            return next.array() - next.mean();
+        },
+        [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd { return 1.0 - eigenvalues.array().abs(); });
+}
+
+/// Converts the rate at which the squared distance decays into the gap of the distance.
+double gapOfDecayRate(double rate)
+{
+    return -std::expm1(-0.5 * rate);
+}
+
+/// Returns the decay rate μ of push gossip on a circulant graph. Mixing damps the power in Fourier mode k at the rate
+/// aₖ = mean over the hops h of (1 − cos 2πkh/n), and the randomness of the pushes spreads half of what is damped
+/// evenly over all n modes. Hence μ is the root of Σ aₖ/(aₖ − μ) = 2n, summed over k ≠ 0, that lies below all aₖ.
+double pushDecayRateOfCirculant(const Topology& topology)
+{
+    const int n = topology.workers();
+    const Neighbors hops = topology.out(0);
+    Eigen::ArrayXd damping = Eigen::ArrayXd::Zero(n - 1);
+    for (int k = 1; k < n; ++k) {
+        for (const int hop : hops) {
+            const double sine = std::sin(std::numbers::pi * double(std::int64_t(hop) * k % n) / n);
+            damping(k - 1) += 2.0 * sine * sine / double(hops.size());
+        }
+    }
+    double low = 0.0;
+    double high = damping.minCoeff();
+    constexpr int kBisections = 50;
+    for (int i = 0; i < kBisections; ++i) {
+        const double middle = 0.5 * (low + high);
+        ((damping / (damping - middle)).sum() < 2.0 * n ? low : high) = middle;
+    }
+    return low;
+}
+
+/// Iterates on the second moments Dⱼₖ = E(xⱼ − xₖ)² of all pairs j > k. A push from i to j sets xⱼ to (xᵢ + xⱼ)/2,
+/// which changes Dⱼₖ by (Dᵢₖ − Dⱼₖ)/2 − Dᵢⱼ/4.
+SpectralGap pushGapByIteration(const Topology& topology)
+{
+    const int n = topology.workers();
+    const auto pairIndex = [](int j, int k) { return std::max(j, k) * (std::max(j, k) - 1) / 2 + std::min(j, k); };
+    const auto changePerRound = [&](const Eigen::VectorXd& moments) -> Eigen::VectorXd {
+        const auto moment = [&](int j, int k) { return j == k ? 0.0 : moments(pairIndex(j, k)); };
+        Eigen::VectorXd change = Eigen::VectorXd::Zero(moments.size());
+        for (int i = 0; i < n; ++i) {
+            const Neighbors receivers = topology.out(i);
+            const double rate = 1.0 / double(receivers.size());
+            for (const int j : receivers) {
+                for (int k = 0; k < n; ++k) {
+                    if (k != j) {
+                        change(pairIndex(j, k)) += rate * (0.5 * (moment(i, k) - moment(j, k)) - 0.25 * moment(i, j));
+                    }
+                }
+            }
+        }
+        return change;
+    };
+    return smallestGap(Eigen::VectorXd::Ones(n * (n - 1) / 2), changePerRound,
+                       [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd {
+                           return eigenvalues.real().unaryExpr([](double growth) { return gapOfDecayRate(-growth); });
+                       });
+}
+
+}  // namespace
+
+SpectralGap spectralGap(const Topology& topology)
+{
+    if (topology.isComplete()) {
+        return {};
+    }
+    if (topology.isCirculant()) {
+        return {gapOfCirculant(topology), true};
+    }
+    return topology.workers() <= kMaxDenseWorkers ? SpectralGap{gapOfDense(topology), true} : gapByIteration(topology);
+}
+
+std::optional<SpectralGap> pushSpectralGap(const Topology& topology)
+{
+    const int n = topology.workers();
+    if (n < 2) {
+        return std::nullopt;
+    }
+    if (topology.isComplete()) {  // Every aₖ of pushDecayRateOfCirculant() is n/(n − 1).
+        return SpectralGap{gapOfDecayRate(0.5 * (n + 1) / (n - 1)), true};
+    }
+    if (topology.isCirculant()) {
+        return SpectralGap{gapOfDecayRate(pushDecayRateOfCirculant(topology)), true};
+    }
+    return n <= kMaxPairwiseWorkers ? std::optional(pushGapByIteration(topology)) : std::nullopt;
+}
+
+double halfLifeRounds(double factor)
+{
+    return std::log(0.5) / std::log(factor);
+}
+
+}  // namespace gossip

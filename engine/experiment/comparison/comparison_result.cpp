@@ -1,0 +1,365 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/comparison/comparison_result.h"
+
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/experiment/planning.h"
+#include "engine/experiment/study/measurement.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/scenario/key_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using ArmRows = std::vector<const TrialResult*>;
+
+/// The values behind the measure of one arm, from which its differences from other arms follow.
+struct ArmEvidence {
+    study::MeasurementsBySeed scores;
+    std::vector<std::uint16_t> testLabels;
+    std::string testSet;  ///< The fingerprint of the test samples.
+    SeedValues distances;
+};
+
+LocalizedText joinedName(const LocalizedText& first, TextArgument second)
+{
+    return first.text.empty() ? LocalizedText{"%1", {std::move(second)}}
+                              : LocalizedText{GOSSIP_TEXT("%1, %2"), {first, std::move(second)}};
+}
+
+/// Names an arm by what distinguishes it from the others, apart from its traffic budget.
+LocalizedText seriesName(const ExperimentPlan& plan, const Arm& arm)
+{
+    const TextArgument protocol = translatable(findProtocol(arm.protocol)->label);
+    LocalizedText name;
+    if (!arm.name.empty() || plan.protocols.size() > 1) {
+        name = joinedName(name, arm.name.empty() ? protocol : TextArgument(arm.name));
+    }
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const std::string& key = plan.keys[i];
+        const bool differs = std::ranges::any_of(
+            plan.arms, [&](const Arm& other) { return other.name == arm.name && other.values[i] != arm.values[i]; });
+        if (differs && !arm.values[i].empty() && !(arm.trafficBudget > 0.0 && key == exchangeRateKey(arm.protocol))) {
+            name = joinedName(
+                name, LocalizedText{"%1 %2", {settingLabel(arm.protocol, key), valueLabel(key, arm.values[i])}});
+        }
+    }
+    return name.text.empty() ? joinedName(name, protocol) : name;
+}
+
+/// Returns nothing unless every run has a value, because the mean of the others would be too optimistic.
+SeedValues valuesBySeed(const ArmRows& rows, const std::function<std::optional<double>(const TrialResult&)>& valueOf)
+{
+    SeedValues values;
+    for (const TrialResult* row : rows) {
+        const std::optional<double> value = valueOf(*row);
+        if (!value || !std::isfinite(*value)) {
+            return {};
+        }
+        values[row->seed] = *value;
+    }
+    return values;
+}
+
+std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum = HUGE_VAL)
+{
+    if (values.empty()) {
+        return std::nullopt;
+    }
+    Estimate estimate = estimateMean(values);
+    if (estimate.interval) {  // No metric can be negative.
+        estimate.interval->low = std::max(0.0, estimate.interval->low);
+        estimate.interval->high = std::min(maximum, estimate.interval->high);
+    }
+    return estimate;
+}
+
+std::optional<double> lateConsensusDistance(const TrialResult& row)
+{
+    double sum = 0.0;
+    int count = 0;
+    for (const CurvePoint& point : row.curve) {
+        if (point.timeS >= row.curve.back().timeS / 2.0 && std::isfinite(point.consensusDistance)) {
+            sum += point.consensusDistance;
+            ++count;
+        }
+    }
+    return count > 0 && row.outcome != RunState::failed ? std::optional(sum / count) : std::nullopt;
+}
+
+/// Reads how the score of each run depends on the single test samples.
+Result<void> readScores(const ExperimentPlan& plan, const ArmRows& rows, const std::string& folder,
+                        ArmEvidence& evidence)
+{
+    for (const TrialResult* row : rows) {
+        const std::string runFolder = trialFolder(folder, plan.runs[row->run]);
+        Result<std::vector<ModelPredictions>> models = readPredictions(runFolder);
+        GOSSIP_TRY(models);
+        if (models->back().worker >= 0) {  // The score is that of the workers' own models.
+            std::erase_if(*models, [](const ModelPredictions& model) { return model.worker < 0; });
+        }
+        if (!evidence.testLabels.empty() && evidence.testLabels != models->front().test.labels) {
+            return error(GOSSIP_TEXT("%1 used different data from the earlier runs, so they cannot be compared"),
+                         {runFolder});
+        }
+        evidence.testLabels = models->front().test.labels;
+        evidence.testSet = row->data.substr(row->data.rfind(',') + 1);
+        for (const ModelPredictions& model : *models) {
+            study::addScaled(evidence.scores[row->seed],
+                             study::measureScore(model.test, plan.firstScenario.evaluation.metric),
+                             1.0 / double(models->size()));
+        }
+    }
+    return {};
+}
+
+void addArmWarnings(const ArmRows& rows, ArmResult& result)
+{
+    const auto warnIf = [&](const char* text, const std::function<bool(const TrialResult&)>& holds) {
+        const auto count = std::ranges::count_if(rows, [&](const TrialResult* row) { return holds(*row); });
+        if (count > 0) {
+            result.warnings.push_back({text, {result.name, std::to_string(count), std::to_string(rows.size())}});
+        }
+    };
+    warnIf(GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."),
+           [](const TrialResult& row) { return row.outcome == RunState::failed; });
+    warnIf(GOSSIP_TEXT("%1: the exported model failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
+    warnIf(GOSSIP_TEXT("%1 stalled in %2 of %3 runs."),
+           [](const TrialResult& row) { return row.stoppedBy == "stall"; });
+    warnIf(GOSSIP_TEXT("%1 never communicated in %2 of %3 runs."), [](const TrialResult& row) {
+        return row.outcome != RunState::failed && findProtocol(row.protocol)->exchanges && row.messages == 0;
+    });
+    const auto warned = std::ranges::find_if(rows, [](const TrialResult* row) { return !row->warnings.empty(); });
+    for (std::size_t i = 0; warned != rows.end() && i < (*warned)->warnings.size(); ++i) {
+        result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, (*warned)->warnings[i]}});
+    }
+    const double budget = result.arm.trafficBudget;
+    if (budget > 0.0 && result.bytesSent && std::abs(result.bytesSent->mean - budget) > kTrafficTolerance * budget) {
+        result.warnings.push_back(
+            {GOSSIP_TEXT("%1 missed its traffic budget: at the closest exchange rate it sent %2."),
+             {result.name, formatBytes(result.bytesSent->mean)}});
+    }
+}
+
+ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
+                     ArmEvidence& evidence)
+{
+    const ExperimentPlan& plan = outcome.plan;
+    ArmResult result;
+    result.firstRun = plan.runs[chosen.runs.front()];
+    result.arm = plan.arms[result.firstRun.arm];
+    result.series = seriesName(plan, result.arm);
+    result.name = result.arm.trafficBudget > 0.0 ? joinedName(result.series, formatBytes(result.arm.trafficBudget))
+                                                 : result.series;
+    ArmRows rows;
+    for (const TrialResult& row : outcome.rows) {
+        if (std::ranges::count(chosen.runs, row.run) > 0) {
+            rows.push_back(&row);
+            result.curves.push_back(row.curve);
+            result.reached += row.timeToTargetS ? 1 : 0;
+        }
+    }
+    result.runs = int(rows.size());
+    evidence.distances = valuesBySeed(rows, lateConsensusDistance);
+    result.consensusDistance = meanOverSeeds(evidence.distances);
+    result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore), 1.0);
+    result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore), 1.0);
+    result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
+    result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
+    result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesToTarget));
+    result.timeToTargetS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeToTargetS));
+    addArmWarnings(rows, result);
+    if (!valuesBySeed(rows, &TrialResult::score).empty()) {
+        if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
+            result.score = study::estimateOverSeeds(evidence.scores, evidence.testLabels);
+        } else {
+            result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, read.error().message}});
+        }
+    }
+    return result;
+}
+
+/// Returns the arms that compete, the best first. With traffic budgets, only those with the largest budget do.
+std::vector<std::size_t> rankedArms(const ComparisonResult& result)
+{
+    const double budget = std::ranges::max(result.plan.arms, {}, &Arm::trafficBudget).trafficBudget;
+    std::vector<std::size_t> order;
+    for (std::size_t i = 0; i < result.arms.size(); ++i) {
+        if (result.measureOf(result.arms[i]) && result.arms[i].arm.trafficBudget == budget) {
+            order.push_back(i);
+        }
+    }
+    std::ranges::stable_sort(order, {}, [&result](std::size_t i) {
+        return (result.isTraining() ? -1.0 : 1.0) * result.measureOf(result.arms[i])->mean;
+    });
+    return order;
+}
+
+/// Returns the first arm of \p order that the leader has not been shown to beat, or nullopt if it beats all.
+std::optional<std::size_t> unbeatenRival(const std::vector<std::size_t>& order,
+                                         const std::vector<ArmEvidence>& evidence)
+{
+    const ArmEvidence& first = evidence[order.front()];
+    std::vector<Difference> leads;
+    for (std::size_t place = 1; place < order.size(); ++place) {
+        const ArmEvidence& rival = evidence[order[place]];
+        leads.push_back(first.scores.empty()
+                            ? pairedDifference(rival.distances, first.distances)
+                            : study::differenceOverSeeds(first.scores, rival.scores, first.testLabels));
+    }
+    applyHolmCorrection(leads, order.size() * (order.size() - 1) / 2);
+    const auto tie = std::ranges::find(leads, false, &Difference::isSignificant);
+    return tie == leads.end() ? std::nullopt : std::optional(order[std::size_t(tie - leads.begin()) + 1]);
+}
+
+LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector<ArmEvidence>& evidence,
+                        ComparisonResult& result)
+{
+    if (order.empty()) {
+        return {GOSSIP_TEXT("There is no verdict: no variant has a result."), {}};
+    }
+    const ArmEvidence& first = evidence[order.front()];
+    if (std::ranges::any_of(order, [&](std::size_t i) {
+            return evidence[i].testSet != first.testSet || evidence[i].testLabels != first.testLabels;
+        })) {
+        return {GOSSIP_TEXT("Accuracy cannot be compared here: the models were tested on different data."), {}};
+    }
+    std::vector<TextArgument> arguments{translatable(result.isTraining()
+                                                         ? metricTitle(result.plan.firstScenario.evaluation.metric)
+                                                         : GOSSIP_TEXT("Consensus distance"))};
+    if (const double budget = result.arms[order.front()].arm.trafficBudget; budget > 0.0) {
+        arguments.front() = LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {arguments.front(), formatBytes(budget)}};
+    }
+    const auto addArm = [&](std::size_t i) {
+        const double mean = result.measureOf(result.arms[i])->mean;
+        arguments.emplace_back(result.arms[i].name);
+        arguments.emplace_back(result.isTraining() ? formatPercent(mean) : formatDistance(mean));
+    };
+    addArm(order.front());
+    if (order.size() == 1) {
+        return {GOSSIP_TEXT("%1: %3 for %2; no other variant has a comparable result."), arguments};
+    }
+    if (int(result.plan.seeds.size()) < kMinSeedsForClaim) {
+        return {GOSSIP_TEXT("%1: %2 is ahead with %3, but a winner needs at least three seeds."), arguments};
+    }
+    const std::optional<std::size_t> rival = unbeatenRival(order, evidence);
+    addArm(rival.value_or(order[1]));
+    if (rival) {
+        arguments.emplace_back(std::to_string(result.plan.seeds.size()));
+        return {GOSSIP_TEXT("%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance."),
+                arguments};
+    }
+    result.hasWinner = result.arms[order.front()].warnings.empty();
+    return {result.hasWinner ? GOSSIP_TEXT("%1: %2 (%3) is best, ahead of %4 (%5).")
+                             : GOSSIP_TEXT("%1: %2 (%3) is ahead of %4 (%5), but has a warning."),
+            arguments};
+}
+
+/// Returns one row of comparison.csv as an object, in which a missing value is null.
+scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
+{
+    using scenario::Json;
+    Json row{{"arm", result.name.str()}, {"protocol", result.arm.protocol}};
+    for (std::size_t i = 0; i < result.arm.values.size(); ++i) {
+        row[plan.keys[i]] = result.arm.values[i].empty() ? Json() : Json::parse(result.arm.values[i]);
+    }
+    if (result.firstRun.learningRate) {
+        row[experiment::kLearningRateKey] = *result.firstRun.learningRate;
+    }
+    row["traffic_budget"] = result.arm.trafficBudget > 0.0 ? Json(std::uint64_t(result.arm.trafficBudget)) : Json();
+    row["runs"] = result.runs;
+    row["reached"] = result.reached;
+    for (const auto& [name, metric] : {std::pair("score", &ArmResult::score),
+                                       {"lowest_score", &ArmResult::lowestScore},
+                                       {"averaged_score", &ArmResult::averagedScore},
+                                       {"consensus_distance", &ArmResult::consensusDistance},
+                                       {"bytes_sent", &ArmResult::bytesSent},
+                                       {"time_s", &ArmResult::timeS},
+                                       {"bytes_to_target", &ArmResult::bytesToTarget},
+                                       {"time_to_target_s", &ArmResult::timeToTargetS}}) {
+        const std::optional<Estimate>& value = result.*metric;
+        row[name] = value ? Json(value->mean) : Json();
+        row[std::string(name) + "_low"] = value && value->interval ? Json(value->interval->low) : Json();
+        row[std::string(name) + "_high"] = value && value->interval ? Json(value->interval->high) : Json();
+    }
+    std::string warnings;
+    for (const LocalizedText& warning : result.warnings) {
+        warnings += (warnings.empty() ? "" : " ") + warning.str();
+    }
+    row["warnings"] = warnings;
+    return row;
+}
+
+}  // namespace
+
+bool ComparisonResult::matchesTraffic() const
+{
+    return std::ranges::any_of(plan.arms, [](const Arm& arm) { return arm.trafficBudget > 0.0; });
+}
+
+ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::string& folder)
+{
+    ComparisonResult result;
+    result.plan = outcome.plan;
+    result.isComplete = outcome.isComplete;
+    std::vector<ArmEvidence> evidence;
+    for (const ChosenTrials& chosen : chosenTrials(outcome.plan, outcome.rows)) {
+        result.arms.push_back(measureArm(outcome, chosen, folder, evidence.emplace_back()));
+    }
+    const std::vector<std::size_t> order = rankedArms(result);
+    if (!order.empty()) {
+        result.leader = order.front();
+    }
+    result.verdict = result.isComplete
+                         ? judgeArms(order, evidence, result)
+                         : LocalizedText{GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
+                                         {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
+    return result;
+}
+
+std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))
+{
+    const std::optional<ConfidenceInterval>& interval = estimate.interval;
+    return format(estimate.mean) + (interval ? " (" + format(interval->low) + "–" + format(interval->high) + ")" : "");
+}
+
+std::string comparisonCsv(const ComparisonResult& result)
+{
+    io::CsvBuilder csv;
+    const scenario::Json header = armRowJson(result.plan, result.arms.empty() ? ArmResult() : result.arms.front());
+    for (const auto& column : header.items()) {
+        csv.field(column.key());
+    }
+    csv.endLine();
+    for (const ArmResult& arm : result.arms) {
+        for (const scenario::Json& value : armRowJson(result.plan, arm)) {
+            csv.field(value.is_null() ? std::string() : value.is_string() ? value.get<std::string>() : value.dump());
+        }
+        csv.endLine();
+    }
+    return csv.text();
+}
+
+std::string comparisonJson(const ComparisonResult& result)
+{
+    using scenario::Json;
+    Json document{{"schema_version", 1},
+                  {"is_complete", result.isComplete},
+                  {"verdict", result.verdict.str()},
+                  {"best", result.hasWinner ? Json(result.arms[*result.leader].name.str()) : Json()},
+                  {"seeds", result.plan.seeds},
+                  {"arms", Json::array()}};
+    for (const ArmResult& arm : result.arms) {
+        document["arms"].push_back(armRowJson(result.plan, arm));
+    }
+    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

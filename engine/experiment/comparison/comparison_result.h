@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/experiment/experiment.h"
+#include "engine/learning/scores/statistics.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The result of a comparison. planComparison() plans it and Experiment runs it. The terminal, the files and the report
+/// all show this one value; resources/docs/comparisons.md defines its numbers.
+namespace gossip {
+
+/// One arm, as means over its finished runs. A metric is nullopt unless all of them have it. Scores are fractions in
+/// the scenario's `evaluation.metric`.
+struct ArmResult {
+    Arm arm;
+    LocalizedText name;    ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
+    LocalizedText series;  ///< The name without the traffic budget.
+    Trial firstRun;        ///< With tuning, it has the chosen learning rate.
+    int runs = 0;          ///< Number of its runs that have ended.
+    int reached = 0;       ///< Number of runs that reached the target accuracy.
+
+    std::optional<Estimate> score;          ///< See Summary::score. Its interval covers the seeds and the test samples.
+    std::optional<Estimate> lowestScore;    ///< Of the worst worker.
+    std::optional<Estimate> averagedScore;  ///< Of the average of the workers' models.
+    std::optional<Estimate> consensusDistance;  ///< The mean over the last half of each run.
+    std::optional<Estimate> bytesSent;
+    std::optional<Estimate> timeS;
+    std::optional<Estimate> bytesToTarget;
+    std::optional<Estimate> timeToTargetS;
+    std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
+    std::vector<LocalizedText> warnings;          ///< Whole sentences that name the arm.
+};
+
+/// A comparison as far as it has run.
+struct ComparisonResult {
+    ExperimentPlan plan;
+    std::vector<ArmResult> arms;  ///< In the order of the plan.
+    bool isComplete = false;
+    LocalizedText verdict;  ///< It is about the score or, for workloads without data, the consensus distance.
+    std::optional<std::size_t> leader;  ///< The arm with the best mean among those that compete.
+    bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
+
+    [[nodiscard]] bool isTraining() const { return plan.firstScenario.workload == Workload::training; }
+    [[nodiscard]] bool matchesTraffic() const;
+    /// Returns the measure by which the arms are ranked.
+    [[nodiscard]] const std::optional<Estimate>& measureOf(const ArmResult& arm) const
+    {
+        return isTraining() ? arm.score : arm.consensusDistance;
+    }
+};
+
+/// Computes the result of the experiment in \p folder. Blocks while it reads the predictions of the runs. An arm whose
+/// predictions are unreadable gets a warning and no score.
+ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::string& folder);
+
+/// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
+std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));
+
+/// Returns the contents of comparison.csv, which has one row per arm.
+std::string comparisonCsv(const ComparisonResult& result);
+
+/// Returns the verdict and the rows of comparisonCsv() as JSON.
+std::string comparisonJson(const ComparisonResult& result);
+
+}  // namespace gossip

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/experiment/experiment_plan.h"
+#include "engine/experiment/trial_result.h"
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// An experiment (a comparison or a study) runs a list of scenario variants and writes them into one folder. It can
+/// be resumed after being stopped or killed at any point. Any number of processes may work on one folder: each claims
+/// the next free run, and waits for the runs of the others so that it can take over if they are killed.
+namespace gossip {
+
+/// Settings for Experiment::start().
+struct ExperimentOptions {
+    std::string folder = {};  ///< Must be new or empty, or hold this experiment, which is then continued.
+    bool resume = false;      ///< Accepts a complete experiment without loading its data to check that it is the same.
+    /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
+    /// and otherwise one.
+    int workers = 0;
+    int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
+};
+
+/// The progress of a running experiment.
+struct ExperimentProgress {
+    std::size_t ended = 0;  ///< Ended runs, including those of other processes and from before a resume.
+    std::size_t total = 0;
+    std::vector<TrialResult> active;    ///< The runs in progress and, after a stop, those that it interrupted.
+    double fraction = 0.0;              ///< Of all work, from 0 to 1.
+    std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
+};
+
+/// A run that could not be executed. It is retried when the experiment is resumed.
+struct ExperimentProblem {
+    std::string name;  ///< Trial::name
+    LocalizedText reason;
+};
+
+/// The results of an experiment that has ended or was read from its folder.
+struct ExperimentOutcome {
+    ExperimentPlan plan;
+    std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
+    std::vector<ExperimentProblem> problems;
+    bool isComplete = false;       ///< True if every run of the plan has a row.
+    std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
+};
+
+/// Executes the runs of an ExperimentPlan on background threads and writes the experiment folder.
+/// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
+/// experiment.
+class Experiment {
+public:
+    /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
+    /// holds other files, or belongs to another plan or to other data. With "measure", the step time is measured once
+    /// for all runs. \param plan  This may also be the plan from readExperimentFolder() or from an earlier Experiment.
+    static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
+                                                     const ExperimentOptions& options);
+    ~Experiment();
+    Experiment(const Experiment&) = delete;
+    Experiment& operator=(const Experiment&) = delete;
+
+    /// Stops the active runs so that they can be resumed later. Does not block.
+    void requestStop();
+    [[nodiscard]] ExperimentProgress progress() const;
+    /// Returns the rows of the runs that have ended so far, in the order of the plan.
+    [[nodiscard]] std::vector<TrialResult> rows() const;
+    /// Returns the current plan. With tuning it grows with each round.
+    [[nodiscard]] std::shared_ptr<const ExperimentPlan> plan() const;
+    [[nodiscard]] bool hasEnded() const;
+    /// Blocks until the experiment has ended and all files are written.
+    const ExperimentOutcome& wait();
+
+private:
+    struct Impl;
+    explicit Experiment(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+/// Returns the kind of experiment that wrote \p folder, or nullopt if it is not an experiment's folder.
+std::optional<ExperimentKind> experimentKindOf(const std::string& folder);
+
+/// Returns the folder of one run inside the experiment's \p folder.
+std::string trialFolder(const std::string& folder, const Trial& run);
+
+/// Reads the plan and results from an experiment's folder without changing it. Fails if the folder has no readable plan
+/// or holds runs of another experiment.
+Result<ExperimentOutcome> readExperimentFolder(const std::string& folder);
+
+/// Returns the indices of the runs in execution order. They are ordered by seed, so that an experiment that is stopped
+/// early has tried every setting.
+std::vector<std::size_t> executionOrder(const ExperimentPlan& plan);
+
+}  // namespace gossip

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The plan of an experiment: arms, which are variants of one scenario, times seeds. Nothing is run or written here.
+namespace gossip {
+
+inline constexpr std::size_t kMaxArms = 1000;
+inline constexpr std::size_t kMaxSeeds = 100;
+inline constexpr std::size_t kDefaultSeedCount = 5;
+/// Traffic meets its budget if it differs from it by at most this fraction.
+inline constexpr double kTrafficTolerance = 0.15;
+
+/// What an experiment is for. Both kinds are run and stored alike, and differ in the conclusions that they draw.
+enum class ExperimentKind { comparison, study };
+
+/// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
+/// concurrently.
+using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
+
+/// One variant of the scenario.
+struct Arm {
+    std::string name;      ///< Empty unless the user named it.
+    std::string protocol;  ///< Protocol id.
+    /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
+    std::vector<std::string> values;
+    double trafficBudget = 0.0;  ///< The bytes per run for which its exchange rate was set, or 0 if it was not.
+};
+
+/// Identifies one run of an experiment. trialScenario() returns its full scenario.
+struct Trial {
+    /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the arm comes first if arms
+    /// share a protocol ("07-gosgd-2"), and a tuned learning rate comes last ("gosgd-2-lr0.03").
+    std::string name;
+    std::string protocol;
+    std::uint64_t seed = 0;
+    std::size_t arm = 0;                 ///< Index into ExperimentPlan::arms.
+    std::optional<double> learningRate;  ///< Set if the plan tunes it.
+    int round = 0;  ///< Counted from 0. With tuning, the second round depends on the results of the first.
+};
+
+/// All runs of an experiment and what they have in common.
+struct ExperimentPlan {
+    using Files = std::map<std::string, std::string>;  ///< Contents by file name.
+
+    ExperimentKind experiment = ExperimentKind::comparison;
+    std::string description;  ///< See ComparisonRequest::description.
+    /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
+    /// the one with the best validation score, or the earliest of equally good ones. A study chooses per model.
+    std::vector<double> learningRates;
+    std::string scenario;                ///< The base scenario as JSON.
+    std::vector<std::string> protocols;  ///< The distinct protocols of the arms.
+    std::vector<std::string> keys;       ///< The other keys that any arm sets.
+    std::vector<Arm> arms;
+    std::vector<std::uint64_t> seeds;
+    std::vector<Trial> runs;    ///< By seed or learning rate, and then by arm. Only the rounds known so far.
+    std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
+    Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
+    std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
+    /// Further files that Experiment::start() puts into the folder. A plan that was read from there has none.
+    std::shared_ptr<const Files> attachments;
+};
+
+/// A scenario key and the values to try.
+struct VariedKey {
+    std::string key;
+    std::vector<std::string> values;  ///< JSON texts.
+};
+
+/// What to compare. The arms are all combinations of the protocols, the varied values and the traffic budgets.
+struct ComparisonRequest {
+    ExperimentKind experiment = ExperimentKind::comparison;
+    Scenario scenario;
+    std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
+    std::vector<VariedKey> vary = {};
+    std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
+    std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on.
+    /// Lets every arm try the scenario's learning rate times 1, 0.3 and 3. A scenario without a validation set gets
+    /// one.
+    bool tunesLearningRate = false;
+    std::string description = {};  ///< Empty, or a JSON object that is stored with the plan and not interpreted.
+};
+
+/// Plans a comparison for Experiment::start(), and validates every arm. An error names the key, its value and what is
+/// allowed. Arms that differ in how results are measured are refused, and arms that would be the same run only once.
+/// \param load  Needed only for traffic budgets, because the traffic depends on the data. Planning then blocks on it.
+Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
+
+/// The text of a scenario and the folder that its paths are relative to.
+struct ScenarioText {
+    std::string json;
+    std::string folder;
+};
+/// Looks up a scenario that a comparison file refers to by name or file.
+using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
+
+/// Like planComparison(), for a comparison file, which can also list arms or draw them at random.
+/// resources/docs/files.md describes its keys. \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
+/// \param folder  The folder that paths in the file are relative to.
+/// \param resolver  If empty, the scenario must be embedded in the file, as it is in experiment.json.
+Result<ExperimentPlan> readComparison(std::string_view json, const std::string& folder,
+                                      const ScenarioResolver& resolver = {}, const DataLoader& load = {});
+
+/// Returns true if \p json is a valid JSON object with the key `scenario`, which a scenario does not have.
+bool isComparisonFile(std::string_view json);
+
+/// Returns the scenario that the arms share, with its `protocol_overrides`.
+Scenario comparisonScenario(const ExperimentPlan& plan);
+
+/// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
+std::string experimentJson(const ExperimentPlan& plan, const std::string& folder);
+
+/// Returns the full scenario of one run: the base scenario with the arm's protocol, that protocol's
+/// `protocol_overrides`, the arm's values and the seed. A value for all protocols replaces the overrides of its key.
+Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run);
+
+/// Formats the values of an arm, such as "protocol.probability 0.02, network.loss 0.1". Empty if it has none.
+std::string armSettingsText(const ExperimentPlan& plan, const Arm& arm);
+
+/// Returns the key that sets how often \p protocol exchanges, such as "protocol.tau", or an empty string if it has
+/// none.
+std::string exchangeRateKey(const std::string& protocol);
+
+}  // namespace gossip

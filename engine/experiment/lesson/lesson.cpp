@@ -1,0 +1,386 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/lesson/lesson.h"
+
+#include "engine/core/json/simple_values.h"
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/files.h"
+#include "engine/experiment/lesson/lesson_markdown.h"
+#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/run/scenario/parser.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <sstream>
+#include <system_error>
+#include <tuple>
+
+namespace gossip {
+
+namespace {
+
+namespace fs = std::filesystem;
+using scenario::Json;
+using scenario::pathTo;
+
+constexpr const char* kStepsFile = "lesson.json";
+constexpr const char* kExperimentFile = "scenario.json";
+constexpr std::size_t kMaxLessonSteps = 10;
+constexpr std::size_t kMaxAnswers = 4;
+constexpr std::size_t kMaxReadingLinks = 4;
+constexpr double kMaxMetricValue = 1e6;
+
+using NameList = std::vector<std::string>;
+const NameList kAccuracyMetrics = {lesson::kAccuracy, lesson::kAccuracyMean};
+const NameList kTrainingMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kTimeToTarget, lesson::kStepsDone,
+                                   lesson::kTrafficShare};
+const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kMeanError, lesson::kStepsDone,
+                                   lesson::kTrafficShare};
+const NameList kControls = {"exchange_rate", "loss", "faults", "links"};
+
+bool isOneOf(const NameList& names, const std::string& name)
+{
+    return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+Result<std::string> readLessonFile(const fs::path& folder, const std::string& name)
+{
+    std::error_code missing;
+    const std::string path = (folder / name).string();
+    const std::optional<std::string> bytes =
+        fs::is_regular_file(path, missing) ? platform::readFile(path, scenario::kMaxDocumentBytes) : std::nullopt;
+    if (!bytes) {
+        return error(
+            GOSSIP_TEXT("%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md."),
+            {name});
+    }
+    return *bytes;
+}
+
+Error errorInFile(const std::string& place, const Error& reason)
+{
+    return error(GOSSIP_TEXT("%1: %2"), {place, reason.message});
+}
+
+Result<std::vector<double>> readAscendingValues(const Json& json, const std::string& path, std::size_t maxValues)
+{
+    GOSSIP_TRY(scenario::requireList(json, path, maxValues));
+    std::vector<double> values;
+    for (std::size_t i = 0; i < json.size(); ++i) {
+        const double least = values.empty() ? 0.0 : values.back();
+        const Result<double> value = scenario::readNumber(json[i], pathTo(path, i), least, kMaxMetricValue);
+        GOSSIP_TRY(value);
+        values.push_back(*value);
+    }
+    return values;
+}
+
+Result<TypicalResult> readTypicalResult(const Json& json, const std::string& path)
+{
+    const Result<std::vector<double>> values = readAscendingValues(json, path, 3);
+    GOSSIP_TRY(values);
+    if (values->size() != 3) {
+        return error(GOSSIP_TEXT("%1: expected three numbers: minimum, median and maximum"), {path});
+    }
+    return TypicalResult{(*values)[0], (*values)[1], (*values)[2]};
+}
+
+Result<NameList> readControls(const Json& json, const std::string& path)
+{
+    GOSSIP_TRY(scenario::requireList(json, path, kControls.size()));
+    NameList names;
+    for (const Json& name : json) {
+        if (!name.is_string() || !isOneOf(kControls, name.get<std::string>())) {
+            return scenario::notAllowed(pathTo(path, names.size()), name, kControls);
+        }
+        names.push_back(name.get<std::string>());
+    }
+    return names;
+}
+
+/// Returns the lesson's scenario with the step's \p changes applied.
+Result<Scenario> scenarioWithChanges(const std::string& experiment, const Json& changes, const std::string& path)
+{
+    GOSSIP_TRY(scenario::requireObject(changes, path));
+    std::vector<std::string> settings;
+    for (const auto& [key, value] : changes.items()) {
+        settings.push_back(key + "=" + value.dump());
+    }
+    Result<Scenario> read = parseScenario(experiment, settings);
+    return read ? read : errorInFile(path, read.error());
+}
+
+Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path,
+                         const std::string& experiment, LessonStep& step)
+{
+    const auto assign = [](const auto& read, auto& target) -> Result<void> {
+        GOSSIP_TRY(read);
+        target = *read;
+        return {};
+    };
+    if (key == "id") {
+        return assign(scenario::readText(value, path, 1, 40), step.id);
+    }
+    if (key == "do") {
+        return assign(scenarioWithChanges(experiment, value, path), step.scenario);
+    }
+    if (key == "controls") {
+        return assign(readControls(value, path), step.controls);
+    }
+    if (key == "observe") {
+        return assign(scenario::readText(value, path, 1, 40), step.observed);
+    }
+    if (key == "limits") {
+        return assign(readAscendingValues(value, path, kMaxAnswers - 1), step.limits);
+    }
+    if (key == "typical") {
+        return assign(readTypicalResult(value, path), step.typical);
+    }
+    return scenario::unknownKey(path, key, {"id", "do", "controls", "observe", "limits", "typical"});
+}
+
+/// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
+Result<void> checkStep(const LessonStep& step, const std::string& path)
+{
+    if (step.id.empty()) {
+        return error(GOSSIP_TEXT("%1: this key is required"), {pathTo(path, "id")});
+    }
+    if (step.scenario.clock != Clock::simulated || step.scenario.stop.seconds <= 0.0) {
+        return error(GOSSIP_TEXT("%1: the scenario must be reproducible and end by itself; set \"clock\": "
+                                 "\"simulated\" and stop.seconds"),
+                     {path});
+    }
+    const NameList& metricNames = step.scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    if (!step.observed.empty() && !isOneOf(metricNames, step.observed)) {
+        return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
+    }
+    return {};
+}
+
+Result<LessonStep> readStep(const Json& json, const std::string& path, const std::string& experiment,
+                            const Scenario& common)
+{
+    GOSSIP_TRY(scenario::requireObject(json, path));
+    LessonStep step;
+    step.scenario = common;
+    for (const auto& [key, value] : json.items()) {
+        GOSSIP_TRY(readStepKey(key, value, pathTo(path, key), experiment, step));
+    }
+    GOSSIP_TRY(checkStep(step, path));
+    return step;
+}
+
+/// Returns a location such as "lesson.json, line 5: steps[1]" for each entry of the top-level list \p list. \p text
+/// must be valid JSON.
+NameList entryLocations(const std::string& text, const std::string& list)
+{
+    using Event = Json::parse_event_t;
+    std::istringstream stream(text);
+    NameList locations;
+    bool isInList = false;
+    std::ignore = Json::parse(stream, [&](int depth, Event event, const Json& value) {
+        if (depth == 1 && event == Event::key) {
+            isInList = value == list;
+        } else if (depth == 2 && isInList && event != Event::object_end && event != Event::array_end) {
+            const auto line = 1 + std::count(text.begin(), text.begin() + (std::streamoff(stream.tellg()) - 1), '\n');
+            locations.push_back(
+                pathTo(kStepsFile + (", line " + std::to_string(line) + ": ") + list, locations.size()));
+        }
+        return true;
+    });
+    return locations;
+}
+
+/// Reads the list \p key of lesson.json, parsing each entry with \p read.
+template <class Entry, class Read>
+Result<std::vector<Entry>> readLessonList(const std::string& text, const Json& json, const std::string& key,
+                                          std::size_t maxEntries, const Read& read)
+{
+    const Json list = json.value(key, Json::array());
+    GOSSIP_TRY(scenario::requireList(list, kStepsFile + (": " + key), maxEntries));
+    std::vector<Entry> entries;
+    for (const std::string& place : entryLocations(text, key)) {
+        Result<Entry> entry = read(list[entries.size()], place);
+        GOSSIP_TRY(entry);
+        entries.push_back(std::move(*entry));
+    }
+    return entries;
+}
+
+Result<FurtherReading> readFurtherReading(const Json& json, const std::string& path)
+{
+    GOSSIP_TRY(scenario::requireObject(json, path, {"title", "address"}));
+    const Result<std::string> title = scenario::readText(json.value("title", Json()), pathTo(path, "title"), 1, 160);
+    const Result<std::string> address =
+        scenario::readText(json.value("address", Json()), pathTo(path, "address"), 1, 200);
+    if (!title || !address) {
+        return title ? address.error() : title.error();
+    }
+    if (!address->starts_with("https://")) {  // A click must not launch anything but a browser.
+        return scenario::notAllowed(pathTo(path, "address"), Json(*address), {"https://…"});
+    }
+    return FurtherReading{*title, *address};
+}
+
+Result<Lesson> readLessonStructure(const fs::path& folder)
+{
+    const Result<std::string> text = readLessonFile(folder, kStepsFile);
+    const Result<std::string> experiment = readLessonFile(folder, kExperimentFile);
+    if (!text || !experiment) {
+        return text ? experiment.error() : text.error();
+    }
+    const Result<Scenario> common = parseScenario(*experiment);
+    if (!common) {
+        return errorInFile(kExperimentFile, common.error());
+    }
+    const Result<Json> json = scenario::parseStrictJson(*text);
+    if (!json) {
+        return errorInFile(kStepsFile, json.error());
+    }
+    const std::string top = std::string(kStepsFile) + ": ";
+    GOSSIP_TRY(scenario::requireObject(*json, kStepsFile));
+    for (const auto& [key, value] : json->items()) {
+        if (key != "schema_version" && key != "steps" && key != "reading") {
+            return scenario::unknownKey(top + key, key, {"schema_version", "steps", "reading"});
+        }
+    }
+    const Json version = json->value("schema_version", Json());
+    GOSSIP_TRY(scenario::readInteger(version, top + "schema_version", 1, 1));
+    NameList ids;
+    const auto steps = readLessonList<LessonStep>(
+        *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
+            Result<LessonStep> step = readStep(entry, path, *experiment, *common);
+            if (step && isOneOf(ids, step->id)) {
+                step = scenario::listedTwice(pathTo(path, "id"), Json(step->id));
+            } else if (step) {
+                ids.push_back(step->id);
+            }
+            return step;
+        });
+    const auto reading = readLessonList<FurtherReading>(*text, *json, "reading", kMaxReadingLinks, readFurtherReading);
+    if (!steps || !reading) {
+        return steps ? reading.error() : steps.error();
+    }
+    if (steps->empty()) {
+        return error(GOSSIP_TEXT("%1: a lesson needs at least one step"), {top + "steps"});
+    }
+    Lesson lesson;
+    lesson.steps = *steps;
+    lesson.reading = *reading;
+    return lesson;
+}
+
+/// Returns the first placeholder in \p explanation that is neither a metric of the step nor the id of an earlier step.
+std::optional<std::string> findUnknownPlaceholder(const std::vector<LessonStep>& steps, std::size_t index,
+                                                  const std::string& explanation)
+{
+    NameList known = steps[index].scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    for (std::size_t i = 0; i < index; ++i) {
+        known.push_back(steps[i].id);
+    }
+    std::optional<std::string> unknown;
+    fillPlaceholders(explanation, [&](const std::string& placeholder) {
+        unknown = unknown || isOneOf(known, placeholder) ? unknown : placeholder;
+        return std::string();
+    });
+    return unknown;
+}
+
+/// Checks that a step has limits only if its result is predicted, and that it has them if the prediction needs them.
+Result<void> checkLimits(const LessonStep& step, std::size_t index, bool isOpenQuestion)
+{
+    const std::string path = pathTo(pathTo(std::string(kStepsFile) + ": steps", index), "limits");
+    if (isOpenQuestion && !step.limits.empty()) {
+        return error(GOSSIP_TEXT("%1: a step without an explanation is an open question and has no limits"), {path});
+    }
+    if (!isOpenQuestion && !step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
+        return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
+                                 "such as [0.1, 0.5]"),
+                     {path});
+    }
+    return {};
+}
+
+/// Adds the texts of one language to the lesson and its steps.
+Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const lesson::LessonContent& content,
+                            const std::string& file)
+{
+    lesson.title[language] = content.title;
+    lesson.summary[language] = content.summary;
+    lesson.concepts[language] = content.concepts;
+    lesson.setup[language] = content.setup;
+    lesson.formula[language] = content.formula;
+    lesson.notation[language] = content.notation;
+    for (std::size_t i = 0; i < std::max(lesson.steps.size(), content.steps.size()); ++i) {
+        const std::string wanted = i < lesson.steps.size() ? lesson.steps[i].id : "";
+        const std::string found = i < content.steps.size() ? content.steps[i].id : "";
+        if (wanted != found) {
+            return error(
+                GOSSIP_TEXT(
+                    "%1: step %2 is \"%3\" here and \"%4\" in lesson.json; list the same steps in the same order"),
+                {file, std::to_string(i + 1), found, wanted});
+        }
+        LessonStep& step = lesson.steps[i];
+        const lesson::StepContent& stepContent = content.steps[i];
+        GOSSIP_TRY(checkLimits(step, i, stepContent.explanation.empty()));
+        const std::string line = std::to_string(stepContent.line);
+        const std::size_t answers = step.limits.empty() ? 0 : step.limits.size() + 1;
+        if (stepContent.answers.size() != answers) {
+            return error(GOSSIP_TEXT("%1, line %2: this step has %3 answers but needs %4, one more than it has limits"),
+                         {file, line, std::to_string(stepContent.answers.size()), std::to_string(answers)});
+        }
+        if (const std::optional<std::string> placeholder =
+                findUnknownPlaceholder(lesson.steps, i, stepContent.explanation)) {
+            return error(
+                GOSSIP_TEXT("%1, line %2: unknown placeholder {%3}; use a metric name or the id of an earlier step"),
+                {file, line, *placeholder});
+        }
+        step.scenario.title[language] = content.title;
+        step.scenario.description[language] = stepContent.description;
+        step.question[language] = stepContent.question;
+        step.modelAnswer[language] = stepContent.modelAnswer;
+        step.answers.resize(answers);
+        for (std::size_t k = 0; k < answers; ++k) {
+            step.answers[k][language] = stepContent.answers[k];
+        }
+        if (!stepContent.explanation.empty()) {
+            step.explanation[language] = stepContent.explanation;
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<Lesson> readLesson(const std::string& folder)
+{
+    const fs::path path = fs::absolute(folder).lexically_normal();
+    Result<Lesson> read = readLessonStructure(path);
+    GOSSIP_TRY(read);
+    Lesson lesson = std::move(*read);
+    lesson.id = (path.has_filename() ? path : path.parent_path()).filename().string();
+    lesson.folder = path.string();
+    std::error_code missing;
+    for (const auto& [language, own, other] :
+         {std::tuple("en", "en.md", "ja.md"), std::tuple("ja", "ja.md", "en.md")}) {
+        const bool isOnlyOther = !fs::exists(path / own, missing) && fs::exists(path / other, missing);
+        // A lesson written in only one language uses that text for both.
+        const std::string file = isOnlyOther ? other : own;
+        const Result<std::string> text = readLessonFile(path, file);
+        const Result<lesson::LessonContent> content = text ? lesson::parseLessonMarkdown(*text, file) : text.error();
+        GOSSIP_TRY(content);
+        GOSSIP_TRY(addLessonTexts(lesson, language, *content, file));
+    }
+    for (LessonStep& step : lesson.steps) {
+        step.scenario.name = lesson.id;
+        makePathsAbsolute(step.scenario, path.string());
+        Result<Scenario> checked = checkScenario(step.scenario);
+        if (!checked) {
+            return errorInFile(kExperimentFile, checked.error());
+        }
+        step.scenario = std::move(*checked);
+    }
+    return lesson;
+}
+
+}  // namespace gossip

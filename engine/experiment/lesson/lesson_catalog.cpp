@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/lesson/lesson_catalog.h"
+
+#include "engine/core/system/process.h"
+#include "engine/core/system/standard_folders.h"
+#include "engine/core/text/string_utils.h"
+
+#include <algorithm>
+#include <system_error>
+
+namespace gossip {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Returns at most 200 non-hidden subdirectories of \p parent, sorted by name.
+std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
+{
+    constexpr std::size_t kMaxFolders = 200;
+    std::vector<fs::path> folders;
+    std::error_code failed;
+    for (fs::directory_iterator each(parent, failed); !failed && each != fs::directory_iterator();
+         each.increment(failed)) {
+        if (std::error_code gone; each->is_directory(gone) && !each->path().filename().string().starts_with('.')) {
+            folders.push_back(each->path());
+        }
+    }
+    std::sort(folders.begin(), folders.end());
+    folders.resize(std::min(folders.size(), kMaxFolders));
+    return folders;
+}
+
+}  // namespace
+
+fs::path userLessonsFolder()
+{
+    return dataFolders().front() / "gossiplab" / "lessons";
+}
+
+std::vector<fs::path> lessonFolders()
+{
+    std::vector<fs::path> folders = lessonFoldersIn(fs::path(resourceFolder()) / "lessons");
+    const std::vector<fs::path> own = lessonFoldersIn(userLessonsFolder());
+    folders.insert(folders.end(), own.begin(), own.end());
+    return folders;
+}
+
+Result<Lesson> findLesson(const std::string& folderOrId)
+{
+    if (std::error_code missing; fs::is_directory(folderOrId, missing)) {
+        return readLesson(folderOrId);
+    }
+    std::vector<std::string> ids;
+    for (const fs::path& folder : lessonFolders()) {
+        if (ids.emplace_back(folder.filename().string()) == folderOrId) {
+            return readLesson(folder.string());
+        }
+    }
+    return error(GOSSIP_TEXT("Lesson \"%1\" not found. Give a lesson folder or one of these names: %2"),
+                 {folderOrId, formatNameList(ids)});
+}
+
+}  // namespace gossip

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/experiment/lesson/lesson.h"
+#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
+#include "engine/run/run.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using MaybeNumber = std::optional<double>;
+
+MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
+{
+    return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
+}
+
+/// Returns the plain mean of the values that the running workers hold, or nullopt if they train a model instead.
+MaybeNumber meanWorkerValue(const Record& record)
+{
+    double sum = 0.0;
+    int count = 0;
+    for (const WorkerRow& worker : record.workers) {
+        if (worker.alive && worker.value) {
+            sum += *worker.value;
+            ++count;
+        }
+    }
+    return ratio(sum, double(count));
+}
+
+MaybeNumber meanError(const MetricsRow& first, const Record& last)
+{
+    const MaybeNumber mean = meanWorkerValue(last);
+    return mean && first.valueMean ? ratio(std::abs(*mean - *first.valueMean), std::abs(*first.valueMean))
+                                   : std::nullopt;
+}
+
+MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
+{
+    const double possible =
+        effectiveWorkerCount(scenario) * last.timeS * 1000.0 / std::max(scenario.workers.stepMs, 1e-9);
+    return ratio(double(last.steps), possible);
+}
+
+MaybeNumber trafficShare(const Scenario& scenario, const Summary& summary)
+{
+    const MetricsRow& last = summary.final.metrics;
+    const double model = 4.0 * double(summary.modelParameters);
+    return ratio(double(last.bytesSent), allReduceBytes(scenario, scenario.workers.count, model, last.steps));
+}
+
+Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,
+                                    const std::stop_token& stop)
+{
+    Scenario scenario = step.scenario;
+    scenario.seed += std::uint64_t(seedOffset);
+    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
+    GOSSIP_TRY(run);
+    const std::stop_callback onStop(stop, [&run] { (*run)->requestStop(); });
+    const Summary& summary = (*run)->wait();
+    RunUpdate update;
+    (*run)->drain(update);
+    if (summary.outcome != RunState::finished || update.delta.records.empty()) {
+        return Error{summary.reason};
+    }
+    LessonMetrics values = lessonMetrics(scenario, update.delta.records.front().metrics, summary);
+    if (!values.contains(step.observed)) {
+        return error(GOSSIP_TEXT("Step \"%1\" observes %2, but its run produced no such value."),
+                     {step.id, step.observed});
+    }
+    return values;
+}
+
+}  // namespace
+
+LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
+{
+    const MetricsRow& last = summary.final.metrics;
+    const bool isTraining = scenario.workload == Workload::training;
+    const std::pair<const char*, MaybeNumber> all[] = {
+        {lesson::kAccuracy, averagedScore(last, scenario.evaluation.metric)},
+        {lesson::kAccuracyMean, scoreOf(last, scenario.evaluation.metric)},
+        {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
+        {lesson::kTimeToTarget, summary.timeToTargetS},
+        {lesson::kMeanError, meanError(first, summary.final)},
+        {lesson::kStepsDone, stepsDone(scenario, last)},
+        {lesson::kTrafficShare, trafficShare(scenario, summary)}};
+    LessonMetrics values;
+    for (const auto& [name, measured] : all) {
+        if (measured) {
+            values[name] = *measured;
+        }
+    }
+    return values;
+}
+
+std::string formatLessonValue(const std::string& metric, double value)
+{
+    if (metric == lesson::kTimeToTarget) {
+        return formatFixed(value, 1) + " s";
+    }
+    const double percent = 100.0 * value;
+    return formatFixed(percent, percent < 0.095 ? 2 : percent < 9.95 ? 1 : 0) + " %";
+}
+
+std::optional<LocalizedText> describeTypicalResult(const LessonStep& step)
+{
+    const auto format = [&step](double value) { return formatLessonValue(step.observed, value); };
+    if (!step.typical || format(step.typical->minimum) == format(step.typical->maximum)) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("Over %1 seeds: median %2, range %3 to %4."),
+                         {std::to_string(kTypicalSeeds), format(step.typical->median), format(step.typical->minimum),
+                          format(step.typical->maximum)}};
+}
+
+std::size_t correctAnswerIndex(const LessonStep& step, double measured)
+{
+    return std::size_t(std::upper_bound(step.limits.begin(), step.limits.end(), measured) - step.limits.begin());
+}
+
+std::string fillPlaceholders(const std::string& text,
+                             const std::function<std::string(const std::string& placeholder)>& lookup)
+{
+    std::string filled;
+    std::size_t done = 0;
+    for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', done)) {
+        const std::size_t close = text.find('}', open);
+        if (close == std::string::npos) {
+            break;
+        }
+        filled.append(text, done, open - done).append(lookup(text.substr(open + 1, close - open - 1)));
+        done = close + 1;
+    }
+    return filled.append(text, done);
+}
+
+std::string fillPlaceholders(const std::string& text, const Lesson& lesson, const LessonMetrics& own,
+                             const LessonMetrics& observed)
+{
+    return fillPlaceholders(text, [&](const std::string& placeholder) -> std::string {
+        if (own.contains(placeholder)) {  // On a name clash, the run's own metric wins.
+            return formatLessonValue(placeholder, own.at(placeholder));
+        }
+        for (const LessonStep& step : lesson.steps) {
+            if (step.id == placeholder && observed.contains(placeholder)) {
+                return formatLessonValue(step.observed, observed.at(placeholder));
+            }
+        }
+        return "–";
+    });
+}
+
+Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options)
+{
+    const auto runs =
+        options.seeds * std::count_if(lesson.steps.begin(), lesson.steps.end(), std::mem_fn(&LessonStep::hasAnswer));
+    int done = 0;
+    LessonAnswers answers;
+    for (const LessonStep& step : lesson.steps) {
+        if (!step.hasAnswer()) {
+            continue;
+        }
+        const Result<DatasetPtr> data =
+            step.scenario.workload == Workload::training ? options.load(step.scenario) : DatasetPtr();
+        for (int seedOffset = 0; seedOffset < options.seeds; ++seedOffset) {
+            const Result<LessonMetrics> values =
+                data ? runLessonStep(step, seedOffset, *data, options.stop) : data.error();
+            GOSSIP_TRY(values);
+            answers[step.id].push_back(*values);
+            if (options.progress) {
+                options.progress(++done / double(runs));
+            }
+        }
+    }
+    return answers;
+}
+
+Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson, AnswerOptions options)
+{
+    for (LessonStep& step : lesson.steps) {
+        step.scenario.seed = 1;
+    }
+    options.seeds = kTypicalSeeds;
+    const Result<LessonAnswers> answers = computeLessonAnswers(lesson, options);
+    GOSSIP_TRY(answers);
+    std::map<std::string, TypicalResult> results;
+    for (const LessonStep& step : lesson.steps) {
+        if (!step.hasAnswer()) {
+            continue;
+        }
+        std::vector<double> values;
+        for (const LessonMetrics& metrics : answers->at(step.id)) {
+            values.push_back(metrics.at(step.observed));
+        }
+        std::sort(values.begin(), values.end());
+        results[step.id] = {values.front(), 0.5 * (values[(kTypicalSeeds - 1) / 2] + values[kTypicalSeeds / 2]),
+                            values.back()};
+    }
+    return results;
+}
+
+}  // namespace gossip

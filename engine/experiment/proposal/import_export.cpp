@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/proposal/import_export.h"
+
+#include "datasets/io/text_encoding.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/run/scenario/effective_settings.h"
+
+#include <nlohmann/json.hpp>
+
+#include <array>
+
+namespace gossip::datasets {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+// Each list follows the order of its enumeration.
+constexpr std::array kSplitNames{"training", "validation", "test", "left out"};
+constexpr std::array kSourceKindNames{"folders", "list", "table", "known"};
+constexpr std::array kLevelRoleNames{"site", "split", "class", "part", "ignore"};
+constexpr std::array kColumnRoleNames{"number", "category", "class", "file", "site", "part", "split", "unused"};
+constexpr std::array kQuestionKindNames{"classes", "sites",          "good_class", "time_order", "part",
+                                        "masks",   "similar_images", "leak",       "format"};
+constexpr std::array kWarningKindNames{"leak",           "conflict",        "shortcut",
+                                       "unused_samples", "too_few_samples", "shrunk_images",
+                                       "changed_data",   "unused_data"};
+
+const std::string& classNameOf(const Sample& sample, const ImportReport& report)
+{
+    return sample.label < 0 ? sample.foundClass : report.classes[std::size_t(sample.label)].name;
+}
+
+void addLayout(Json& json, const Layout& layout)
+{
+    for (const FolderLevel& level : layout.levels) {
+        json["levels"].push_back({{"role", kLevelRoleNames.at(std::size_t(level.role))},
+                                  {"distinct", level.distinct},
+                                  {"examples", level.examples}});
+    }
+    if (!layout.classPattern.empty()) {
+        json["class_pattern"] = layout.classPattern;
+    }
+    for (const Column& column : layout.columns) {
+        json["columns"].push_back({{"name", column.name},
+                                   {"role", kColumnRoleNames.at(std::size_t(column.role))},
+                                   {"reason", column.reason.str()}});
+    }
+    if (!layout.columns.empty()) {
+        json["text"] = {{"encoding", layout.text.encoding},
+                        {"separator", layout.text.separator},
+                        {"decimal", layout.text.decimal},
+                        {"header_row", layout.text.headerRow},
+                        {"sheet", layout.text.sheet}};
+    }
+}
+
+Json questionJson(const Question& question)
+{
+    Json json{{"kind", kQuestionKindNames.at(std::size_t(question.kind))},
+              {"safe", question.isSafe},
+              {"text", question.text.str()},
+              {"detail", question.detail.str()}};
+    for (const Question::Choice& choice : question.choices) {
+        json["choices"].push_back({{"label", choice.label.str()}, {"settings", choice.settings}});
+    }
+    return json;
+}
+
+Json warningJson(const DataWarning& warning, const ImportReport& report)
+{
+    Json json{{"kind", kWarningKindNames.at(std::size_t(warning.kind))},
+              {"serious", warning.serious},
+              {"text", warning.text.str()},
+              {"samples", Json::array()}};
+    for (const std::size_t sample : warning.samples) {
+        json["samples"].push_back(report.samples[sample].name);
+    }
+    return json;
+}
+
+Json sampleJson(const Sample& sample, const ImportReport& report)
+{
+    Json json{{"name", sample.name},
+              {"found_class", sample.foundClass},
+              {"class", classNameOf(sample, report)},
+              {"site", sample.site},
+              {"part", sample.part},
+              {"split", kSplitNames.at(std::size_t(sample.split))}};
+    if (!sample.isUsable()) {
+        json["reason"] = sample.reason.str();
+    }
+    return json;
+}
+
+}  // namespace
+
+std::string splitAssignmentCsv(const ImportReport& report)
+{
+    std::string csv(kByteOrderMark);
+    csv += "name,class,site,part,split,reason\n";
+    for (const Sample& sample : report.samples) {
+        for (const std::string& cell : {sample.name, classNameOf(sample, report), sample.site, sample.part}) {
+            csv += csvField(cell) + ',';
+        }
+        csv += kSplitNames.at(std::size_t(sample.split)) + (',' + csvField(sample.reason.str())) + '\n';
+    }
+    return csv;
+}
+
+std::string toJson(const ImportReport& report)
+{
+    Json json{{"kind", kSourceKindNames.at(std::size_t(report.layout.kind))},
+              {"source", report.source},
+              {"summary", report.summary.str()},
+              {"good_class", report.goodClass},
+              {"found_classes", report.foundClasses},
+              {"sites", report.sites}};
+    for (const char* list : {"classes", "sizes", "levels", "columns", "questions", "warnings", "samples"}) {
+        json[list] = Json::array();
+    }
+    addLayout(json, report.layout);
+    for (const ClassReport& each : report.classes) {
+        json["classes"].push_back({{"name", each.name},
+                                   {"training", each.training},
+                                   {"validation", each.validation},
+                                   {"test", each.test},
+                                   {"by_site", each.bySite}});
+    }
+    for (const SizeReport& each : report.sizes) {
+        json["sizes"].push_back({{"height", each.height}, {"width", each.width}, {"count", each.count}});
+    }
+    for (const Question& question : report.questions) {
+        json["questions"].push_back(questionJson(question));
+    }
+    for (const DataWarning& warning : report.warnings) {
+        json["warnings"].push_back(warningJson(warning, report));
+    }
+    for (const Sample& sample : report.samples) {
+        json["samples"].push_back(sampleJson(sample, report));
+    }
+    json["proposal"] = Json::parse(toEffectiveJson(report.proposal));
+    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,358 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/backbone/pretrained.h"
+
+#include "engine/core/system/file_handle.h"
+#include "engine/core/system/files.h"
+#include "engine/core/system/standard_folders.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+
+#include <curl/curl.h>
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+#include <initializer_list>
+#include <memory>
+#include <optional>
+#include <system_error>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr int kMaxRedirects = 10;
+constexpr int kDownloadPollMs = 50;  // The longest time until a cancellation takes effect.
+
+/// An environment variable. Both strings are empty if it is not set.
+struct DownloadSetting {
+    std::string name;
+    std::string value;
+};
+
+DownloadSetting firstSetting(std::initializer_list<const char*> names)
+{
+    for (const char* name : names) {
+        const char* value = std::getenv(name);  // Safe, because this program never changes the environment.
+        if (value != nullptr && *value != '\0') {
+            return {name, value};
+        }
+    }
+    return {};
+}
+
+/// libcurl would choose the proxy by itself, but it ignores HTTP_PROXY in upper case. It still applies NO_PROXY.
+DownloadSetting proxyFor(const std::string& url)
+{
+    return toLowerAscii(url).starts_with("https:")
+               ? firstSetting({"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"})
+               : firstSetting({"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"});
+}
+
+DownloadSetting certificateBundle()
+{
+    return firstSetting({"REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "SSL_CERT_FILE"});
+}
+
+/// Returns how long the server may stay silent. The default is long because a proxy may scan the file for viruses
+/// first.
+long stallSeconds()
+{
+    const std::optional<double> chosen = parseCsvNumber(firstSetting({"HF_HUB_DOWNLOAD_TIMEOUT"}).value);
+    return chosen && *chosen >= 1.0 ? long(std::min(*chosen, 3600.0)) : 60L;
+}
+
+/// Removes everything from the scheme to the last "@", so that even a password that is not escaped disappears.
+std::string withoutCredentials(std::string url)
+{
+    if (const std::size_t at = url.rfind('@'); at != std::string::npos) {
+        const std::size_t colon = url.find(':');
+        const std::size_t from = colon < at && url.compare(colon, 3, "://") == 0 ? colon + 3 : 0;
+        url.erase(from, at + 1 - from);
+    }
+    return url;
+}
+
+/// Returns the host and port of \p url, for messages.
+std::string serverOf(const std::string& url)
+{
+    const std::string shown = withoutCredentials(url);
+    const std::size_t scheme = shown.find("://");
+    const std::size_t from = scheme == std::string::npos ? 0 : scheme + 3;
+    return shown.substr(from, shown.find_first_of("/?#", from) - from);
+}
+
+std::string urlWithCredentials(const PretrainedBackbone& backbone)
+{
+    std::string endpoint = firstSetting({"HF_ENDPOINT"}).value;
+    endpoint.erase(endpoint.find_last_not_of('/') + 1);
+    return (endpoint.empty() ? "https://huggingface.co" : endpoint) + "/" + backbone.repository +
+           "/resolve/main/model.safetensors";
+}
+
+/// The outcome of one HTTP request.
+struct HttpReply {
+    std::string url;
+    std::size_t maxBytes = 0;  ///< The transfer ends with CURLE_WRITE_ERROR if the body is longer.
+    CURLcode code = CURLE_FAILED_INIT;
+    std::array<char, CURL_ERROR_SIZE> detail{};  ///< It may quote the proxy's password, unless it is about TLS.
+    long status = 0;
+    long tunnelStatus = 0;  ///< The proxy's answer to CONNECT.
+    std::string redirect;
+    std::string body;
+};
+
+std::size_t appendToReply(char* bytes, std::size_t /*one*/, std::size_t count, void* context)
+{
+    HttpReply& reply = *static_cast<HttpReply*>(context);
+    const std::size_t taken = std::min(count, reply.maxBytes - reply.body.size());
+    reply.body.append(bytes, taken);  // This cannot throw through libcurl, because the capacity is reserved.
+    return taken;
+}
+
+void configureRequest(CURL* request, HttpReply& reply)
+{
+    curl_easy_setopt(request, CURLOPT_URL, reply.url.c_str());
+    curl_easy_setopt(request, CURLOPT_PROTOCOLS_STR, "http,https");
+    curl_easy_setopt(request, CURLOPT_USERAGENT, "gossiplab");
+    curl_easy_setopt(request, CURLOPT_PROXY, proxyFor(reply.url).value.c_str());
+    curl_easy_setopt(request, CURLOPT_PROXYAUTH, CURLAUTH_ANY);
+    if (const std::string file = certificateBundle().value; !file.empty()) {
+        curl_easy_setopt(request, CURLOPT_CAINFO, file.c_str());
+        curl_easy_setopt(request, CURLOPT_PROXY_CAINFO, file.c_str());
+    }
+    if (const std::string folder = firstSetting({"SSL_CERT_DIR"}).value; !folder.empty()) {
+        curl_easy_setopt(request, CURLOPT_CAPATH, folder.c_str());
+        curl_easy_setopt(request, CURLOPT_PROXY_CAPATH, folder.c_str());
+    }
+    curl_easy_setopt(request, CURLOPT_CONNECTTIMEOUT, stallSeconds());
+    curl_easy_setopt(request, CURLOPT_LOW_SPEED_TIME, stallSeconds());
+    curl_easy_setopt(request, CURLOPT_LOW_SPEED_LIMIT, 100L);  // Bytes per second.
+    curl_easy_setopt(request, CURLOPT_NOSIGNAL, 1L);
+    curl_easy_setopt(request, CURLOPT_QUICK_EXIT, 1L);  // Canceling must not wait for a name server.
+    curl_easy_setopt(request, CURLOPT_ERRORBUFFER, reply.detail.data());
+    curl_easy_setopt(request, CURLOPT_WRITEFUNCTION, appendToReply);
+    curl_easy_setopt(request, CURLOPT_WRITEDATA, &reply);
+}
+
+/// Sends one GET request, without following a redirect.
+HttpReply httpGet(const std::string& url, std::size_t maxBytes, const BackboneProgress& progress)
+{
+    HttpReply reply;
+    reply.url = url;
+    reply.maxBytes = maxBytes;
+    reply.body.reserve(maxBytes);
+    static const bool isInitialized = curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK;
+    // The multi interface is used because curl_easy_perform() can be canceled only once per second.
+    const std::unique_ptr<CURLM, CURLMcode (*)(CURLM*)> loop(curl_multi_init(), curl_multi_cleanup);
+    const std::unique_ptr<CURL, void (*)(CURL*)> request(curl_easy_init(), curl_easy_cleanup);
+    if (!isInitialized || !loop || !request) {
+        return reply;
+    }
+    configureRequest(request.get(), reply);
+    curl_multi_add_handle(loop.get(), request.get());
+    for (int running = 1; running > 0 && curl_multi_perform(loop.get(), &running) == CURLM_OK;) {
+        if (progress && !progress(double(reply.body.size()) / double(maxBytes))) {
+            reply.code = CURLE_ABORTED_BY_CALLBACK;
+            break;
+        }
+        int queued = 0;
+        if (const CURLMsg* done = curl_multi_info_read(loop.get(), &queued)) {
+            reply.code = done->data.result;
+        } else {
+            curl_multi_poll(loop.get(), nullptr, 0, kDownloadPollMs, nullptr);
+        }
+    }
+    char* redirect = nullptr;
+    curl_easy_getinfo(request.get(), CURLINFO_REDIRECT_URL, &redirect);
+    reply.redirect = redirect != nullptr ? redirect : "";
+    curl_easy_getinfo(request.get(), CURLINFO_RESPONSE_CODE, &reply.status);
+    curl_easy_getinfo(request.get(), CURLINFO_HTTP_CONNECTCODE, &reply.tunnelStatus);
+    curl_multi_remove_handle(loop.get(), request.get());
+    return reply;
+}
+
+/// Explains why a request got no answer from the server.
+Error connectionError(const HttpReply& reply)
+{
+    const std::string server = serverOf(reply.url);
+    const DownloadSetting proxy = proxyFor(reply.url);
+    const std::string reason = curl_easy_strerror(reply.code);
+    switch (reply.code) {
+    case CURLE_UNSUPPORTED_PROTOCOL:
+    case CURLE_URL_MALFORMAT:
+        return error(GOSSIP_TEXT("%1 is not an HTTP or HTTPS address. Check the environment variable HF_ENDPOINT."),
+                     {withoutCredentials(reply.url)});
+    case CURLE_PEER_FAILED_VERIFICATION:
+        return error(GOSSIP_TEXT("The certificate of %1 could not be verified (%2). Check this PC's clock. If your "
+                                 "network inspects HTTPS traffic, set the environment variable %3 to its CA "
+                                 "certificate file."),
+                     {server, reply.detail.data(),
+                      certificateBundle().name.empty() ? "SSL_CERT_FILE" : certificateBundle().name});
+    case CURLE_SSL_CACERT_BADFILE:
+        return error(GOSSIP_TEXT("The CA certificates could not be read (%1). Check the environment variables "
+                                 "REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE and SSL_CERT_FILE, or install the package "
+                                 "ca-certificates."),
+                     {reply.detail.data()});
+    default:
+        break;
+    }
+    const bool isDirect = proxy.value.empty() || reply.code == CURLE_COULDNT_RESOLVE_HOST;
+    if (isDirect && server == serverOf(firstSetting({"HF_ENDPOINT"}).value)) {
+        return error(
+            GOSSIP_TEXT("%1 could not be reached (%2). Check the environment variable HF_ENDPOINT, which names this "
+                        "server. If your network requires a proxy, set the environment variable HTTPS_PROXY."),
+            {server, reason});
+    }
+    if (isDirect) {
+        return error(GOSSIP_TEXT("%1 could not be reached (%2). Check the internet connection. If your network "
+                                 "requires a proxy, set the environment variable HTTPS_PROXY."),
+                     {server, reason});
+    }
+    return error(GOSSIP_TEXT("%1 could not be reached (%2). Check the network and the proxy %3, which is set in the "
+                             "environment variable %4."),
+                 {server, reason, serverOf(proxy.value), proxy.name});
+}
+
+/// Fails unless the body of \p reply is the weights of \p backbone.
+Result<void> checkReply(const HttpReply& reply, const PretrainedBackbone& backbone)
+{
+    constexpr long kOk = 200;
+    constexpr long kProxyLoginRequired = 407;
+    const std::string server = serverOf(reply.url);
+    const DownloadSetting proxy = proxyFor(reply.url);
+    if (reply.code == CURLE_ABORTED_BY_CALLBACK) {
+        return error(GOSSIP_TEXT("The download was canceled."));
+    }
+    if (!proxy.value.empty() && (reply.status == kProxyLoginRequired || reply.tunnelStatus == kProxyLoginRequired)) {
+        return error(GOSSIP_TEXT("The proxy %1 requires a valid user name and password. Set the environment variable "
+                                 "%2 to http://USER:PASSWORD@%1."),
+                     {serverOf(proxy.value), proxy.name});
+    }
+    if (reply.tunnelStatus > kOk) {
+        return error(GOSSIP_TEXT("The proxy %1 did not connect to %2 (HTTP status %3). Ask your network administrator "
+                                 "to allow access."),
+                     {serverOf(proxy.value), server, std::to_string(reply.tunnelStatus)});
+    }
+    if (reply.status == 0) {
+        return connectionError(reply);
+    }
+    if (reply.status != kOk) {
+        return error(GOSSIP_TEXT("%1 answered with HTTP status %2 instead of the file. Try again later, or ask your "
+                                 "network administrator whether the site is blocked."),
+                     {server, std::to_string(reply.status)});
+    }
+    if (reply.code == CURLE_OK && weightsChecksum(reply.body) == backbone.checksum) {
+        return {};
+    }
+    if (const std::size_t first = reply.body.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+        first != std::string::npos && reply.body[first] == '<') {
+        return error(GOSSIP_TEXT("%1 sent a web page instead of the file. Your network may require a login or block "
+                                 "the site. Open the address in a browser to find out."),
+                     {server});
+    }
+    if (reply.code != CURLE_OK && reply.code != CURLE_WRITE_ERROR) {
+        return error(
+            GOSSIP_TEXT("The download from %1 stopped after %2 of %3 (%4). Check the connection and try again."),
+            {server, formatBytes(double(reply.body.size())), formatBytes(double(backbone.bytes)),
+             curl_easy_strerror(reply.code)});
+    }
+    return error(
+        GOSSIP_TEXT("The file from %1 was discarded because its size or checksum is not that of %2. Try again. "
+                    "If this happens again, the file on the server has changed."),
+        {server, backbone.label});
+}
+
+std::filesystem::path backboneFileIn(const std::filesystem::path& dataFolder, const PretrainedBackbone& backbone)
+{
+    return dataFolder / "gossiplab" / "models" / (backbone.id + ".safetensors");
+}
+
+Result<void> storeBackbone(const PretrainedBackbone& backbone, const std::string& bytes)
+{
+    const std::filesystem::path file = backboneFileIn(dataFolders().front(), backbone);
+    if (std::error_code failure; !std::filesystem::create_directories(file.parent_path(), failure) && failure) {
+        return platform::fileError(file.parent_path().string(), failure);
+    }
+    return platform::writeFileAtomically(file.string(), bytes);
+}
+
+}  // namespace
+
+const std::vector<PretrainedBackbone>& pretrainedBackbones()
+{
+    static const std::vector<PretrainedBackbone> backbones{
+        {kDefaultBackbone, "ResNet-18", "timm/resnet18.a1_in1k", 46'807'446,
+         "80c49dee3da4822c009c5a7fe591e9223c5a2cfcf95a4067ca4dfb5a7b89c612",
+         GOSSIP_TEXT("The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow "
+                     "only non-commercial research and education. Those terms may apply to the weights too, so check "
+                     "before commercial use."),
+         2 * (128 + 256)}};
+    return backbones;
+}
+
+const PretrainedBackbone* findPretrainedBackbone(std::string_view id)
+{
+    const auto& all = pretrainedBackbones();
+    const auto found = std::find_if(all.begin(), all.end(), [id](const auto& backbone) { return backbone.id == id; });
+    return found == all.end() ? nullptr : &*found;
+}
+
+std::string weightsChecksum(std::string_view bytes)
+{
+    std::array<unsigned char, crypto_hash_sha256_BYTES> hash{};
+    crypto_hash_sha256(hash.data(), reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+    std::array<char, 2 * crypto_hash_sha256_BYTES + 1> digits{};
+    return sodium_bin2hex(digits.data(), digits.size(), hash.data(), hash.size());
+}
+
+std::string installedPath(const PretrainedBackbone& backbone)
+{
+    for (const std::filesystem::path& folder : dataFolders()) {
+        const std::filesystem::path file = backboneFileIn(folder, backbone);
+        if (std::error_code ignored; std::filesystem::is_regular_file(file, ignored)) {
+            return file.string();
+        }
+    }
+    return {};
+}
+
+bool isInstalledIntact(const PretrainedBackbone& backbone)
+{
+    const std::optional<std::string> bytes = platform::readFile(installedPath(backbone), backbone.bytes);
+    return bytes && weightsChecksum(*bytes) == backbone.checksum;
+}
+
+std::string downloadUrl(const PretrainedBackbone& backbone)
+{
+    return withoutCredentials(urlWithCredentials(backbone));
+}
+
+Result<void> downloadBackbone(const PretrainedBackbone& backbone, const BackboneProgress& progress)
+{
+    // Redirects are followed here, because each address may need another proxy.
+    HttpReply reply = httpGet(urlWithCredentials(backbone), backbone.bytes, progress);
+    for (int count = 0; count < kMaxRedirects && reply.code == CURLE_OK && !reply.redirect.empty(); ++count) {
+        reply = httpGet(reply.redirect, backbone.bytes, progress);
+    }
+    GOSSIP_TRY(checkReply(reply, backbone));
+    return storeBackbone(backbone, reply.body);
+}
+
+Result<void> installBackbone(const PretrainedBackbone& backbone, const std::string& file)
+{
+    const std::optional<std::string> bytes = platform::readFile(file, backbone.bytes);
+    if (!bytes) {
+        return error(GOSSIP_TEXT("%1 cannot be opened. Check that it exists and that you may read it."), {file});
+    }
+    if (weightsChecksum(*bytes) != backbone.checksum) {
+        return error(GOSSIP_TEXT("%1 is not the file of %2, or it is damaged. Download it from %3 (%4)."),
+                     {file, backbone.label, downloadUrl(backbone), formatBytes(double(backbone.bytes))});
+    }
+    return storeBackbone(backbone, *bytes);
+}
+
+}  // namespace gossip

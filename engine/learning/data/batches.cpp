@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/data/batches.h"
+
+#include <algorithm>
+#include <array>
+#include <cassert>
+#include <cmath>
+#include <utility>
+
+namespace gossip::data {
+namespace {
+
+using Histogram = std::array<std::uint64_t, 256>;
+
+Histogram countPixels(const LabeledSamples& images, const ImageShape& shape, int channel)
+{
+    // Alternate between four histograms. Most pixels are background, and incrementing the same bin again would wait for
+    // the previous store.
+    std::array<Histogram, 4> counts{};
+    const std::size_t plane = std::size_t(shape.height) * std::size_t(shape.width);
+    for (std::size_t n = 0; n < images.count(); ++n) {
+        const std::uint8_t* pixels = images.pixels.data() + n * shape.size() + std::size_t(channel) * plane;
+        for (std::size_t i = 0; i < plane; ++i) {
+            ++counts[i & 3U][pixels[i]];
+        }
+    }
+    for (std::size_t value = 0; value < 256; ++value) {
+        counts[0][value] += counts[1][value] + counts[2][value] + counts[3][value];
+    }
+    return counts[0];
+}
+
+void copyRow(const std::uint8_t* from, std::size_t count, const float* table, float* to)
+{
+    for (float* const end = to + count; to != end;) {
+        *to++ = table[*from++];
+    }
+}
+
+void mirrorRow(const std::uint8_t* from, std::size_t count, const float* table, float* to)
+{
+    for (float* at = to + count; at != to;) {
+        *--at = table[*from++];
+    }
+}
+
+/// Appends the statistics of one table column. Uses two passes, because a column may hold large values that barely
+/// differ.
+/// \param column  points to the first value of the column
+void addColumn(Standardization& scaling, const float* column, std::size_t rows, std::size_t stride)
+{
+    double sum = 0.0;
+    bool isBinary = true;
+    for (std::size_t i = 0; i < rows; ++i) {
+        const float value = column[i * stride];
+        sum += double(value);
+        isBinary = isBinary && (value == 0.0F || value == 1.0F);
+    }
+    const double mean = rows > 0 && !isBinary ? sum / double(rows) : 0.0;
+    double squares = 0.0;
+    for (std::size_t i = 0; i < rows; ++i) {
+        const double off = double(column[i * stride]) - mean;
+        squares += off * off;
+    }
+    const auto deviation = float(std::sqrt(squares / double(std::max<std::size_t>(rows, 1))));
+    // For a constant column, the deviation is only the rounding error of the mean.
+    const bool varies = deviation > 1e-6F * std::abs(float(mean)) && std::isnormal(deviation);
+    scaling.mean.push_back(float(mean));
+    scaling.deviation.push_back(!isBinary && varies ? deviation : 1.0F);
+}
+
+}  // namespace
+
+Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape)
+{
+    Standardization scaling;
+    if (!images.values.empty()) {
+        for (std::size_t column = 0; column < shape.size(); ++column) {
+            addColumn(scaling, images.values.data() + column, images.count(), shape.size());
+        }
+        return scaling;
+    }
+    const double count = double(images.count()) * double(shape.height) * double(shape.width);
+    for (int channel = 0; channel < shape.channels; ++channel) {
+        const Histogram counts = countPixels(images, shape, channel);
+        std::uint64_t sum = 0;
+        std::uint64_t squares = 0;
+        for (std::uint64_t value = 0; value < 256; ++value) {
+            sum += value * counts[value];
+            squares += value * value * counts[value];
+        }
+        const double mean = count > 0.0 ? double(sum) / count : 0.0;
+        const double variance = count > 0.0 ? double(squares) / count - mean * mean : 0.0;
+        scaling.mean.push_back(float(mean));
+        // Pixels are integers, so any real variation is far above this threshold. Anything below it is the rounding
+        // error of a constant channel.
+        scaling.deviation.push_back(variance > 1e-9 ? float(std::sqrt(variance)) : 1.0F);
+    }
+    return scaling;
+}
+
+BatchSampler::BatchSampler(std::vector<std::uint32_t> part, std::uint64_t seed, std::uint32_t worker)
+    : m_part(std::move(part)),
+      m_seed(seed),
+      m_worker(worker)
+{
+    assert(!m_part.empty());
+    shuffle();
+}
+
+void BatchSampler::next(std::span<std::uint32_t> images)
+{
+    for (std::uint32_t& image : images) {
+        if (m_position == m_part.size()) {
+            ++m_pass;
+            m_position = 0;
+            shuffle();
+        }
+        image = m_part[m_position++];
+    }
+    m_drawn += images.size();
+}
+
+void BatchSampler::serialize(Archive& archive)
+{
+    archive(m_pass);
+    archive.bounded(m_position, 0, m_part.size());
+    archive(m_drawn);
+    // Each pass shuffles the previous order, so the order itself is part of the state.
+    std::vector<std::uint32_t> order = m_part;
+    for (std::uint32_t& image : order) {
+        archive(image);
+    }
+    if (archive.isLoading()) {
+        const auto sorted = [](std::vector<std::uint32_t> images) {
+            std::sort(images.begin(), images.end());
+            return images;
+        };
+        archive.require(sorted(order) == sorted(m_part));
+        if (!archive.failed()) {
+            m_part = std::move(order);
+        }
+    }
+}
+
+void BatchSampler::shuffle()
+{
+    // Each pass uses its own counter range, so it does not depend on how many draws another pass consumed.
+    RandomStream random(m_seed, RandomPurpose::shuffle, m_worker, m_pass << 32U);
+    for (std::size_t i = m_part.size(); i > 1; --i) {
+        std::swap(m_part[i - 1], m_part[random.below(std::uint32_t(i))]);
+    }
+}
+
+BalancedSampler::BalancedSampler(std::span<const std::uint32_t> part, std::span<const std::uint16_t> labels,
+                                 std::span<const double> classSizes, std::uint64_t seed, std::uint32_t worker)
+    : m_seed(seed),
+      m_worker(worker)
+{
+    assert(!part.empty());
+    std::vector<std::vector<std::uint32_t>> byClass(classSizes.size());
+    for (const std::uint32_t sample : part) {
+        byClass[labels[sample]].push_back(sample);
+    }
+    double total = 0.0;
+    for (std::size_t label = 0; label < byClass.size(); ++label) {
+        if (!byClass[label].empty()) {
+            total += double(byClass[label].size()) / classSizes[label];
+            m_cumulativeWeights.push_back(total);
+            m_samplesByClass.push_back(std::move(byClass[label]));
+        }
+    }
+}
+
+void BalancedSampler::draw(std::uint64_t step, std::span<std::uint32_t> images) const
+{
+    RandomStream random(m_seed, RandomPurpose::shuffle, m_worker);
+    for (std::size_t i = 0; i < images.size(); ++i) {
+        random.skipTo(step * images.size() + i);
+        const double point = random.uniform() * m_cumulativeWeights.back();
+        // The last class takes every point that the others do not, whatever the rounding.
+        const auto found = std::upper_bound(m_cumulativeWeights.begin(), m_cumulativeWeights.end() - 1, point);
+        const std::vector<std::uint32_t>& samples = m_samplesByClass[std::size_t(found - m_cumulativeWeights.begin())];
+        images[i] = samples[random.below(std::uint32_t(samples.size()))];
+    }
+}
+
+void drawCrops(const ImageShape& images, const ImageShape& window, bool flip, std::uint64_t seed, std::uint32_t worker,
+               std::uint64_t step, std::span<ImageCrop> crops)
+{
+    const auto places = [](int whole, int part) { return std::uint32_t(whole - part + 1); };
+    RandomStream random(seed, RandomPurpose::augment, worker);
+    for (std::size_t i = 0; i < crops.size(); ++i) {
+        // Each image uses its own Philox block, so its draws never shift those of another image.
+        random.skipTo(step * crops.size() + i);
+        const std::uint32_t top = random.below(places(images.height, window.height));
+        const std::uint32_t left = random.below(places(images.width, window.width));
+        const bool mirrored = random.below(2) == 1;
+        crops[i] = {int(top), int(left), flip && mirrored};
+    }
+}
+
+BatchGatherer::BatchGatherer(const ImageShape& images, const ImageShape& window, const Standardization& scaling)
+    : m_images(images),
+      m_window(window),
+      m_scaling(scaling)
+{
+    assert(scaling.mean.size() == std::size_t(images.channels) && scaling.deviation.size() == scaling.mean.size());
+    assert(window.channels == images.channels && window.height <= images.height && window.width <= images.width);
+    m_table.reserve(scaling.mean.size() * 256);
+    for (std::size_t channel = 0; channel < scaling.mean.size(); ++channel) {
+        for (int value = 0; value < 256; ++value) {
+            m_table.push_back((float(value) - scaling.mean[channel]) / scaling.deviation[channel]);
+        }
+    }
+}
+
+void BatchGatherer::copy(const std::uint8_t* image, const ImageCrop& crop, float* to) const
+{
+    const auto rowBytes = std::size_t(m_images.width);
+    const auto planeBytes = std::size_t(m_images.height) * rowBytes;
+    const auto length = std::size_t(m_window.width);
+    for (std::size_t channel = 0; channel < std::size_t(m_images.channels); ++channel) {
+        const float* table = m_table.data() + channel * 256;
+        const std::uint8_t* from =
+            image + channel * planeBytes + std::size_t(crop.top) * rowBytes + std::size_t(crop.left);
+        for (int row = 0; row < m_window.height; ++row, from += rowBytes, to += length) {
+            if (crop.mirrored) {
+                mirrorRow(from, length, table, to);
+            } else {
+                copyRow(from, length, table, to);
+            }
+        }
+    }
+}
+
+void BatchGatherer::copyRows(const std::vector<float>& values, std::span<const std::uint32_t> rows,
+                             std::span<float> out) const
+{
+    const std::size_t columns = m_scaling.mean.size();
+    float* to = out.data();
+    for (const std::uint32_t row : rows) {
+        const float* from = values.data() + row * columns;
+        for (std::size_t column = 0; column < columns; ++column) {
+            *to++ = (from[column] - m_scaling.mean[column]) / m_scaling.deviation[column];
+        }
+    }
+}
+
+void BatchGatherer::operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
+                               std::span<const ImageCrop> crops, std::span<float> out) const
+{
+    assert(crops.size() >= indices.size() && out.size() >= indices.size() * m_window.size());
+    if (!images.values.empty()) {
+        return copyRows(images.values, indices, out);
+    }
+    for (std::size_t i = 0; i < indices.size(); ++i) {
+        copy(images.pixels.data() + indices[i] * m_images.size(), crops[i], out.data() + i * m_window.size());
+    }
+}
+
+void BatchGatherer::operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
+                               std::span<float> out) const
+{
+    assert(out.size() >= indices.size() * m_window.size());
+    if (!images.values.empty()) {
+        return copyRows(images.values, indices, out);
+    }
+    const ImageCrop center{(m_images.height - m_window.height) / 2, (m_images.width - m_window.width) / 2, false};
+    for (std::size_t i = 0; i < indices.size(); ++i) {
+        copy(images.pixels.data() + indices[i] * m_images.size(), center, out.data() + i * m_window.size());
+    }
+}
+
+}  // namespace gossip::data

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/archive.h"
+#include "engine/learning/data/dataset.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace gossip::data {
+
+/// Returns a 64-bit checksum of the pixels of each image, in the order of \p images. It is the same on every processor.
+std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images);
+
+/// Identifies a dataset by its contents, regardless of its location: sizes, class names and a CRC-32 of all samples and
+/// labels.
+class DatasetFingerprint {
+public:
+    /// Creates the empty fingerprint of a run without data.
+    DatasetFingerprint() = default;
+    /// Reads all samples once, at more than 1 GB/s.
+    explicit DatasetFingerprint(const Dataset& dataset);
+
+    /// Checks that \p current matches this fingerprint of the run in \p folder. The error describes the difference.
+    [[nodiscard]] Result<void> verifyMatches(const DatasetFingerprint& current, const std::string& folder) const;
+    /// Returns a one-line description for summary.json, or an empty string if there is no data.
+    [[nodiscard]] std::string str() const;
+    void serialize(Archive& archive);
+
+private:
+    std::vector<std::string> m_fields;  ///< One entry for each of kFingerprintFields, or empty.
+};
+
+}  // namespace gossip::data

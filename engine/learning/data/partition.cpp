@@ -1,0 +1,353 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/data/partition.h"
+
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/data/batches.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <numeric>
+#include <string>
+#include <utility>
+
+namespace gossip::data {
+namespace {
+
+using SampleIndices = std::vector<std::uint32_t>;
+
+/// Fisher–Yates shuffle. std::shuffle is avoided because its results depend on the standard library.
+void shuffle(SampleIndices& indices, RandomStream& random)
+{
+    for (std::size_t i = indices.size(); i > 1; --i) {
+        std::swap(indices[i - 1], indices[random.below(std::uint32_t(i))]);
+    }
+}
+
+SampleIndices shuffledIndices(std::size_t count, RandomStream& random)
+{
+    SampleIndices indices(count);
+    std::iota(indices.begin(), indices.end(), 0U);
+    shuffle(indices, random);
+    return indices;
+}
+
+/// Returns the sample indices of each class, in random order.
+std::vector<SampleIndices> indicesByClass(std::span<const std::uint16_t> labels, int classes, RandomStream& random)
+{
+    std::vector<SampleIndices> images(std::size_t(classes), SampleIndices{});
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+        images[labels[i]].push_back(std::uint32_t(i));
+    }
+    for (SampleIndices& ofClass : images) {
+        shuffle(ofClass, random);
+    }
+    return images;
+}
+
+/// Distributes \p images to the parts in proportion to \p shares, which sum to 1, by cutting at the rounded cumulative
+/// shares.
+void distributeByShare(const SampleIndices& images, const std::vector<double>& shares, WorkerParts& parts)
+{
+    double cumulative = 0.0;
+    std::size_t begin = 0;
+    for (std::size_t w = 0; w < shares.size(); ++w) {
+        cumulative += shares[w];
+        const bool last = w + 1 == shares.size();
+        const double cut = std::round(cumulative * double(images.size()));
+        const std::size_t end = last ? images.size() : std::clamp(std::size_t(cut), begin, images.size());
+        parts[w].insert(parts[w].end(), images.begin() + std::ptrdiff_t(begin), images.begin() + std::ptrdiff_t(end));
+        begin = end;
+    }
+}
+
+/// Distributes \p images round-robin to the workers in \p recipients. \p turn selects the first recipient, so that the
+/// remainder of every class does not go to the same worker.
+void distributeEqually(const SampleIndices& images, const std::vector<int>& recipients, std::size_t turn,
+                       WorkerParts& parts)
+{
+    for (std::size_t i = 0; i < images.size(); ++i) {
+        parts[std::size_t(recipients[(i + turn) % recipients.size()])].push_back(images[i]);
+    }
+}
+
+/// Moves one sample from the largest part (the first, in a tie) to each empty part.
+void fillEmptyParts(WorkerParts& parts)
+{
+    const auto smaller = [](const SampleIndices& a, const SampleIndices& b) { return a.size() < b.size(); };
+    for (SampleIndices& part : parts) {
+        if (part.empty()) {
+            SampleIndices& largest = *std::max_element(parts.begin(), parts.end(), smaller);
+            part.push_back(largest.back());
+            largest.pop_back();
+        }
+    }
+}
+
+/// Returns the logarithm of a Gamma(alpha, 1) sample (Marsaglia and Tsang, "A simple method for generating gamma
+/// variables", 2000). Logarithms are used because samples for a small alpha underflow a double.
+double sampleLogGamma(double alpha, RandomStream& random)
+{
+    if (alpha < 1.0) {
+        const double boost = std::log(1.0 - random.uniform()) / alpha;
+        return sampleLogGamma(alpha + 1.0, random) + boost;
+    }
+    const double d = alpha - 1.0 / 3.0;
+    const double c = 1.0 / std::sqrt(9.0 * d);
+    while (true) {
+        const double x = random.normal();
+        const double root = 1.0 + c * x;
+        if (root <= 0.0) {
+            continue;
+        }
+        const double v = root * root * root;
+        if (std::log(1.0 - random.uniform()) < 0.5 * x * x + d - d * v + d * std::log(v)) {
+            return std::log(d * v);
+        }
+    }
+}
+
+std::vector<double> sampleDirichlet(double alpha, int workers, RandomStream& random)
+{
+    std::vector<double> shares(std::size_t(workers), 0.0);
+    std::generate(shares.begin(), shares.end(), [&] { return sampleLogGamma(alpha, random); });
+    const double largest = *std::max_element(shares.begin(), shares.end());
+    double sum = 0.0;
+    for (double& share : shares) {
+        share = std::exp(share - largest);
+        sum += share;
+    }
+    for (double& share : shares) {
+        share /= sum;
+    }
+    return shares;
+}
+
+WorkerParts partitionByDirichlet(double alpha, std::span<const std::uint16_t> labels, int classes, int workers,
+                                 RandomStream& random)
+{
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    for (const SampleIndices& ofClass : indicesByClass(labels, classes, random)) {
+        distributeByShare(ofClass, sampleDirichlet(alpha, workers, random), parts);
+    }
+    fillEmptyParts(parts);
+    return parts;
+}
+
+WorkerParts partitionByQuantity(double exponent, std::size_t count, int workers, RandomStream& random)
+{
+    std::vector<double> shares(std::size_t(workers), 0.0);
+    double sum = 0.0;
+    for (std::size_t w = 0; w < shares.size(); ++w) {
+        shares[w] = std::pow(double(w + 1), -exponent);
+        sum += shares[w];
+    }
+    for (double& share : shares) {
+        share /= sum;
+    }
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    distributeByShare(shuffledIndices(count, random), shares, parts);
+    fillEmptyParts(parts);
+    return parts;
+}
+
+/// McMahan et al., "Communication-efficient learning of deep networks from decentralized data", 2017, section 3.
+Result<WorkerParts> partitionByShards(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
+                                      RandomStream& random)
+{
+    const std::size_t shards = std::size_t(workers) * std::size_t(perWorker);
+    if (labels.size() < shards) {
+        return error(GOSSIP_TEXT("dataset.partition.shards_per_worker: %1 shards for each of %2 workers exceed the %3 "
+                                 "training samples; use fewer shards or workers"),
+                     {std::to_string(perWorker), std::to_string(workers), std::to_string(labels.size())});
+    }
+    SampleIndices sorted;
+    for (const SampleIndices& ofClass : indicesByClass(labels, classes, random)) {
+        sorted.insert(sorted.end(), ofClass.begin(), ofClass.end());
+    }
+    const SampleIndices order = shuffledIndices(shards, random);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    for (std::size_t i = 0; i < shards; ++i) {
+        const std::size_t begin = order[i] * sorted.size() / shards;
+        const std::size_t end = (order[i] + std::size_t{1}) * sorted.size() / shards;
+        SampleIndices& part = parts[i / std::size_t(perWorker)];
+        part.insert(part.end(), sorted.begin() + std::ptrdiff_t(begin), sorted.begin() + std::ptrdiff_t(end));
+    }
+    return parts;
+}
+
+/// Distributes each class equally among its recipients. Classes without a recipient are left unused.
+WorkerParts distributeClasses(const std::vector<SampleIndices>& images, const std::vector<std::vector<int>>& recipients,
+                              int workers)
+{
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    std::size_t turn = 0;
+    for (std::size_t c = 0; c < images.size(); ++c) {
+        if (!recipients[c].empty()) {
+            distributeEqually(images[c], recipients[c], turn++, parts);
+        }
+    }
+    return parts;
+}
+
+Result<WorkerParts> partitionByLabels(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
+                                      RandomStream& random)
+{
+    if (perWorker > classes) {
+        return error(GOSSIP_TEXT("dataset.partition.labels_per_worker: %1 exceeds the %2 classes in the dataset"),
+                     {std::to_string(perWorker), std::to_string(classes)});
+    }
+    // Each worker takes the classes with the fewest holders so far, breaking ties at random. The holder counts
+    // therefore differ by at most one.
+    std::vector<std::vector<int>> recipients(std::size_t(classes), std::vector<int>{});
+    for (int w = 0; w < workers; ++w) {
+        SampleIndices order = shuffledIndices(std::size_t(classes), random);
+        std::stable_sort(order.begin(), order.end(),
+                         [&](std::uint32_t a, std::uint32_t b) { return recipients[a].size() < recipients[b].size(); });
+        for (int k = 0; k < perWorker; ++k) {
+            recipients[order[std::size_t(k)]].push_back(w);
+        }
+    }
+    return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
+}
+
+/// The workers that hold each class, in worker order.
+Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario, int classes, int workers)
+{
+    std::vector<std::vector<int>> recipients(std::size_t(classes), std::vector<int>{});
+    for (const auto& [name, held] : scenario.dataset.partition.classes) {
+        const auto group = std::find_if(scenario.workers.groups.begin(), scenario.workers.groups.end(),
+                                        [&name = name](const auto& entry) { return entry.first == name; });
+        if (group == scenario.workers.groups.end()) {
+            return error(GOSSIP_TEXT("dataset.partition.classes: site \"%1\" is not in workers.groups"), {name});
+        }
+        for (const int c : held) {
+            if (c < 0 || c >= classes) {
+                return error(
+                    GOSSIP_TEXT(
+                        "dataset.partition.classes.%1: class %2 does not exist; the dataset has classes 0 to %3"),
+                    {name, std::to_string(c), std::to_string(classes - 1)});
+            }
+            std::vector<int>& takersOfClass = recipients[std::size_t(c)];
+            std::copy_if(group->second.begin(), group->second.end(), std::back_inserter(takersOfClass),
+                         [&](int w) { return w >= 0 && w < workers; });
+        }
+    }
+    for (std::vector<int>& ofClass : recipients) {
+        std::sort(ofClass.begin(), ofClass.end());
+        ofClass.erase(std::unique(ofClass.begin(), ofClass.end()), ofClass.end());
+    }
+    return recipients;
+}
+
+/// The site of each training sample. `names` is empty if the dataset has no site information.
+struct SampleSites {
+    std::span<const std::uint16_t> ofSample;
+    std::span<const std::string> names;
+};
+
+/// Returns the sample indices of each site, grouped by class and in random order within each class.
+std::vector<SampleIndices> indicesBySite(const SampleSites& sites, const std::vector<SampleIndices>& images)
+{
+    std::vector<SampleIndices> ofSite(sites.names.size());
+    for (const SampleIndices& ofClass : images) {
+        for (const std::uint32_t image : ofClass) {
+            ofSite[sites.ofSample[image]].push_back(image);
+        }
+    }
+    return ofSite;
+}
+
+/// Assigns the samples of each site to the workers of the group with the same name.
+Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& sites,
+                                     const std::vector<SampleIndices>& images, int workers)
+{
+    if (sites.names.empty()) {
+        return error(GOSSIP_TEXT("dataset.partition.kind: \"sites\" requires data that records the site of each "
+                                 "sample, and this data does not; choose another data distribution"));
+    }
+    for (const auto& [name, members] : groups) {
+        if (std::find(sites.names.begin(), sites.names.end(), name) == sites.names.end()) {
+            return error(GOSSIP_TEXT("workers.groups: no sample comes from site \"%1\"; the sites in the data are %2"),
+                         {name, formatNameList(sites.names)});
+        }
+    }
+    const std::vector<SampleIndices> ofSite = indicesBySite(sites, images);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    for (std::size_t site = 0; site < ofSite.size(); ++site) {
+        const std::string& name = sites.names[site];
+        const auto group =
+            std::find_if(groups.begin(), groups.end(), [&name](const auto& each) { return each.first == name; });
+        if (group != groups.end()) {
+            distributeEqually(ofSite[site], group->second, 0, parts);
+        } else if (!ofSite[site].empty()) {
+            return error(GOSSIP_TEXT("workers.groups: site \"%2\" has %1 training samples but no workers; partition "
+                                     "kind sites requires workers for every site"),
+                         {std::to_string(ofSite[site].size()), name});
+        }
+    }
+    return parts;
+}
+
+Result<WorkerParts> partitionByKind(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
+                                    const SampleSites& sites, int workers)
+{
+    RandomStream random(scenario.seed, RandomPurpose::partition, 0);
+    const PartitionSpec& spec = scenario.dataset.partition;
+    switch (spec.kind) {
+    case PartitionKind::dirichlet:
+        return partitionByDirichlet(spec.alpha, labels, classes, workers, random);
+    case PartitionKind::shards:
+        return partitionByShards(spec.shardsPerWorker, labels, classes, workers, random);
+    case PartitionKind::labels:
+        return partitionByLabels(spec.labelsPerWorker, labels, classes, workers, random);
+    case PartitionKind::quantity:
+        return partitionByQuantity(spec.exponent, labels.size(), workers, random);
+    case PartitionKind::groups: {
+        const auto recipients = holdersOfClasses(scenario, classes, workers);
+        GOSSIP_TRY(recipients);
+        return distributeClasses(indicesByClass(labels, classes, random), *recipients, workers);
+    }
+    case PartitionKind::sites:
+        return partitionBySites(scenario.workers.groups, sites, indicesByClass(labels, classes, random), workers);
+    case PartitionKind::iid:
+        break;
+    }
+    return partitionByQuantity(0.0, labels.size(), workers, random);
+}
+
+Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
+                              const SampleSites& sites, int workers)
+{
+    if (labels.size() < std::size_t(workers)) {
+        return error(GOSSIP_TEXT("%1 training samples are too few for %2 workers; each needs at least one"),
+                     {std::to_string(labels.size()), std::to_string(workers)});
+    }
+    if (isPooled(scenario.protocol)) {
+        SampleIndices all(labels.size());
+        std::iota(all.begin(), all.end(), 0U);
+        return WorkerParts{std::move(all)};
+    }
+    Result<WorkerParts> parts = partitionByKind(scenario, labels, classes, sites, workers);
+    GOSSIP_TRY(parts);
+    for (std::size_t w = 0; w < parts->size(); ++w) {
+        if ((*parts)[w].empty()) {
+            return error(GOSSIP_TEXT("dataset.partition: worker %1 would get no training samples; assign it a class, "
+                                     "use more samples (dataset.train_limit), or choose another data distribution"),
+                         {scenario.workerName(int(w))});
+        }
+        std::sort((*parts)[w].begin(), (*parts)[w].end());
+    }
+    return parts;
+}
+
+}  // namespace
+
+Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers)
+{
+    const bool isKnown = dataset.train.groups.size() >= dataset.train.count();
+    const SampleSites sites = isKnown ? SampleSites{dataset.train.groups, dataset.groupNames} : SampleSites{};
+    return partition(scenario, dataset.train.labels, int(dataset.classNames.size()), sites, workers);
+}
+
+}  // namespace gossip::data

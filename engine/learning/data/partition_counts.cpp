@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/data/batches.h"
+#include "engine/learning/data/partition.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace gossip {
+
+Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset)
+{
+    const Result<data::WorkerParts> parts = data::partition(scenario, dataset, effectiveWorkerCount(scenario));
+    GOSSIP_TRY(parts);
+    ClassMatrix counts(parts->size(), std::vector<std::uint32_t>(dataset.classNames.size(), 0));
+    for (std::size_t worker = 0; worker < parts->size(); ++worker) {
+        for (const std::uint32_t image : (*parts)[worker]) {
+            ++counts[worker][dataset.train.labels[image]];
+        }
+    }
+    return counts;
+}
+
+std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
+                                                  std::span<const std::string> classNames)
+{
+    std::vector<std::uint64_t> left(classNames.size(), 0);
+    for (const std::uint16_t label : labels) {
+        ++left[label];
+    }
+    for (const std::vector<std::uint32_t>& worker : counts) {
+        for (std::size_t label = 0; label < worker.size(); ++label) {
+            left[label] -= worker[label];
+        }
+    }
+    std::vector<std::string> names;
+    std::uint64_t images = 0;
+    for (std::size_t label = 0; label < left.size(); ++label) {
+        if (left[label] > 0) {
+            names.push_back(classNames[label]);
+            images += left[label];
+        }
+    }
+    if (names.empty()) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("No worker is assigned %1, so %2 of %3 training samples are unused."),
+                         {formatNameList(names), std::to_string(images), std::to_string(labels.size())}};
+}
+
+std::optional<LocalizedText> tinyWorkersWarning(const Scenario& scenario, const ClassMatrix& counts)
+{
+    if (!findProtocol(scenario.protocol.id)->exchanges) {
+        return std::nullopt;
+    }
+    std::vector<double> cumulative;  // Element i is the number of samples of the i + 1 smallest workers.
+    for (const std::vector<std::uint32_t>& worker : counts) {
+        cumulative.push_back(std::accumulate(worker.begin(), worker.end(), 0.0));
+    }
+    std::ranges::sort(cumulative);
+    std::partial_sum(cumulative.begin(), cumulative.end(), cumulative.begin());
+    for (std::size_t tiny = counts.size(); tiny > 0 && 2 * tiny >= counts.size(); --tiny) {
+        const double share = cumulative[tiny - 1] / cumulative.back();
+        const double influence = double(tiny) / double(counts.size());
+        if (share < 0.1 * influence) {
+            return LocalizedText{
+                GOSSIP_TEXT("%1 of %2 workers have only %3 of the training samples, but %4 of the influence on the "
+                            "model. Use fewer workers, or divide the data more evenly."),
+                {std::to_string(tiny), std::to_string(counts.size()), formatPercent(share),
+                 formatCompactPercent(influence)}};
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace gossip

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/initial_model.h"
+
+#include "engine/core/text/class_names.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
+#include "engine/core/version.h"
+#include "engine/learning/data/augment.h"
+#include "engine/learning/data/fingerprint.h"
+#include "engine/learning/model_files/onnx_metadata.h"
+#include "engine/learning/model_files/onnx_reader.h"
+#include "engine/learning/nn/model_catalog.h"
+#include "engine/learning/nn/shapes.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/learning/nn/weights.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <iterator>
+#include <optional>
+#include <set>
+#include <span>
+#include <system_error>
+#include <utility>
+
+namespace gossip::io {
+
+namespace {
+
+/// The contents of the file that `model.init` names.
+struct InitFile {
+    nn::StoredWeights weights;
+    /// What Gossip Lab recorded about the model; nullopt if another program saved it. Its parameters are not used.
+    std::optional<TrainedModel> own = {};
+};
+
+Result<InitFile> readOnnxInit(std::string_view bytes, const std::string& path)
+{
+    Result<TrainedModel> model = fromOnnx(bytes, path);
+    GOSSIP_TRY(model);
+    const auto shapes = nn::layerShapes(model->layers, model->input);
+    GOSSIP_TRY(shapes);
+    nn::StoredWeights weights;
+    auto next = model->parameters.begin();
+    for (const nn::ParameterShape& parameter : nn::parameterShapes(*shapes)) {
+        const auto end = next + std::ptrdiff_t(parameter.count());
+        weights.tensors[parameter.name] = {parameter.dims, {std::exchange(next, end), end}};
+    }
+    return InitFile{std::move(weights), std::move(*model)};
+}
+
+Result<InitFile> readInitFile(std::string path)
+{
+    if (std::error_code unreadable; std::filesystem::is_directory(path, unreadable)) {
+        if (!std::filesystem::exists(path + "/model.onnx", unreadable)) {
+            return error(GOSSIP_TEXT("model.init: %1 has no model.onnx. Choose the folder of a finished run, an "
+                                     "exported model or a safetensors file. For a study, export its model first."),
+                         {path});
+        }
+        path += "/model.onnx";
+    }
+    const Result<std::string> bytes = readModelBytes(path);
+    GOSSIP_TRY(bytes);
+    if (toLowerAscii(path).ends_with(".onnx")) {
+        return readOnnxInit(*bytes, path);
+    }
+    Result<nn::StoredWeights> weights = nn::parseSafetensors(*bytes, path);
+    GOSSIP_TRY(weights);
+    InitFile file{std::move(*weights)};
+    if (file.weights.metadata.contains(kProvenanceName)) {
+        if (const std::string entry = applyMetadata(file.weights.metadata, file.own.emplace(), {}); !entry.empty()) {
+            return error(GOSSIP_TEXT("The model %1 uses a feature that this version of Gossip Lab does not support "
+                                     "(%2). Use the version that exported it."),
+                         {path, entry});
+        }
+    }
+    return file;
+}
+
+/// Returns \p text, which comes from an untrusted file, in a form that fits into a message.
+std::string shownSetting(const std::string& text)
+{
+    constexpr std::size_t kMaxLength = 400;
+    return truncateForDisplay(text, kMaxLength);
+}
+
+Error needsSetting(const std::string& path, const char* key, const std::string& value)
+{
+    return error(
+        GOSSIP_TEXT("model.init: %1 was trained on data that was prepared differently. Set %2 to %3, or remove "
+                    "model.init."),
+        {path, key, shownSetting(value)});
+}
+
+Result<void> checkSameBackbone(const TrainedModel& model, const Dataset& dataset, const std::string& path)
+{
+    if (!model.backbone && dataset.backbone) {
+        return error(GOSSIP_TEXT("model.init: %1 was trained without a backbone. Remove model.backbone or model.init."),
+                     {path});
+    }
+    if (model.backbone && (!dataset.backbone || model.backbone->checksum != dataset.backbone->checksum)) {
+        return error(GOSSIP_TEXT("model.init: %1 was trained with the backbone %2. Set model.backbone to exactly those "
+                                 "weights, or remove model.init."),
+                     {path, model.backbone->name});
+    }
+    return {};
+}
+
+/// Tensors of equal shapes are not enough: another stride or a missing ReLU would silently compute something else.
+Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::vector<LayerSpec>& wanted,
+                             const std::string& path)
+{
+    const auto computation = [](std::vector<LayerSpec> layers) {
+        for (LayerSpec& layer : layers) {
+            layer = nn::withDefaults(layer);
+            layer.init = {};
+            layer.rate = {};
+        }
+        if (!layers.empty()) {
+            layers.back().units = {};
+        }
+        return layers;
+    };
+    if (computation(stored) == computation(wanted)) {
+        return {};
+    }
+    return error(GOSSIP_TEXT("model.init: %1 has other layers than this scenario's model. Use the same model.id or "
+                             "model.layers; the scenario.json of the earlier run names them."),
+                 {path});
+}
+
+/// \param then, now  Dataset::preprocessing of the model and of this run.
+Result<void> checkSameImages(const nlohmann::json& then, const nlohmann::json& now, const std::string& path)
+{
+    if (then.at("colour") != now.at("colour")) {
+        return needsSetting(path, "dataset.import.colour", then.at("colour").get<std::string>());
+    }
+    if (then.at("height") != now.at("height") || then.at("width") != now.at("width")) {
+        const std::array size{then.at("height").get<int>(), then.at("width").get<int>()};
+        return needsSetting(path, "dataset.import.size", nlohmann::json(size).dump());
+    }
+    if (then.at("fit") != now.at("fit")) {
+        return needsSetting(path, "dataset.import.fit", then.at("fit").get<std::string>());
+    }
+    const auto usesRange = [](const nlohmann::json& settings) {
+        return !settings.contains("pixel_types") || settings.at("pixel_types") != nlohmann::json::array({"uint8"});
+    };
+    if (usesRange(then) && usesRange(now) && then.at("range") != now.at("range")) {
+        const auto range = then.at("range").get<std::array<double, 2>>();
+        return needsSetting(path, "dataset.import.pixel_range", nlohmann::json(range).dump());
+    }
+    return {};
+}
+
+/// Checks that every input of a table keeps its meaning. A column's offset follows from the data, so \p mean is shifted
+/// to make up for a new one.
+Result<void> matchColumns(const nlohmann::json& then, const nlohmann::json& now, std::vector<float>& mean,
+                          const std::string& path)
+{
+    using Names = std::vector<std::string>;
+    const auto namesOf = [](const nlohmann::json& columns) {
+        Names names;
+        for (const nlohmann::json& column : columns) {
+            names.push_back(column.at("name").get<std::string>());
+        }
+        return names;
+    };
+    if (namesOf(then) != namesOf(now)) {
+        return needsSetting(path, "dataset.import.columns", nlohmann::json(namesOf(then)).dump());
+    }
+    std::size_t input = 0;
+    for (std::size_t i = 0; i < now.size(); ++i) {
+        const nlohmann::json& before = then.at(i);
+        const nlohmann::json& column = now.at(i);
+        const auto name = column.at("name").get<std::string>();
+        const Names categories = before.value("categories", Names());
+        const bool hasOthers = before.value("others", false);
+        if (!categories.empty() &&
+            (categories != column.value("categories", Names()) || hasOthers != column.value("others", false))) {
+            nlohmann::json setting;
+            setting[name] = categories;
+            if (hasOthers) {
+                setting[name].push_back("*");
+            }
+            return needsSetting(path, "dataset.import.categories", setting.dump());
+        }
+        if (categories.empty() && column.contains("categories")) {
+            return error(GOSSIP_TEXT("model.init: %1 was trained on numbers in the column %2. Write them as in the "
+                                     "earlier table, or remove model.init."),
+                         {path, shownSetting(name)});
+        }
+        if (input < mean.size()) {
+            mean[input] = float(double(mean[input]) + (before.value("offset", 0.0) - column.value("offset", 0.0)));
+        }
+        input += categories.empty() ? 1 : categories.size() + (hasOthers ? 1 : 0);
+    }
+    return {};
+}
+
+/// Returns the standardization under which the samples of \p dataset mean to \p model what its training data did.
+Result<data::Standardization> keptStandardization(const TrainedModel& model, const Dataset& dataset,
+                                                  const std::string& path)
+{
+    data::Standardization scaling{model.mean, model.deviation};
+    const Error otherData = error(GOSSIP_TEXT("model.init: %1 was trained on another kind or size of input. Choose a "
+                                              "model that was trained on data like this, or remove model.init."),
+                                  {path});
+    if (model.isTable != isTable(dataset)) {
+        return otherData;
+    }
+    try {
+        if (!model.preprocessing.empty() && !dataset.preprocessing.empty()) {
+            const nlohmann::json then = nlohmann::json::parse(model.preprocessing);
+            const nlohmann::json now = nlohmann::json::parse(dataset.preprocessing);
+            GOSSIP_TRY(model.isTable ? matchColumns(then.at("columns"), now.at("columns"), scaling.mean, path)
+                                     : checkSameImages(then, now, path));
+        }
+    } catch (const nlohmann::json::exception&) {
+        return otherData;
+    }
+    if (model.sampleShape != dataset.shape || int(scaling.mean.size()) != dataset.modelInputs().shape.channels) {
+        return otherData;
+    }
+    return scaling;
+}
+
+/// For each class of the run, the stored output that it continues, or nullopt if the class is new.
+using StoredOutputs = std::vector<std::optional<std::size_t>>;
+
+/// Appends one row of \p tensor, which has \p rows of them, for each of \p outputs.
+void appendRows(std::span<const float> tensor, std::size_t rows, const StoredOutputs& outputs, std::vector<float>& to)
+{
+    const std::size_t width = tensor.size() / rows;
+    std::vector<float> mean(width, 0.0F);
+    for (std::size_t i = 0; i < tensor.size(); ++i) {
+        mean[i % width] += tensor[i] / float(rows);
+    }
+    for (const std::optional<std::size_t>& output : outputs) {
+        const std::span<const float> row = output ? tensor.subspan(*output * width, width) : mean;
+        to.insert(to.end(), row.begin(), row.end());
+    }
+}
+
+/// Returns the parameters of \p layers, whose last layer has one output for each of \p classNames.
+Result<std::vector<float>> fittedParameters(const InitFile& file, std::vector<LayerSpec> layers,
+                                            const ImageShape& input, const std::vector<std::string>& classNames,
+                                            const std::string& path)
+{
+    const int stored = file.own ? int(file.own->classNames.size()) : nn::storedOutputCount(file.weights, layers);
+    if (stored > 0 && stored <= nn::kMaxChannels) {  // Otherwise importWeights() says what is wrong with the tensor.
+        layers.back().units = stored;
+    }
+    const auto shapes = nn::layerShapes(layers, input);
+    GOSSIP_TRY(shapes);
+    const Result<std::vector<float>> imported = nn::importWeights(file.weights, layers, *shapes, path);
+    GOSSIP_TRY(imported);
+
+    const auto rows = std::size_t(layers.back().units);
+    StoredOutputs outputs(classNames.size());
+    for (std::size_t i = 0; i < outputs.size(); ++i) {
+        if (file.own) {
+            outputs[i] = findClassName(file.own->classNames, classNames[i]);
+        } else if (rows == outputs.size()) {
+            outputs[i] = i;
+        }
+    }
+    std::span<const float> last = std::span(*imported).last(nn::totalCount(shapes->back().parameters));
+    std::vector<float> parameters(imported->begin(), imported->end() - std::ptrdiff_t(last.size()));
+    for (const nn::ParameterShape& tensor : shapes->back().parameters) {
+        appendRows(last.first(tensor.count()), rows, outputs, parameters);
+        last = last.subspan(tensor.count());
+    }
+    return parameters;
+}
+
+}  // namespace
+
+Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& dataset, const InitialModel& saved)
+{
+    const std::string& path = scenario.model.init;
+    if (path.empty()) {
+        return InitialModel();
+    }
+    const Result<ImageShape> input = networkInputShape(scenario.training.augment, dataset.modelInputs().shape);
+    GOSSIP_TRY(input);
+    const Result<std::vector<LayerSpec>> layers = resolveModel(scenario.model, *input, int(dataset.classNames.size()));
+    GOSSIP_TRY(layers);
+    if (!saved.parameters.empty()) {
+        const std::size_t means = saved.scaling.mean.size();
+        if (saved.parameters.size() != parameterCount(*layers, *input) || saved.scaling.deviation.size() != means ||
+            (means != 0 && means != std::size_t(input->channels))) {
+            return error(GOSSIP_TEXT("The run cannot be resumed with another model or other data."));
+        }
+        return saved;
+    }
+    const Result<InitFile> file = readInitFile(path);
+    GOSSIP_TRY(file);
+    Result<data::Standardization> scaling = data::Standardization();
+    if (file->own) {
+        GOSSIP_TRY(checkSameBackbone(*file->own, dataset, path));
+        scaling = keptStandardization(*file->own, dataset, path);
+        GOSSIP_TRY(scaling);
+        GOSSIP_TRY(checkSameLayers(file->own->layers, *layers, path));
+    }
+    Result<std::vector<float>> parameters = fittedParameters(*file, *layers, *input, dataset.classNames, path);
+    GOSSIP_TRY(parameters);
+    InitialModel initial{std::move(*parameters), std::move(*scaling)};
+    if (file->own) {
+        initial.trainedImages = file->own->trainedImages;
+        std::ranges::copy_if(file->own->classNames, std::back_inserter(initial.droppedClasses),
+                             [&dataset](const std::string& name) { return !findClassName(dataset.classNames, name); });
+    } else if (nn::storedOutputCount(file->weights, *layers) == int(dataset.classNames.size())) {
+        initial.assumedClasses = dataset.classNames;
+    }
+    return initial;
+}
+
+std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Dataset& dataset)
+{
+    constexpr std::size_t kMaxImages = 100'000;  // They take 2 MB in a model file.
+    std::set<std::uint64_t> all(initial.trainedImages.begin(), initial.trainedImages.end());
+    if (!dataset.train.names.empty()) {
+        std::ranges::copy(data::imageChecksums(dataset.train), std::inserter(all, all.end()));
+    }
+    return {all.begin(), std::next(all.begin(), std::ptrdiff_t(std::min(all.size(), kMaxImages)))};
+}
+
+std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& dataset)
+{
+    if (initial.trainedImages.empty()) {
+        return 0;
+    }
+    const std::set<std::uint64_t> seen(initial.trainedImages.begin(), initial.trainedImages.end());
+    return std::size_t(std::ranges::count_if(data::imageChecksums(dataset.test),
+                                             [&seen](std::uint64_t image) { return seen.contains(image); }));
+}
+
+}  // namespace gossip::io

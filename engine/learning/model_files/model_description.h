@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/learning/model_files/onnx_writer.h"
+
+#include <string>
+#include <string_view>
+
+namespace gossip::io {
+
+/// The value of `format` in a description. It also appears near the top of predict.py, and so identifies both files.
+inline constexpr const char* kModelDescriptionFormat = "gossiplab-model";
+
+/// Returns the JSON document that tells other programs how to use a model: its classes, its decision threshold, its
+/// input and outputs, and how a file becomes its input. resources/docs/files.md defines the keys, and predict.py reads
+/// them.
+/// \param onnx  The result of toOnnx() for \p model.
+std::string describeModel(const TrainedModel& model, std::string_view onnx);
+
+}  // namespace gossip::io

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/model_export.h"
+
+#include "engine/core/system/atomic_file.h"
+#include "engine/core/system/files.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/model_files/model_description.h"
+#include "engine/learning/model_files/predict_script.h"  // Generated from predict.py.
+#include "engine/learning/model_files/safetensors.h"
+
+#include <cstddef>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+namespace gossip::io {
+
+namespace {
+
+/// Returns true if something other than a model's description or script exists at \p path.
+bool isUnrelatedFile(const std::string& path)
+{
+    constexpr std::size_t kHeadBytes = 1024;
+    std::error_code unknown;  // Ignored: writing the file reports a better error.
+    if (!std::filesystem::exists(path, unknown)) {
+        return false;
+    }
+    return !std::filesystem::is_regular_file(path, unknown) ||  // Opening a pipe could block forever.
+           platform::readFile(path, kHeadBytes).value_or("").find(kModelDescriptionFormat) == std::string::npos;
+}
+
+}  // namespace
+
+Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path)
+{
+    Result<std::string> onnx = toOnnx(model);
+    GOSSIP_TRY(onnx);
+    std::string description = describeModel(model, *onnx);
+    std::vector<ExportedFile> files;
+    files.push_back({path, std::move(*onnx)});
+    if (model.backboneSource.empty()) {
+        files.push_back({path + ".json", std::move(description)});
+        files.push_back({path + ".py", kPredictScript});
+    }
+    return files;
+}
+
+Result<void> writeModel(const TrainedModel& model, const std::string& path)
+{
+    if (toLowerAscii(path).ends_with(".safetensors")) {
+        const Result<std::string> bytes = toSafetensors(model);
+        return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
+    }
+    const Result<std::vector<ExportedFile>> files = onnxFiles(model, path);
+    GOSSIP_TRY(files);
+    for (const ExportedFile& file : *files) {
+        if (file.path != path && isUnrelatedFile(file.path)) {
+            return error(GOSSIP_TEXT("Exporting the model would overwrite %1, which is not part of a model. Move that "
+                                     "file or choose another name."),
+                         {file.path});
+        }
+    }
+    for (const ExportedFile& file : *files) {
+        GOSSIP_TRY(platform::writeFileAtomically(file.path, file.bytes));
+    }
+    return {};
+}
+
+}  // namespace gossip::io

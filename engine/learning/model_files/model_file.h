@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/scores/inspection.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Loads the trained models written by Run::exportModel() and classifies new samples with them.
+namespace gossip {
+
+/// A model's prediction for one sample.
+struct Prediction {
+    int label = 0;                     ///< The most probable class.
+    std::vector<float> probabilities;  ///< One value per class.
+};
+
+/// An immutable trained model, loaded from an ONNX file and ready for inference.
+/// Threading: any number of threads may use it concurrently. Each concurrent call needs its own scratch memory.
+class ModelFile {
+public:
+    /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
+    /// or truncated. If the file holds only a head (see RunOptions::writesBackbone), its backbone must be on this PC.
+    /// \param rule  If set, it replaces the stored one, as it does in convert().
+    static Result<std::shared_ptr<const ModelFile>> read(const std::string& path,
+                                                         const std::optional<InspectionRule>& rule = {});
+    /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
+    /// An ONNX file is always written with its backbone.
+    static Result<void> convert(const std::string& from, const std::string& to,
+                                const std::optional<InspectionRule>& rule = {});
+    ~ModelFile();
+
+    [[nodiscard]] const std::vector<std::string>& classNames() const;
+    [[nodiscard]] const ImageShape& shape() const;  ///< The shape of an input sample; columns × 1 × 1 for a table.
+    [[nodiscard]] bool isTabular() const;           ///< True if the model takes table rows instead of images.
+    /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
+    /// dataset.
+    [[nodiscard]] const std::string& preprocessing() const;
+    /// The statistics of the training samples, with one value per channel or table input.
+    [[nodiscard]] const std::vector<float>& mean() const;
+    [[nodiscard]] const std::vector<float>& deviation() const;
+    [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
+    /// For a partial model of a run on several PCs, returns the PCs that its final averaging did not include.
+    [[nodiscard]] const std::vector<std::string>& missingSites() const;
+
+    /// Classifies the sample at \p index.
+    /// \param samples  Must have the shape shape(). Labels are not needed.
+    [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index) const;
+
+private:
+    struct Impl;
+    explicit ModelFile(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+using ModelFilePtr = std::shared_ptr<const ModelFile>;
+
+}  // namespace gossip

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/onnx_metadata.h"
+
+#include "engine/core/checksum.h"
+#include "engine/core/json/json_archive.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/core/text/utf8.h"
+#include "engine/core/version.h"
+#include "engine/learning/model_files/layers_format.h"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <utility>
+
+namespace gossip::io {
+
+namespace {
+
+constexpr std::size_t kMaxModelClasses = 65535;  // Labels are stored in 16 bits.
+constexpr std::size_t kMaxShownPathLength = 4096;
+
+bool isValidNormalization(const data::Standardization& scaling, const ImageShape& shape)
+{
+    const auto channels = std::size_t(std::max(shape.channels, 0));
+    const auto finite = [](float value) { return std::isfinite(value); };
+    return scaling.mean.size() == channels && scaling.deviation.size() == channels &&
+           std::ranges::all_of(scaling.mean, finite) &&
+           std::ranges::all_of(scaling.deviation, [&](float value) { return finite(value) && value > 0.0F; });
+}
+
+/// The names are shown in warnings, so they must be few, short and free of control characters.
+bool hasValidMissingSites(const TrainedModel& model)
+{
+    constexpr std::size_t kMaxNameLength = 200;
+    const auto isPrintable = [](const std::string& name) { return name == truncateForDisplay(name, kMaxNameLength); };
+    return !model.missingSites.empty() && model.missingSites.size() <= std::size_t(kMaxMembers) &&
+           std::all_of(model.missingSites.begin(), model.missingSites.end(), isPrintable);
+}
+
+/// Returns the value of a metadata entry, or an empty string if it is missing.
+std::string metadataValue(const Metadata& metadata, const char* key)
+{
+    const auto found = metadata.find(key);
+    return found == metadata.end() ? std::string() : found->second;
+}
+
+void shapeField(JsonArchive& json, const char* key, ImageShape& shape)
+{
+    std::vector<int> sides{shape.channels, shape.height, shape.width};
+    json.field(key, sides);
+    json.require(key, sides.size() == 3);
+    sides.resize(3);
+    shape = {sides[0], sides[1], sides[2]};
+}
+
+void modelInputFields(JsonArchive& json, TrainedModel& model)
+{
+    json.field("table", model.isTable);
+    shapeField(json, "shape", model.sampleShape);
+    shapeField(json, "window", model.input);
+    json.field("mean", model.mean);
+    json.field("deviation", model.deviation);
+}
+
+void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
+{
+    json.field("good_class", rule.goodClass);
+    json.field("threshold", rule.threshold);
+    if (json.isReading() || rule.isSetByHand) {
+        json.optionalField("set_by_hand", rule.isSetByHand);
+    }
+}
+
+/// Lists the entries of every model whose values are JSON, except for its layers.
+void modelEntries(JsonArchive& json, TrainedModel& model)
+{
+    json.field("class_names", model.classNames);
+    json.require("class_names", !model.classNames.empty() && model.classNames.size() <= kMaxModelClasses);
+    json.field("input", model, modelInputFields);
+    json.require("input", isValidNormalization({model.mean, model.deviation}, model.input));
+    if (json.isReading() || !model.inspection.goodClass.empty()) {
+        json.optionalField("inspection", model.inspection, inspectionRuleFields);
+    }
+    json.optionalField("missing_sites", model.missingSites);
+    if (json.isReading() && !json.input("missing_sites").is_null()) {
+        json.require("missing_sites", hasValidMissingSites(model));
+    }
+    json.optionalField("trained_images", model.trainedImages);
+}
+
+/// Like modelEntries(), for a model with a backbone.
+void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
+{
+    json.field("backbone", backbone, [](JsonArchive& entry, Backbone& identity) {
+        entry.field("name", identity.name);
+        entry.require("name", identity.name == truncateForDisplay(identity.name, kMaxShownPathLength));
+        entry.field("checksum", identity.checksum);
+    });
+    json.field("pixel_statistics", model.pixelStatistics, [](JsonArchive& entry, data::Standardization& statistics) {
+        entry.field("mean", statistics.mean);
+        entry.field("deviation", statistics.deviation);
+    });
+    json.require("pixel_statistics", isValidNormalization(model.pixelStatistics, model.sampleShape));
+    if (model.backboneSource.empty()) {
+        json.field("backbone_stages", backbone.stageEnds);
+    }
+}
+
+void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* key, std::vector<LayerSpec>& layers)
+{
+    const Result<scenario::Json> list = scenario::parseStrictJson(metadataValue(metadata, key));
+    const auto read = list ? scenario::layersFormat().read(*list, key) : list.error();
+    json.require(key, bool(read));
+    layers = read ? *read : std::vector<LayerSpec>();
+}
+
+}  // namespace
+
+Metadata metadataOf(TrainedModel model)
+{
+    JsonArchive json;
+    modelEntries(json, model);
+    json.derived("layers", scenario::layersFormat().write(model.layers));
+    Metadata metadata{{kProvenanceName, model.provenance}};
+    if (!model.preprocessing.empty()) {
+        metadata["preprocessing"] = model.preprocessing;
+    }
+    if (model.backbone) {
+        Backbone backbone{model.backbone->name, model.backbone->checksum, {}, model.backbone->stageEnds, {}};
+        backboneEntries(json, model, backbone);
+        if (model.backboneSource.empty()) {
+            json.derived("backbone_layers", scenario::layersFormat().write(model.backbone->layers));
+        } else {
+            metadata["backbone_source"] = model.backboneSource;
+        }
+    }
+    for (const auto& [key, value] : json.output().items()) {
+        // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
+        metadata[key] = value.dump(-1, ' ', false, JsonArchive::Output::error_handler_t::replace);
+    }
+    return metadata;
+}
+
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters)
+{
+    JsonArchive::Input entries = JsonArchive::Input::object();
+    for (const auto& [key, value] : metadata) {
+        entries[key] = JsonArchive::Input::parse(value, nullptr, false);
+    }
+    JsonArchive json(entries);
+    modelEntries(json, model);
+    readLayersEntry(json, metadata, "layers", model.layers);
+    model.provenance = metadataValue(metadata, kProvenanceName);
+    model.preprocessing = metadataValue(metadata, "preprocessing");
+    if (metadata.contains("backbone")) {
+        const auto backbone = std::make_shared<Backbone>();
+        model.backbone = backbone;
+        model.backboneSource = metadataValue(metadata, "backbone_source");
+        json.require("backbone_source",
+                     model.backboneSource == truncateForDisplay(model.backboneSource, kMaxShownPathLength));
+        backboneEntries(json, model, *backbone);
+        if (model.backboneSource.empty()) {
+            readLayersEntry(json, metadata, "backbone_layers", backbone->layers);
+            backbone->parameters = std::move(backboneParameters);
+        }
+    }
+    return json.invalidKey();
+}
+
+std::string checksumTrailer(std::string_view bytes)
+{
+    // The wire encoding of metadata_props { key: "checksum" value: "0123abcd" }.
+    return std::string("\x72\x14\x0A\x08"
+                       "checksum"
+                       "\x12\x08") +
+           formatChecksum(checksum(bytes));
+}
+
+}  // namespace gossip::io

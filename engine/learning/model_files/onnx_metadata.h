@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/learning/model_files/onnx_writer.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The metadata that a model file stores next to its graph, so that this program can load it again.
+namespace gossip::io {
+
+using Metadata = std::map<std::string, std::string>;  ///< The values are plain text or JSON.
+
+/// Returns the entries `class_names`, `gossiplab` (see provenanceJson()), `layers` (as in a scenario), `input` (the
+/// size, crop and normalization that the graph also applies before the first layer) and, if present, `preprocessing`
+/// and `inspection`. A backbone adds `backbone` (its name and checksum), `pixel_statistics`, and either
+/// `backbone_source` or `backbone_layers` and `backbone_stages`.
+Metadata metadataOf(TrainedModel model);
+
+/// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.
+/// \param backboneParameters  Become those of the backbone, if the model has one.
+/// \return The name of the first missing or invalid entry, or an empty string on success.
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters = {});
+
+/// Returns a serialized `checksum` metadata entry to append to the ONNX file \p bytes. This works because fields
+/// appended to a Protocol BufferPool message become part of it.
+std::string checksumTrailer(std::string_view bytes);
+
+}  // namespace gossip::io

@@ -1,0 +1,470 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/onnx_writer.h"
+
+#include "engine/core/version.h"
+#include "engine/learning/model_files/onnx_metadata.h"
+#include "engine/learning/nn/layers/normalization.h"
+#include "engine/learning/nn/layers/residual.h"
+#include "engine/learning/nn/shapes.h"
+
+#include <onnx/checker.h>
+#include <onnx/onnx_pb.h>
+#include <onnx/shape_inference/implementation.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <exception>
+#include <span>
+#include <utility>
+
+namespace gossip::io {
+
+namespace {
+
+using Dims = std::vector<std::int64_t>;
+
+constexpr int kIrVersion = 8;  // The IR version of ONNX 1.10 to 1.12.
+constexpr int kOpset = 13;     // Supported by every runtime since 2020.
+constexpr const char* kOwnDomain = "gossiplab";
+
+Error onnxExportError(const std::string& what)
+{
+    return error(GOSSIP_TEXT("The model cannot be exported to ONNX: %1"), {what});
+}
+
+/// Returns the shapes of the backbone's layers. The images must be within the limits of hasConsistentInput().
+Result<std::vector<nn::LayerShape>> backboneShapes(const TrainedModel& model)
+{
+    const ImageShape& images = model.sampleShape;
+    const int factor = backboneEnlargement(images);
+    return nn::extractorShapes(model.backbone->layers, {3, images.height * factor, images.width * factor});
+}
+
+bool backboneFitsHead(const TrainedModel& model)
+{
+    const Backbone& backbone = *model.backbone;
+    const auto shapes = backboneShapes(model);
+    if (!shapes || nn::totalCount(nn::parameterShapes(*shapes)) != backbone.parameters.size()) {
+        return false;
+    }
+    std::size_t begin = 0;
+    std::size_t features = 0;
+    for (const std::size_t end : backbone.stageEnds) {
+        if (end <= std::exchange(begin, end) || end > shapes->size()) {
+            return false;
+        }
+        features += 2 * std::size_t((*shapes)[end - 1].out.channels);
+    }
+    return begin == shapes->size() && features == std::size_t(model.input.channels);
+}
+
+/// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.
+class GraphBuilder {
+public:
+    GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)
+        : m_graph(graph),
+          m_model(model),
+          m_current(model.isTable ? kTableInputName : kImageInputName),
+          m_flat(model.isTable),
+          m_remaining(model.parameters)
+    {}
+
+    Result<void> build();
+
+private:
+    void addInputsAndOutputs();
+    void addCenterCrop();
+    void addBackbone();
+    void addBackbonePlaceholder();
+    void addNormalization(std::span<const float> mean, std::span<const float> deviation);
+    void addLayer(const LayerSpec& layer, const nn::LayerShape& shape);
+    void addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters);
+    void addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters);
+    void addResidualBlock(const LayerSpec& block, const ImageShape& in, std::span<const std::string> parameters);
+    void addReshape(const Dims& dims);
+    [[nodiscard]] std::string constantName() const { return "constant_" + std::to_string(m_graph.node_size()); }
+    void flattenOnce();
+
+    onnx::NodeProto& addNode(const char* type, const std::vector<std::string>& constants = {});
+    void addInitializer(const std::string& name, const Dims& dims, std::span<const float> values);
+    void addInitializer(const std::string& name, const Dims& values);
+
+    onnx::GraphProto& m_graph;
+    const TrainedModel& m_model;
+    std::string m_current;               // Name of the latest node's output.
+    bool m_flat;                         // True once the output has the shape N × values.
+    std::span<const float> m_remaining;  // The parameters of the layers that have not been added yet.
+    std::string m_prefix;                // Precedes the names of tensors.
+};
+
+void addAttribute(onnx::NodeProto& node, const char* name, std::int64_t value)
+{
+    onnx::AttributeProto& attribute = *node.add_attribute();
+    attribute.set_name(name);
+    attribute.set_type(onnx::AttributeProto::INT);
+    attribute.set_i(value);
+}
+
+void addAttribute(onnx::NodeProto& node, const char* name, const Dims& values)
+{
+    onnx::AttributeProto& attribute = *node.add_attribute();
+    attribute.set_name(name);
+    attribute.set_type(onnx::AttributeProto::INTS);
+    for (const std::int64_t value : values) {
+        attribute.add_ints(value);
+    }
+}
+
+void addTextAttribute(onnx::NodeProto& node, const char* name, const char* text)
+{
+    onnx::AttributeProto& attribute = *node.add_attribute();
+    attribute.set_name(name);
+    attribute.set_type(onnx::AttributeProto::STRING);
+    attribute.set_s(text);
+}
+
+void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& attributes, const LayerSpec& layer)
+{
+    for (const nn::OnnxAttribute& attribute : attributes) {
+        if (attribute.member != nullptr) {
+            addAttribute(node, attribute.name, Dims(std::size_t(attribute.repeats), layer.*attribute.member));
+        } else if (!attribute.list.empty()) {
+            addAttribute(node, attribute.name, Dims(attribute.list.begin(), attribute.list.end()));
+        } else {
+            addAttribute(node, attribute.name, attribute.value);
+        }
+    }
+}
+
+/// Declares a float tensor with the dynamic batch dimension "N" followed by \p dims.
+void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dims& dims)
+{
+    value.set_name(name);
+    onnx::TypeProto::Tensor& tensor = *value.mutable_type()->mutable_tensor_type();
+    tensor.set_elem_type(onnx::TensorProto::FLOAT);
+    tensor.mutable_shape()->add_dim()->set_dim_param("N");
+    for (const std::int64_t dim : dims) {
+        tensor.mutable_shape()->add_dim()->set_dim_value(dim);
+    }
+}
+
+onnx::NodeProto& GraphBuilder::addNode(const char* type, const std::vector<std::string>& constants)
+{
+    onnx::NodeProto& node = *m_graph.add_node();
+    node.set_op_type(type);
+    node.set_name(std::string(type) + "_" + std::to_string(m_graph.node_size()));
+    node.add_input(m_current);
+    for (const std::string& constant : constants) {
+        node.add_input(constant);
+    }
+    m_current = node.name() + "_output";
+    node.add_output(m_current);
+    return node;
+}
+
+void GraphBuilder::addInitializer(const std::string& name, const Dims& dims, std::span<const float> values)
+{
+    onnx::TensorProto& tensor = *m_graph.add_initializer();
+    tensor.set_name(name);
+    tensor.set_data_type(onnx::TensorProto::FLOAT);
+    for (const std::int64_t dim : dims) {
+        tensor.add_dims(dim);
+    }
+    tensor.mutable_float_data()->Add(values.begin(), values.end());
+}
+
+void GraphBuilder::addInitializer(const std::string& name, const Dims& values)
+{
+    onnx::TensorProto& tensor = *m_graph.add_initializer();
+    tensor.set_name(name);
+    tensor.set_data_type(onnx::TensorProto::INT64);
+    tensor.add_dims(std::int64_t(values.size()));
+    tensor.mutable_int64_data()->Add(values.begin(), values.end());
+}
+
+void GraphBuilder::addInputsAndOutputs()
+{
+    const ImageShape& shape = m_model.sampleShape;
+    declareFloatTensor(*m_graph.add_input(), m_current.c_str(),
+                       m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
+    // A second output would be a trap: OpenCV returns only one by default, and not necessarily the first.
+    declareFloatTensor(*m_graph.add_output(), kProbabilitiesOutputName, {std::int64_t(m_model.classNames.size())});
+}
+
+void GraphBuilder::addCenterCrop()
+{
+    const ImageShape& full = m_model.sampleShape;
+    const ImageShape& cropped = m_model.input;
+    if (full == cropped) {
+        return;
+    }
+    const std::int64_t top = (full.height - cropped.height) / 2;
+    const std::int64_t left = (full.width - cropped.width) / 2;
+    addInitializer("crop_starts", {top, left});
+    addInitializer("crop_ends", {top + cropped.height, left + cropped.width});
+    addInitializer("crop_axes", {2, 3});
+    addNode("Slice", {"crop_starts", "crop_ends", "crop_axes"});
+}
+
+void GraphBuilder::addBackbone()
+{
+    const Backbone& backbone = *m_model.backbone;
+    m_prefix = kBackboneTensorPrefix;
+    m_remaining = backbone.parameters;
+    addNormalization(kBackboneMean, kBackboneDeviation);  // Broadcasting turns a gray image into three channels.
+    if (const auto factor = float(backboneEnlargement(m_model.sampleShape)); factor > 1.0F) {
+        addInitializer("enlargement", {4}, std::array{1.0F, 1.0F, factor, factor});
+        onnx::NodeProto& resize = addNode("Resize", {"", "enlargement"});
+        addTextAttribute(resize, "mode", "linear");
+        // Interpolating between pixel centers is the default, but OpenCV refuses a node that does not say so.
+        addTextAttribute(resize, "coordinate_transformation_mode", "half_pixel");
+    }
+    const std::vector<nn::LayerShape> shapes = *backboneShapes(m_model);
+    std::vector<std::string> pooled;
+    std::size_t next = 0;
+    for (const std::size_t end : backbone.stageEnds) {
+        for (; next < end; ++next) {
+            addLayer(nn::withDefaults(backbone.layers[next]), shapes[next]);
+        }
+        for (const char* pooling : {"GlobalAveragePool", "GlobalMaxPool"}) {
+            const onnx::NodeProto& node = addNode(pooling);
+            pooled.push_back(std::exchange(m_current, node.input(0)));
+        }
+    }
+    m_current = pooled.front();
+    addAttribute(addNode("Concat", {pooled.begin() + 1, pooled.end()}), "axis", 1);
+    flattenOnce();
+    m_prefix.clear();
+    m_remaining = m_model.parameters;
+}
+
+void GraphBuilder::addBackbonePlaceholder()
+{
+    addNode("ThisFileLacksItsBackbone_ExportTheModelWithGossipLab").set_domain(kOwnDomain);
+    declareFloatTensor(*m_graph.add_value_info(), m_current.c_str(), {m_model.input.channels});
+    m_flat = true;
+}
+
+void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const float> deviation)
+{
+    const auto channels = std::int64_t(mean.size());
+    const Dims perChannel = m_flat ? Dims{1, channels} : Dims{1, channels, 1, 1};
+    addInitializer(m_prefix + "pixel_mean", perChannel, mean);
+    addInitializer(m_prefix + "pixel_deviation", perChannel, deviation);
+    addNode("Sub", {m_prefix + "pixel_mean"});
+    addNode("Div", {m_prefix + "pixel_deviation"});
+}
+
+void GraphBuilder::flattenOnce()
+{
+    if (!std::exchange(m_flat, true)) {
+        addAttribute(addNode("Flatten"), "axis", 1);
+    }
+}
+
+void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
+{
+    if (nn::descriptorOf(layer.kind).input == nn::LayerInput::flat) {
+        flattenOnce();
+    }
+    std::vector<std::string> names;
+    for (const nn::ParameterShape& parameter : shape.parameters) {
+        addInitializer(m_prefix + parameter.name, Dims(parameter.dims.begin(), parameter.dims.end()),
+                       m_remaining.first(parameter.count()));
+        m_remaining = m_remaining.subspan(parameter.count());
+        names.push_back(m_prefix + parameter.name);
+    }
+    addNodes(layer, shape.in, names);
+}
+
+/// \param parameters  The names of the layer's initializers.
+void GraphBuilder::addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters)
+{
+    if (layer.kind == LayerKind::averagePool && layer.padding > 0) {
+        // OpenCV ignores count_include_pad, so the zeros are added by a node of their own.
+        const std::string pads = constantName();
+        addInitializer(pads, {0, 0, layer.padding, layer.padding, 0, 0, layer.padding, layer.padding});
+        addNode("Pad", {pads});
+        LayerSpec unpadded = layer;
+        unpadded.padding = 0;
+        addNodes(unpadded, in, parameters);
+        return;
+    }
+    if (layer.kind == LayerKind::groupNorm) {
+        addGroupNorm(layer.groups, in, parameters);
+    } else if (layer.kind == LayerKind::residual) {
+        addResidualBlock(layer, in, parameters);
+    }
+    std::vector<std::string> values{m_current};
+    for (const nn::OnnxOperator& onnxOperator : nn::descriptorOf(layer.kind).onnx) {
+        std::vector<std::string> others;
+        for (const std::size_t input : std::span(onnxOperator.inputs).subspan(1)) {
+            others.push_back(values[input]);
+        }
+        if (onnxOperator.constant != nullptr) {
+            const auto constant = float(layer.*onnxOperator.constant);
+            others.push_back(constantName());
+            addInitializer(others.back(), {}, {&constant, 1});
+        }
+        others.insert(others.end(), parameters.begin(), parameters.end());
+        m_current = values[onnxOperator.inputs.front()];
+        addAttributes(addNode(onnxOperator.type, others), onnxOperator.attributes, layer);
+        values.push_back(m_current);
+    }
+}
+
+void GraphBuilder::addReshape(const Dims& dims)
+{
+    const std::string name = constantName();
+    addInitializer(name, dims);
+    addNode("Reshape", {name});
+}
+
+/// Opset 13 has no group normalization, so each group is normalized as one channel of an instance.
+void GraphBuilder::addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters)
+{
+    constexpr std::int64_t kSameBatch = 0;
+    addReshape({kSameBatch, groups, std::int64_t(in.size()) / groups});
+    const std::vector<std::string> identity{constantName() + "_ones", constantName() + "_zeros"};
+    addInitializer(identity[0], {groups}, std::vector<float>(std::size_t(groups), 1.0F));
+    addInitializer(identity[1], {groups}, std::vector<float>(std::size_t(groups), 0.0F));
+    onnx::AttributeProto& epsilon = *addNode("InstanceNormalization", identity).add_attribute();
+    epsilon.set_name("epsilon");
+    epsilon.set_type(onnx::AttributeProto::FLOAT);
+    epsilon.set_f(nn::kGroupNormEpsilon);
+    addReshape({kSameBatch, in.channels, in.height, in.width});
+    const auto applyToChannels = [&](const char* type, const std::string& parameter) {
+        const std::string images = std::exchange(m_current, parameter);
+        addReshape({in.channels, 1, 1});
+        const std::string perChannel = std::exchange(m_current, images);
+        addNode(type, {perChannel});
+    };
+    applyToChannels("Mul", parameters[0]);
+    applyToChannels("Add", parameters[1]);
+}
+
+void GraphBuilder::addResidualBlock(const LayerSpec& block, const ImageShape& in,
+                                    std::span<const std::string> parameters)
+{
+    const std::string input = m_current;
+    const auto addBranch = [&](const nn::ResidualBranch& branch) {
+        m_current = input;
+        for (std::size_t i = 0; i < branch.layers.size(); ++i) {
+            const std::size_t count = branch.shapes[i].parameters.size();
+            addNodes(branch.layers[i], branch.shapes[i].in, parameters.first(count));
+            parameters = parameters.subspan(count);
+        }
+        return m_current;
+    };
+    const nn::ResidualBranches branches = nn::residualBranches(block, in);
+    const std::string main = addBranch(branches.main);
+    addBranch(branches.shortcut);
+    addNode("Add", {main});
+    addNode("Relu");
+}
+
+Result<void> GraphBuilder::build()
+{
+    const auto channels = std::size_t(m_model.input.channels);
+    if (m_model.mean.size() != channels || m_model.deviation.size() != channels) {
+        return onnxExportError("its scaling does not fit " + std::to_string(channels) + " channels");
+    }
+    if (!hasConsistentInput(m_model)) {
+        return onnxExportError("its first layer takes more than the images hold");
+    }
+    const auto shapes = nn::layerShapes(m_model.layers, m_model.input);
+    if (!shapes) {
+        return onnxExportError(shapes.error().str());
+    }
+    if (!hasParameters(m_model, nn::parameterShapes(*shapes))) {
+        return onnxExportError("its parameters do not fit its layers");
+    }
+    addInputsAndOutputs();
+    if (!m_model.backbone) {
+        addCenterCrop();
+    } else if (m_model.backboneSource.empty()) {
+        addBackbone();
+    } else {
+        addBackbonePlaceholder();
+    }
+    addNormalization(m_model.mean, m_model.deviation);
+    for (std::size_t i = 0; i < shapes->size(); ++i) {
+        addLayer(nn::withDefaults(m_model.layers[i]), (*shapes)[i]);
+    }
+    m_graph.mutable_node()->rbegin()->set_output(0, kLogitsTensorName);
+    m_current = kLogitsTensorName;
+    onnx::NodeProto& softmax = addNode("Softmax");
+    addAttribute(softmax, "axis", 1);
+    softmax.set_output(0, kProbabilitiesOutputName);
+    return {};
+}
+
+}  // namespace
+
+bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected)
+{
+    return std::ranges::equal(model.dims, expected, {}, {}, &nn::ParameterShape::dims) &&
+           model.parameters.size() == nn::totalCount(expected);
+}
+
+bool hasConsistentInput(const TrainedModel& model)
+{
+    const ImageShape& full = model.sampleShape;
+    const ImageShape& input = model.input;
+    if (full.height < 1 || full.width < 1 || std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
+        return false;
+    }
+    if (!model.backbone) {
+        return full.channels == input.channels && full.height >= input.height && full.width >= input.width;
+    }
+    return !model.isTable && (full.channels == 1 || full.channels == 3) && input.height == 1 && input.width == 1 &&
+           (!model.backboneSource.empty() || backboneFitsHead(model));
+}
+
+data::Standardization sampleStatistics(const TrainedModel& model)
+{
+    return model.backbone ? model.pixelStatistics : data::Standardization{model.mean, model.deviation};
+}
+
+Result<std::string> toOnnx(const TrainedModel& model)
+{
+    onnx::ModelProto proto;
+    proto.set_ir_version(kIrVersion);
+    proto.set_producer_name("gossiplab");
+    proto.set_producer_version(programVersion());
+    proto.set_doc_string(model.isTable ? "Rows of a table as floats, N x columns; the graph normalizes them."
+                                       : "Resized images as 0-255 floats, N x C x H x W; the graph normalizes them.");
+    onnx::OperatorSetIdProto& opset = *proto.add_opset_import();
+    opset.set_domain("");
+    opset.set_version(kOpset);
+    if (!model.backboneSource.empty()) {
+        onnx::OperatorSetIdProto& own = *proto.add_opset_import();
+        own.set_domain(kOwnDomain);
+        own.set_version(1);
+    }
+    proto.mutable_graph()->set_name("gossiplab");
+    const Result<void> built = GraphBuilder(*proto.mutable_graph(), model).build();
+    GOSSIP_TRY(built);
+    for (const auto& [key, value] : metadataOf(model)) {
+        onnx::StringStringEntryProto& entry = *proto.add_metadata_props();
+        entry.set_key(key);
+        entry.set_value(value);
+    }
+    try {
+        onnx::checker::check_model(proto);
+        // Strict mode (1) also verifies that the outputs have the declared shapes.
+        onnx::shape_inference::InferShapes(proto, onnx::OpSchemaRegistry::Instance(),
+                                           onnx::ShapeInferenceOptions(true, 1));
+    } catch (const std::exception& exception) {
+        return onnxExportError(exception.what());
+    }
+    std::string bytes;
+    if (!proto.SerializeToString(&bytes)) {
+        return onnxExportError("it is larger than the 2 GB that the format allows");
+    }
+    bytes += checksumTrailer(bytes);
+    return bytes;
+}
+
+}  // namespace gossip::io

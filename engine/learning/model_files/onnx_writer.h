@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/backbone/backbone.h"
+#include "engine/learning/data/batches.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/nn/layer_descriptor.h"
+#include "engine/learning/scores/inspection.h"
+
+#include <string>
+#include <vector>
+
+namespace gossip::io {
+
+inline constexpr const char* kImageInputName = "images";
+inline constexpr const char* kTableInputName = "rows";
+inline constexpr const char* kProbabilitiesOutputName = "probabilities";
+inline constexpr const char* kLogitsTensorName = "logits";  ///< The input of the softmax.
+inline constexpr const char* kBackboneTensorPrefix = "backbone.";
+
+/// A trained model with everything that is needed to use it outside Gossip Lab.
+struct TrainedModel {
+    std::vector<LayerSpec> layers;  ///< The resolved layers.
+    ImageShape sampleShape;         ///< The shape of an input sample; columns × 1 × 1 for a table.
+    bool isTable = false;           ///< True if the samples are table rows instead of images.
+    ImageShape input;               ///< The shape of the first layer's input, which is the center crop of a sample.
+    /// The dimensions of each parameter tensor in PyTorch layout (nn::ParameterView::dims).
+    std::vector<std::vector<int>> dims;
+    std::vector<float> parameters;  ///< The tensors without padding, concatenated in the order of `dims`.
+    std::vector<float> mean;        ///< Per channel, for pixel values from 0 to 255. For a table, per column.
+    std::vector<float> deviation;
+    std::vector<std::string> classNames;
+    std::string provenance;     ///< The result of provenanceJson().
+    std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
+    InspectionRule inspection;  ///< Its good class is empty if there is no rule.
+    /// For a partial model of a run on several PCs: the PCs that its final averaging did not include.
+    std::vector<std::string> missingSites;
+    /// If it is set, `layers` are the head, `input` is features × 1 × 1, and `mean` and `deviation` are per feature.
+    BackbonePtr backbone;
+    /// Unless it is empty, the model's file holds only the head, and this is the value for loadBackbone(). Of a
+    /// backbone that was read from such a file, only the name and the checksum are known.
+    std::string backboneSource;
+    /// With a backbone: the statistics of the training images per channel. They reveal a change of lighting.
+    data::Standardization pixelStatistics;
+    /// The result of trainedImages(), by which a run that continues this model recognizes test images that it has seen.
+    std::vector<std::uint64_t> trainedImages;
+};
+
+/// Returns true if the dimensions and the number of the model's parameters are those of \p expected.
+bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected);
+
+/// Returns true if the first layer can read the samples: a center crop of them, or the features of the backbone.
+bool hasConsistentInput(const TrainedModel& model);
+
+/// Returns the statistics of the training samples, per channel or table input.
+data::Standardization sampleStatistics(const TrainedModel& model);
+
+/// Serializes the model as ONNX (opset 13). The input "images" holds N×C×H×W floats from 0 to 255, with a dynamic N;
+/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The only output
+/// is "probabilities", N×classes. The metadata hold the class names, the provenance and everything
+/// else that fromOnnx() needs. The result passes the ONNX checker.
+///
+/// The backbone is part of the graph. With TrainedModel::backboneSource, an operator that no runtime knows stands in
+/// for it, and its name says what to do.
+Result<std::string> toOnnx(const TrainedModel& model);
+
+}  // namespace gossip::io

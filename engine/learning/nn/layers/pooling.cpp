@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/nn/layers/pooling.h"
+
+namespace gossip::nn {
+
+int poolingStride(const LayerSpec& layer)
+{
+    return withDefaults(layer).stride;
+}
+
+std::vector<LayerField> poolingFields()
+{
+    return {
+        {.key = "kernel", .member = &LayerSpec::kernel, .minimum = 1, .maximum = 64},
+        {.key = "stride", .member = &LayerSpec::stride, .minimum = 0, .maximum = 64, .defaultsTo = &LayerSpec::kernel},
+        {.key = "padding", .member = &LayerSpec::padding, .minimum = 0, .maximum = 64, .lessThan = &LayerSpec::kernel}};
+}
+
+Result<LayerShape> poolingShape(const LayerContext& context)
+{
+    // With padding of more than half the kernel, some windows would cover no input pixel.
+    const Result<ImageShape> out = context.slideWindow(context.in.channels, context.spec.kernel / 2);
+    GOSSIP_TRY(out);
+    return LayerShape{context.in, *out};
+}
+
+}  // namespace gossip::nn

@@ -1,0 +1,353 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/nn/net.h"
+
+#include "engine/core/aligned.h"
+#include "engine/core/checksum.h"
+#include "engine/core/philox.h"
+#include "engine/learning/nn/layers/cross_entropy.h"
+#include "engine/learning/nn/layers/fused_convolution.h"
+#include "engine/learning/nn/layers/residual.h"
+#include "engine/learning/nn/net_impl.h"
+#include "engine/learning/nn/shapes.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numeric>
+
+// Provided by libgomp, which oneDNN uses. omp.h is avoided because with clang it belongs to another runtime and may not
+// be installed.
+extern "C" void omp_set_num_threads(int);
+
+namespace gossip::nn {
+namespace {
+
+constexpr std::size_t kMaxBatchActivations = 500'000'000;  // Floats per pass (2 GB).
+
+using Layers = std::vector<std::unique_ptr<Layer>>;
+
+/// What all layers of a network share.
+struct LayerSetting {
+    bool usesFusedConvolutions;
+    ParameterTable& table;
+    std::shared_ptr<DropoutCounter> dropoutCounter = std::make_shared<DropoutCounter>();
+};
+
+/// Creates the Layer objects of a network, or of one branch of a residual block. A ReLU is fused into the layer before
+/// it if that can fuse it. If max pooling follows, the backward ReLU moves after the pooling, where the tensors are
+/// smaller. This is valid because a maximum is positive exactly when the value it came from is.
+class LayerFactory {
+public:
+    /// \param branch  names the branch; empty for a whole network
+    LayerFactory(const std::vector<LayerSpec>& specs, const std::vector<LayerShape>& shapes,
+                 const LayerSetting& setting, std::string branch = {})
+        : m_specs(specs),
+          m_shapes(shapes),
+          m_setting(setting),
+          m_branch(std::move(branch))
+    {}
+
+    Layers make()
+    {
+        for (std::size_t i = 0; i < m_specs.size(); ++i) {
+            append(i);
+        }
+        return std::move(m_layers);
+    }
+
+private:
+    [[nodiscard]] std::string nameAt(std::size_t i) const
+    {
+        return (m_branch.empty() ? "layer" : m_branch) + std::to_string(i);
+    }
+
+    /// Advances \p i if the next layer is of this kind.
+    bool takeNext(std::size_t& i, LayerKind kind) const
+    {
+        const bool isNext = i + 1 < m_specs.size() && m_specs[i + 1].kind == kind;
+        i += isNext ? 1 : 0;
+        return isNext;
+    }
+
+    void add(std::size_t i, bool isReluFused)
+    {
+        if (const auto create = descriptorOf(m_specs[i].kind).make) {
+            m_layers.push_back(
+                create({nameAt(i), m_specs[i], m_shapes[i], isReluFused, m_setting.table, m_setting.dropoutCounter}));
+        }
+    }
+
+    /// Adds layer \p i and the layers that are fused with it, and advances \p i to the last of them.
+    void append(std::size_t& i)
+    {
+        const std::size_t first = i;
+        const LayerKind kind = m_specs[first].kind;
+        takeNext(i, LayerKind::frozenBatchNorm);  // It is already part of the convolution's parameters.
+        if (kind == LayerKind::residual) {
+            appendResidualBlock(first);
+        } else if (kind == LayerKind::convolution && m_setting.usesFusedConvolutions) {
+            appendFusedConvolution(first, i);
+        } else if (descriptorOf(kind).canFuseRelu && takeNext(i, LayerKind::relu)) {
+            const std::size_t relu = i;
+            add(first, true);
+            if (takeNext(i, LayerKind::maxPool)) {
+                add(i, false);
+            }
+            add(relu, true);
+        } else {
+            add(first, false);
+        }
+    }
+
+    void appendFusedConvolution(std::size_t first, std::size_t& i)
+    {
+        FusedConvolution::FusedLayers parts;
+        parts.convolution = m_specs[first];
+        parts.shape = m_shapes[first];
+        parts.isFirst = m_branch.empty() &&
+                        std::ranges::none_of(m_layers, [](const auto& layer) { return layer->hasParameters(); });
+        parts.relu = takeNext(i, LayerKind::relu);
+        if (takeNext(i, LayerKind::maxPool)) {
+            parts.pooling = m_specs[i];
+        }
+        parts.out = m_shapes[i].out;
+        m_layers.push_back(std::make_unique<FusedConvolution>(nameAt(first), parts, m_setting.table));
+    }
+
+    void appendResidualBlock(std::size_t i)
+    {
+        const auto layersOf = [&](const ResidualBranch& branch, const char* name) {
+            return LayerFactory(branch.layers, branch.shapes, m_setting, nameAt(i) + name).make();
+        };
+        const ResidualBranches branches = residualBranches(m_specs[i], m_shapes[i].in, nameAt(i));
+        m_layers.push_back(
+            makeResidualBlock(layersOf(branches.main, ".main"), layersOf(branches.shortcut, ".shortcut")));
+    }
+
+    const std::vector<LayerSpec>& m_specs;
+    const std::vector<LayerShape>& m_shapes;
+    const LayerSetting& m_setting;
+    std::string m_branch;
+    Layers m_layers;
+};
+
+Tensor inputTensor(int batch, const ImageShape& shape)
+{
+    return {plainLayout({batch, shape.channels, shape.height, shape.width}), {MemoryRegion::input, 0}, nullptr};
+}
+
+Tensor forwardThrough(ProgramBuilder& builder, const Layers& layers, Tensor tensor)
+{
+    for (const auto& layer : layers) {
+        tensor = layer->forward(builder, tensor);
+    }
+    return builder.reordered(tensor, plainLayout(dimsOf(tensor.layout)));
+}
+
+Program trainingProgram(CompiledNet& impl, const Layers& layers)
+{
+    ProgramBuilder builder(impl.engine, Pass::training, impl.implementations);
+    const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
+    if (impl.options.isFrozen) {
+        return {};  // The forward pass was built only because it lays out the parameters.
+    }
+    Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights, impl.options.labelSmoothing);
+    const auto first =
+        std::find_if(layers.begin(), layers.end(), [](const auto& layer) { return layer->hasParameters(); });
+    for (auto it = layers.end(); it != first;) {
+        --it;
+        gradient = (*it)->backward(builder, gradient, it != first);
+    }
+    return builder.finish(logits.location);
+}
+
+Program inferenceProgram(CompiledNet& impl, const Layers& layers)
+{
+    ProgramBuilder builder(impl.engine, Pass::inference, impl.implementations);
+    const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.inferenceBatch, impl.options.input));
+    return builder.finish(logits.location);
+}
+
+void describeParameters(CompiledNet& impl, const ParameterTable& table)
+{
+    impl.flatSize = table.floats();
+    std::size_t end = 0;
+    for (const Parameter& parameter : table.all()) {
+        impl.gaps.push_back({end, parameter.view.offset - end});
+        end = parameter.view.offset + parameter.view.storage;
+        impl.parameterCount += parameter.view.count();
+        impl.views.push_back(parameter.view);
+        impl.layouts.push_back(parameter.layout);
+        impl.plainLayouts.push_back(plainLayout(dimsOf(parameter.layout)));
+    }
+    impl.gaps.push_back({end, impl.flatSize - end});
+    std::erase_if(impl.gaps, [](const PaddingRange& gap) { return gap.count == 0; });
+}
+
+Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShape>& shapes)
+{
+    std::size_t activations = options.input.size();
+    for (const LayerShape& shape : shapes) {
+        activations += shape.activations();
+    }
+    const int largest = std::max(options.batch, options.inferenceBatch);
+    if (options.batch < 1 || options.inferenceBatch < 1 || activations > kMaxBatchActivations / std::size_t(largest)) {
+        return error(GOSSIP_TEXT("A batch size of %1 is not possible with this model; it must be between 1 and %2 to "
+                                 "fit in memory. Choose a smaller batch size or a smaller model."),
+                     {std::to_string(largest), std::to_string(kMaxBatchActivations / activations)});
+    }
+    return {};
+}
+
+/// Immediately executes a reorder between two buffers owned by the caller.
+void reorderNow(const dnnl::engine& engine, const Layout& from, const float* source, const Layout& to, float* target)
+{
+    const auto descriptor = reorder(engine, from, to);
+    dnnl::stream stream(engine);
+    // oneDNN takes sources as non-const void*, but only reads them.
+    const dnnl::memory src(from, engine, const_cast<float*>(source));
+    const dnnl::memory dst(to, engine, target);
+    const dnnl::memory scratchpad(descriptor.scratchpad_desc(), engine);
+    dnnl::reorder(descriptor)
+        .execute(stream, {{DNNL_ARG_FROM, src}, {DNNL_ARG_TO, dst}, {DNNL_ARG_SCRATCHPAD, scratchpad}});
+    stream.wait();
+}
+
+double drawInitialValue(const ParameterView& view, RandomStream& random)
+{
+    switch (view.init) {
+    case Initialization::uniform:
+        return 1.0 / std::sqrt(double(view.fanIn)) * (2.0 * random.uniform() - 1.0);
+    case Initialization::he:
+        return std::sqrt(2.0 / double(view.fanIn)) * random.normal();
+    case Initialization::ones:
+        return 1.0;
+    case Initialization::zeros:
+        break;
+    }
+    return 0.0;
+}
+
+/// Draws in plain order, so that the values do not depend on the layouts chosen for this processor.
+std::vector<float> initialValues(const std::vector<ParameterView>& views, std::uint64_t seed)
+{
+    std::vector<float> plain;
+    RandomStream random(seed, RandomPurpose::init, 0);
+    for (const ParameterView& view : views) {
+        plain.reserve(plain.size() + view.count());
+        std::generate_n(std::back_inserter(plain), view.count(), [&] { return float(drawInitialValue(view, random)); });
+    }
+    return plain;
+}
+
+}  // namespace
+
+std::size_t ParameterView::count() const
+{
+    return std::accumulate(dims.begin(), dims.end(), std::size_t{1},
+                           [](std::size_t product, int dim) { return product * std::size_t(dim); });
+}
+
+Net::Net(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+Net::~Net() = default;
+
+Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
+{
+    const Result<std::vector<LayerShape>> shapes =
+        (options.isFrozen ? extractorShapes : layerShapes)(options.layers, options.input);
+    GOSSIP_TRY(shapes);
+    GOSSIP_TRY(checkBatches(options, *shapes));
+    try {
+        auto impl = std::make_unique<Impl>();
+        impl->options = options;
+        impl->classes = int(shapes->back().out.size());
+        ParameterTable table;
+        const LayerSetting setting{FusedConvolution::isSupported(), table};
+        const Layers layers = LayerFactory(options.layers, *shapes, setting).make();
+        impl->training = trainingProgram(*impl, layers);
+        impl->inference = inferenceProgram(*impl, layers);
+        describeParameters(*impl, table);
+        return std::shared_ptr<const Net>(new Net(std::move(impl)));
+    } catch (const std::exception& exception) {
+        return error(GOSSIP_TEXT("The model could not be initialized on this PC. oneDNN reported \"%1\"."),
+                     {exception.what()});
+    }
+}
+
+const NetOptions& Net::options() const
+{
+    return m_impl->options;
+}
+int Net::classes() const
+{
+    return m_impl->classes;
+}
+const std::vector<ParameterView>& Net::parameters() const
+{
+    return m_impl->views;
+}
+std::size_t Net::parameterCount() const
+{
+    return m_impl->parameterCount;
+}
+std::size_t Net::flatSize() const
+{
+    return m_impl->flatSize;
+}
+std::size_t Net::slotBytes() const
+{
+    const CompiledNet& data = *m_impl;
+    const std::size_t inputs =
+        data.options.input.size() * std::size_t(data.options.batch + data.options.inferenceBatch) * sizeof(float);
+    return inputs + std::max(data.training.arenaBytes, data.inference.arenaBytes) +
+           std::max(data.training.scratchpadBytes, data.inference.scratchpadBytes);
+}
+std::vector<std::string> Net::implementations() const
+{
+    return m_impl->implementations;
+}
+
+void Net::initialize(std::uint64_t seed, std::span<float> flat) const
+{
+    importPlain(initialValues(parameters(), seed), flat);
+}
+
+void Net::importPlain(std::span<const float> plain, std::span<float> flat) const
+{
+    std::fill(flat.begin(), flat.end(), 0.0F);
+    for (std::size_t i = 0; i < m_impl->views.size(); ++i) {
+        reorderNow(m_impl->engine, m_impl->plainLayouts[i], plain.data(), m_impl->layouts[i],
+                   flat.data() + m_impl->views[i].offset);
+        plain = plain.subspan(m_impl->views[i].count());
+    }
+}
+
+void Net::exportPlain(std::span<const float> flat, std::span<float> plain) const
+{
+    for (std::size_t i = 0; i < m_impl->views.size(); ++i) {
+        reorderNow(m_impl->engine, m_impl->layouts[i], flat.data() + m_impl->views[i].offset, m_impl->plainLayouts[i],
+                   plain.data());
+        plain = plain.subspan(m_impl->views[i].count());
+    }
+}
+
+std::uint32_t Net::layoutChecksum() const
+{
+    FlatArray x(flatSize());
+    useOneThread();
+    std::vector<ParameterView> views = parameters();
+    for (ParameterView& view : views) {
+        view.init = Initialization::uniform;  // Zeros would look the same in every layout.
+    }
+    importPlain(initialValues(views, 1), x);
+    std::string signs(x.size(), '0');
+    std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
+    return checksum(signs);
+}
+
+void useOneThread()
+{
+    omp_set_num_threads(1);
+}
+
+}  // namespace gossip::nn

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/nn/model_catalog.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace gossip::nn {
+
+/// Describes the position and shape of one parameter tensor in a worker's flat parameter array.
+struct ParameterView {
+    std::string name;        ///< "layer0.weight", "layer0.bias"
+    std::vector<int> dims;   ///< logical: linear [out][in], convolution [out][in][kh][kw], bias [out]
+    std::size_t offset = 0;  ///< Index of the first float in the flat array.
+    /// Floats occupied in the flat array. Can exceed count(), because blocked layouts pad with zeros.
+    std::size_t storage = 0;
+    int fanIn = 1;  ///< Fan-in of the layer, for both weights and bias.
+    Initialization init = Initialization::uniform;
+
+    [[nodiscard]] std::size_t count() const;  ///< product of dims
+};
+
+/// Options for Net::compile().
+struct NetOptions {
+    std::vector<LayerSpec> layers;  ///< Resolved layers; the last linear layer has one unit per class.
+    ImageShape input;
+    int batch = 32;  ///< Images per training step.
+    /// Maximum number of images per inference call. The default keeps the activations in the L2 cache between layers.
+    int inferenceBatch = 50;
+    std::vector<float> classWeights = {};  ///< Training loss weight of each class. If empty, all weights are 1.
+    double labelSmoothing = 0.0;           ///< See TrainingSpec.
+    /// A frozen network is only used for inference. It may end with any layer, whose output ExecutionSlot::infer()
+    /// returns.
+    bool isFrozen = false;
+};
+
+/// A network compiled for fixed batch sizes: oneDNN primitives and the layout of the parameters, but no values.
+///
+/// Within the flat array, weights use oneDNN's blocked layouts and biases are plain. Padding is zero and stays zero
+/// under any linear combination of arrays.
+/// Threading: immutable and shared by all slots. Every thread that calls compile() or uses an ExecutionSlot must call
+/// useOneThread() first.
+class Net {
+public:
+    /// Fails if the layers do not fit the input.
+    static Result<std::shared_ptr<const Net>> compile(const NetOptions& options);
+    ~Net();
+
+    [[nodiscard]] const NetOptions& options() const;
+    [[nodiscard]] int classes() const;
+    [[nodiscard]] const std::vector<ParameterView>& parameters() const;
+    [[nodiscard]] std::size_t parameterCount() const;  ///< learnable values, without padding
+    [[nodiscard]] std::size_t flatSize() const;        ///< floats of a flat array, padding included; a multiple of 16
+    /// Returns the memory that one ExecutionSlot needs for the inputs, activations and scratchpads of both passes.
+    [[nodiscard]] std::size_t slotBytes() const;
+
+    /// Fills a flat array with the initial values that LayerSpec::init selects. They depend only on \p seed, so all
+    /// workers start out identical.
+    void initialize(std::uint64_t seed, std::span<float> flat) const;
+    /// Convert between the flat array and row-major tensors concatenated in parameters() order (parameterCount()
+    /// floats).
+    void importPlain(std::span<const float> plain, std::span<float> flat) const;
+    void exportPlain(std::span<const float> flat, std::span<float> plain) const;
+    /// Returns a checksum of the flat array's layout, which depends on the processor and on oneDNN. Two networks can
+    /// exchange flat arrays only if their checksums match. Takes as long as initialize() and can be called on any
+    /// thread.
+    [[nodiscard]] std::uint32_t layoutChecksum() const;
+
+    /// For tests: lists the implementation of every pass of each convolution and linear layer, e.g. "layer0 forward:
+    /// jit:avx2". The engine's custom kernels are reported as "own", "own, Winograd" or "own, sparse".
+    [[nodiscard]] std::vector<std::string> implementations() const;
+
+private:
+    friend class ExecutionSlot;
+    struct Impl;
+    explicit Net(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+/// Key of the dropout mask of one step; the same key gives the same mask.
+struct DropoutKey {
+    std::uint64_t seed = 0;
+    std::uint32_t worker = 0;
+    std::uint64_t step = 0;
+};
+
+/// Executes a Net and holds the activations and scratchpads of one thread. It allocates nothing after construction.
+///
+/// Threading: use from one thread at a time. A slot can process the parameters of any worker.
+class ExecutionSlot {
+public:
+    explicit ExecutionSlot(std::shared_ptr<const Net> net);
+    ~ExecutionSlot();
+    ExecutionSlot(ExecutionSlot&&) noexcept;
+
+    /// The buffers into which the caller writes the next batch, as standardized values in plain N × C × H × W order. N
+    /// is NetOptions::batch for training and NetOptions::inferenceBatch for inference.
+    [[nodiscard]] std::span<float> trainingInput();
+    [[nodiscard]] std::span<float> inferenceInput();
+
+    /// Runs the forward and backward pass over trainingInput().
+    /// \param parameters, gradient  flat arrays of flatSize() floats, aligned to 64 bytes. The gradient is overwritten,
+    /// and its padding is set to 0.
+    /// \param labels  the class of each sample in the batch
+    /// \return mean cross-entropy of the batch in nats
+    float gradient(std::span<const float> parameters, std::span<float> gradient, std::span<const std::uint16_t> labels,
+                   const DropoutKey& dropout);
+
+    /// Forward pass over the first \p count images of inferenceInput(), dropout off.
+    /// \return logits, count × classes, row-major; valid until the next call
+    std::span<const float> infer(std::span<const float> parameters, int count);
+
+private:
+    struct Impl;
+    std::unique_ptr<Impl> m_impl;
+};
+
+/// Restricts oneDNN's OpenMP runtime to the calling thread. The setting is per thread, so call this on every thread
+/// that compiles a Net or uses an ExecutionSlot.
+void useOneThread();
+
+}  // namespace gossip::nn

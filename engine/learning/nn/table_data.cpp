@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/nn/table_data.h"
+
+#include "engine/learning/data/augment.h"
+#include "engine/learning/nn/layer_descriptor.h"
+#include "engine/learning/nn/model_catalog.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+namespace {
+
+bool isSpatialLayer(const LayerSpec& layer)
+{
+    return nn::descriptorOf(layer.kind).input == nn::LayerInput::image;
+}
+
+bool supportsTabularData(const ModelInfo& model)
+{
+    constexpr ImageShape kAnyImage;
+    const auto layers = resolveModel({model.id, {}}, kAnyImage, 2);
+    return layers && std::none_of(layers->begin(), layers->end(), isSpatialLayer);
+}
+
+std::string tabularModelNames()
+{
+    std::string names;
+    for (const ModelInfo& model : models()) {
+        if (supportsTabularData(model)) {
+            names += (names.empty() ? "" : ", ") + model.id;
+        }
+    }
+    return names;
+}
+
+bool isTabularModel(const std::string& id)
+{
+    return std::ranges::any_of(models(),
+                               [&](const ModelInfo& model) { return model.id == id && supportsTabularData(model); });
+}
+
+bool augmentsImages(const AugmentSpec& augment)
+{
+    return augment.crop > 0 || augment.flip || data::needsAugmenter(augment);
+}
+
+}  // namespace
+
+Result<void> checkTableCompatibility(const Scenario& scenario)
+{
+    const std::vector<LayerSpec>& layers = scenario.model.layers;
+    if (const auto sliding = std::find_if(layers.begin(), layers.end(), isSpatialLayer); sliding != layers.end()) {
+        return error(
+            GOSSIP_TEXT(
+                "model.layers[%1] requires images, but the data is a table; use only linear, relu and dropout layers"),
+            {std::to_string(sliding - layers.begin())});
+    }
+    if (layers.empty() && !isTabularModel(scenario.model.id)) {
+        return error(GOSSIP_TEXT("model.id: %1 requires images, but the data is a table; use one of %2"),
+                     {scenario.model.id, tabularModelNames()});
+    }
+    if (augmentsImages(scenario.training.augment)) {
+        return error(GOSSIP_TEXT("training.augment applies only to images, but the data is a table; remove it"));
+    }
+    return {};
+}
+
+Result<void> checkHeadCompatibility(const Scenario& scenario)
+{
+    const ModelSpec& model = scenario.model;
+    if (model.backbone.empty()) {
+        return {};
+    }
+    if (model.layers.empty() ? !isTabularModel(model.id) : std::ranges::any_of(model.layers, isSpatialLayer)) {
+        return error(
+            GOSSIP_TEXT("model.backbone: the model on top of a backbone reads features, not images. Set model.id "
+                        "to one of %1, or use only linear, relu and dropout layers."),
+            {tabularModelNames()});
+    }
+    if (augmentsImages(scenario.training.augment)) {
+        return error(
+            GOSSIP_TEXT("training.augment cannot be used with model.backbone, because the features of each image "
+                        "are computed only once. Set training.augment to {}, or let gossiplab-cli data propose all "
+                        "settings for the backbone."));
+    }
+    return {};
+}
+
+}  // namespace gossip

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/scores/statistics.h"
+
+#include "engine/learning/scores/inspection.h"
+
+#include <gsl/gsl_cdf.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numeric>
+
+namespace gossip {
+
+namespace {
+
+constexpr double kUpperQuantile = 1.0 - kSignificanceLevel / 2.0;
+constexpr double kMaxDegreesOfFreedom = 1e4;  // Beyond this, the t distribution is normal to four digits.
+constexpr double kMaxExactTrials = 1e4;       // Beyond this, Wilson's limits equal the exact ones to 0.01 points.
+constexpr int kBisectionSteps = 30;
+
+double meanOverSeeds(const SeedValues& values)
+{
+    // Summing the offsets from the first value keeps the mean of equal values exact.
+    const double first = values.begin()->second;
+    double offsets = 0.0;
+    for (const auto& [seed, value] : values) {
+        offsets += value - first;
+    }
+    return first + offsets / double(values.size());
+}
+
+/// The squared standard error of a mean, and the degrees of freedom with which it is known.
+struct MeanVariance {
+    double variance = 0.0;
+    double degreesOfFreedom = 0.0;
+
+    [[nodiscard]] double halfWidth() const
+    {
+        return gsl_cdf_tdist_Pinv(kUpperQuantile, degreesOfFreedom) * std::sqrt(variance);
+    }
+    [[nodiscard]] double pValueOf(double mean) const
+    {
+        const double t = std::abs(mean) / std::sqrt(variance);
+        return std::isfinite(t) ? 2.0 * gsl_cdf_tdist_Q(t, degreesOfFreedom) : 0.0;
+    }
+};
+
+/// Returns the variance over the seeds alone, and the same with \p testVariance added. A claim must hold under both,
+/// because with few seeds the second has so many more degrees of freedom that it can give the narrower interval.
+/// Requires at least two values, whose sample variance is taken to be at least \p minVariance.
+std::array<MeanVariance, 2> variancesOfMean(const SeedValues& values, double mean, double testVariance,
+                                            double minVariance = 0.0)
+{
+    double squares = 0.0;
+    for (const auto& [seed, value] : values) {
+        squares += (value - mean) * (value - mean);
+    }
+    const auto count = double(values.size());
+    const double overSeeds = std::max(squares / (count - 1.0), minVariance) / count;
+    const double total = overSeeds + testVariance;
+    const double ratio = testVariance > 0.0 ? total / overSeeds : 1.0;
+    return {{{overSeeds, count - 1.0}, {total, std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom)}}};
+}
+
+double halfWidthOf(const std::array<MeanVariance, 2>& variances)
+{
+    return std::max(variances[0].halfWidth(), variances[1].halfWidth());
+}
+
+ConfidenceInterval tInterval(double mean, const std::array<MeanVariance, 2>& variances)
+{
+    const double half = halfWidthOf(variances);
+    return {mean - half, mean + half};
+}
+
+/// Returns how far the lower Clopper-Pearson limit lies below the observed rate.
+double distanceToExactLimit(double successes, double trials)
+{
+    if (successes <= 0.0) {
+        return 0.0;
+    }
+    const double rate = successes / trials;
+    if (trials > kMaxExactTrials) {
+        return rate - wilsonInterval(rate, trials).low;
+    }
+    // Bisection always ends, whereas GSL's inverse aborts the program if it does not converge.
+    double low = 0.0;
+    double high = rate;
+    for (int step = 0; step < kBisectionSteps; ++step) {
+        const double middle = (low + high) / 2.0;
+        (gsl_cdf_beta_P(middle, successes, trials - successes + 1.0) < kSignificanceLevel / 2.0 ? low : high) = middle;
+    }
+    return rate - low;
+}
+
+}  // namespace
+
+Estimate estimateMean(const SeedValues& values)
+{
+    Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
+    if (estimate.count >= kMinSeedsForClaim) {
+        estimate.interval = tInterval(estimate.mean, variancesOfMean(values, estimate.mean, 0.0));
+    }
+    return estimate;
+}
+
+Estimate estimateRate(const SeedValues& values, double testVariance, double samples)
+{
+    Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
+    if (estimate.count < kMinSeedsForClaim) {
+        return estimate;
+    }
+    const double standardError =
+        halfWidthOf(variancesOfMean(values, estimate.mean, testVariance)) / gsl_cdf_ugaussian_Pinv(kUpperQuantile);
+    double effectiveSamples = samples;
+    if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && standardError > 0.0) {
+        effectiveSamples = std::min(samples, binomial / (standardError * standardError));
+    }
+    // A rate of zero has the same bound as in the results of a single run.
+    estimate.interval = estimate.mean == 0.0
+                            ? ConfidenceInterval{0.0, zeroCountUpperBound(std::uint64_t(std::llround(samples)))}
+                            : wilsonInterval(estimate.mean, effectiveSamples);
+    return estimate;
+}
+
+ConfidenceInterval wilsonInterval(double rate, double samples)
+{
+    if (samples <= 0.0) {
+        return {};
+    }
+    const double z = gsl_cdf_ugaussian_Pinv(kUpperQuantile);
+    const double shrinkage = 1.0 + z * z / samples;
+    const double middle = (rate + z * z / (2.0 * samples)) / shrinkage;
+    const double half = z / shrinkage * std::sqrt(rate * (1.0 - rate) / samples + z * z / (4.0 * samples * samples));
+    return {rate <= 0.0 ? 0.0 : middle - half, rate >= 1.0 ? 1.0 : middle + half};
+}
+
+ConfidenceInterval meanOfRatesInterval(const std::vector<std::pair<double, double>>& counts)
+{
+    if (counts.empty()) {
+        return {};
+    }
+    double sum = 0.0;
+    double variance = 0.0;
+    for (const auto& [successes, trials] : counts) {
+        const double rate = successes / trials;
+        sum += rate;
+        variance += trials > 1.0 ? rate * (1.0 - rate) / (trials - 1.0) : 0.25;  // One trial says nothing about it.
+    }
+    const double normalMargin = gsl_cdf_ugaussian_Pinv(kUpperQuantile) * std::sqrt(variance);
+    const auto margin = [&](bool isUpper) {
+        double squares = 0.0;
+        double distances = 0.0;
+        for (const auto& [successes, trials] : counts) {
+            const double distance = distanceToExactLimit(isUpper ? trials - successes : successes, trials);
+            squares += distance * distance;
+            distances += distance;
+        }
+        // The recovered variance alone is too small for many tiny classes. The margin never exceeds the case that all
+        // rates are at their limits together.
+        return std::min(std::max(std::sqrt(squares), normalMargin), distances);
+    };
+    const auto size = double(counts.size());
+    return {std::max(0.0, (sum - margin(false)) / size), std::min(1.0, (sum + margin(true)) / size)};
+}
+
+Difference pairedDifference(const SeedValues& first, const SeedValues& second, double testVariance, double resolution)
+{
+    SeedValues differences;
+    for (const auto& [seed, value] : first) {
+        if (const auto other = second.find(seed); other != second.end()) {
+            differences[seed] = value - other->second;
+        }
+    }
+    Difference difference;
+    difference.count = int(differences.size());
+    difference.mean = differences.empty() ? 0.0 : meanOverSeeds(differences);
+    if (difference.count < kMinSeedsForClaim) {
+        return difference;
+    }
+    // Values on a coarse grid often give the same difference with every seed, which would pass for certainty. The two
+    // rounding errors alone have this variance.
+    const double roundingVariance = resolution * resolution / 6.0;
+    const auto variances = variancesOfMean(differences, difference.mean, testVariance, roundingVariance);
+    difference.interval = tInterval(difference.mean, variances);
+    if (std::abs(difference.mean) > resolution) {
+        difference.pValue = std::max(variances[0].pValueOf(difference.mean), variances[1].pValueOf(difference.mean));
+    }
+    difference.isSignificant = difference.pValue < kSignificanceLevel;
+    return difference;
+}
+
+void applyHolmCorrection(std::vector<Difference>& differences, std::size_t familySize)
+{
+    std::vector<std::size_t> order(differences.size());
+    std::iota(order.begin(), order.end(), std::size_t(0));
+    std::ranges::stable_sort(order, {}, [&](std::size_t index) { return differences[index].pValue; });
+    std::size_t remaining = std::max(familySize, differences.size());
+    double adjusted = 0.0;
+    for (const std::size_t index : order) {
+        Difference& difference = differences[index];
+        adjusted = std::clamp(difference.pValue * double(remaining--), adjusted, 1.0);
+        difference.pValue = adjusted;
+        difference.isSignificant = adjusted < kSignificanceLevel;
+    }
+}
+
+}  // namespace gossip

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/mpi/rank_agent.h"
+
+#include "engine/core/system/system_info.h"
+
+#include <utility>
+
+namespace gossip::distributed {
+
+std::string rankName(int rank)
+{
+    return (rank < 10 ? "rank-0" : "rank-") + std::to_string(rank);
+}
+
+RankAgent::RankAgent(RankLink& link, RunManifest manifest, const RankRunOptions& options)
+    : m_link(link),
+      m_manifest(std::move(manifest)),
+      m_options(options)
+{
+    for (const auto& [name, process] : m_manifest.initialNodes) {
+        m_peers[process] = {.process = process, .name = name};
+    }
+    m_peers[recorderProcess(link)] = {.process = recorderProcess(link),
+                                      .roles = {.worker = false, .observer = true, .controller = true},
+                                      .isNode = false};
+}
+
+RankAgent::~RankAgent()
+{
+    // Otherwise the destructors of the runs would wait for messages that are no longer delivered.
+    for (const Participant* participant : {&m_workers, &m_recorder}) {
+        if (participant->session) {
+            participant->session->abandon();
+        }
+    }
+}
+
+Result<void> RankAgent::start(Participant& participant, ProcessId process, const Scenario& scenario,
+                              const DatasetPtr& dataset, RunOptions runOptions)
+{
+    const Result<std::shared_ptr<CommandLog>> commandLog = CommandLog::create(kRunId, m_manifest);
+    GOSSIP_TRY(commandLog);
+    const transport::PeerInfo& self = m_peers.at(process);
+    const int host = (*commandLog)->findHost(self.name).value_or(Placement::kObserver);
+    participant.commandLog = *commandLog;
+    participant.wire = std::make_shared<RankWire>(m_link, process, m_wakeSignal);
+    participant.session = std::make_shared<DistributedSession>(
+        participant.wire, *commandLog, DistributedSession::Role{process, host, self.roles.controller});
+    runOptions.threads = m_options.threads;
+    runOptions.waitWhenStalled = true;  // No rank can tell whether a message for its workers is on the way.
+    runOptions.writesCheckpoints = false;
+    runOptions.coordinator = participant.session;
+    Result<std::unique_ptr<Run>> run = Run::start(scenario, dataset, runOptions);
+    GOSSIP_TRY(run);
+    participant.run = std::move(*run);
+    return {};
+}
+
+Result<void> RankAgent::startRecorder(const Scenario& scenario, const DatasetPtr& dataset)
+{
+    for (const auto& [name, workers] : scenario.nodes.hosts) {
+        PcStatus& status = m_ranks.emplace_back();
+        status.name = name;
+        status.workers = workers;
+    }
+    return start(m_recorder, recorderProcess(m_link), scenario, dataset,
+                 {.folder = m_options.folder, .logLevel = m_options.logLevel});
+}
+
+Result<void> RankAgent::startWorkers(const Scenario& scenario, const DatasetPtr& dataset)
+{
+    return start(m_workers, processOfRank(m_link.rank()), scenario, dataset, RunOptions());
+}
+
+std::unique_ptr<Run> RankAgent::serve()
+{
+    // A blocking MPI call would spin on a core that the workers need, so the link is polled.
+    constexpr double kIdleWaitS = 1e-3;
+    constexpr double kBusyWaitS = 5e-5;
+    constexpr double kPollIntervalS = 0.02;
+    double lastPollS = 0.0;
+    m_lastProgressS = transport::steadyS();
+    // The other ranks stay until the recorder has everything that it needs from them.
+    while (m_recorder.run ? !m_recorder.run->hasEnded() : !m_link.isClosing()) {
+        std::vector<std::string> arrivals = m_link.receive();
+        for (std::string& bytes : arrivals) {
+            deliver(RankWire::decode(std::move(bytes)));
+        }
+        const bool isWoken = m_wakeSignal->wait(!arrivals.empty() ? 0.0 : m_link.isBusy() ? kBusyWaitS : kIdleWaitS);
+        const bool isPollDue = transport::steadyS() - lastPollS >= kPollIntervalS;
+        if (isPollDue) {
+            lastPollS = transport::steadyS();
+            pollWorkers();
+            pollRecorder();
+        }
+        if (isWoken || isPollDue || !arrivals.empty()) {
+            tick();
+        }
+    }
+    return std::move(m_recorder.run);
+}
+
+void RankAgent::deliver(const RankWire::Arrival& arrival)
+{
+    const std::optional<Envelope> envelope = decodeEnvelope(arrival.message.header);
+    if (!envelope) {
+        return;
+    }
+    const transport::PeerInfo& from = m_peers.at(arrival.from);
+    if (const auto* entries = std::get_if<LogEntries>(&envelope->payload)) {
+        m_workers.commandLog->addTrusted(*entries);
+    } else if (const auto* heartbeat = std::get_if<Heartbeat>(&envelope->payload)) {
+        for (PcStatus& status : m_ranks) {
+            if (status.name == from.name) {
+                status.metrics = heartbeat->metrics;
+            }
+        }
+        m_recorder.session->completePcStatus(m_ranks);
+        if (heartbeat->isStopped) {
+            stopRun();
+        }
+    } else {
+        const Participant& receiver = arrival.to == recorderProcess(m_link) ? m_recorder : m_workers;
+        receiver.session->handleMessage(from, envelope->payload, arrival.message.body);
+    }
+}
+
+void RankAgent::tick()
+{
+    if (m_recorder.run) {
+        if (const LogEntries fresh = m_recorder.commandLog->signedEntries(m_entriesSent); !fresh.empty()) {
+            m_entriesSent += fresh.size();
+            for (int rank = 0; rank < m_link.size(); ++rank) {
+                MessageSender{*m_recorder.wire, kRunId}.send(processOfRank(rank), fresh);
+            }
+        }
+        m_recorder.session->tick(m_peers);
+    }
+    m_workers.session->tick(m_peers);
+}
+
+/// Passes on to the recorder what the workers have produced, the counters for cluster.json and a request to stop.
+void RankAgent::pollWorkers()
+{
+    constexpr double kHeartbeatIntervalS = 0.2;
+    m_workers.run->drain(m_update);
+    m_workers.session->forwardToObservers(m_update.delta);
+    if (transport::steadyS() - m_lastHeartbeatS < kHeartbeatIntervalS) {
+        return;
+    }
+    m_lastHeartbeatS = transport::steadyS();
+    Heartbeat heartbeat;
+    m_workers.session->fillHeartbeat(heartbeat);
+    heartbeat.metrics.state = PcState::running;
+    heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
+    heartbeat.isStopped = !m_options.shouldContinue();
+    MessageSender{*m_workers.wire, kRunId}.send(recorderProcess(m_link), heartbeat);
+}
+
+void RankAgent::pollRecorder()
+{
+    if (!m_recorder.run) {
+        return;
+    }
+    m_recorder.run->drain(m_update);
+    m_options.onUpdate(m_update);
+    // No command can revive the workers of a batch job, so a lasting stall would only use up its allocation.
+    const RunStatus& status = m_update.status;
+    if (std::exchange(m_steps, status.steps) != status.steps || status.state != RunState::stalled) {
+        m_lastProgressS = transport::steadyS();
+    } else if (transport::steadyS() - m_lastProgressS > m_recorder.run->scenario().nodes.deadAfterS) {
+        m_options.notify({GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}});
+        stopRun();
+    }
+}
+
+void RankAgent::stopRun()
+{
+    if (!std::exchange(m_isStopping, true)) {
+        m_recorder.run->requestStop();
+    }
+}
+
+}  // namespace gossip::distributed

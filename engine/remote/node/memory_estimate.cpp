@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/node/memory_estimate.h"
+
+#include "engine/core/system/system_info.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/topology/topology.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/remote/session/reliable_channel.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace gossip::distributed {
+
+namespace {
+
+/// Returns the workers of the PC \p site, and kServerNode if it has the server.
+std::vector<int> nodesOfSite(const Scenario& scenario, const std::string& site)
+{
+    const auto host = std::ranges::find(scenario.nodes.hosts, site, &Groups::value_type::first);
+    return host == scenario.nodes.hosts.end() ? std::vector<int>() : host->second;
+}
+
+double protocolParameter(const Scenario& scenario, const char* key, double otherwise)
+{
+    const auto found = scenario.protocol.parameters.find(key);
+    return found == scenario.protocol.parameters.end() ? otherwise : found->second;
+}
+
+/// Returns the number of peers with which \p node exchanges a model at the same time.
+double simultaneousPeers(const Scenario& scenario, int node)
+{
+    if (node == kServerNode) {
+        return scenario.workers.count;
+    }
+    if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
+        return std::min(protocolParameter(scenario, "receivers", 1.0), double(scenario.workers.count));
+    }
+    const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
+    return topology ? double(std::max(topology->in(node).size(), topology->out(node).size())) : scenario.workers.count;
+}
+
+/// Returns the number of arrays of the model's size that \p node needs.
+double modelCopiesOfNode(const Scenario& scenario, int node)
+{
+    constexpr double kModelAndProtocol = 3.0;  // The model, and up to two arrays of the protocol.
+    constexpr double kPerPeer = 1.5;           // Messages of one round, and some of the next.
+    constexpr double kWithCheckpoint = 3.0;    // A checkpoint is built in memory, in a buffer that grows by doubling.
+    constexpr double kNotSaved = 4.0;          // The gradient, and the snapshots for evaluation and observers.
+    const TrainingSpec& training = scenario.training;
+    const double moments = training.optimizer == Optimizer::adamw ? 2.0 : training.momentum > 0.0 ? 1.0 : 0.0;
+    const double compared =
+        protocolParameter(scenario, "merge", 0.0) == 0.0
+            ? 0.0
+            : std::min(protocolParameter(scenario, "merge_senders", 1.0), 1.0 * scenario.workers.count);
+    return kWithCheckpoint * (kModelAndProtocol + moments + compared + kPerPeer * simultaneousPeers(scenario, node)) +
+           kNotSaved;
+}
+
+double backboneBytes(const Dataset& dataset)
+{
+    return dataset.backbone ? sizeof(float) * double(dataset.backbone->parameters.size()) : 0.0;
+}
+
+}  // namespace
+
+double datasetBytes(const DatasetPtr& dataset)
+{
+    constexpr double kPerSample = 200.0;  // Its name, labels, place in a shard and predictions.
+    if (!dataset) {
+        return 0.0;
+    }
+    double bytes = datasetBytes(dataset->features) + backboneBytes(*dataset);
+    for (const LabeledSamples* part : {&dataset->train, &dataset->validation, &dataset->test}) {
+        bytes += double(part->pixels.capacity() + sizeof(float) * part->values.capacity()) +
+                 kPerSample * double(part->count());
+    }
+    return bytes;
+}
+
+double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline)
+{
+    constexpr double kWeightCopies = 5.0;  // The file, its tensors, the folded and the compiled weights, and a spare.
+    constexpr double kFeatureBytes = 8000.0;    // For each image.
+    constexpr double kActivationBytes = 600.0;  // For each pixel of the image that a core works on.
+    constexpr double kEnlargedPixels = 128.0 * 128.0;
+    const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);
+    if (backbone == nullptr) {
+        return outline.loadBytes;
+    }
+    const ImportSpec& import = scenario.dataset.import;
+    const double pixels = std::max(double(import.height) * import.width, kEnlargedPixels);
+    // The images are copied when they get their features.
+    return 2.0 * outline.loadBytes + kWeightCopies * double(backbone->bytes) + kFeatureBytes * outline.images +
+           kActivationBytes * pixels * platform::coreCount();
+}
+
+Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bool usesUserDataset,
+                           const DatasetPtr& dataset)
+{
+    NodeShare share{nodesOfSite(scenario, site), usesUserDataset};
+    std::erase(share.workers, kServerNode);
+    return prepareRun(scenario, dataset, 1, share);
+}
+
+double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& site, int threads)
+{
+    constexpr double kForResults = 16.0;  // The output and the best model, their evaluation and the ONNX file.
+    constexpr double kPerLink = 3.0;      // A message, its encoded form and its encrypted frames.
+    constexpr double kPerPrediction = 16.0;
+    constexpr double kForExport = 7.0;  // Copies of the backbone while the ONNX file is written and read again.
+    const double otherPcs = double(scenario.nodes.hosts.size()) - 1.0;
+    const double modelBytes = sizeof(float) * double(layout.work->flatSize());
+    const std::vector<int> nodes = nodesOfSite(scenario, site);
+    double copies = kForResults + kPerLink * (otherPcs + std::min(otherPcs, 1.0 * scenario.nodes.inboxModels));
+    for (const int node : nodes) {
+        copies += modelCopiesOfNode(layout.effective, node);
+    }
+    double bytes = copies * modelBytes + kPerLink * otherPcs * double(ReliableChannel::kWindowBytes);
+    if (layout.net) {
+        // One more slot is used to time steps and to score models.
+        const double slots = (threads == 0 ? platform::coreCount() : threads) + 1;
+        bytes += slots * double(layout.net->slotBytes());
+        const Dataset& dataset = *layout.data->dataset;
+        const double classes = double(dataset.classNames.size());
+        const double scored = double(dataset.test.count() + dataset.validation.count());
+        bytes += kPerPrediction * classes * (scored + classes) * double(nodes.size() + 1);
+        bytes += kForExport * backboneBytes(dataset);
+    }
+    return bytes;
+}
+
+}  // namespace gossip::distributed

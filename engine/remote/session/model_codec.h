@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/learning/nn/net.h"
+#include "engine/remote/session/wire_messages.h"
+#include "engine/remote/transport/buffer_pool.h"
+
+namespace gossip::distributed {
+
+/// Encodes and decodes model parameters for transmission between PCs. Whole models are sent as plain tensors, whose
+/// layout is the same on every processor. Slices of the parameter array and int8 blocks are sent in their in-memory
+/// layout, and what a protocol has encoded itself is sent as it is.
+/// Threading: thread-safe.
+class ModelCodec {
+public:
+    static constexpr std::size_t kSketchSize = 1024;  ///< Number of floats in a sketch.
+
+    /// \param net  The network, or null for workloads that have none.
+    ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> net);
+
+    /// Returns the checksum of the in-memory parameter layout, or 0 if the layout does not matter; see
+    /// DatasetProfile::layout.
+    [[nodiscard]] std::uint32_t layout() const;
+    /// Returns the size in bytes of the largest valid message body.
+    [[nodiscard]] std::size_t maxBodyBytes() const;
+
+    [[nodiscard]] static std::string encodeHeader(const ModelMessage& message);
+    [[nodiscard]] MessageBody encodeBody(const ModelMessage& message) const;
+    /// Decodes the output of encodeHeader() and encodeBody(). Returns nullopt if they do not form a valid message.
+    [[nodiscard]] std::optional<ModelMessage> decodeMessage(std::string_view header, const MessageBody& body,
+                                                            ArrayPool& arrays) const;
+
+    [[nodiscard]] MessageBody encodeValues(std::span<const float> values,
+                                           Compression compression = Compression::none) const;
+    /// Encodes a whole model without loss, for an observer.
+    [[nodiscard]] MessageBody encodeModel(std::span<const float> x) const { return encodeModel(x, Compression::none); }
+    /// Decodes the output of encodeModel(). Returns nullopt if the body has the wrong size.
+    [[nodiscard]] std::optional<FlatArray> decodeModel(const MessageBody& body) const;
+    /// Computes a count sketch of a model (Charikar et al. 2002). The sketch is linear, so the squared distance of two
+    /// sketches estimates that of their models, with a relative standard deviation of at most √(2 / kSketchSize) = 4.4
+    /// %.
+    [[nodiscard]] FlatArray sketch(std::span<const float> x) const;
+
+private:
+    [[nodiscard]] MessageBody encodeModel(std::span<const float> x, Compression compression) const;
+    void decodePlain(std::string_view bytes, Compression compression, std::span<float> x) const;
+
+    std::shared_ptr<const nn::Net> m_net;
+    std::size_t m_flatSize;
+    std::size_t m_parameters;
+    int m_nodes;
+    std::uint64_t m_seed;
+    Compression m_compression;
+    bool m_usesMemoryLayout;
+    transport::BufferPool m_buffers;
+};
+
+}  // namespace gossip::distributed

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/session/model_codec.h"
+#include "engine/run/workers/cluster.h"
+
+#include <atomic>
+#include <deque>
+#include <map>
+
+namespace gossip::distributed {
+
+/// Implements Transport on top of a Wire. Even if the wire loses, duplicates or reorders data, each model message is
+/// either accepted exactly once or returned to its sender. The sender keeps the message until it knows which happened.
+///
+/// Flow control: no further push is sent to a process while kWindowBytes are unacknowledged. A push larger than the
+/// window is sent only after the receiver has granted it. Queued messages are merged if their protocol allows it;
+/// otherwise they keep their sender from sending more. In training, a worker has at most kMaxUnsettledPushes pushes
+/// of sum-weight unsettled toward one process, so that its weight cannot drain into a link that has failed.
+///
+/// Threading: the members of Transport may be called from any thread, all others from one thread at a time.
+class ReliableChannel final : public Transport {
+public:
+    static constexpr std::size_t kWindowBytes = std::size_t{2} << 20U;
+    static constexpr std::size_t kWindowPushes = 64;
+    static constexpr std::ptrdiff_t kMaxUnsettledPushes = 4;
+
+    /// \param hostOf  Host index of each node; see Placement.
+    /// \param inboxModels  Maximum number of large pushes that are granted at the same time.
+    ReliableChannel(MessageSender sender, std::vector<int> hostOf, int inboxModels);
+
+    void send(ModelMessage&& message) override;
+    [[nodiscard]] int queuedCount(int node) const override { return m_waiting[std::size_t(node)]; }
+
+    /// The objects that a call operates on. Valid only during that call.
+    struct CallContext {
+        Cluster& cluster;
+        const ModelCodec& codec;
+        double nowS;
+        Outbox& outbox;
+    };
+    /// Marks \p host as reachable through \p process. If the host had another process before, that process is treated
+    /// as gone, together with the pushes that it never acknowledged.
+    void onHostUp(int host, ProcessId process, const CallContext& context);
+    /// Marks \p host as unreachable. Its queued messages, and all later ones until onHostUp(), are returned to their
+    /// senders.
+    void onHostDown(int host, const CallContext& context);
+    /// Handles a message from the channel of another host. Returns the reason for rejecting it, or null.
+    RejectReason handleMessage(int host, ProcessId from, const ChannelMessage& channelMessage, const MessageBody& body,
+                               const CallContext& context);
+    /// Queues the messages passed to send() since the last call and transmits as many as flow control allows.
+    void processOutgoing(const CallContext& context);
+    /// Repeats the fences, offers and grants that may have been lost. Called on every heartbeat.
+    void resendControlMessages();
+    /// Releases all parameter arrays of the cluster and makes send() ignore further messages.
+    void close();
+
+    /// Returns true if no message to a reachable host is queued or unacknowledged.
+    [[nodiscard]] bool isIdle() const;
+    /// Adds the sum-weight of the queued messages to `balance.held` and fills in `balance.netSent`.
+    void addToBalance(WeightBalance& balance) const;
+    [[nodiscard]] std::uint64_t bytesSent() const { return m_sender.bytes; }
+
+    std::uint64_t cutNumber = 0;  ///< Number of the newest snapshot cut; outgoing pushes carry it.
+
+private:
+    /// State of the exchange with one process, in both directions.
+    struct PeerState {
+        std::uint64_t sent = 0;
+        std::map<std::uint64_t, ModelMessage> unacknowledged;
+        std::uint64_t offered = 0;
+        std::uint64_t granted = 0;
+        Ack ack;
+        WeightMass netSent;
+    };
+    struct Host {
+        ProcessId process = 0;
+        bool isUp = false;
+        std::deque<ModelMessage> queue;
+    };
+
+    [[nodiscard]] bool hasTooMuchUnsettled(const Host& host, int sender);
+    void enqueue(Host& host, ModelMessage&& message, const CallContext& context);
+    void flush(Host& host, const CallContext& context);
+    bool canSendNext(const Host& host, PeerState& link);
+    RejectReason receivePush(int host, ProcessId from, const Push& push, const MessageBody& body,
+                             const CallContext& context);
+    void handleAck(PeerState& link, const Ack& ack, const CallContext& context);
+    void sendGrants(bool resend);
+    void sendFence(ProcessId to);
+
+    MessageSender m_sender;
+    const std::vector<int> m_hostOf;
+    const std::size_t m_inboxModels;
+    std::vector<Host> m_hosts;
+    std::map<ProcessId, PeerState> m_links;
+    struct PendingOffer {
+        ProcessId from;
+        std::uint64_t number;
+        bool isGranted = false;
+    };
+    std::deque<PendingOffer> m_offers;  ///< Granted in order of arrival.
+    std::vector<std::atomic<int>> m_waiting;
+    mutable Mutex m_mutex;
+    Outbox m_posted GOSSIP_GUARDED_BY(m_mutex);
+    bool m_isClosed GOSSIP_GUARDED_BY(m_mutex) = false;
+};
+
+/// Computes the sum-weight account of the whole run from the balances of the surviving processes. The weight of the
+/// other processes is inferred from the initial weights and from what the survivors sent to them and received from
+/// them.
+WeightAccount computeWeightAccount(const std::map<ProcessId, WeightBalance>& balances);
+/// Computes MetricsRow::valueMean from what the processes hold and what is in flight between them. Returns nullopt if
+/// almost no weight is left.
+std::optional<double> computeValueMean(const std::map<ProcessId, WeightBalance>& balances);
+
+}  // namespace gossip::distributed

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/session/snapshot_collector.h"
+
+#include "engine/exchange/network/compression.h"
+
+namespace gossip::distributed {
+
+const std::map<int, FlatArray>& SnapshotCollector::sketches()
+{
+    if (!m_sketchedS || transport::steadyS() - *m_sketchedS > m_sketchMaxAgeS) {
+        FlatArray x;
+        for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+            if (m_cluster.isLocal(worker) && !m_cluster.isPrivate(worker)) {
+                m_cluster.copyParameters(worker, x);
+                m_sketches[worker] = m_codec.sketch(x);
+            }
+        }
+        m_sketchedS = transport::steadyS();
+    }
+    return m_sketches;
+}
+
+std::map<int, MessageBody> SnapshotCollector::models() const
+{
+    std::map<int, MessageBody> all;
+    FlatArray x;
+    for (int node = 0; node <= m_cluster.server().value_or(m_cluster.workers() - 1); ++node) {
+        if (m_cluster.isLocal(node) && !m_cluster.isPrivate(node)) {
+            m_cluster.copyParameters(node, x);
+            all[node] = m_codec.encodeModel(x);
+        }
+    }
+    return all;
+}
+
+void SnapshotCollector::recordCut(std::uint64_t number, WeightBalance balance, bool withModels)
+{
+    m_cut = {m_cut.number, number, std::move(balance), withModels ? models() : std::map<int, MessageBody>()};
+}
+
+void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& request, bool mayHaveSketches)
+{
+    if (m_answered.size() > std::size_t{4} * kMaxMembers) {  // Observers come and go without limit.
+        std::erase_if(m_answered, [](const auto& each) { return each.second.lastBody.expired(); });
+    }
+    AnsweredRequest& answered = m_answered[to];
+    const auto send = [&](int node, MessageBody body) {
+        answered.lastBody = body;
+        m_sender.send(to, SnapshotReply{request.id, node}, transport::Lane::bulk, std::move(body));
+    };
+    if (answered.requestId != request.id && !answered.lastBody.expired()) {
+        return;  // The previous answer is still queued. The requester will ask again.
+    }
+    const bool isNew = std::exchange(answered.requestId, request.id) != request.id;
+    const bool isOfCut = request.cut > m_cut.previousNumber && request.cut <= m_cut.number;
+    if (isNew && request.wantsModels) {
+        for (const auto& [node, body] : isOfCut && !m_cut.models.empty() ? std::exchange(m_cut.models, {}) : models()) {
+            send(node, body);
+        }
+    } else if (isNew && mayHaveSketches) {
+        for (const auto& [worker, sketch] : sketches()) {
+            send(worker, m_codec.encodeValues(sketch));
+        }
+    }
+    m_sender.send(to, SnapshotReply{request.id, {}, isOfCut ? std::optional(m_cut.balance) : std::nullopt},
+                  transport::Lane::bulk);
+}
+
+void SnapshotCollector::beginCollecting(std::set<ProcessId> from, bool wantsModels, std::uint64_t cut)
+{
+    m_request = SnapshotRequest{transport::randomId(), wantsModels, cut};
+    m_balances.clear();
+    m_hasSentRequests = false;
+    m_awaited = std::move(from);
+    m_collected = sketches();
+}
+
+void SnapshotCollector::sendRequests(bool resend)
+{
+    if (m_request && (!std::exchange(m_hasSentRequests, true) || resend)) {
+        for (const ProcessId process : m_awaited) {
+            m_sender.send(process, *m_request);
+        }
+    }
+}
+
+RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply& reply, const MessageBody& body)
+{
+    if (!m_request || reply.requestId != m_request->id) {
+        return nullptr;  // The reply belongs to an earlier request.
+    }
+    if (!reply.node) {
+        m_awaited.erase(from);
+        m_balances.try_emplace(from, reply.balance);
+        return nullptr;
+    }
+    std::optional<FlatArray> values;
+    if (m_request->wantsModels) {
+        values = m_codec.decodeModel(body);
+    } else if (body && body->size() == sizeof(float) * ModelCodec::kSketchSize) {
+        unpack(*body, Compression::none, values.emplace(ModelCodec::kSketchSize));
+    }
+    if (!values) {
+        return kMalformed;
+    }
+    m_collected[*reply.node] = std::move(*values);
+    return nullptr;
+}
+
+void SnapshotCollector::removeProcess(ProcessId process)
+{
+    m_awaited.erase(process);
+    m_answered.erase(process);
+}
+
+std::map<ProcessId, WeightBalance> SnapshotCollector::balances() const
+{
+    std::map<ProcessId, WeightBalance> all;
+    for (const auto& [process, balance] : m_balances) {
+        if (!balance || !isComplete()) {
+            return {};
+        }
+        all[process] = *balance;
+    }
+    return all;
+}
+
+std::map<int, FlatArray> SnapshotCollector::finish()
+{
+    if (std::exchange(m_request, std::nullopt)->wantsModels) {
+        for (auto& [node, x] : std::exchange(m_collected, {})) {
+            m_cluster.directory().setRemoteModel(node, std::move(x));
+        }
+    }
+    return std::exchange(m_collected, {});
+}
+
+}  // namespace gossip::distributed

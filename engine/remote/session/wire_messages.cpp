@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/session/wire_messages.h"
+
+#include "engine/core/archive.h"
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/exchange/network/event_format.h"
+
+// The fields of each message in their order on the wire.
+// clang-format off
+namespace gossip {
+
+static void serialize(Archive& a, CorruptMode& v) { a.enumeration(v, CorruptMode::labelFlip); }
+static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, faultKinds().back().kind); }
+static void serialize(Archive& a, ReplicaState& v) { a.enumeration(v, ReplicaState::diverged); }
+static void serialize(Archive& a, MessageStatus& v) { a.enumeration(v, MessageStatus::rejected); }
+static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand::reached); }
+static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::refused); }
+// The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
+static void serialize(Archive& a, EventKind& v) { std::string name = eventKindName(v); a(name);
+    if (a.isLoading()) { v = parseEventKind(name); } }
+static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
+static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
+static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from, v.counted); }
+static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
+static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
+    v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
+static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.width); }
+static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
+static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
+    v.request); }
+static void serialize(Archive& a, NodeReport& v) { a(v.node, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
+    v.inbox, v.weight, v.probability); }
+static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,
+    v.measuringBytes, v.refused); }
+// Only the English text of an argument is sent, so every argument that is received is literal.
+static void serialize(Archive& a, TextArgument& v) { std::string english = v.str(); a(a.isLoading() ? v.text : english); }
+static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
+
+}  // namespace gossip
+
+namespace gossip::distributed {
+
+static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
+static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
+static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
+static void serialize(Archive& a, ColumnSummary& v) { a(v.count, v.mean, v.deviation, v.isCoarse); }
+static void serialize(Archive& a, ColumnProfile& v) { a(v.name, v.categories, v.numbers); }
+static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.preprocessing, v.layout, v.samples,
+    v.scaling.mean, v.scaling.deviation, v.columns, v.levels, v.backbone, v.pixelStatistics.mean,
+    v.pixelStatistics.deviation); }
+static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
+    v.earlierRuns, v.issuer, v.signature); }
+static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
+static void serialize(Archive&, DuplicateNode&) {}
+static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
+    v.listDigest, v.steps); }
+static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer, v.signature); }
+static void serialize(Archive& a, Push& v) { a(v.number, v.oldestUnacknowledged, v.message, v.cut); }
+static void serialize(Archive& a, Fence& v) { a(v.number); }
+static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
+static void serialize(Archive& a, Offer& v) { a(v.number); }
+static void serialize(Archive& a, Grant& v) { a(v.number); }
+static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByNode, v.accuracies, v.rejected,
+    v.events, v.messages); }
+static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.contributors, v.modelChecksum,
+    v.counts); }
+static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
+static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
+static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
+static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes, v.modelHash); }
+static void serialize(Archive& a, StudyQuestion& v) { a.enumeration(v, StudyQuestion::count); }
+static void serialize(Archive& a, TestedModelId& v) { a(v.run, v.host); }
+static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host, v.threshold, v.models, v.proof); }
+static void serialize(Archive& a, StudyReply& v) { a(v.id, v.problem); }
+static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
+    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details, v.final); }
+static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
+static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.node, v.balance); }
+static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }
+// clang-format on
+
+std::string encodeEnvelope(const Envelope& header)
+{
+    return toBytes(header);
+}
+
+std::optional<Envelope> decodeEnvelope(std::string_view bytes)
+{
+    return fromBytes<Envelope>(bytes);
+}
+
+void MessageSender::send(ProcessId to, Payload payload, transport::Lane lane, MessageBody body)
+{
+    std::string header = encodeEnvelope({run, std::move(payload)});
+    bytes += header.size() + (body ? body->size() : 0);
+    wire.send(to, lane, {std::move(header), std::move(body)});
+}
+
+}  // namespace gossip::distributed

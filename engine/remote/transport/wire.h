@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/transport/members.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+/// Message transport between the processes of a cluster's members. This layer knows nothing about runs.
+namespace gossip::transport {
+
+/// Identifies one process (incarnation) and distinguishes it from earlier processes of the same member. Never 0.
+using ProcessId = std::uint64_t;
+
+/// There are two connections to each process, so that a large model does not delay small messages.
+enum class Lane : std::uint8_t { control, bulk };
+
+/// One message between two processes.
+struct WireMessage {
+    std::string header;                            ///< Serialized with toBytes().
+    std::shared_ptr<const std::string> body = {};  ///< Model values, or null if the message has no body.
+};
+
+/// Describes another process that has authenticated itself as a member.
+struct PeerInfo {
+    ProcessId process = 0;
+    std::string name = {};
+    Roles roles = {};
+    bool isNode = true;      ///< False for a process that only observes or controls.
+    std::string host = {};   ///< Empty if the process is reached through a relay.
+    std::string relay = {};  ///< Name of the node that relays, or empty for a direct connection.
+};
+
+/// Interface for sending messages to other processes. A message arrives whole or not at all, and the messages of one
+/// lane arrive in order while a connection lasts. When connections change, messages may be lost or reordered.
+class Wire {
+public:
+    virtual ~Wire() = default;
+    /// Sends without blocking. A message to a process that is not connected is dropped. Call only from the receiving
+    /// thread.
+    virtual void send(ProcessId to, Lane lane, WireMessage message) = 0;
+    /// Interrupts the receiving thread's wait for messages. May be called from any thread.
+    virtual void wake() = 0;
+};
+
+/// Returns the time of a steady clock in seconds since an arbitrary origin.
+double steadyS();
+/// Returns this PC's calendar time in seconds since 1970.
+double unixTimeS();
+/// Returns an unpredictable, nonzero 64-bit number.
+std::uint64_t randomId();
+
+}  // namespace gossip::transport

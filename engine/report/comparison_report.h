@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/report/report.h"
+
+#include <vector>
+
+/// The table and the charts of a comparison, for the terminal, the report and the window.
+namespace gossip::report {
+
+/// Returns one row per arm, in the order of the plan. Columns for which no arm has a value are left out.
+Table armTable(const ComparisonResult& result);
+
+/// Returns the charts, the most telling first: the measure against the traffic if that was matched, a heat map if the
+/// arms form a grid of two settings, and the curves over time of at most twelve arms.
+std::vector<Figure> armFigures(const ComparisonResult& result);
+
+}  // namespace gossip::report

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/export/run_export.h"
+
+#include "engine/core/system/atomic_file.h"
+#include "engine/core/system/files.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/report/export/support_report.h"
+#include "engine/report/export/tensorboard_writer.h"
+#include "engine/report/export/xlsx_writer.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_json.h"
+#include "engine/run/metrics/learning_check.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <system_error>
+
+namespace gossip {
+
+namespace {
+
+using ExportNotes = std::vector<LocalizedText>;
+
+struct ExporterEntry {
+    ExportFormat info;
+    /// Null for model formats.
+    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path, const StudyExportOptions& study);
+};
+
+/// Adapts the writer of a format that has no translated texts.
+template <auto Write>
+Result<ExportNotes> writeUntranslated(const std::string& folder, const std::string& path, const StudyExportOptions&)
+{
+    return Write(folder, path);
+}
+
+/// Copies the main table of the folder: the metrics of a run, or the runs of an experiment.
+Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
+{
+    constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
+    for (const char* name : {"metrics.csv", "runs.csv", "study.csv"}) {
+        const std::string source = (std::filesystem::path(folder) / name).string();
+        if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
+            table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
+            GOSSIP_TRY(platform::writeFileAtomically(path, *table));
+            return ExportNotes();
+        }
+    }
+    return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
+}
+
+Result<ExportNotes> writeSupportReport(const std::string& folder, const std::string& path)
+{
+    const Result<Scenario> scenario = readFolderScenario(folder);
+    GOSSIP_TRY(scenario);
+    GOSSIP_TRY(platform::writeFileAtomically(path, supportReportText({.folder = folder, .scenario = *scenario})));
+    return ExportNotes();
+}
+
+const std::vector<ExporterEntry>& exporterTable()
+{
+    static const std::vector<ExporterEntry> all{
+        {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
+        {{".csv", "The metrics of a run over time, or one row per run of a comparison or study"},
+         writeUntranslated<writeMainTable>},
+        {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
+        {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
+        {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},
+        {{".txt", "For a support request: versions, system details, settings and recent log lines, without images or "
+                  "full paths"},
+         writeUntranslated<writeSupportReport>},
+    };
+    return all;
+}
+
+const ExporterEntry* findExporter(const std::string& path)
+{
+    const std::string extension = toLowerAscii(std::filesystem::path(path).extension().string());
+    const auto found = std::find_if(exporterTable().begin(), exporterTable().end(),
+                                    [&](const ExporterEntry& format) { return format.info.extension == extension; });
+    return found == exporterTable().end() ? nullptr : &*found;
+}
+
+}  // namespace
+
+const std::vector<ExportFormat>& exportFormats()
+{
+    static const std::vector<ExportFormat> all = [] {
+        std::vector<ExportFormat> infos;
+        std::transform(exporterTable().begin(), exporterTable().end(), std::back_inserter(infos),
+                       [](const ExporterEntry& format) { return format.info; });
+        return infos;
+    }();
+    return all;
+}
+
+bool isModelFormat(const std::string& path)
+{
+    const ExporterEntry* format = findExporter(path);
+    return format != nullptr && format->write == nullptr;
+}
+
+Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
+{
+    const auto file = model.worker == ModelChoice::kBest ? io::readSummaryFile(folder) : std::nullopt;
+    return file && !file->summary.usedValidation ? noBestModelError() : Result<void>();
+}
+
+std::string modelFileIn(const std::string& folder, ModelChoice model)
+{
+    const auto existing = [&folder](const char* name) {
+        const std::filesystem::path path = std::filesystem::path(folder) / name;
+        std::error_code unreadable;
+        return std::filesystem::exists(path, unreadable) ? path.string() : std::string();
+    };
+    if (model.worker >= 0 || !checkModelChoice(folder, model)) {
+        return {};
+    }
+    const std::string best = model.worker == ModelChoice::kBest ? existing("best.onnx") : std::string();
+    return best.empty() ? existing("model.onnx") : best;  // Without best.onnx, the final model was the best.
+}
+
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
+                                                const StudyExportOptions& study)
+{
+    const ExporterEntry* format = findExporter(path);
+    if (format == nullptr) {
+        std::string known;
+        for (const ExporterEntry& each : exporterTable()) {
+            known += (known.empty() ? "" : ", ") + each.info.extension;
+        }
+        return error(GOSSIP_TEXT("%1: the file extension selects the format; use one of %2"), {path, known});
+    }
+    std::error_code ignored;
+    const std::filesystem::path target = std::filesystem::weakly_canonical(path, ignored);
+    const bool isResultType = format->info.extension == ".csv" || format->info.extension == ".onnx";
+    if (isResultType && std::filesystem::exists(target, ignored) &&
+        std::filesystem::equivalent(target.parent_path(), folder, ignored)) {
+        return error(GOSSIP_TEXT("%1 belongs to the results that are being exported. Choose another name or folder."),
+                     {path});
+    }
+    if (format->write != nullptr) {
+        return format->write(folder, path, study);
+    }
+    GOSSIP_TRY(checkModelChoice(folder, model));
+    const std::string source = modelFileIn(folder, model);
+    if (source.empty()) {
+        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one."),
+                     {folder});
+    }
+    GOSSIP_TRY(ModelFile::convert(source, path));
+    ExportNotes notes;
+    const auto file = io::readSummaryFile(folder);
+    if (file && file->summary.hasWarning(RunWarning::notLearned)) {
+        notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
+    }
+    if (file && file->summary.hasWarning(RunWarning::partialAveraging)) {
+        notes.push_back(describeWarning(RunWarning::partialAveraging, {}, file->summary));
+    }
+    const std::optional<ClusterResult> sites = readClusterResult(folder);
+    if (const auto partial = sites ? describeClusterResult(*sites).warning : std::nullopt) {
+        notes.push_back(*partial);
+    }
+    return notes;
+}
+
+}  // namespace gossip

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/run.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Exports the contents of a run directory in formats for other programs. All but plain text files embed their
+/// provenance (see provenanceJson()).
+namespace gossip {
+
+/// A file format that exportFolder() can write.
+struct ExportFormat {
+    std::string extension;    ///< Including the dot, for example ".xlsx".
+    std::string description;  ///< In English, for the command line's help.
+};
+
+/// Returns all export formats, the most commonly used first.
+const std::vector<ExportFormat>& exportFormats();
+
+/// Returns a message in the user's language.
+using TextTranslator = std::function<std::string(const LocalizedText&)>;
+
+/// How the first sheets of a study's workbook are written.
+struct StudyExportOptions {
+    TextTranslator translate = &LocalizedText::str;
+};
+
+/// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
+/// The directory of a comparison or study can only be exported as .xlsx or .csv. May block for seconds.
+/// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
+/// \return ExportNotes for the user, for example about rows that did not fit.
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
+                                                ModelChoice model = {}, const StudyExportOptions& study = {});
+
+/// Returns true if the extension of \p path is that of a model format.
+bool isModelFormat(const std::string& path);
+
+/// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
+Result<void> checkModelChoice(const std::string& folder, ModelChoice model);
+
+/// Returns the path of the file in a run directory that holds \p model. Returns an empty string if the model exists
+/// only in the checkpoint or not at all.
+std::string modelFileIn(const std::string& folder, ModelChoice model);
+
+}  // namespace gossip

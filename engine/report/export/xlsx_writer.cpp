@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/export/xlsx_writer.h"
+
+#include "engine/core/system/atomic_file.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
+#include "engine/experiment/experiment.h"
+#include "engine/report/export/study_sheets.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/folder/csv_reader.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/provenance.h"
+
+#include <xlsxwriter.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+namespace gossip::io {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMaxCellLength = 32767;  // In characters. This and the next two are limits of Excel.
+constexpr std::size_t kMaxSheetNameLength = 31;
+constexpr lxw_row_t kMaxSheetRows = LXW_ROW_MAX;
+
+/// Describes a worksheet that has been written.
+struct SheetInfo {
+    std::string name;
+    std::map<std::string, lxw_col_t> columns;
+    lxw_row_t rows = 0;  ///< Including the header row.
+    bool isTruncated = false;
+};
+
+/// Returns the directory's CSV files: the most important ones first, then the rest by name.
+std::vector<fs::path> listCsvFiles(const std::string& folder)
+{
+    constexpr std::array<std::string_view, 7> kFirst{"metrics", "comparison", "runs",     "curves",
+                                                     "workers", "events",     "exchanges"};
+    const auto rank = [&](const fs::path& path) {
+        return std::find(kFirst.begin(), kFirst.end(), path.stem().string()) - kFirst.begin();
+    };
+    std::vector<fs::path> tables;
+    std::error_code unreadable;
+    for (const auto& entry : fs::directory_iterator(folder, unreadable)) {
+        if (entry.path().extension() == ".csv") {
+            tables.push_back(entry.path());
+        }
+    }
+    std::sort(tables.begin(), tables.end(),
+              [&](const fs::path& a, const fs::path& b) { return rank(a) != rank(b) ? rank(a) < rank(b) : a < b; });
+    return tables;
+}
+
+void writeCell(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const std::string& text)
+{
+    const std::optional<double> number = parseCsvNumber(text);
+    if (number && std::isfinite(*number)) {
+        worksheet_write_number(sheet, row, column, *number, nullptr);
+    } else if (!text.empty()) {
+        worksheet_write_string(sheet, row, column, truncateForDisplay(text, kMaxCellLength - 1).c_str(), nullptr);
+    }
+}
+
+SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
+{
+    constexpr double kWidth = 14.0;
+    SheetInfo written{truncateForDisplay(path.stem().string(), kMaxSheetNameLength - 1), {}, 0, false};
+    lxw_worksheet* sheet = workbook_add_worksheet(book, written.name.c_str());
+    CsvReader reader(path.string());
+    if (sheet == nullptr || !reader.next()) {
+        return written;
+    }
+    for (const std::string& name : reader.fields()) {
+        const auto column = lxw_col_t(written.columns.size());
+        written.columns.emplace(name, column);
+        worksheet_write_string(sheet, 0, column, truncateForDisplay(name, kMaxCellLength - 1).c_str(), heading);
+    }
+    worksheet_set_column(sheet, 0, lxw_col_t(std::max<std::size_t>(written.columns.size(), 1) - 1), kWidth, nullptr);
+    worksheet_freeze_panes(sheet, 1, 0);
+    for (written.rows = 1; reader.next(); ++written.rows) {
+        if (written.rows == kMaxSheetRows) {
+            written.isTruncated = true;
+            break;
+        }
+        const std::vector<std::string>& fields = reader.fields();
+        for (std::size_t i = 0; i < std::min(fields.size(), written.columns.size()); ++i) {
+            writeCell(sheet, written.rows, lxw_col_t(i), fields[i]);
+        }
+    }
+    return written;
+}
+
+std::optional<RunScore> readFinalScore(const fs::path& folder)
+{
+    const Result<RunFiles> run = readRunFolder(folder.string());
+    return run && run->summary ? finalScore(run->scenario, *run->summary) : std::nullopt;
+}
+
+/// Writes the run's result above the charts.
+void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, bool isOfThisPc, lxw_format* heading)
+{
+    constexpr double kWidth = 24.0;
+    lxw_format* percent = workbook_add_format(book);
+    format_set_num_format(percent, "0.0%");
+    worksheet_set_column(page, 0, 0, kWidth, nullptr);
+    worksheet_write_string(page, 0, 0, metricTitle(score.metric), heading);
+    worksheet_write_number(page, 0, 1, score.value, percent);
+    worksheet_write_string(page, 0, 2, "mean of the local models", nullptr);
+    if (isOfThisPc) {
+        worksheet_write_string(page, 0, 5, "on this PC's test data only", heading);
+    }
+    if (score.interval) {
+        worksheet_write_string(page, 1, 0, "95 % confidence interval", nullptr);
+        worksheet_write_number(page, 1, 1, score.interval->low, percent);
+        worksheet_write_number(page, 1, 2, score.interval->high, percent);
+    }
+}
+
+/// Writes the result of a run on several PCs for readers. The sheet of sites.csv has the same values as numbers.
+void writeClusterResult(lxw_workbook* book, const ClusterResultText& text, lxw_format* heading)
+{
+    constexpr double kWidth = 22.0;
+    lxw_worksheet* sheet = workbook_add_worksheet(book, "result");
+    worksheet_set_column(sheet, 0, lxw_col_t(text.header.size() - 1), kWidth, nullptr);
+    lxw_row_t row = 0;
+    const auto addRow = [&](const std::vector<LocalizedText>& cells, lxw_format* format) {
+        for (std::size_t i = 0; i < cells.size(); ++i) {
+            worksheet_write_string(sheet, row, lxw_col_t(i), cells[i].str().c_str(), format);
+        }
+        ++row;
+    };
+    if (text.warning) {
+        addRow({*text.warning}, heading);
+    }
+    addRow({text.title}, heading);
+    addRow(text.header, heading);
+    for (const std::vector<LocalizedText>& cells : text.rows) {
+        addRow(cells, nullptr);
+    }
+    for (const LocalizedText& note : text.notes) {
+        addRow({note}, nullptr);
+    }
+}
+
+/// Returns the columns of metrics.csv that hold \p metric.
+std::vector<const char*> scoreColumns(Metric metric)
+{
+    if (metric == Metric::balancedAccuracy) {
+        return {"balanced_accuracy", "worker_balanced_accuracy_min", "averaged_model_balanced_accuracy"};
+    }
+    return {"test_accuracy", "worker_accuracy_min", "averaged_model_accuracy"};
+}
+
+/// Adds a chart of \p columns of metrics.csv over time. \p position is its vertical slot on the sheet.
+void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const SheetInfo& metrics, const char* title,
+              const std::vector<const char*>& columns)
+{
+    constexpr int kFirstRow = 3;  // The result is above.
+    constexpr int kRowsEach = 22;
+    lxw_chart* chart = workbook_add_chart(book, LXW_CHART_SCATTER_STRAIGHT);
+    for (const char* column : columns) {
+        const auto found = metrics.columns.find(column);
+        if (found != metrics.columns.end()) {
+            lxw_chart_series* series = chart_add_series(chart, nullptr, nullptr);
+            chart_series_set_categories(series, metrics.name.c_str(), 1, 0, metrics.rows - 1, 0);
+            chart_series_set_values(series, metrics.name.c_str(), 1, found->second, metrics.rows - 1, found->second);
+            chart_series_set_name(series, column);
+        }
+    }
+    chart_title_set_name(chart, title);
+    chart_axis_set_name(chart->x_axis, "time_s");
+    chart_show_blanks_as(chart, LXW_CHART_BLANKS_AS_CONNECTED);  // most rows have no evaluation
+    lxw_chart_options size{};
+    size.x_scale = 1.6;
+    size.y_scale = 1.4;
+    worksheet_insert_chart_opt(page, lxw_row_t(kFirstRow + position * kRowsEach), 0, chart, &size);
+}
+
+/// Writes a sheet with the scenario's scalar keys for readers. The complete scenario is in the workbook's properties.
+void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* heading)
+{
+    constexpr double kWidth = 32.0;
+    lxw_worksheet* sheet = workbook_add_worksheet(book, "settings");
+    worksheet_set_column(sheet, 0, 1, kWidth, nullptr);
+    worksheet_write_string(sheet, 0, 0, "key", heading);
+    worksheet_write_string(sheet, 0, 1, "value", heading);
+    lxw_row_t row = 0;
+    const auto add = [&](const std::string& key, std::string value) {
+        if (!hasEffect(scenario, key)) {
+            return;
+        }
+        value.erase(std::remove(value.begin(), value.end(), '"'), value.end());
+        writeCell(sheet, ++row, 0, key);
+        writeCell(sheet, row, 1, value);
+    };
+    for (const FieldInfo& field : scenarioFields()) {
+        add(field.path, fieldValue(scenario, field.path));
+    }
+    for (const auto& [name, value] : scenario.protocol.parameters) {
+        add("protocol." + name, CsvBuilder().field(value).text());
+    }
+}
+
+/// Writes the workbook to the temporary file \p path.
+/// \param scenario  Null if the directory has no single scenario.
+/// \param study  Null unless the directory holds a study.
+Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>& tables, const Scenario* scenario,
+                                                     const Study* study, const TextTranslator& translate,
+                                                     const std::string& provenance, const std::string& path)
+{
+    lxw_workbook_options options{};
+    options.constant_memory = LXW_TRUE;
+    lxw_workbook* book = workbook_new_opt(path.c_str(), &options);
+    lxw_doc_properties properties{};
+    std::string comments = provenance;
+    properties.comments = comments.data();
+    workbook_set_properties(book, &properties);
+    lxw_format* heading = workbook_add_format(book);
+    format_set_bold(heading);
+    if (study != nullptr) {
+        writeStudySheets(book, *study, translate);
+    }
+    if (const auto sites = study == nullptr ? readClusterResult(tables.front().parent_path().string()) : std::nullopt) {
+        writeClusterResult(book, describeClusterResult(*sites), heading);
+    }
+    const bool isRun = study == nullptr && tables.front().stem() == "metrics";
+    lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
+    if (const std::optional<RunScore> score = isRun ? readFinalScore(tables.front().parent_path()) : std::nullopt) {
+        writeScore(book, page, *score, scenario != nullptr && singlePcTestNote(*scenario), heading);
+    }
+    std::vector<LocalizedText> notes;
+    for (const fs::path& table : tables) {
+        const SheetInfo sheet = writeTable(book, table, heading);
+        if (sheet.isTruncated) {
+            notes.push_back({GOSSIP_TEXT("%1 exceeds Excel's row limit; only its first %2 rows were written."),
+                             {table.filename().string(), std::to_string(kMaxSheetRows - 1)}});
+        }
+        if (sheet.name == "metrics" && page != nullptr && sheet.rows > 1) {
+            const Metric metric = scenario != nullptr ? scenario->evaluation.metric : Metric::accuracy;
+            addChart(book, page, 0, sheet, metricTitle(metric), scoreColumns(metric));
+            addChart(book, page, 1, sheet, "Parameter divergence", {"consensus_distance"});
+        }
+    }
+    if (scenario != nullptr) {
+        writeSettings(book, *scenario, heading);
+    }
+    const lxw_error failure = workbook_close(book);
+    return failure == LXW_NO_ERROR
+               ? Result<std::vector<LocalizedText>>(notes)
+               : error(GOSSIP_TEXT("The Excel file cannot be written: %1"), {lxw_strerror(failure)});
+}
+
+}  // namespace
+
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path,
+                                                 const StudyExportOptions& options)
+{
+    std::optional<Study> study;
+    if (experimentKindOf(folder) == ExperimentKind::study) {
+        Result<Study> read = readStudy(folder);
+        GOSSIP_TRY(read);
+        study = std::move(*read);
+    }
+    const std::vector<fs::path> tables = listCsvFiles(folder);
+    if (tables.empty() && !study) {
+        return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
+    }
+    const Result<Scenario> scenario = study ? study->scenario : readFolderScenario(folder);
+    const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
+    const std::string temporaryPath = platform::temporaryPathFor(path);
+    // Check this first, because the library would print the error itself.
+    GOSSIP_TRY(platform::writeFileAtomically(temporaryPath, {}));
+    // The arms of a study differ in their settings, so one sheet of settings would mislead.
+    auto written = writeWorkbookFile(tables, scenario && !study ? &*scenario : nullptr, study ? &*study : nullptr,
+                                     options.translate, provenance, temporaryPath);
+    std::error_code code;
+    if (written) {
+        fs::rename(temporaryPath, path, code);
+    }
+    if (!written || code) {
+        std::error_code ignored;
+        fs::remove(temporaryPath, ignored);
+    }
+    return code ? error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, code.message()}) : written;
+}
+
+}  // namespace gossip::io

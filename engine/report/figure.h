@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/scores/statistics.h"
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+/// Charts as plain values. The window, exported images and reports all draw them with the same routine. Where an
+/// element has an `item` of 0 or more, the window lets the user point at it.
+namespace gossip::report {
+
+/// The semantic color of a chart element.
+enum class ColorRole { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
+
+/// An axis of a chart. Unless it has limits, it covers zero and all values.
+struct Axis {
+    enum class Scale { linear, logarithmic };
+    LocalizedText title = {};  ///< Includes the unit, unless the ticks show it.
+    bool isPercent = false;    ///< True if the values are fractions and the axis runs from 0 to 100 %.
+    bool isBytes = false;
+    Scale scale = Scale::linear;
+    std::optional<double> minimum = {};
+    std::optional<double> maximum = {};
+};
+
+/// A point of a line. A value that is not finite leaves a gap.
+struct Point {
+    double x = 0.0;
+    double y = 0.0;
+    std::optional<ConfidenceInterval> interval = {};  ///< Of `y`; drawn as a band around the line.
+};
+
+/// One series of a line chart.
+struct Line {
+    LocalizedText name;  ///< The label of the line; may be empty if the title says what it is.
+    ColorRole colorRole = ColorRole::ink;
+    std::vector<Point> points;
+    std::vector<double> dashes = {};  ///< Dash pattern as returned by dashPatternOf().
+};
+
+/// The time span of a fault, drawn as a shaded band.
+struct FaultSpan {
+    LocalizedText name;
+    ColorRole colorRole = ColorRole::failed;
+    double from = 0.0;
+    double to = 0.0;
+};
+
+/// A labeled horizontal line at a fixed y value.
+struct TargetLine {
+    LocalizedText name;
+    double at = 0.0;
+};
+
+/// The texts at both ends of the legend of the heat scale. There is no legend if `high` is empty.
+struct HeatLegend {
+    LocalizedText low = {};
+    LocalizedText high = {};
+};
+
+/// A chart of lines over two axes. With more than eight labeled lines, each is drawn in its own small panel.
+struct LineFigure {
+    LocalizedText title;
+    Axis x;
+    Axis y;
+    std::vector<Line> lines;
+    std::vector<FaultSpan> faultSpans = {};
+    std::optional<TargetLine> targetLine = {};
+};
+
+/// A matrix of colored cells.
+struct HeatMap {
+    struct Cell {
+        LocalizedText text = {};           ///< Omitted if it does not fit.
+        std::optional<double> score = {};  ///< From 0 to 1 (strongest color); nullopt if the cell has no value.
+        bool isBest = false;
+        bool isMistake = false;  ///< Colors the cell red.
+        int item = -1;
+    };
+    LocalizedText title;
+    LocalizedText rowTitle;     ///< Title of the row axis.
+    LocalizedText columnTitle;  ///< Title of the column axis.
+    std::vector<LocalizedText> rowNames;
+    std::vector<LocalizedText> columnNames;
+    std::vector<std::vector<Cell>> cells;  ///< Indexed by row, then column.
+    bool hasSquareCells = false;
+    HeatLegend legend = {};
+};
+
+using Figure = std::variant<LineFigure, HeatMap>;
+
+ColorRole colorRoleOf(const std::string& protocol);  ///< Each family of protocols has one color.
+
+/// Returns the position of \p value between \p from (0) and \p to (1), or 1 if these are equal. A range that spans a
+/// large factor is divided logarithmically.
+double sharePosition(double from, double to, double value);
+
+}  // namespace gossip::report

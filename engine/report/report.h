@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/experiment/study/study_page.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/report/figure.h"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+/// The content model of a report on a run, comparison or study: sections, sentences, tables and figures. All texts are
+/// untranslated values; the UI's report writers translate and typeset them. Times are seconds on the run's clock, and
+/// fractions range from 0 to 1.
+namespace gossip::report {
+
+/// A scenario text in several languages, keyed by language code ("en", "ja").
+using TextByLanguage = std::map<std::string, std::string>;
+
+/// A paragraph of text.
+struct Paragraph {
+    enum class Kind {
+        plain,
+        listItem,  ///< A list item; its first sentence is the heading.
+        note,      ///< Small print below the block that it explains.
+        warning,   ///< Warns that a run is incomplete or that its model has not learned.
+        ruled,     ///< Followed by a ruled line to write on.
+        command    ///< A shell command.
+    };
+    Kind kind = Kind::plain;
+    std::vector<LocalizedText> sentences;
+};
+
+/// A table with an optional title and footnote.
+struct Table {
+    struct Column {
+        LocalizedText title;
+        bool isNumber = false;
+    };
+    struct Row {
+        std::vector<LocalizedText> cells;  ///< One cell per column.
+    };
+    LocalizedText title;
+    std::vector<Column> columns;
+    std::vector<Row> rows;
+    LocalizedText note = {};
+};
+
+/// Figures laid out side by side with equal widths.
+struct FigureRow {
+    std::vector<Figure> figures;
+    LocalizedText note = {};
+};
+
+/// A grid of images from the user's dataset. They are embedded in the report and so leave this computer with it.
+struct ImageGrid {
+    struct Image {
+        std::vector<std::uint8_t> pixels;  ///< Planar, C × H × W.
+        LocalizedText trueLabel;
+        LocalizedText prediction;
+    };
+    LocalizedText title;
+    ImageShape shape;
+    std::vector<Image> images;
+};
+
+/// A drawing of three sites that keep their data and exchange models.
+struct GossipDrawing {
+    std::array<LocalizedText, 3> sites;
+    LocalizedText siteCaption;
+    LocalizedText linkCaption;
+};
+
+using Block = std::variant<Paragraph, Table, FigureRow, ImageGrid, GossipDrawing>;
+
+/// A titled sequence of blocks.
+struct Section {
+    LocalizedText title;
+    std::vector<Block> blocks;
+};
+
+/// One of the key metrics, which are printed in large type at the top of a report.
+struct KeyMetric {
+    LocalizedText name;
+    LocalizedText value;
+    LocalizedText note;
+};
+
+/// A complete report, independent of language and output format.
+struct Document {
+    TextByLanguage title;      ///< If empty, the question is the title.
+    LocalizedText kind;        ///< The type of report, such as "Report of a run".
+    LocalizedText conditions;  ///< One-line summary of the experimental conditions.
+    LocalizedText question;
+    TextByLanguage background;            ///< The scenario's description.
+    std::vector<LocalizedText> warnings;  ///< Shown first, for example that the run is incomplete.
+    std::vector<LocalizedText> answer;    ///< The verdict: a headline and at most two sentences.
+    std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
+    std::vector<Section> sections;
+    std::string date;   ///< Local date of the measurement or of a study's report, such as "2026-12-22".
+    Scenario scenario;  ///< The resolved scenario, embedded in the report file as provenance.
+    /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
+    std::optional<StudyPage> studyPage = {};
+    StudyImages studyImages = {};
+    std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.
+};
+
+/// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
+/// \param datasetLabel  The display name of a built-in dataset.
+std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::string& datasetLabel,
+                                              const std::vector<std::string>& variedKeys = {});
+
+/// The choices that apply only to the report of a study. Each text may be empty.
+struct StudyReportOptions {
+    std::string title;
+    std::string author;
+    std::string company;
+    bool hasImages = false;  ///< Shows test images on page 1, which then leave this computer with the report.
+};
+
+/// Inputs to a report that the folder does not contain.
+struct Options {
+    ProductionAssumptions line;  ///< Parameters of the production line, for inspection reports.
+    /// Set to datasets::isSynthetic(). It is injected because the engine does not depend on the datasets module.
+    bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
+    /// Set to datasets::datasetLabel(), for the same reason.
+    std::string (*datasetLabel)(const DatasetSpec& data) = nullptr;
+    /// Set to datasets::areBuiltInClasses(). Only such class names are translated.
+    bool (*areBuiltInClasses)(const std::vector<std::string>& names) = nullptr;
+    ImageGrid images;  ///< The result of misclassifiedImages() if the report should show them; otherwise empty.
+    StudyReportOptions study = {};
+};
+
+/// Builds the report for a run, comparison or study folder, which may be incomplete. Blocks while reading the folder.
+/// If `options.line` has prices, they replace those in a study's folder.
+Result<Document> buildReport(const std::string& folder, const Options& options = {});
+
+/// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
+std::vector<Figure> mainChartsOf(const Document& document);
+
+/// Returns the question that a study answers, which is the default title of its report.
+LocalizedText studyQuestion();
+
+/// Reads the scenario of a run or comparison folder, from which the test images for misclassifiedImages() can
+/// be loaded. For a comparison, returns the scenario of its leading arm.
+Result<Scenario> readReportScenario(const std::string& folder);
+
+/// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the
+/// test split of \p data, which can take several seconds. Fails if the folder has no model or the model was trained on
+/// other data.
+Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data);
+
+}  // namespace gossip::report

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/clocks/event_queue.h"
+#include "engine/run/workers/cluster.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+
+/// The type of an entry in the EventCalendar.
+enum class EventType : std::uint32_t {
+    stepStart,  ///< stepStart and stepEnd are used by the simulated clock only.
+    stepEnd,
+    stepDue,        ///< Live clock only: a paced worker may start its next step.
+    firstBit,       ///< The first bit of a message reaches the receiver's downlink.
+    arrival,        ///< A message is delivered.
+    resend,         ///< A lost message is retransmitted.
+    timeline,       ///< A fault on the timeline starts.
+    expiry,         ///< A timed fault ends.
+    rejoinTimeout,  ///< A rejoining node's state request has timed out.
+    timer,          ///< A protocol timer expires.
+    timeLimit,      ///< The run's time limit is reached.
+};
+
+/// The future events of a cluster, ordered by (time, order): step starts and ends, messages in flight, timers, and the
+/// starts and ends of faults. Events at the same instant keep their insertion order, except that timeline entries and
+/// fault ends always come first and the time limit comes last.
+/// Threading: not thread-safe.
+class EventCalendar {
+public:
+    static constexpr Ticks kNever = std::numeric_limits<Ticks>::max();
+
+    /// \param cluster  The cluster to which the messages and faults belong.
+    explicit EventCalendar(const Cluster& cluster) : m_cluster(cluster) {}
+
+    /// Sets the current instant. Events added for this instant or earlier are queued at it in constant time. If it is
+    /// never set, all events are ordered by their own time.
+    void setNow(Ticks now) { m_now = now; }
+    void add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail = 0);
+    /// Adds an event at the current instant, after all other events of that instant.
+    void addLast(EventType kind, std::uint32_t subject);
+    void add(Ticks time, EventType kind, Flight&& flight) { add(time, kind, storeFlight(std::move(flight))); }
+    void add(Ticks time, const TimerTicket& ticket);
+    void addTimeLimit(double atS);
+    void addTimeline(const std::vector<Fault>& faults);
+    /// Schedules the expiry of those faults in \p begun that have a duration.
+    void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
+
+    [[nodiscard]] Ticks nextTime() const { return m_queue.isEmpty() ? kNever : m_queue.top().time; }
+    /// Returns true if no event remains other than the time limit.
+    [[nodiscard]] bool isIdle() const
+    {
+        return m_queue.isEmpty() || (m_queue.size() == 1 && EventType(m_queue.top().kind) == EventType::timeLimit);
+    }
+    SimEvent pop() { return m_queue.pop(); }
+    /// Returns the message of a popped message event. It stays valid until release().
+    [[nodiscard]] const Flight& flight(const SimEvent& entry) const { return m_flights[entry.subject]; }
+    ModelMessage release(const SimEvent& entry);
+    /// Given a popped expiry event, pops all other expiries of the same instant and returns the IDs of all these
+    /// faults.
+    std::vector<std::uint64_t> popExpiries(const SimEvent& entry);
+    /// Removes all EventType::stepDue events and returns their workers.
+    std::vector<int> takeStepsDue();
+    /// Removes and returns the fault that belongs to a popped timeline event.
+    [[nodiscard]] Fault takeTimelineFault() { return m_timeline.extract(m_timeline.begin()).mapped(); }
+
+    /// Returns true if a timeline entry or the expiry of an active fault is still scheduled. Takes linear time.
+    [[nodiscard]] bool hasPendingFaultEvents() const;
+    /// Returns true if a message, a timer that may send one, or a rejoin retry is scheduled. Retransmissions that
+    /// cannot succeed do not count. Takes linear time.
+    [[nodiscard]] bool mayDeliverMessage() const;
+
+    /// Calls \p visit with the event type and the message for every message in flight or awaiting retransmission.
+    template <class Visit>
+    void visitMessages(Visit visit) const
+    {
+        m_queue.visit([&](const SimEvent& entry) {
+            if (carriesMessage(entry)) {
+                visit(EventType(entry.kind), m_flights[entry.subject].message);
+            }
+        });
+    }
+
+    /// Saves or loads all events except those that can be reconstructed from the scenario and the workers: the time
+    /// limit and EventType::stepDue. Must follow Cluster::serialize().
+    void serialize(Archive& archive);
+
+private:
+    // Order values within an instant: timeline entries come first, then fault expiries, then all other events.
+    static constexpr std::uint64_t kFirstExpiryOrder = std::uint64_t{1} << 20U;
+    static constexpr std::uint64_t kFirstOrder = std::uint64_t{1} << 50U;
+
+    static bool carriesMessage(const SimEvent& entry)
+    {
+        return EventType(entry.kind) == EventType::firstBit || EventType(entry.kind) == EventType::arrival ||
+               EventType(entry.kind) == EventType::resend;
+    }
+    std::uint32_t storeFlight(Flight&& flight);
+    void addTimelineEntry(Ticks time, const Fault& fault);
+    void serializeEntry(Archive& archive, SimEvent& entry, int nodes);
+
+    const Cluster& m_cluster;
+    EventQueue m_queue;
+    Ticks m_now = -1;
+    std::uint64_t m_order = kFirstOrder;  ///< Order value of the next event.
+    std::vector<Flight> m_flights;        ///< Messages in flight, indexed by SimEvent::subject.
+    std::vector<std::uint32_t> m_freeFlights;
+    std::multimap<Ticks, Fault> m_timeline;  ///< Future faults; each has one event in the queue.
+};
+
+/// Decodes the timer from an EventType::timer event.
+TimerTicket timerOf(const SimEvent& entry);
+
+/// Calendar accessor without locking, for apply() and dispatch() when only one thread uses the calendar.
+struct UnlockedCalendarAccess {
+    EventCalendar& calendar;
+    template <class Use>
+    auto operator()(const Use& use) const
+    {
+        return use(calendar);
+    }
+};
+
+/// Applies a command and schedules the expiry of any timed faults that it starts.
+/// \param withCalendar  Calls its argument with exclusive access to the calendar and returns the result.
+template <class With>
+void apply(const PostedCommand& command, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
+{
+    const ActiveFaults::Change change = cluster.lifecycle().apply(command.action, nowS, outbox);
+    withCalendar([&](EventCalendar& calendar) { calendar.scheduleExpiries(change.begun, toTicks(nowS)); });
+}
+
+/// Handles an event. Steps and the time limit are ignored, because the scheduler handles them itself.
+template <class With>
+void dispatch(const SimEvent& entry, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
+{
+    const auto message = [&] { return withCalendar([&](EventCalendar& calendar) { return calendar.release(entry); }); };
+    switch (EventType(entry.kind)) {
+    case EventType::firstBit: {
+        const auto [from, to, departure] = withCalendar([&](EventCalendar& calendar) {
+            const Flight& flight = calendar.flight(entry);
+            return std::tuple(flight.message.from, flight.message.to, flight.departure);
+        });
+        const Ticks delivered = toTicks(cluster.network().arrive(from, to, departure));
+        if (delivered > toTicks(nowS)) {
+            withCalendar([&](EventCalendar& calendar) { calendar.add(delivered, EventType::arrival, entry.subject); });
+        } else {
+            cluster.deliver(message(), nowS, outbox);
+        }
+        break;
+    }
+    case EventType::arrival:
+        cluster.deliver(message(), nowS, outbox);
+        break;
+    case EventType::resend:
+        outbox.push_back(message());
+        break;
+    case EventType::timeline:
+        apply({withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); })}, cluster, nowS,
+              outbox, withCalendar);
+        break;
+    case EventType::expiry:
+        cluster.lifecycle().expire(withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); }),
+                                   nowS, outbox);
+        break;
+    case EventType::rejoinTimeout:
+        cluster.lifecycle().retryRejoin({int(entry.subject), entry.detail}, nowS, outbox);
+        break;
+    case EventType::timer:
+        cluster.fireTimer(timerOf(entry), nowS, outbox);
+        break;
+    default:
+        break;
+    }
+}
+
+}  // namespace gossip

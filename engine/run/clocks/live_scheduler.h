@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/mutex.h"
+#include "engine/run/clocks/event_calendar.h"
+#include "engine/run/clocks/run_clock.h"
+#include "engine/run/clocks/scheduler.h"
+
+#include <tbb/task_arena.h>
+
+#include <deque>
+#include <functional>
+#include <thread>
+#include <variant>
+
+namespace gossip {
+
+class ThreadSetup;
+
+/// Raises TBB's limit on worker threads by \p threads during this object's lifetime. That limit applies to the whole
+/// process, and TBB obeys the lowest of several limits. If each scheduler set its own, they would share the threads of
+/// one, and a busy arena could keep them for good while the workers of the others never step.
+///
+/// Threading: objects may be created and destroyed on any thread.
+class ThreadReservation {
+public:
+    explicit ThreadReservation(int threads);
+    ~ThreadReservation();
+    ThreadReservation(const ThreadReservation&) = delete;
+    ThreadReservation& operator=(const ThreadReservation&) = delete;
+
+private:
+    const int m_threads;
+};
+
+/// Runs a cluster in real time. Ready workers share TBB threads first come, first served, and other jobs take turns
+/// with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
+class LiveScheduler : public Scheduler {
+public:
+    LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
+    ~LiveScheduler() override;
+
+    void start() override;
+    void pause() override;
+    void resume() override;
+    void requestStop() override;
+    void post(PostedCommand command) override;
+    void setPace(double) override {}  // The live clock always runs in real time.
+    void enqueue(Job job) override;
+    void advance(double untilS) override;
+    void runPendingWork() override;
+
+    void runQuiesced(const std::function<void()>& callback) override;
+    void serialize(Archive& archive) override;
+    void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
+
+    [[nodiscard]] bool isCallerDriven() const override { return false; }
+    [[nodiscard]] double now() const override { return m_clock.now(); }
+    [[nodiscard]] int threads() const override { return m_options.threads; }
+    [[nodiscard]] bool isPaused() const override;
+    [[nodiscard]] ClusterEnd endReason() const override;
+    [[nodiscard]] bool isStalled() const override;
+    [[nodiscard]] bool ended() const override;
+
+    // --- Called by the Transport on its own thread ---
+
+    /// Runs \p action on the cluster and sends the resulting messages. The callback of runQuiesced() does not start
+    /// while an action is running.
+    void runOnCluster(const std::function<void(Outbox&)>& action);
+    /// Like runQuiesced(), but does not wait for gradient computations. While \p callback runs, no parameter, weight or
+    /// message changes. Only one call may be active at a time.
+    void runFrozen(const std::function<void()>& callback);
+    /// Advances the clock to that of the other processes. Events that became due in between are then handled.
+    void catchUp(double nowS);
+    /// Stops or restarts the clock without pausing the run.
+    void setClockStopped(bool stopped);
+
+private:
+    enum class Mode { fresh, running, paused };
+    enum class WorkerPhase { idle, waiting, running };  ///< Not scheduled, scheduled, or running on a thread.
+
+    struct WorkerSchedule {
+        WorkerPhase phase = WorkerPhase::idle;
+        double startedS = -1.0;   ///< Start of the latest step; negative before the first.
+        double suspendedS = 0.0;  ///< Time from the end of the latest step until the worker could continue.
+        /// Running mean of the time between step starts. Suspension is excluded, so that waiting for a straggler does
+        /// not make a worker look slow.
+        double intervalS = 0.0;
+        double computeS = 0.0;  ///< Duration of the latest step.
+    };
+    void onRunnable(int worker) override;
+    void scheduleResend(ModelMessage message, double atS) override;
+    void scheduleTimer(const TimerTicket& ticket, double atS) override;
+    void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
+
+    void finishInstant() GOSSIP_REQUIRES(m_mutex);
+    void startRunning() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isClockStopped() const GOSSIP_REQUIRES(m_mutex)
+    {
+        return m_mode == Mode::fresh || m_mode == Mode::paused;
+    }
+    void controlLoop(const std::stop_token& stop);
+    bool processNext() GOSSIP_REQUIRES(m_mutex);
+    void handleEvent(const SimEvent& entry);
+    /// Calls \p use with the calendar under the lock, wakes the threads that wait for the next event, and returns the
+    /// result of \p use.
+    template <class Use>
+    auto withCalendar(const Use& use);
+    void enqueueTask();
+    void runNextJob();
+    void runStep(int worker);
+    float compute(const StepTicket& ticket);
+    void flushOutbox(Outbox& outbox);
+    void schedule(int worker) GOSSIP_REQUIRES(m_mutex);
+    void reschedulePacedWorkers() GOSSIP_REQUIRES(m_mutex);
+    void scheduleAll() GOSSIP_REQUIRES(m_mutex);
+    void makeReady(int worker) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] double minStepInterval(int worker) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool cannotProgress() const GOSSIP_REQUIRES(m_mutex);
+    void checkEnd() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
+    bool tryStartStep(int worker);
+    nn::ExecutionSlot* slotOfThisThread();
+
+    const double m_stepS;
+    const bool m_isDistributed;  ///< If true, faults keep their planned times, however late they are applied here.
+    const SchedulerOptions m_options;
+    std::shared_ptr<const nn::Net> m_net;
+    RunClock m_clock;
+
+    mutable Mutex m_mutex;
+    ConditionVariable m_wake;
+    Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
+    ClusterEnd m_end GOSSIP_GUARDED_BY(m_mutex) = ClusterEnd::none;
+    std::vector<WorkerSchedule> m_schedules GOSSIP_GUARDED_BY(m_mutex);
+    EventCalendar m_calendar GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<std::variant<int, Job>> m_ready GOSSIP_GUARDED_BY(m_mutex);
+    int m_running GOSSIP_GUARDED_BY(m_mutex) = 0;    ///< Number of steps in progress.
+    int m_computing GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< Number of those that are computing their gradient.
+    bool m_frozen GOSSIP_GUARDED_BY(m_mutex) = false;
+    int m_externalActions GOSSIP_GUARDED_BY(m_mutex) = 0;
+    bool m_quiescing GOSSIP_GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.
+    bool m_handlingEvent GOSSIP_GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
+
+    std::vector<std::unique_ptr<nn::ExecutionSlot>> m_slots;  // Each is used by only one arena thread.
+    ThreadReservation m_reservation;
+    tbb::task_arena m_arena;
+    std::unique_ptr<ThreadSetup> m_threadSetup;
+    std::atomic<int> m_jobsQueued{0};  // Tasks in the arena that will call runNextJob().
+    std::jthread m_control;            // Declared last, so that it is joined before the other members are destroyed.
+};
+
+}  // namespace gossip

@@ -1,0 +1,470 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/clocks/simulated_scheduler.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr int kEventsPerClockCheck = 256;  ///< Events handled between two reads of the wall clock.
+constexpr double kMaxPaceLagS = 0.25;      ///< Beyond this lag, pacing restarts instead of catching up.
+
+}  // namespace
+
+SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
+                                       const SchedulerOptions& options)
+    : Scheduler(setup),
+      m_jitterSigma(setup.scenario.workers.stepJitter),
+      m_waitWhenStalled(options.waitWhenStalled),
+      m_stepS(setup.scenario.workers.stepMs * 1e-3 / maxWorkerSpeed(setup.scenario.workers)),
+      m_pool(m_cluster, std::move(net), options.threads),
+      m_calendar(m_cluster)
+{
+    m_schedules.reserve(std::size_t(m_cluster.workers()));
+    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+        m_schedules.push_back(
+            {.ticket = {worker, 0}, .jitter = {setup.scenario.seed, RandomPurpose::jitter, std::uint32_t(worker)}});
+    }
+    if (options.saved) {
+        SimulatedScheduler::serialize(*options.saved);
+        m_mayHaveEnded = true;
+    } else {
+        m_calendar.addTimeline(setup.scenario.faults);
+    }
+    for (WorkerSchedule& slot : m_schedules) {
+        drawJitter(slot);
+    }
+    if (setup.scenario.stop.seconds > 0.0) {
+        m_calendar.addTimeLimit(setup.scenario.stop.seconds);
+    }
+    m_calendar.setNow(m_now);
+    updateSlowFactors();
+}
+
+// --- events ---
+
+void SimulatedScheduler::advance(double untilS)
+{
+    const Ticks until = toTicks(untilS);
+    const auto deadline = Steady::now() + kTimeSlice;
+    do {
+        pollRequests();
+        for (int i = 0; i < kEventsPerClockCheck && !m_hasRequests.load(std::memory_order_relaxed); ++i) {
+            if (!processNext(until)) {
+                return;
+            }
+        }
+    } while (isMidInstant() || Steady::now() < deadline);
+}
+
+/// Handles one event or one command.
+/// \return False if there is nothing to do at the moment.
+bool SimulatedScheduler::processNext(Ticks until)
+{
+    if (const Ticks next = m_calendar.nextTime(); next > m_now.load(std::memory_order_relaxed)) {
+        if ((m_pendingCommands.empty() && endsNow()) || m_now.load(std::memory_order_relaxed) >= until) {
+            return false;
+        }
+        if (!m_inLastSteps && m_cluster.isInLastSteps()) {
+            m_inLastSteps = true;
+            return false;
+        }
+        if (!m_pendingCommands.empty()) {
+            setTime(m_now.load() + 1);
+            applyCommand(m_pendingCommands.front());
+            m_pendingCommands.pop_front();
+            return true;
+        }
+        if (!mayAdvanceTime(next, until)) {
+            return false;
+        }
+        setTime(std::min(next, until));
+        if (next > until) {
+            return false;
+        }
+    }
+    handleEvent(m_calendar.pop());
+    return true;
+}
+
+/// Returns true if the run ends at the current instant, all of whose events have been handled.
+bool SimulatedScheduler::endsNow()
+{
+    if (!m_mayHaveEnded && !m_calendar.isIdle()) {
+        return false;
+    }
+    m_mayHaveEnded = false;
+    m_stalled = cannotProgress();
+    const ClusterEnd end = currentEndReason();
+    const Lock lock(m_mutex);
+    m_end = m_end == ClusterEnd::none ? end : m_end;
+    return m_end != ClusterEnd::none;
+}
+
+/// Returns true if time may advance to \p next, or to \p until if that is earlier.
+bool SimulatedScheduler::mayAdvanceTime(Ticks next, Ticks until)
+{
+    // Retransmissions that cannot succeed do not advance time.
+    if (m_clockStopped || m_calendar.isIdle() || m_stalled) {
+        waitForRequest(kTimeSlice);
+        return false;
+    }
+    return keepsPace(std::min(next, until));
+}
+
+ClusterEnd SimulatedScheduler::currentEndReason() const
+{
+    if (m_cluster.allDiverged()) {
+        return ClusterEnd::diverged;
+    }
+    if (m_cluster.reachedLimit()) {
+        return ClusterEnd::limit;
+    }
+    if (m_timeIsOver) {
+        return ClusterEnd::seconds;
+    }
+    return m_stalled && !m_waitWhenStalled ? ClusterEnd::stalled : ClusterEnd::none;
+}
+
+bool SimulatedScheduler::cannotProgress() const
+{
+    const bool stuck = m_calendar.isIdle() && !m_clockStopped;
+    return (stuck || (!m_cluster.anyWorkerCanStep() && !m_calendar.mayDeliverMessage())) &&
+           !m_calendar.hasPendingFaultEvents();
+}
+
+void SimulatedScheduler::setTime(Ticks instant)
+{
+    m_now.store(instant, std::memory_order_release);
+    m_calendar.setNow(instant);
+}
+
+void SimulatedScheduler::handleEvent(const SimEvent& entry)
+{
+    switch (EventType(entry.kind)) {
+    case EventType::stepStart:
+        startStep(int(entry.subject));
+        break;
+    case EventType::stepEnd:
+        if (entry.detail == m_schedules[entry.subject].stepNumber) {
+            endStep(int(entry.subject), false);
+        }
+        break;
+    case EventType::timeline:
+        applyCommand({m_calendar.takeTimelineFault()});
+        break;
+    case EventType::expiry:
+        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+        updateSlowFactors();
+        m_mayHaveEnded = true;
+        break;
+    case EventType::rejoinTimeout:
+    case EventType::resend:
+    case EventType::timer:
+        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+        m_mayHaveEnded = m_mayHaveEnded || !m_cluster.anyWorkerCanStep();
+        break;
+    case EventType::timeLimit:
+        m_timeIsOver = true;
+        m_mayHaveEnded = true;
+        break;
+    default:
+        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+    }
+    flushOutbox();
+}
+
+void SimulatedScheduler::startStep(int worker)
+{
+    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+    slot.phase = WorkerPhase::idle;
+    const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, now(), m_outbox);
+    if (!ticket) {
+        return;
+    }
+    slot.phase = WorkerPhase::stepping;
+    slot.ticket.incarnation = ticket->incarnation;
+    m_pool.add(*ticket);
+    if (m_cluster.hasSpeedTrace()) {
+        slot.slowFactor = m_cluster.slowFactor(worker);
+    }
+    const Ticks ticks = std::max<Ticks>(1, toTicks(m_stepS * slot.slowFactor * slot.jitterFactor));
+    m_calendar.add(m_now.load() + ticks, EventType::stepEnd, std::uint32_t(worker), ++slot.stepNumber);
+    drawJitter(slot);
+}
+
+void SimulatedScheduler::endStep(int worker, bool dropped)
+{
+    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+    float loss = 0.0F;
+    if (dropped) {
+        ++slot.stepNumber;
+        m_pool.drop(slot.ticket);
+    } else {
+        loss = m_pool.take(slot.ticket);
+    }
+    const bool stepped = m_cluster.finishStep(slot.ticket, loss, now(), m_outbox);
+    slot.phase = WorkerPhase::idle;
+    m_mayHaveEnded = m_mayHaveEnded || !stepped || m_cluster.reachedLimit() || !m_cluster.anyWorkerCanStep();
+    if (!stepped) {
+        schedule(worker);
+        return scheduleAll();  // Any worker may now take over the dropped step.
+    }
+    flushOutbox();
+    if (isMidInstant()) {
+        schedule(worker);
+    } else {
+        startStep(worker);  // Its start event would be the very next one anyway.
+    }
+}
+
+void SimulatedScheduler::applyCommand(const PostedCommand& command)
+{
+    apply(command, m_cluster, now(), m_outbox, m_withCalendar);
+    updateSlowFactors();
+    // A crash takes effect immediately, so drop invalidated steps without waiting for their end.
+    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+        const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+        if (slot.phase == WorkerPhase::stepping && !m_cluster.isCurrent(slot.ticket)) {
+            endStep(worker, true);
+        }
+    }
+    m_mayHaveEnded = true;
+    flushOutbox();
+}
+
+void SimulatedScheduler::flushOutbox()
+{
+    for (ModelMessage& message : m_outbox) {
+        std::optional<Flight> flight = m_cluster.router().send(std::move(message), now());
+        if (!flight) {
+            continue;
+        }
+        const Ticks firstBit = toTicks(flight->departure.firstBitS);
+        m_calendar.add(firstBit, EventType::firstBit, std::move(*flight));
+    }
+    m_outbox.clear();
+}
+
+void SimulatedScheduler::schedule(int worker)
+{
+    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+    if (slot.phase == WorkerPhase::idle && m_cluster.isRunnable(worker)) {
+        slot.phase = WorkerPhase::starting;
+        m_calendar.addLast(EventType::stepStart, std::uint32_t(worker));
+    }
+}
+
+void SimulatedScheduler::scheduleAll()
+{
+    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+        schedule(worker);
+    }
+}
+
+/// Must be called after every change of the active faults.
+void SimulatedScheduler::updateSlowFactors()
+{
+    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+        m_schedules[std::size_t(worker)].slowFactor = m_cluster.slowFactor(worker);
+    }
+}
+
+void SimulatedScheduler::drawJitter(WorkerSchedule& slot) const
+{
+    if (m_jitterSigma > 0.0) {
+        slot.jitterFactor = std::exp(m_jitterSigma * slot.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
+    }
+}
+
+// --- ClusterHost ---
+
+void SimulatedScheduler::onRunnable(int worker)
+{
+    schedule(worker);
+}
+
+void SimulatedScheduler::scheduleResend(ModelMessage message, double atS)
+{
+    m_calendar.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
+}
+
+void SimulatedScheduler::scheduleTimer(const TimerTicket& ticket, double atS)
+{
+    m_calendar.add(toTicks(atS), ticket);
+}
+
+void SimulatedScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS)
+{
+    m_calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
+}
+
+// --- Requests from other threads, and pacing ---
+
+void SimulatedScheduler::start()
+{
+    {
+        const Lock lock(m_mutex);
+        if (m_mode != Mode::fresh) {
+            return;
+        }
+    }
+    resume();
+}
+
+void SimulatedScheduler::pause()
+{
+    const Lock lock(m_mutex);
+    m_mode = Mode::paused;
+    m_hasRequests = true;
+    m_wake.notifyAll();
+}
+
+void SimulatedScheduler::resume()
+{
+    const Lock lock(m_mutex);
+    m_mode = Mode::running;
+    m_stopAcknowledged = false;
+    m_hasRequests = true;
+    m_wake.notifyAll();
+}
+
+void SimulatedScheduler::requestStop()
+{
+    const Lock lock(m_mutex);
+    m_end = m_end == ClusterEnd::none ? ClusterEnd::requested : m_end;
+    m_hasRequests = true;
+    m_wake.notifyAll();
+}
+
+void SimulatedScheduler::post(PostedCommand command)
+{
+    const Lock lock(m_mutex);
+    m_commands.push_back(std::move(command));
+    m_hasRequests = true;
+    m_wake.notifyAll();
+}
+
+void SimulatedScheduler::setPace(double timesRealTime)
+{
+    const Lock lock(m_mutex);
+    m_pace = timesRealTime;
+    m_hasRequests = true;
+    m_wake.notifyAll();
+}
+
+bool SimulatedScheduler::isPaused() const
+{
+    const Lock lock(m_mutex);
+    return m_mode == Mode::paused && m_stopAcknowledged;
+}
+
+ClusterEnd SimulatedScheduler::endReason() const
+{
+    const Lock lock(m_mutex);
+    return m_end;
+}
+
+void SimulatedScheduler::pollRequests()
+{
+    if (!m_hasRequests.exchange(false)) {
+        return;
+    }
+    const bool stoodStill = m_clockStopped;
+    {
+        const Lock lock(m_mutex);
+        std::move(m_commands.begin(), m_commands.end(), std::back_inserter(m_pendingCommands));
+        m_commands.clear();
+        m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != ClusterEnd::none;
+        m_paceNow = m_pace;
+    }
+    m_mayHaveEnded = m_mayHaveEnded || m_stalled;
+    m_paceSince = Steady::now();
+    m_paceFrom = m_now.load();
+    if (stoodStill && !m_clockStopped) {
+        scheduleAll();
+    }
+}
+
+/// Returns true if real time has caught up with \p goal. Otherwise moves the visible clock toward it and waits briefly.
+bool SimulatedScheduler::keepsPace(Ticks goal)
+{
+    if (m_paceNow <= 0.0 || goal == std::numeric_limits<Ticks>::max()) {
+        return true;
+    }
+    const std::chrono::duration<double> passed = Steady::now() - m_paceSince;
+    const double dueS = toSeconds(goal - m_paceFrom) / m_paceNow;
+    const double lateS = passed.count() - dueS;
+    if (lateS >= 0.0 && lateS < kMaxPaceLagS) {
+        return true;
+    }
+    if (lateS > 0.0) {
+        m_paceSince = Steady::now();
+        m_paceFrom = goal;
+        return true;
+    }
+    setTime(std::max(m_now.load(), std::min(goal - 1, m_paceFrom + toTicks(passed.count() * m_paceNow))));
+    waitForRequest(std::min<std::chrono::duration<double>>(kTimeSlice, std::chrono::duration<double>(-lateS)));
+    return false;
+}
+
+void SimulatedScheduler::waitForRequest(std::chrono::duration<double> timeout)
+{
+    const Lock lock(m_mutex);
+    m_stopAcknowledged = m_clockStopped;
+    if (!m_hasRequests) {
+        m_wake.waitFor(m_mutex, timeout);
+    }
+}
+
+// --- checkpoints ---
+
+void SimulatedScheduler::runQuiesced(const std::function<void()>& callback)
+{
+    m_pool.computeAll();  // advance() returns only between instants.
+    callback();
+}
+
+void SimulatedScheduler::serialize(Archive& archive)
+{
+    archive(m_cluster);
+    archive.section("virtual time");
+    Ticks now = m_now;
+    archive.bounded(now, 0, EventCalendar::kNever);
+    if (archive.isLoading()) {
+        m_now = now;
+    }
+    for (WorkerSchedule& slot : m_schedules) {
+        archive.enumeration(slot.phase, WorkerPhase::stepping);
+        archive(slot.stepNumber, slot.ticket.incarnation);
+        const bool isStepping = slot.phase == WorkerPhase::stepping;
+        float loss = isStepping && !archive.isLoading() ? m_pool.loss(slot.ticket) : 0.0F;
+        archive.anyNumber(loss);
+        if (isStepping && archive.isLoading()) {
+            m_pool.restore(slot.ticket, loss);
+        }
+    }
+    if (m_jitterSigma > 0.0) {
+        for (WorkerSchedule& slot : m_schedules) {
+            if (archive.isLoading()) {
+                archive(slot.jitter);
+            } else {
+                RandomStream before = slot.jitter;  // The pre-drawn jitter factor is drawn again after loading.
+                before.undoNormal();
+                archive(before);
+            }
+        }
+    }
+    archive(m_calendar);
+}
+
+void SimulatedScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
+{
+    m_calendar.visitMessages([&visit](EventType, const ModelMessage& message) { visit(message); });
+}
+
+}  // namespace gossip

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/clocks/step_pool.h"
+
+#include "engine/run/clocks/ordered_task.h"
+#include "engine/run/clocks/thread_setup.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace gossip {
+
+StepPool::StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads)
+    : m_cluster(cluster),
+      m_net(std::move(net)),
+      m_threads(threads),
+      m_steps(std::size_t(cluster.workers()))
+{
+    if (m_net && threads > 1) {
+        // One more than the helpers: TBB may give a single thread the index 0 or 1.
+        m_helperSlots.resize(std::size_t(threads));
+        // One more than the arena's threads: TBB reserves a slot for the owner, which never enters the arena.
+        m_parallelism.emplace(tbb::global_control::max_allowed_parallelism, std::size_t(threads));
+        m_arena.emplace(threads - 1, 0);
+        m_threadSetup = std::make_unique<ThreadSetup>(*m_arena);
+    }
+}
+
+StepPool::~StepPool()
+{
+    const Lock lock(m_mutex);
+    m_queue.clear();
+    m_jobs.clear();
+    while (m_helperTasks > 0) {
+        m_changed.wait(m_mutex);
+    }
+}
+
+void StepPool::add(const StepTicket& ticket)
+{
+    if (!m_net) {
+        return;
+    }
+    {
+        const Lock lock(m_mutex);
+        stepOf(ticket) = {Stage::queued, ticket, 0.0F};
+        if (m_arena) {
+            m_queue.push_back(ticket.worker);
+        }
+    }
+    enqueueHelperTask();
+}
+
+float StepPool::take(const StepTicket& ticket)
+{
+    if (!m_net) {
+        return m_cluster.computeStep(ticket, nullptr);
+    }
+    const Lock lock(m_mutex);
+    Step& step = stepOf(ticket);
+    finish(step);
+    step.stage = Stage::none;
+    return step.loss;
+}
+
+void StepPool::finish(Step& step)
+{
+    if (step.stage == Stage::queued) {
+        compute(step, ownSlot());
+    }
+    while (step.stage != Stage::done) {
+        if (!runNext(ownSlot())) {
+            m_changed.wait(m_mutex);
+        }
+    }
+}
+
+void StepPool::computeAll()
+{
+    const Lock lock(m_mutex);
+    for (Step& step : m_steps) {
+        if (step.stage != Stage::none) {
+            finish(step);
+        }
+    }
+}
+
+float StepPool::loss(const StepTicket& ticket) const
+{
+    const Lock lock(m_mutex);
+    return m_steps[std::size_t(ticket.worker)].loss;
+}
+
+void StepPool::restore(const StepTicket& ticket, float loss)
+{
+    const Lock lock(m_mutex);
+    stepOf(ticket) = {Stage::done, ticket, loss};
+}
+
+void StepPool::drop(const StepTicket& ticket)
+{
+    const Lock lock(m_mutex);
+    Step& step = stepOf(ticket);
+    while (step.stage == Stage::computing) {
+        m_changed.wait(m_mutex);
+    }
+    step.stage = Stage::none;
+}
+
+void StepPool::enqueue(Scheduler::Job job)
+{
+    {
+        const Lock lock(m_mutex);
+        m_jobs.push_back(std::move(job));
+    }
+    enqueueHelperTask();
+}
+
+void StepPool::runPendingWork()
+{
+    const Lock lock(m_mutex);
+    if (!runNext(ownSlot())) {
+        m_changed.waitFor(m_mutex, std::chrono::milliseconds(2));
+    }
+}
+
+/// Runs the first job or, if there is none, the first queued step. Returns false if there is neither.
+bool StepPool::runNext(nn::ExecutionSlot* slot)
+{
+    if (!m_jobs.empty()) {
+        Scheduler::Job job = std::move(m_jobs.front());
+        m_jobs.pop_front();
+        {
+            const ScopedUnlock meanwhile(m_mutex);
+            job(slot);
+            job = nullptr;  // Destroy its captures before notifying other threads.
+        }
+        m_changed.notifyAll();
+        return true;
+    }
+    while (!m_queue.empty()) {
+        Step& step = m_steps[std::size_t(m_queue.front())];
+        m_queue.pop_front();
+        if (step.stage == Stage::queued) {
+            compute(step, slot);
+            return true;
+        }
+    }
+    return false;
+}
+
+void StepPool::compute(Step& step, nn::ExecutionSlot* slot)
+{
+    step.stage = Stage::computing;
+    const StepTicket ticket = step.ticket;
+    float loss = 0.0F;
+    {
+        const ScopedUnlock meanwhile(m_mutex);
+        loss = m_cluster.computeStep(ticket, slot);
+    }
+    step.loss = loss;
+    step.stage = Stage::done;
+    m_changed.notifyAll();
+}
+
+void StepPool::enqueueHelperTask()
+{
+    if (!m_arena) {
+        return;
+    }
+    {
+        const Lock lock(m_mutex);
+        ++m_helperTasks;
+    }
+    m_arena->enqueue(OrderedTask([this] {
+        m_mutex.lock();
+        m_mutex.unlock();  // Synchronizes with the previous user of this slot.
+        nn::ExecutionSlot* slot = helperSlot();
+        const Lock lock(m_mutex);
+        runNext(slot);
+        if (--m_helperTasks == 0) {
+            m_changed.notifyAll();
+        }
+    }));
+}
+
+nn::ExecutionSlot* StepPool::ownSlot()
+{
+    if (m_net && !m_ownSlot) {
+        prepareThread();
+        m_ownSlot = std::make_unique<nn::ExecutionSlot>(m_net);
+    }
+    return m_ownSlot.get();
+}
+
+nn::ExecutionSlot* StepPool::helperSlot()
+{
+    auto& slot = m_helperSlots[std::size_t(tbb::this_task_arena::current_thread_index())];
+    if (!slot) {
+        slot = std::make_unique<nn::ExecutionSlot>(m_net);
+    }
+    return slot.get();
+}
+
+}  // namespace gossip

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/mutex.h"
+#include "engine/run/clocks/scheduler.h"
+
+#include <tbb/global_control.h>
+#include <tbb/task_arena.h>
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace gossip {
+
+class ThreadSetup;
+
+/// Computes the gradients of steps in progress on a thread pool while the owning thread continues. The owner adds a
+/// step when it starts and takes its loss when it ends; while the result is not ready, the owner computes that step or
+/// another one itself. The owner counts as one of the threads, and TBB supplies the rest. With one thread, each step is
+/// computed when it is taken.
+///
+/// Threading: only the owning thread may call the members. The destructor waits for running computations.
+class StepPool {
+public:
+    /// \param net  If null, steps are assumed to be cheap and are computed when they are taken.
+    StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads);
+    ~StepPool();
+
+    void add(const StepTicket& ticket);
+    /// Waits until the step's gradient is computed and returns its loss.
+    float take(const StepTicket& ticket);
+    /// Waits until every step in progress has its gradient.
+    void computeAll();
+    /// Registers a step as already computed, when resuming from a checkpoint.
+    void restore(const StepTicket& ticket, float loss);
+    /// Returns the loss of a step after computeAll() or restore().
+    [[nodiscard]] float loss(const StepTicket& ticket) const;
+    /// Discards a step. Blocks while it is being computed.
+    void drop(const StepTicket& ticket);
+    void enqueue(Scheduler::Job job);
+    /// Runs one job or step, or waits briefly for the threads that are running them.
+    void runPendingWork();
+    [[nodiscard]] int threads() const { return m_threads; }
+
+private:
+    enum class Stage { none, queued, computing, done };
+    struct Step {
+        Stage stage = Stage::none;
+        StepTicket ticket;
+        float loss = 0.0F;
+    };
+
+    Step& stepOf(const StepTicket& ticket) GOSSIP_REQUIRES(m_mutex) { return m_steps[std::size_t(ticket.worker)]; }
+    bool runNext(nn::ExecutionSlot* slot) GOSSIP_REQUIRES(m_mutex);
+    void finish(Step& step) GOSSIP_REQUIRES(m_mutex);
+    void compute(Step& step, nn::ExecutionSlot* slot) GOSSIP_REQUIRES(m_mutex);
+    void enqueueHelperTask();
+    nn::ExecutionSlot* ownSlot();
+    nn::ExecutionSlot* helperSlot();
+
+    Cluster& m_cluster;
+    std::shared_ptr<const nn::Net> m_net;
+    const int m_threads;
+
+    mutable Mutex m_mutex;
+    ConditionVariable m_changed;
+    std::vector<Step> m_steps GOSSIP_GUARDED_BY(m_mutex);  // One per worker.
+    std::deque<int>
+        m_queue GOSSIP_GUARDED_BY(m_mutex);  // Workers whose step was added; some may have been taken since.
+    std::deque<Scheduler::Job> m_jobs GOSSIP_GUARDED_BY(m_mutex);
+    int m_helperTasks GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of tasks in the arena.
+
+    std::unique_ptr<nn::ExecutionSlot> m_ownSlot;
+    std::vector<std::unique_ptr<nn::ExecutionSlot>> m_helperSlots;  // Each is used by only one arena thread.
+    std::optional<tbb::global_control> m_parallelism;
+    std::optional<tbb::task_arena> m_arena;  // Empty with a single thread.
+    std::unique_ptr<ThreadSetup> m_threadSetup;
+};
+
+}  // namespace gossip

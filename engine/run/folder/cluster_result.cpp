@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/folder/cluster_result.h"
+
+#include "engine/core/json/json_archive.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/core/system/files.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
+#include "engine/run/folder/csv_builder.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <set>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::uint64_t kSitesFormat = 1;
+constexpr std::size_t kMaxSitesFileBytes = 8 << 20;  // Enough for the most sites with the most classes.
+constexpr std::size_t kMaxSitesClasses = 1000;
+constexpr std::size_t kMaxSitesNameLength = 200;  // In characters.
+/// Bounds the memory for parsing. It leaves room for names that consist of nothing but brackets.
+constexpr std::ptrdiff_t kMaxSitesBrackets = 250'000;
+/// The sum over all sites and classes stays below 2^53, so it neither overflows nor is rounded.
+constexpr std::uint64_t kMaxTestedPerClass = 1'000'000'000;
+
+constexpr std::array<std::pair<const char*, std::uint64_t ClassCounts::*>, 3> kClassCountKeys{
+    {{"tested", &ClassCounts::tested}, {"correct", &ClassCounts::correct}, {"called_good", &ClassCounts::calledGood}}};
+
+std::string printableName(const std::string& name)
+{
+    return truncateForDisplay(name, kMaxSitesNameLength);
+}
+
+void siteFields(io::JsonArchive& json, SiteResult& site)
+{
+    json.field("name", site.name);
+    json.require("name", !site.name.empty() && site.name == printableName(site.name));
+    json.field("contributed", site.contributed);
+    if (json.isReading()) {
+        site.counts.resize(json.input("tested").size());
+    }
+    for (const auto& [key, member] : kClassCountKeys) {
+        std::vector<std::uint64_t> values;
+        for (const ClassCounts& counts : site.counts) {
+            values.push_back(counts.*member);
+        }
+        json.field(key, values);
+        json.require(key, values.size() == site.counts.size());
+        for (std::size_t i = 0; i < std::min(values.size(), site.counts.size()); ++i) {
+            site.counts[i].*member = values[i];
+        }
+    }
+}
+
+void clusterResultFields(io::JsonArchive& json, ClusterResult& result)
+{
+    const auto isPrintable = [](const std::string& name) { return name == printableName(name); };
+    std::uint64_t format = kSitesFormat;
+    json.field("format", format);
+    json.require("format", format == kSitesFormat);
+    json.field("scenario", result.scenarioName);
+    json.require("scenario", isPrintable(result.scenarioName));
+    json.field("classes", result.classNames);
+    json.require("classes",
+                 result.classNames.size() <= kMaxSitesClasses && std::ranges::all_of(result.classNames, isPrintable));
+    json.field("good_class", result.goodClass);
+    json.require("good_class", result.goodClass < int(result.classNames.size()));
+    json.field("user_dataset", result.usesUserDataset);
+    json.field("separate_models", result.isOfSeparateModels);
+    json.field("sites", result.sites, siteFields);
+    json.require("sites", !result.sites.empty() && result.sites.size() <= std::size_t(kMaxMembers));
+    std::set<std::string> names;
+    for (const SiteResult& site : result.sites) {
+        json.require("name", names.insert(site.name).second);
+        json.require("tested", site.counts.empty() || site.counts.size() == result.classNames.size());
+        json.require("correct", arePossible(site.counts, result.goodClass));
+    }
+}
+
+std::string sitesJson(ClusterResult result)
+{
+    result.scenarioName = printableName(result.scenarioName);
+    std::ranges::transform(result.classNames, result.classNames.begin(), printableName);
+    for (SiteResult& site : result.sites) {
+        site.name = printableName(site.name);
+    }
+    io::JsonArchive json;
+    clusterResultFields(json, result);
+    return json.output().dump(2) + "\n";
+}
+
+std::string sitesCsv(const ClusterResult& result)
+{
+    io::CsvBuilder csv;
+    csv.field("site").field("contributed").field("test_samples").field("test_accuracy").field("balanced_accuracy");
+    if (result.goodClass) {
+        csv.field("defects").field("missed_defects").field("good_samples").field("false_alarms");
+    }
+    csv.field("untested_classes").endLine();
+    for (const SiteMetrics& row : siteMetrics(result)) {
+        csv.field(row.site.empty() ? "all sites" : printableName(row.site));
+        csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
+        if (result.goodClass) {
+            for (const std::optional<Proportion>& errors : {row.missedDefects, row.falseAlarms}) {
+                csv.field(errors ? errors->total : 0).field(errors ? std::to_string(errors->count) : "");
+            }
+        }
+        // Spreadsheets in many countries split at semicolons, so each name is guarded by itself.
+        std::string untested;
+        for (const std::string& name : row.untestedClasses) {
+            // In many countries, spreadsheets split the field at its semicolons.
+            untested += untested.empty() ? printableName(name) : ';' + withoutFormula(printableName(name));
+        }
+        csv.field(untested).endLine();
+    }
+    return csv.text();
+}
+
+SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
+{
+    SiteMetrics row;
+    row.site = site.name;
+    row.contributed = site.contributed;
+    std::uint64_t correct = 0;
+    double recallSum = 0.0;
+    Proportion missed{0, 0};
+    for (std::size_t i = 0; i < result.classNames.size(); ++i) {
+        const ClassCounts counts = i < site.counts.size() ? site.counts[i] : ClassCounts();
+        if (counts.tested == 0) {
+            row.untestedClasses.push_back(result.classNames[i]);
+            continue;
+        }
+        row.testSamples += counts.tested;
+        correct += counts.correct;
+        recallSum += double(counts.correct) / double(counts.tested);
+        if (result.goodClass == int(i)) {
+            row.falseAlarms = Proportion{counts.tested - counts.calledGood, counts.tested};
+        } else if (result.goodClass) {
+            missed.count += counts.calledGood;
+            missed.total += counts.tested;
+            row.missedDefects = missed;
+        }
+    }
+    if (row.testSamples > 0) {
+        row.accuracy = double(correct) / double(row.testSamples);
+        row.balancedAccuracy = recallSum / double(result.classNames.size() - row.untestedClasses.size());
+    }
+    return row;
+}
+
+}  // namespace
+
+bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> goodClass)
+{
+    for (std::size_t label = 0; label < counts.size(); ++label) {
+        const ClassCounts& own = counts[label];
+        // A good sample that was called good is correct, and a defect that was called good is not.
+        const std::uint64_t mayBeCalledGood = goodClass == int(label) ? own.correct : own.tested - own.correct;
+        if (own.tested > kMaxTestedPerClass || own.correct > own.tested ||
+            own.calledGood > (goodClass ? mayBeCalledGood : 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+std::vector<std::string> ClusterResult::missingSites() const
+{
+    std::vector<std::string> names;
+    for (const SiteResult& site : sites) {
+        if (!site.contributed && !isOfSeparateModels) {
+            names.push_back(site.name);
+        }
+    }
+    return names;
+}
+
+std::vector<std::pair<std::string, std::string>> clusterResultFiles(const ClusterResult& result)
+{
+    return {{kClusterResultFile, sitesJson(result)}, {"sites.csv", sitesCsv(result)}};
+}
+
+Result<ClusterResult> parseClusterResult(std::string_view json)
+{
+    const auto opens = [](char c) { return c == '[' || c == '{'; };
+    const bool isSmall =
+        json.size() <= kMaxSitesFileBytes && std::count_if(json.begin(), json.end(), opens) <= kMaxSitesBrackets;
+    const nlohmann::json root = isSmall ? nlohmann::json::parse(json, nullptr, false) : nlohmann::json();
+    io::JsonArchive archive(root);
+    ClusterResult result;
+    clusterResultFields(archive, result);
+    if (!archive.invalidKey().empty()) {
+        return error(GOSSIP_TEXT("%1 is damaged or from another version of Gossip Lab: \"%2\" is missing or invalid."),
+                     {kClusterResultFile, archive.invalidKey()});
+    }
+    return result;
+}
+
+std::optional<ClusterResult> readClusterResult(const std::string& folder)
+{
+    const std::optional<std::string> text = platform::readFile(folder + "/" + kClusterResultFile, kMaxSitesFileBytes);
+    if (!text) {
+        return std::nullopt;
+    }
+    const Result<ClusterResult> result = parseClusterResult(*text);
+    return result ? std::optional(*result) : std::nullopt;
+}
+
+std::vector<SiteMetrics> siteMetrics(const ClusterResult& result)
+{
+    std::vector<SiteMetrics> rows;
+    SiteResult total{{}, true, std::vector<ClassCounts>(result.classNames.size())};
+    for (const SiteResult& site : result.sites) {
+        rows.push_back(metricsOfSite(site, result));
+        total.contributed = total.contributed && site.contributed;
+        for (std::size_t i = 0; i < std::min(site.counts.size(), total.counts.size()); ++i) {
+            for (const auto& key : kClassCountKeys) {
+                total.counts[i].*key.second += site.counts[i].*key.second;
+            }
+        }
+    }
+    if (result.usesUserDataset) {
+        rows.push_back(metricsOfSite(total, result));
+    }
+    return rows;
+}
+
+}  // namespace gossip

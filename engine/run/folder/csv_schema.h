@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/folder/csv_reader.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+namespace gossip::io {
+
+/// Writes and reads a column that is not simply a member of the row.
+template <class Row>
+struct CsvConversion {
+    std::function<void(CsvBuilder&, const Row&)> write;  ///< Appends exactly one field.
+    /// Returns false if the field is invalid. The earlier columns of the row have already been read.
+    std::function<bool(const std::string& field, Row&)> read;
+};
+
+/// One column of a CSV file. The type of a member determines its format (see CsvBuilder and parseCsvField()).
+template <class Row>
+struct CsvColumn {
+    const char* name;
+    std::variant<double Row::*, std::optional<double> Row::*, std::uint64_t Row::*, int Row::*, bool Row::*,
+                 std::string Row::*, CsvConversion<Row>>
+        value;
+};
+
+/// The format of one CSV file: the list of columns from which its header, its writing and its reading follow.
+///
+/// Threading: the tables are immutable and can be used on any thread.
+template <class Row>
+struct CsvSchema {
+    const char* fileName;
+    std::vector<CsvColumn<Row>> columns;
+
+    /// Returns the header line without its line ending.
+    [[nodiscard]] std::string header() const
+    {
+        CsvBuilder csv;
+        for (const CsvColumn<Row>& column : columns) {
+            csv.field(column.name);
+        }
+        return csv.text();
+    }
+
+    /// Appends \p row as one line.
+    void append(CsvBuilder& csv, const Row& row) const
+    {
+        const auto write = [&]<class Value>(const Value& value) {
+            if constexpr (std::is_member_pointer_v<Value>) {
+                csv.field(row.*value);
+            } else {
+                value.write(csv, row);
+            }
+        };
+        for (const CsvColumn<Row>& column : columns) {
+            std::visit(write, column.value);
+        }
+        csv.endLine();
+    }
+
+    /// Returns the contents of a whole file.
+    [[nodiscard]] std::string text(const std::vector<Row>& rows) const
+    {
+        CsvBuilder csv;
+        for (const Row& row : rows) {
+            append(csv, row);
+        }
+        return header() + "\n" + csv.text();
+    }
+
+    [[nodiscard]] bool isHeader(const std::vector<std::string>& fields) const
+    {
+        return std::ranges::equal(fields, columns, {}, {}, [](const auto& column) { return std::string(column.name); });
+    }
+
+    /// Parses one untrusted line. Returns nullopt if a field or the number of fields is invalid.
+    [[nodiscard]] std::optional<Row> parse(const std::vector<std::string>& fields) const
+    {
+        Row row;
+        bool isValid = fields.size() == columns.size();
+        for (std::size_t i = 0; isValid && i < fields.size(); ++i) {
+            const auto read = [&]<class Value>(const Value& value) {
+                if constexpr (std::is_member_pointer_v<Value>) {
+                    return parseCsvField(fields[i], row.*value);
+                } else {
+                    return value.read(fields[i], row);
+                }
+            };
+            isValid = std::visit(read, columns[i].value);
+        }
+        return isValid ? std::optional(std::move(row)) : std::nullopt;
+    }
+};
+
+}  // namespace gossip::io

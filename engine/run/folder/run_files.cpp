@@ -1,0 +1,322 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/folder/run_files.h"
+
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/files.h"
+#include "engine/core/system/folder_lock.h"
+#include "engine/exchange/network/event_format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/folder/cluster_result.h"
+#include "engine/run/folder/csv_reader.h"
+#include "engine/run/folder/run_tables.h"
+#include "engine/run/folder/summary_json.h"
+#include "engine/run/scenario/parser.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <iterator>
+#include <set>
+#include <system_error>
+
+namespace gossip {
+
+namespace {
+
+using io::CsvReader;
+using io::CsvSchema;
+
+constexpr std::size_t kMaxRecords = 20'000;
+constexpr std::size_t kMaxWorkerRows = 400'000;  // About 60 MB.
+constexpr std::size_t kMinRecords = 20;
+constexpr std::size_t kMaxMetricsLines = 5'000'000;  // 28 days at two records per second.
+constexpr std::size_t kMaxEvents = 20'000;
+constexpr std::size_t kMaxExchanges = 100'000;
+constexpr std::size_t kMaxGroupRows = 200'000;
+constexpr std::size_t kMaxScenarioBytes = 1 << 20;
+
+/// Reads the CSV files of one run directory into a RunFiles.
+class RunCsvLoader {
+public:
+    RunCsvLoader(const std::string& folder, RunFiles& files)
+        : m_folder(folder),
+          m_files(files),
+          m_maxRecords(std::clamp(kMaxWorkerRows / std::size_t(files.scenario.workers.count), kMinRecords, kMaxRecords))
+    {}
+
+    Result<void> readAll()
+    {
+        GOSSIP_TRY(readMetrics());
+        readRows(io::workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
+        readRows(io::groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
+        readRows(io::eventsTable(), [this](const io::EventRow& row) { return addEvent(row); });
+        readRows(io::exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
+        return {};
+    }
+
+private:
+    [[nodiscard]] int workers() const { return m_files.scenario.workers.count; }
+    [[nodiscard]] std::string path(const char* name) const { return (std::filesystem::path(m_folder) / name).string(); }
+
+    void reportMalformedLine(const char* name, std::size_t line)
+    {
+        m_files.readWarnings.push_back(
+            {GOSSIP_TEXT("%1, line %2: invalid line; it and all following lines were skipped."),
+             {name, std::to_string(line)}});
+    }
+
+    /// Calls \p addRow with each row. Stops and reports a malformed line if it cannot be parsed or \p addRow returns
+    /// false.
+    template <class Row, class AddRow>
+    void readRows(const CsvSchema<Row>& table, const AddRow& addRow)
+    {
+        CsvReader reader(path(table.fileName));
+        if (!reader.isOpen()) {
+            return;  // The run has not written this file yet.
+        }
+        bool valid = !reader.next() || table.isHeader(reader.fields());
+        while (valid && reader.next()) {
+            const std::optional<Row> row = table.parse(reader.fields());
+            valid = row && addRow(*row);
+        }
+        if (!valid || reader.isMalformed()) {
+            reportMalformedLine(table.fileName, reader.lineNumber());
+        }
+    }
+
+    bool addWorkerRow(const WorkerRow& row)
+    {
+        if (row.worker >= workers()) {
+            return false;
+        }
+        Record* record = recordAt(row.timeS);
+        if (record != nullptr && int(record->workers.size()) < workers()) {
+            record->workers.push_back(row);
+        }
+        return true;
+    }
+
+    bool addGroupRow(const GroupRow& row)
+    {
+        if (row.workers.empty() || int(row.workers.size()) > workers() || !std::ranges::is_sorted(row.workers) ||
+            std::ranges::any_of(row.workers, [this](int worker) { return worker >= workers(); })) {
+            return false;
+        }
+        Record* record = recordAt(row.timeS);
+        if (record != nullptr && ++m_groupRows < kMaxGroupRows && int(record->groups.size()) < workers()) {
+            record->groups.push_back(row);
+            record->averagedModelAttainable = false;
+        }
+        return true;
+    }
+
+    bool addEvent(const io::EventRow& row)
+    {
+        if (m_files.events.size() < kMaxEvents) {
+            m_files.events.push_back(parseEvent(row.timeS, row.kind, row.subject, row.detail));
+        }
+        return true;
+    }
+
+    bool addExchange(const ExchangeRow& row)
+    {
+        if (row.from == kAllPeers || row.from >= workers() || row.to >= workers()) {
+            return false;
+        }
+        if (m_files.exchanges.size() < kMaxExchanges) {
+            m_files.exchanges.push_back(row);
+        }
+        return true;
+    }
+
+    Result<void> readMetrics()
+    {
+        const CsvSchema<MetricsRow>& table = io::metricsTable();
+        CsvReader reader(path(table.fileName));
+        if (!reader.next() || !table.isHeader(reader.fields())) {
+            return error(GOSSIP_TEXT("%1 has no valid metrics.csv; choose a run folder."), {m_folder});
+        }
+        double lastS = -1.0;
+        bool valid = true;
+        std::size_t lines = 0;
+        while (valid && lines < kMaxMetricsLines && reader.next()) {
+            const auto row = table.parse(reader.fields());
+            valid = row && row->timeS >= 0.0 && row->timeS > lastS;
+            if (valid) {
+                lastS = row->timeS;
+                ++lines;
+                addDownsampled(row->repeatsScores ? withScoresOf(*row, {}) : *row);
+            }
+        }
+        if (!valid || reader.isMalformed()) {
+            reportMalformedLine(table.fileName, reader.lineNumber());
+        }
+        m_files.droppedRecords = lines - m_files.records.size();
+        return {};
+    }
+
+    /// Downsamples the rows: each bucket of m_stride rows yields one record, preferably one with an evaluation.
+    void addDownsampled(const MetricsRow& row)
+    {
+        auto& records = m_files.records;
+        const bool newBucket = m_rowsInBucket == 0 || records.empty();
+        if (newBucket) {
+            records.emplace_back().metrics = row;
+        } else if (row.testAccuracy || !records.back().metrics.testAccuracy) {
+            records.back().metrics = row;
+        }
+        m_rowsInBucket = (m_rowsInBucket + 1) % m_stride;
+        if (newBucket && records.size() > m_maxRecords) {
+            halveRecords();
+        }
+    }
+
+    void halveRecords()
+    {
+        auto& records = m_files.records;
+        std::vector<Record> kept;
+        for (std::size_t i = 0; i < records.size(); ++i) {
+            if (i % 2 == 0) {
+                kept.push_back(std::move(records[i]));
+            } else if (records[i].metrics.testAccuracy || !kept.back().metrics.testAccuracy) {
+                kept.back() = std::move(records[i]);
+            }
+        }
+        records = std::move(kept);
+        m_stride *= 2;
+        m_rowsInBucket = 1 % m_stride;
+    }
+
+    Record* recordAt(double timeS)
+    {
+        auto& records = m_files.records;
+        const auto found = std::lower_bound(records.begin(), records.end(), timeS,
+                                            [](const Record& record, double t) { return record.metrics.timeS < t; });
+        return found != records.end() && found->metrics.timeS == timeS ? &*found : nullptr;
+    }
+
+    const std::string& m_folder;
+    RunFiles& m_files;
+    std::size_t m_maxRecords;
+    std::size_t m_stride = 1;
+    std::size_t m_rowsInBucket = 0;
+    std::size_t m_groupRows = 0;
+};
+
+/// Adds the contents of summary.json to \p files, whose CSV files have been read, or a warning if it is not valid.
+void addSummary(const std::string& text, RunFiles& files)
+{
+    std::optional<io::SummaryFile> read = io::parseSummary(text);
+    if (!read) {
+        files.readWarnings.push_back({GOSSIP_TEXT("%1 has an unexpected format and was skipped."), {"summary.json"}});
+        return;
+    }
+    // The CSV files hold more of the last record and of the exchanges than the summary does.
+    read->summary.final = files.records.empty() ? Record() : files.records.back();
+    read->summary.exchanges = files.exchanges;
+    if (read->summary.evaluatedWorker >= files.scenario.workers.count) {
+        read->summary.evaluatedWorker.reset();
+    }
+    files.summary = std::move(read->summary);
+    files.classNames = std::move(read->classNames);
+    files.versions = std::move(read->versions);
+    files.machine = std::move(read->machine);
+}
+
+}  // namespace
+
+RunFolderState runFolderState(const std::string& folder)
+{
+    const auto has = [&folder](const char* name) {
+        std::error_code ignored;
+        return std::filesystem::exists(std::filesystem::path(folder) / name, ignored);
+    };
+    if (!has("scenario.json") || !has("metrics.csv")) {
+        return RunFolderState::none;
+    }
+    if (platform::FolderLock::isHeld(folder)) {
+        return RunFolderState::beingWritten;
+    }
+    if (has("summary.json")) {
+        return RunFolderState::finished;
+    }
+    return has("checkpoint/state") ? RunFolderState::interrupted : RunFolderState::unsaved;
+}
+
+bool clearForNewRun(const std::string& folder)
+{
+    namespace fs = std::filesystem;
+    std::error_code failure;
+    if (!fs::exists(folder, failure) || fs::is_empty(folder, failure)) {
+        return true;
+    }
+    const fs::path lockFile = fs::path(folder) / platform::FolderLock::kLockFileName;
+    const bool wasKilled = fs::exists(lockFile, failure) || runFolderState(folder) == RunFolderState::unsaved;
+    const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
+    // Without checkpoints, the records may be those of many hours.
+    const Result<Scenario> earlier = readFolderScenario(folder);
+    if (!wasKilled || !lock || (earlier && earlier->checkpointEveryS == 0.0)) {
+        return false;
+    }
+    const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",   "workers.csv",
+                                        "events.csv",    "groups.csv", "exchanges.csv", "checkpoint"};
+    std::vector<fs::path> leftovers;
+    for (fs::recursive_directory_iterator entry(folder, failure), end; entry != end; entry.increment(failure)) {
+        const fs::path& path = entry->path();
+        if (firstFiles.contains(path.filename()) || path.extension() == ".part") {
+            leftovers.push_back(path);
+        } else if (path != lockFile) {
+            return false;
+        }
+    }
+    for (const fs::path& path : leftovers) {
+        fs::remove_all(path, failure);
+    }
+    return true;
+}
+
+Result<Scenario> readFolderScenario(const std::string& folder)
+{
+    const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);
+    if (!json) {
+        return error(GOSSIP_TEXT("%1 has no scenario.json; choose a run folder."), {folder});
+    }
+    Result<Scenario> scenario = parseScenario(*json);
+    if (scenario) {
+        makePathsAbsolute(*scenario, folder);
+    }
+    return scenario;
+}
+
+Result<RunFiles> readRunFolder(const std::string& folder)
+{
+    Result<Scenario> scenario = readFolderScenario(folder);
+    GOSSIP_TRY(scenario);
+    RunFiles files;
+    files.scenario = std::move(*scenario);
+    files.scenario.workers.count = effectiveWorkerCount(files.scenario);
+    GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
+    if (const auto summary = io::readSummaryText(folder)) {
+        addSummary(*summary, files);
+    }
+    if (std::error_code unreadable;
+        std::filesystem::exists(folder + "/" + kClusterResultFile, unreadable) && !readClusterResult(folder)) {
+        files.readWarnings.push_back(
+            {GOSSIP_TEXT("%1 is damaged, so the results per site are unknown, and the model may be partial."),
+             {kClusterResultFile}});
+    }
+    return files;
+}
+
+Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& folder)
+{
+    std::error_code ignored;
+    if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
+        return error(GOSSIP_TEXT("%1 holds only one PC's part of a run. Use the folder written by the window or by "
+                                 "gossiplab-cli cluster observe."),
+                     {folder});
+    }
+    return {};
+}
+
+}  // namespace gossip

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/folder/run_folder.h"
+
+#include "engine/core/spec/data_path.h"
+#include "engine/core/system/files.h"
+#include "engine/core/system/folder_lock.h"
+#include "engine/exchange/network/event_format.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/run/folder/run_log.h"
+#include "engine/run/folder/run_tables.h"
+#include "engine/run/folder/summary_writer.h"
+#include "engine/run/scenario/effective_settings.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <system_error>
+#include <utility>
+
+namespace gossip::io {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Removes the temporary files of writes that were killed, which would otherwise pile up.
+void removeTemporaryFiles(const fs::path& folder)
+{
+    std::error_code gone;
+    for (fs::directory_iterator entry(folder, gone), end; !gone && entry != end; entry.increment(gone)) {
+        if (entry->path().extension() == ".part") {
+            fs::remove(entry->path(), gone);
+        }
+    }
+}
+
+}  // namespace
+
+Result<LockedFolder> createLockedFolder(const std::string& folder)
+{
+    std::error_code code;
+    const bool isNew = fs::create_directories(folder, code);
+    if (code) {
+        return error(GOSSIP_TEXT("The run folder %1 cannot be created: %2; choose another location"),
+                     {folder, code.message()}, FailureKind::folder);
+    }
+    Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
+    GOSSIP_TRY(lock);
+    const bool empty =
+        std::all_of(fs::directory_iterator(folder, code), fs::directory_iterator(),
+                    [](const auto& entry) { return entry.path().filename() == platform::FolderLock::kLockFileName; });
+    if (code || !empty) {
+        return error(GOSSIP_TEXT("The run folder %1 is not empty; choose a new or empty folder"), {folder});
+    }
+    return LockedFolder{std::move(*lock), isNew};
+}
+
+struct RunFolder::Impl {
+    Impl(std::string path, platform::FolderLock folderLock, LogLevel level)
+        : folder(std::move(path)),
+          lock(std::move(folderLock)),
+          logLevel(level)
+    {}
+
+    std::string folder;
+    std::optional<platform::FolderLock> lock;
+    const LogLevel logLevel;
+    std::optional<RunLog> log;  // Created after the other files.
+    std::optional<platform::AppendFile> metrics, workers, events, groups, ledger;
+    bool hasLedger = false;
+    CsvBuilder csv;  // Reused to avoid an allocation per record.
+    std::optional<Error> failure;
+    bool isTakenOver = false;  // True once another process has written to one of the tables.
+
+    std::string file(const std::string& name) const { return (fs::path(folder) / name).string(); }
+
+    Result<void> latchError(Result<void> result)
+    {
+        if (!result && !failure) {
+            failure = result.error();
+            detectTakeover();
+        }
+        return failure ? Result<void>(*failure) : Result<void>();
+    }
+
+    /// Without file locks, a second process can resume the run. Everything in the folder then belongs to that one.
+    void detectTakeover()
+    {
+        for (const CsvFile& csvFile : files()) {
+            const Result<void> owned = *csvFile.file ? (*csvFile.file)->checkSoleWriter() : Result<void>();
+            if (!owned) {
+                failure = owned.error();
+                isTakenOver = true;
+            }
+        }
+    }
+
+    /// Describes one append-only CSV file.
+    struct CsvFile {
+        template <class Row>
+        CsvFile(const CsvSchema<Row>& table, std::optional<platform::AppendFile>& target)
+            : name(table.fileName),
+              header(table.header()),
+              file(&target)
+        {}
+
+        const char* name;
+        std::string header;
+        std::optional<platform::AppendFile>* file;
+    };
+    std::vector<CsvFile> files()
+    {
+        std::vector<CsvFile> all{
+            {metricsTable(), metrics}, {workersTable(), workers}, {eventsTable(), events}, {groupsTable(), groups}};
+        if (hasLedger) {
+            all.emplace_back(ledgerTable(), ledger);
+        }
+        return all;
+    }
+
+    static Result<void> storeOpenedFile(Result<platform::AppendFile> opened,
+                                        std::optional<platform::AppendFile>& target)
+    {
+        GOSSIP_TRY(opened);
+        target.emplace(std::move(*opened));
+        return {};
+    }
+
+    void configure(const Scenario& resolved) { hasLedger = resolved.clock == Clock::distributed; }
+
+    Result<void> createFiles(const Scenario& resolved)
+    {
+        configure(resolved);
+        const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), folder);
+        Result<void> result = platform::writeFileAtomically(file("scenario.json"), scenario);
+        for (const CsvFile& csvFile : files()) {
+            if (result) {
+                result = storeOpenedFile(platform::AppendFile::create(file(csvFile.name)), *csvFile.file);
+            }
+            if (result) {
+                result = (*csvFile.file)->append(csvFile.header + "\n");
+            }
+        }
+        if (result) {
+            log.emplace(folder, logLevel, scenario);
+        }
+        return result;
+    }
+
+    void removeFiles(bool folderToo)
+    {
+        std::error_code ignored;
+        for (const CsvFile& csvFile : files()) {
+            csvFile.file->reset();
+            fs::remove(file(csvFile.name), ignored);
+        }
+        fs::remove(file("scenario.json"), ignored);
+        lock.reset();
+        if (folderToo) {
+            fs::remove(folder, ignored);
+        }
+    }
+
+    /// Appends all \p rows with a single write.
+    template <class Row>
+    Result<void> appendLines(platform::AppendFile& target, const CsvSchema<Row>& table, const std::vector<Row>& rows)
+    {
+        csv.clear();
+        for (const Row& row : rows) {
+            table.append(csv, row);
+        }
+        return rows.empty() ? Result<void>() : target.append(csv.text());
+    }
+};
+
+RunFolder::RunFolder(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+
+RunFolder::~RunFolder() = default;
+
+Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, const Scenario& resolved,
+                                                     LogLevel level)
+{
+    Result<LockedFolder> made = createLockedFolder(folder);
+    GOSSIP_TRY(made);
+    auto impl = std::make_unique<Impl>(folder, std::move(made->lock), level);
+    const Result<void> begun = impl->createFiles(resolved);
+    if (!begun) {
+        impl->removeFiles(made->isNew);
+        return begun.error();
+    }
+    return std::unique_ptr<RunFolder>(new RunFolder(std::move(impl)));
+}
+
+Result<std::unique_ptr<RunFolder>> RunFolder::reopen(const std::string& folder, LogLevel level)
+{
+    Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
+    GOSSIP_TRY(lock);
+    return std::unique_ptr<RunFolder>(new RunFolder(std::make_unique<Impl>(folder, std::move(*lock), level)));
+}
+
+void RunFolder::unlock()
+{
+    m_impl->lock.reset();
+}
+
+bool RunFolder::hasSummary() const
+{
+    std::error_code ignored;
+    return fs::exists(m_impl->file("summary.json"), ignored);
+}
+
+RunFolder::Marks RunFolder::marks() const
+{
+    Marks marks;
+    for (const Impl::CsvFile& csvFile : m_impl->files()) {
+        marks.push_back((*csvFile.file)->mark());
+    }
+    return marks;
+}
+
+Result<void> RunFolder::sync()
+{
+    for (const Impl::CsvFile& csvFile : m_impl->files()) {
+        if (Result<void> synced = (*csvFile.file)->sync(); !synced) {
+            return m_impl->latchError(std::move(synced));
+        }
+    }
+    return {};
+}
+
+Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
+{
+    Result<void> result;
+    m_impl->configure(resolved);
+    const auto files = m_impl->files();
+    marks.resize(files.size());  // The marks come from a checkpoint, which is untrusted.
+    for (std::size_t i = 0; i < files.size() && result; ++i) {
+        result = platform::AppendFile::verify(m_impl->file(files[i].name), marks[i]);
+    }
+    for (std::size_t i = 0; i < files.size() && result; ++i) {
+        result =
+            Impl::storeOpenedFile(platform::AppendFile::resume(m_impl->file(files[i].name), marks[i]), *files[i].file);
+    }
+    if (!result) {
+        return result;
+    }
+    std::error_code ignored;
+    for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
+                             "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
+        fs::remove(m_impl->file(name), ignored);
+    }
+    removeTemporaryFiles(path());
+    removeTemporaryFiles(m_impl->file("checkpoint"));
+    const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), path());
+    m_impl->log.emplace(path(), m_impl->logLevel, scenario);
+    return writeFile("scenario.json", scenario);
+}
+
+Result<void> RunFolder::append(const Record& record)
+{
+    if (!m_impl->isTakenOver) {
+        m_impl->log->add(record.metrics);
+    }
+    if (m_impl->failure) {
+        return *m_impl->failure;
+    }
+    // Write metrics.csv last, so that every time it lists already has its rows in the other files.
+    Result<void> result = m_impl->appendLines(*m_impl->workers, workersTable(), record.workers);
+    if (result) {
+        result = m_impl->appendLines(*m_impl->groups, groupsTable(), record.groups);
+    }
+    if (result && record.weights && m_impl->hasLedger) {
+        result =
+            m_impl->appendLines(*m_impl->ledger, ledgerTable(), {LedgerRow{*record.weights, record.metrics.timeS}});
+    }
+    if (result) {
+        result = m_impl->appendLines(*m_impl->metrics, metricsTable(), {record.metrics});
+    }
+    return m_impl->latchError(std::move(result));
+}
+
+Result<void> RunFolder::append(const Event& event)
+{
+    if (!m_impl->isTakenOver) {
+        m_impl->log->add(event);
+    }
+    if (m_impl->failure) {
+        return *m_impl->failure;
+    }
+    m_impl->csv.clear();
+    eventsTable().append(m_impl->csv, {event.timeS, eventKindName(event), event.subject, event.detail});
+    return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
+}
+
+Result<void> RunFolder::writeExchanges(const std::vector<ExchangeRow>& rows)
+{
+    return writeFile(exchangesTable().fileName, exchangesTable().text(rows));
+}
+
+Result<void> RunFolder::writeSummary(const Scenario& resolved, const Summary& summary,
+                                     const std::vector<std::string>& classNames,
+                                     const std::optional<Inspection>& inspection)
+{
+    m_impl->detectTakeover();
+    if (m_impl->isTakenOver) {
+        return *m_impl->failure;
+    }
+    m_impl->log->addSummary(summary);
+    return m_impl->latchError(platform::writeFileAtomically(m_impl->file("summary.json"),
+                                                            summaryJson(resolved, summary, classNames, inspection)));
+}
+
+Result<void> RunFolder::writeFile(const std::string& name, const std::string& bytes)
+{
+    m_impl->detectTakeover();
+    if (m_impl->failure) {
+        return *m_impl->failure;
+    }
+    return m_impl->latchError(platform::writeFileAtomically(m_impl->file(name), bytes));
+}
+
+const std::string& RunFolder::path() const
+{
+    return m_impl->folder;
+}
+
+}  // namespace gossip::io

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/metrics/records.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Reads summary.json. The list of its keys in summary_json.cpp serves both parseSummary() and summaryJson().
+namespace gossip::io {
+
+/// What is read back from summary.json. A value that is missing or has the wrong type keeps its default.
+struct SummaryFile {
+    Summary summary;                    ///< Summary::final lacks workers and groups, and the exchanges are empty.
+    std::optional<double> meanWaitedS;  ///< Time spent waiting for others, averaged over the workers.
+    std::vector<std::string> classNames;
+    std::optional<Inspection> inspection;
+    std::string versions;  ///< Versions of the program that did the run.
+    std::string machine;   ///< The computer that did the run.
+};
+
+/// Returns the text of summary.json in a run directory, or nullopt if there is none. A file that is too large for
+/// parseSummary() is not read to its end.
+std::optional<std::string> readSummaryText(const std::string& folder);
+
+/// Parses untrusted text. Returns nullopt if it is too large, is not JSON, or does not state how the run ended.
+std::optional<SummaryFile> parseSummary(const std::string& text);
+
+/// Reads and parses the summary.json of a run folder. Returns nullopt if it is missing or cannot be parsed.
+std::optional<SummaryFile> readSummaryFile(const std::string& folder);
+
+}  // namespace gossip::io

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/folder/summary_writer.h"
+
+#include "engine/core/spec/enum_names.h"
+#include "engine/run/metrics/run_state_names.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdio>
+#include <filesystem>
+#include <string_view>
+#include <system_error>
+
+namespace gossip {
+
+namespace {
+
+/// Converts a scenario name to a portable file name of at most kMaxNameBytes bytes of UTF-8.
+std::string sanitizedFileName(const std::string& name)
+{
+    constexpr std::size_t kMaxNameBytes = 100;
+    std::string result;
+    for (const char c : name) {
+        const bool isInvalid =
+            (c >= 0 && c < ' ') || std::string_view("/\\:*?\"<>| ").find(c) != std::string_view::npos;
+        result += isInvalid || (result.empty() && c == '.') ? '-' : c;
+    }
+    std::size_t end = std::min(result.size(), kMaxNameBytes);
+    while (end > 0 && end < result.size() && (static_cast<unsigned char>(result[end]) & 0xC0U) == 0x80U) {
+        --end;  // Never cut inside a UTF-8 sequence.
+    }
+    result.resize(end);
+    return result;
+}
+
+/// Returns the current UTC time in the form "20260131T235959Z".
+std::string utcStamp()
+{
+    using namespace std::chrono;
+    const auto now = floor<seconds>(system_clock::now());
+    const auto day = floor<days>(now);
+    const year_month_day date(day);
+    const hh_mm_ss time(now - day);
+    char stamp[40];
+    std::snprintf(stamp, sizeof(stamp), "%04d%02u%02uT%02d%02d%02dZ", int(date.year()), unsigned(date.month()),
+                  unsigned(date.day()), int(time.hours().count()), int(time.minutes().count()),
+                  int(time.seconds().count()));
+    return stamp;
+}
+
+}  // namespace
+
+std::string outcomeName(RunState outcome)
+{
+    return nameOf(outcome);
+}
+
+std::string warningName(RunWarning warning)
+{
+    return nameOf(warning);
+}
+
+std::string defaultRunFolder(const Scenario& scenario)
+{
+    return "runs/" + sanitizedFileName(scenario.name) + "-" + utcStamp();
+}
+
+std::string FolderReservation::reserve(const std::string& wanted)
+{
+    release();
+    std::error_code failure;
+    std::filesystem::create_directories(std::filesystem::path(wanted).parent_path(), failure);
+    std::string folder = wanted;
+    for (int number = 2; !std::filesystem::create_directory(folder, failure); ++number) {
+        if (failure && failure != std::errc::file_exists) {
+            return folder;
+        }
+        folder = wanted + "-" + std::to_string(number);
+    }
+    m_created = folder;
+    return folder;
+}
+
+void FolderReservation::release()
+{
+    std::error_code notEmpty;
+    const std::filesystem::path created = m_created;
+    if (std::filesystem::remove(created, notEmpty) && created.is_relative()) {
+        // A refused command must not leave an empty folder "runs" in the current directory either.
+        std::filesystem::remove(created.parent_path(), notEmpty);
+    }
+    m_created.clear();
+}
+
+}  // namespace gossip

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/metrics/derived_metrics.h"
+
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/metrics/primary_metric.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+
+namespace gossip {
+
+namespace {
+
+/// Returns the score of a model that recognizes exactly the classes in \p held.
+double scoreOfHeldClasses(const std::set<int>& held, const LabeledSamples& test, const Scenario& scenario)
+{
+    const auto limit = std::size_t(scenario.dataset.testLimit);
+    const std::size_t count = limit == 0 ? test.count() : std::min(limit, test.count());
+    if (count == 0) {
+        return 0.0;
+    }
+    const auto heldShare = [&held](const auto& labels) {
+        const auto known = std::count_if(labels.begin(), labels.end(), [&](int label) { return held.contains(label); });
+        return double(known) / double(labels.size());
+    };
+    const std::span labels(test.labels.data(), count);
+    return scenario.evaluation.metric == Metric::balancedAccuracy
+               ? heldShare(std::set<int>(labels.begin(), labels.end()))
+               : heldShare(labels);
+}
+
+/// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
+std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
+{
+    const Groups& classes = scenario.dataset.partition.classes;
+    std::vector<std::set<int>> held;
+    for (const auto& group : scenario.workers.groups) {
+        const auto own = std::ranges::find(classes, group.first, &Groups::value_type::first);
+        held.push_back(own != classes.end() ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>());
+    }
+    return held;
+}
+
+/// Computes singleSiteAccuracyLimit() for a partition by sites, from the classes that occur among each site's samples.
+std::optional<double> accuracyLimitBySites(const Scenario& scenario, const Dataset& dataset)
+{
+    const LabeledSamples& train = dataset.train;
+    if (train.groups.size() < train.count()) {
+        return std::nullopt;
+    }
+    std::map<std::string, std::set<int>> own;
+    for (std::size_t i = 0; i < train.count(); ++i) {
+        own[dataset.groupNames[train.groups[i]]].insert(train.labels[i]);
+    }
+    double best = 0.0;
+    for (const auto& [name, members] : scenario.workers.groups) {
+        best = std::max(best, scoreOfHeldClasses(own[name], dataset.test, scenario));
+    }
+    return best < 1.0 ? std::optional(best) : std::nullopt;
+}
+
+}  // namespace
+
+bool communicates(const ProtocolSpec& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol.id);
+    return (info == nullptr || info->exchanges) && initialExchangeProbability(protocol).value_or(1.0) > 0.0;
+}
+
+bool trainsAlone(const Scenario& scenario)
+{
+    return !communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
+}
+
+std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
+{
+    const PartitionSpec& partition = scenario.dataset.partition;
+    if (scenario.workload == Workload::training && partition.kind == PartitionKind::sites) {
+        return dataset ? accuracyLimitBySites(scenario, *dataset) : std::nullopt;
+    }
+    if (scenario.workload != Workload::training || partition.kind != PartitionKind::groups) {
+        return std::nullopt;
+    }
+    const std::vector<std::set<int>> heldBy = classesOfGroups(scenario);
+    std::set<int> all;
+    for (const std::set<int>& held : heldBy) {
+        all.insert(held.begin(), held.end());
+    }
+    double best = 0.0;
+    for (const std::set<int>& held : heldBy) {
+        best = std::max(best, dataset ? scoreOfHeldClasses(held, dataset->test, scenario)
+                                      : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
+    }
+    return best;
+}
+
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
+{
+    if (!summary.evaluatedWorker) {
+        return std::nullopt;
+    }
+    return LocalizedText{
+        GOSSIP_TEXT("Each worker trained alone, so the result is the mean over the local models. The misclassified "
+                    "samples, per-class results and exported model are those of worker %1."),
+        {scenario.workerName(*summary.evaluatedWorker)}};
+}
+
+std::optional<LocalizedText> mergeNote(const Summary& summary)
+{
+    if (summary.alteredMessages == 0) {
+        return std::nullopt;
+    }
+    return LocalizedText{summary.weightedSumMoved > 0.0
+                             ? GOSSIP_TEXT("Messages modified by robust aggregation: %1. This shifted the weighted sum "
+                                           "of the models by a distance of %2.")
+                             : GOSSIP_TEXT("Messages modified by robust aggregation: %1."),
+                         {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
+}
+
+TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
+    : m_target(scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0),
+      m_metric(scenario.evaluation.metric)
+{}
+
+void TargetAccuracyMonitor::add(const Record& record)
+{
+    const std::optional<double> accuracy =
+        record.metrics.validationScore ? record.metrics.validationScore : scoreOf(record.metrics, m_metric);
+    if (!accuracy) {
+        return;
+    }
+    if (m_latest) {
+        const double both = std::min(m_latest->accuracy, *accuracy);
+        if (m_confirmed.empty() || both > m_confirmed.back().accuracy) {
+            m_confirmed.push_back({both, m_latest->row});
+        }
+    }
+    m_latest = {*accuracy, record.metrics};
+}
+
+std::optional<MetricsRow> TargetAccuracyMonitor::reached() const
+{
+    const auto found = std::find_if(m_confirmed.begin(), m_confirmed.end(),
+                                    [this](const Reached& each) { return each.accuracy >= m_target; });
+    return m_target > 0.0 && found != m_confirmed.end() ? std::optional(found->row) : std::nullopt;
+}
+
+}  // namespace gossip

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/run/metrics/records.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Quantities derived from a scenario and its measurements, shared by the output files, the GUI and the command line.
+/// Accuracies range from 0 to 1.
+namespace gossip {
+
+/// Returns true if workers ever send messages. It is false for protocols without communication and for an exchange
+/// probability of 0.
+bool communicates(const ProtocolSpec& protocol);
+/// Returns true if there are several workers and they never communicate, so that each has a model of its own.
+bool trainsAlone(const Scenario& scenario);
+
+/// Returns the highest score in `evaluation.metric` that a group can reach without communication: that of recognizing
+/// exactly the classes that the group holds, maximized over the groups. Returns nullopt unless the data are partitioned
+/// by groups or sites, and also if, with sites, one site has every class.
+/// \param dataset  May be null. All classes then count equally, and a partition by sites yields nullopt.
+std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
+
+/// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
+std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
+
+/// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
+std::optional<LocalizedText> mergeNote(const Summary& summary);
+
+/// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
+/// does. It judges by the mean of the local models on the validation set or, if the records have none, on the test set.
+class TargetAccuracyMonitor {
+public:
+    /// Creates a monitor without a target, for which reached() is always nullopt.
+    TargetAccuracyMonitor() = default;
+    /// Uses the scenario's target accuracy and `evaluation.metric`. Workloads without an accuracy have no target.
+    explicit TargetAccuracyMonitor(const Scenario& scenario);
+
+    /// Adds a record. Records must be added in chronological order; those without an evaluation are ignored.
+    void add(const Record& record);
+    [[nodiscard]] double target() const { return m_target; }
+    /// Returns the row that reached the target, once the next evaluation has confirmed it.
+    [[nodiscard]] std::optional<MetricsRow> reached() const;
+
+protected:
+    struct Reached {
+        double accuracy = 0.0;
+        MetricsRow row;
+    };
+    double m_target = 0.0;
+    Metric m_metric = Metric::accuracy;
+    /// The confirmed rows, each with a higher accuracy than all before it. They answer reached() for any target, which
+    /// matters because a resumed run may have a different one.
+    std::vector<Reached> m_confirmed;
+    std::optional<Reached> m_latest;
+};
+
+}  // namespace gossip

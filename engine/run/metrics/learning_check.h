@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/metrics/records.h"
+
+#include <cstdint>
+#include <vector>
+
+/// Decides whether a classifier has learned anything, and explains the warning RunWarning::notLearned. The rule is
+/// described in resources/docs/model.md. All functions are pure.
+namespace gossip {
+
+/// Returns true if a model answers one class for nearly all samples of every class, or is not clearly better than
+/// always answering the majority class. Returns false if the samples have fewer than two classes, because nothing can
+/// be concluded then.
+/// \param confusion  A square matrix of counts: [true class][predicted class].
+bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion);
+
+/// Returns true if the model tells defects from good pieces well at a threshold that was selected on the validation
+/// set. Such a model has learned, even if the good class is always the most probable one.
+bool separatesDefects(const Inspection& inspection);
+
+/// Explains a warning of \p summary with the relevant numbers. The text is derived from the summary's evaluation, so a
+/// saved run can be explained in any language.
+LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, const Summary& summary);
+
+}  // namespace gossip

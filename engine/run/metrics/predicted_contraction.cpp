@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/metrics/predicted_contraction.h"
+
+#include "engine/exchange/protocols/catalog.h"
+
+#include <cmath>
+
+namespace gossip::metrics {
+
+std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
+{
+    const bool undisturbed = scenario.faults.empty() && scenario.network.loss == 0.0 &&
+                             scenario.topologyChanges.empty() && scenario.traces.isEmpty();
+    if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2 || topology.period() > 1) {
+        return std::nullopt;
+    }
+    switch (findProtocol(scenario.protocol.id)->mixing) {
+    case MixingModel::neighbors:
+        return 1.0 - gap.gap;
+    case MixingModel::pushes:
+        return std::pow(1.0 - gap.gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
+    case MixingModel::neighborsInPart:
+    case MixingModel::pushesInTurn:
+    case MixingModel::unpredicted:
+        break;
+    }
+    return std::nullopt;
+}
+
+}  // namespace gossip::metrics
+
+std::optional<gossip::SpectralGap> gossip::spectralGap(const Topology& topology, const ProtocolSpec& protocol)
+{
+    switch (findProtocol(protocol.id)->mixing) {
+    case MixingModel::neighbors:
+    case MixingModel::neighborsInPart:
+        return spectralGap(topology);
+    case MixingModel::pushes:
+        return pushSpectralGap(topology);
+    case MixingModel::pushesInTurn:
+    case MixingModel::unpredicted:
+        break;
+    }
+    return std::nullopt;
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/metrics/records.h"
+
+#include <algorithm>
+
+namespace gossip {
+
+MetricsRow withScoresOf(MetricsRow row, const MetricsRow& source)
+{
+    for (const auto score :
+         {&MetricsRow::testLoss, &MetricsRow::testAccuracy, &MetricsRow::balancedAccuracy,
+          &MetricsRow::workerAccuracyMin, &MetricsRow::workerBalancedAccuracyMin, &MetricsRow::averagedAccuracy,
+          &MetricsRow::averagedBalancedAccuracy, &MetricsRow::validationScore}) {
+        row.*score = source.*score;
+    }
+    row.repeatsScores = false;
+    return row;
+}
+
+bool hasValidationScores(const std::vector<Record>& records)
+{
+    return std::ranges::any_of(records, [](const Record& each) { return each.metrics.validationScore.has_value(); });
+}
+
+}  // namespace gossip

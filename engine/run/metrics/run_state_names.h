@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/enum_names.h"
+#include "engine/run/metrics/records.h"
+
+#include <array>
+#include <utility>
+
+namespace gossip {
+
+template <>
+struct EnumNames<RunState> {
+    static constexpr std::array<std::pair<RunState, const char*>, 7> kAll{{{RunState::running, "running"},
+                                                                           {RunState::paused, "paused"},
+                                                                           {RunState::stopping, "stopping"},
+                                                                           {RunState::finished, "finished"},
+                                                                           {RunState::stopped, "stopped"},
+                                                                           {RunState::stalled, "stalled"},
+                                                                           {RunState::failed, "failed"}}};
+};
+
+template <>
+struct EnumNames<RunWarning> {
+    static constexpr std::array<std::pair<RunWarning, const char*>, 6> kAll{
+        {{RunWarning::undelivered, "undelivered"},
+         {RunWarning::partialAveraging, "partial-averaging"},
+         {RunWarning::notLearned, "not-learned"},
+         {RunWarning::seenTestImages, "seen-test-images"},
+         {RunWarning::droppedClasses, "dropped-classes"},
+         {RunWarning::classOrder, "class-order"}}};
+};
+
+}  // namespace gossip

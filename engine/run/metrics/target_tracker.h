@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/archive.h"
+#include "engine/run/metrics/derived_metrics.h"
+
+namespace gossip::metrics {
+
+/// A TargetAccuracyMonitor that can be saved in a checkpoint and restored, even if the resumed run has a different
+/// target.
+class TargetTracker : public TargetAccuracyMonitor {
+public:
+    using TargetAccuracyMonitor::TargetAccuracyMonitor;
+
+    void serialize(Archive& archive)
+    {
+        const auto serializeReached = [&](Reached& each) {
+            archive.bounded(each.accuracy, 0.0, 1.0);
+            archive.anyNumber(each.row.timeS);
+            archive(each.row.steps);
+            archive.anyNumber(each.row.epochs);
+            archive(each.row.bytesSent, each.row.messagesSent);
+        };
+        archive.sequence(m_confirmed, serializeReached);
+        archive.optional(m_latest, serializeReached);
+    }
+};
+
+}  // namespace gossip::metrics

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/metrics/traffic.h"
+
+#include "engine/core/text/format.h"
+#include "engine/exchange/network/compression.h"
+#include "engine/exchange/network/network.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol.h"
+#include "engine/learning/data/augment.h"
+#include "engine/learning/nn/model_catalog.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip {
+
+namespace {
+
+/// Returns the time until \p bytes have arrived over one link.
+double linkSeconds(const NetworkSpec& network, double bytes)
+{
+    return network.latencyMs * 1e-3 + (network.bandwidthMbps > 0.0 ? bytes * 8e-6 / network.bandwidthMbps : 0.0);
+}
+
+/// Returns the size of a model in the messages of \p scenario, relative to its size in f32.
+double compressedShare(Scenario scenario)
+{
+    constexpr std::size_t kValues = 1024;
+    applyProtocolOverrides(scenario);  // Some protocols ignore network.compression.
+    return double(wireBytes(kValues, scenario.network.compression)) / double(wireBytes(kValues, Compression::none));
+}
+
+}  // namespace
+
+std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
+                                 std::uint64_t messagesSent)
+{
+    if (scenario.workload != Workload::training) {
+        return sizeof(float) * double(scenario.dimension);
+    }
+    if (dataset) {
+        const auto input = networkInputShape(scenario.training.augment, dataset->modelInputs().shape);
+        const auto layers =
+            input ? resolveModel(scenario.model, *input, int(dataset->classNames.size())) : input.error();
+        if (layers) {
+            return sizeof(float) * double(parameterCount(*layers, *input));
+        }
+    }
+    if (messagesSent == 0) {
+        return std::nullopt;
+    }
+    // Messages may be compressed, but the model is not.
+    return (double(bytesSent) / double(messagesSent) - kHeaderBytes) / compressedShare(scenario);
+}
+
+double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps)
+{
+    return 2.0 * (workers - 1.0) * (compressedShare(scenario) * modelBytes / workers + kHeaderBytes) * double(steps);
+}
+
+Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters)
+{
+    constexpr double kMaxLoss = 0.999999;  // Keeps the result finite.
+    if (workers < 2) {
+        return {};
+    }
+    const auto others = std::uint64_t(workers - 1);
+    const std::uint64_t model = wireBytes(modelParameters, Compression::none);
+    const std::uint64_t oneWay = others * (model + kHeaderBytes);
+    const double chunk = double(model) / workers + kHeaderBytes;
+    const double ringS = double(others) * linkSeconds(network, chunk);
+    const double attempts = 1.0 / (1.0 - std::min(network.loss, kMaxLoss));
+    return {2.0 * attempts * std::min(ringS, linkSeconds(network, double(oneWay))),
+            std::uint64_t(std::llround(2.0 * attempts * double(oneWay)))};
+}
+
+Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
+{
+    const auto rawBytes = [](const LabeledSamples& split) {
+        return split.pixels.size() + sizeof(float) * split.values.size();
+    };
+    const std::uint64_t bytes =
+        dataset.sourceBytes > 0 ? dataset.sourceBytes : rawBytes(dataset.train) + rawBytes(dataset.validation);
+    return {linkSeconds(network, double(bytes)), bytes};
+}
+
+}  // namespace gossip

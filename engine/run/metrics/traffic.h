@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/run/metrics/records.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+/// Estimates of network traffic, for comparing what a run sent with what other protocols would send for the same steps.
+/// The values are computed, not measured, and are marked as such wherever they are shown.
+namespace gossip {
+
+/// Returns the size of one complete model in bytes, or nullopt if it is not known yet.
+/// \param dataset  May be null. The size is then estimated from the mean message size.
+/// \param bytesSent, messagesSent  The totals of the run so far.
+std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
+                                 std::uint64_t messagesSent);
+
+/// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
+/// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
+/// \param scenario  The run to compare with. The chunks have the precision of its messages, so that a ratio of traffic
+///                  shows what the protocol saves, and not what network.compression does.
+/// \param modelBytes  The size of the model in f32.
+double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps);
+
+/// Returns the cost of averaging the models of M \p workers exactly, in f32, over the links of \p network. That takes
+/// 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster. Lost messages
+/// are sent again.
+Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters);
+
+/// Returns the cost of sending the training and validation samples to one machine over a link of \p network. Built-in
+/// data have no source files and count with their raw size.
+Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset);
+
+}  // namespace gossip

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/metrics/run_status.h"
+
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+class RunCoordinator;
+
+/// Options for executing a run that are not part of its scenario.
+struct RunOptions {
+    std::string folder;  ///< Run folder to create and fill. If empty, nothing is written.
+    int threads = 0;     ///< Number of training threads, or 0 for one per core.
+    /// If no worker can step, wait for a command that restores workers instead of ending the run.
+    bool waitWhenStalled = false;
+    /// Resume from the checkpoint in the folder. The stop limits and the location of the data may differ from the
+    /// original run.
+    bool resume = false;
+    bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
+    bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
+    /// Whether workers that train alone write their models to the folder at the end, as worker-0.onnx and so on.
+    bool writesLoneModels = false;
+    /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
+    bool writesBackbone = true;
+    /// Simulated clock only: time stops at this value until runUntil() moves it.
+    double horizonS = std::numeric_limits<double>::infinity();
+    double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
+    LogLevel logLevel = LogLevel::info;
+    /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
+    std::shared_ptr<RunCoordinator> coordinator = {};
+};
+
+/// Selects one of the models of a run for export or evaluation.
+struct ModelChoice {
+    /// The output model: the server's if there is one, and otherwise the average of the largest set of live workers
+    /// that can reach each other. For training alone, that is the model of the first live worker.
+    static constexpr int kOutput = -1;
+    static constexpr int kBest = -2;  ///< The output model with the best validation score so far.
+    int worker = kOutput;             ///< A worker index, kOutput or kBest.
+};
+
+/// Returns the error for ModelChoice::kBest in a run without a validation set. The test set must not choose a model.
+Error noBestModelError();
+
+/// Returns the indices of the test samples on which every evaluation reports each worker's answer: the first of each
+/// class in the order of evaluation, for at most six evenly spaced classes. They depend only on the data.
+std::vector<std::uint32_t> exampleSamples(const Dataset& dataset);
+
+/// Options for an on-demand evaluation with Run::evaluate().
+struct EvaluateOptions {
+    int samples = 0;   ///< Number of test images, stratified by class, or 0 for all.
+    int mistakes = 0;  ///< Number of misclassified images to report, starting with the first.
+    /// Called on the calling thread every few hundred images with the completed fraction. Return false to cancel.
+    std::function<bool(double share)> progress = {};
+    bool onValidation = false;   ///< Use the validation split instead of the test split.
+    bool probabilities = false;  ///< Also fill Evaluation::probabilities and the sample index of each of its rows.
+};
+
+/// One execution of a scenario: worker replicas, network, recorder.
+///
+/// Threading: all members may be called from any one controlling thread; drain(), post() and the
+/// flow controls never wait for training. Ownership: the destructor stops the run and joins its
+/// threads; it may block for up to one minibatch per thread.
+class Run {
+public:
+    /// Validates the scenario against the data and starts the workers. Fails if they do not fit together, or if the
+    /// folder cannot be written or is not empty.
+    /// With RunOptions::resume, continues the run in the folder. That fails if the run has no readable checkpoint, used
+    /// a different scenario or has finished (FailureKind::alreadyFinished).
+    /// \param dataset  may be null for workloads without data
+    static Result<std::unique_ptr<Run>> start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options);
+
+    ~Run();
+    Run(const Run&) = delete;
+    Run& operator=(const Run&) = delete;
+
+    void pause();
+    void resume();
+    /// Ends the run after the steps in flight; evaluates and writes everything. Does not block.
+    void requestStop();
+    /// Like requestStop(), but only for this process. A distributed run continues on the other nodes.
+    void leave();
+    /// Simulated clock only: limits the speed to this many virtual seconds per real second. 0, the default, means as
+    /// fast as possible.
+    void setPace(double timesRealTime);
+    /// Blocks until the run's time reaches \p untilS and all events due by then are processed, or until the run ends.
+    /// The simulated clock then stops until the next call; the live clock keeps running. Must not be called while
+    /// paused.
+    /// \return false if the run has ended
+    bool runUntil(double untilS);
+    /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
+    void post(const Fault& command);
+    /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
+    /// already ended are ignored.
+    void endFaults(const std::vector<std::uint64_t>& faults);
+
+    /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
+    /// delivers its earlier records and events.
+    void drain(RunUpdate& update);
+
+    /// Blocks until the run has ended and all files are written.
+    const Summary& wait();
+    /// True once wait() would not block.
+    [[nodiscard]] bool hasEnded() const;
+    /// The scenario with every default filled in.
+    [[nodiscard]] const Scenario& scenario() const;
+
+    /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
+    /// An ONNX model comes with its description, \p path + ".json", and a Python script that runs it, \p path + ".py".
+    /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
+    /// partial file never appears.
+    Result<void> exportModel(const std::string& path, ModelChoice choice);
+    /// Like exportModel(), but uses the latest checkpoint in a run folder. The run may be in progress or finished.
+    /// \param scenario  the scenario of that run
+    /// \return the time of the checkpoint
+    static Result<double> exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
+                                           const std::string& path, ModelChoice choice);
+    /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
+    /// workloads without images and if `progress` cancels.
+    /// Threading: blocks; may be called from any thread, also after the run has ended.
+    Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
+
+private:
+    struct Impl;
+    explicit Run(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+}  // namespace gossip

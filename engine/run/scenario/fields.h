@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Access to the simple keys of a scenario by their path, for forms, help pages and `--set`.
+namespace gossip {
+
+/// The description of one scenario key, for forms and help pages.
+struct FieldInfo {
+    enum class Type { integer, number, boolean, choice, text };
+    /// How a form lets the user enter the value. A list holds texts if `type` is `text`, and groups are named lists of
+    /// indices.
+    enum class Entry { plain, filePath, list, groups };
+    std::string path;  ///< For example "training.batch".
+    Type type = Type::number;
+    double minimum = 0.0;
+    double maximum = 0.0;
+    std::string unit;                  ///< For example "ms" or "Mbit/s". May be empty.
+    std::vector<std::string> choices;  ///< The allowed values of a choice key, as they are spelled in JSON.
+    std::string label;                 ///< Translatable (GOSSIP_TEXT).
+    std::string help;                  ///< One or two translatable sentences (GOSSIP_TEXT).
+    Entry entry = Entry::plain;
+
+    bool operator==(const FieldInfo&) const = default;
+};
+
+/// Returns all scalar keys of a scenario in document order. Protocol parameters are described in ProtocolInfo instead.
+const std::vector<FieldInfo>& scenarioFields();
+
+/// Returns what a form can offer for the valid \p scenario, in document order: the scalar keys, the lists that fit on a
+/// line, and the parameters of its protocol and topology. Some may have no effect; see hasEffect().
+std::vector<FieldInfo> editableFields(const Scenario& scenario);
+
+/// Returns the value of a key as JSON text, such as `0.1`, `"iid"` or `true`.
+std::string fieldValue(const Scenario& scenario, std::string_view path);
+
+/// Sets a key from JSON text, adjusts the keys that depend on it and validates the result. On error, \p scenario is
+/// unchanged. A new value replaces what `protocol_overrides` says about the key.
+Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue);
+
+/// Returns the description of a scalar key, with its range narrowed by the other keys of \p scenario where that
+/// applies. Returns nullopt if \p path is not a scalar key.
+std::optional<FieldInfo> effectiveFieldInfo(const Scenario& scenario, std::string_view path);
+
+}  // namespace gossip

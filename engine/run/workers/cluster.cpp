@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/cluster.h"
+
+#include "engine/core/vector_ops.h"
+#include "engine/exchange/network/event_format.h"
+#include "engine/exchange/network/fault_state.h"
+
+#include <cmath>
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace gossip {
+
+Cluster::Cluster(const ClusterSetup& setup, ClusterHost& host)
+    : ClusterView(setup, host),
+      m_router(m_nodes),
+      m_lifecycle(m_nodes)
+{}
+
+bool Cluster::isRunnable(int worker) const
+{
+    const Replica& replica = m_nodes.at(worker);
+    return replica.work && replica.isAlive() && !replica.suspended && m_nodes.steps.isTicketLeft();
+}
+
+bool Cluster::isCurrent(const StepTicket& ticket) const
+{
+    const Replica& replica = m_nodes.at(ticket.worker);
+    return replica.isAlive() && replica.incarnation == ticket.incarnation;
+}
+
+std::optional<StepTicket> Cluster::beginStep(int id, double nowS, Outbox& outbox)
+{
+    Replica& worker = m_nodes.at(id);
+    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    {
+        const Lock lock(worker.mutex);
+        if (worker.state != ReplicaState::running || worker.suspended || !m_nodes.steps.start()) {
+            return std::nullopt;
+        }
+        if (!worker.isPrivate()) {
+            worker.protocol->mix(view);
+        }
+        worker.work->prepareStep(
+            {worker.steps.load(), m_nodes.epochsDone(), worker.corruption == CorruptMode::labelFlip});
+        worker.gradientPoint = worker.protocol->gradientPoint(worker.x);
+        worker.stepping = true;
+    }
+    view.flush();
+    return StepTicket{id, worker.incarnation.load()};
+}
+
+float Cluster::computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot)
+{
+    Replica& worker = m_nodes.at(ticket.worker);
+    return worker.work->compute(worker.gradientPoint, slot);
+}
+
+bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox)
+{
+    Replica& worker = m_nodes.at(ticket.worker);
+    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    bool stepped = false;
+    {
+        const Lock lock(worker.mutex);
+        worker.stepping = false;
+        const bool sameLife = worker.state == ReplicaState::running && worker.incarnation == ticket.incarnation;
+        stepped = sameLife && std::isfinite(loss);
+        if (stepped) {
+            worker.work->apply(worker.x);
+            // A finite loss proves nothing about a network's parameters, because ReLU and max pooling swallow NaN.
+            stepped = m_nodes.work->samplesPerStep() == 0 || allFinite(worker.x);
+        }
+        if (stepped) {
+            worker.newestLoss = loss;
+            worker.tally.lossSum += double(loss);
+            ++worker.tally.lossCount;
+            worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
+            m_nodes.steps.end();
+            m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
+            if (worker.isPrivate()) {
+                --worker.privateStepsLeft;
+            } else {
+                worker.protocol->afterStep(view);
+            }
+        } else {
+            m_nodes.steps.drop();  // Another worker may make up for the dropped step.
+            if (sameLife) {
+                worker.newestLoss = loss;
+                m_lifecycle.diverge(worker, nowS);
+            } else if (worker.pendingRestore) {
+                m_lifecycle.restoreState(worker, *worker.pendingRestore, view);
+                worker.pendingRestore.reset();
+            }
+        }
+    }
+    view.flush();
+    return stepped;
+}
+
+void Cluster::deliver(ModelMessage&& message, double nowS, Outbox& outbox)
+{
+    if (!m_nodes.placement.isLocal(message.to)) {
+        m_nodes.placement.transport->send(std::move(message));
+    } else if (m_nodes.at(message.to).isPrivate() && isAlive(message.to)) {
+        m_router.onUndeliverable(std::move(message), nowS);
+    } else if (!receive(message, nowS, outbox)) {
+        m_router.trace(message, MessageStatus::lost, nowS);
+        m_router.onLost(std::move(message), nowS);
+    }
+}
+
+bool Cluster::isValidMessage(const ModelMessage& message) const
+{
+    const Replica& receiver = m_nodes.at(message.to);
+    const Lock lock(receiver.mutex);
+    return m_nodes.placement.isLocal(message.to) &&
+           (message.content == MessageContent::stateRequest
+                ? !message.parameters
+                : receiver.protocol->isValidMessage(message, m_nodes.work->flatSize()));
+}
+
+bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
+{
+    Replica& worker = m_nodes.at(message.to);
+    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    bool arrives = false;
+    {
+        const Lock lock(worker.mutex);
+        const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model &&
+                               m_nodes.mayAdoptFrom(worker, message.from);
+        const bool listens = worker.isAlive() && !worker.isPrivate() &&
+                             (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
+        // A message is counted in its sender's process.
+        arrives = (listens || adoptable) &&
+                  (m_nodes.placement.isLocal(message.from)
+                       ? m_nodes.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
+                       : m_nodes.network.connected(message.from, message.to));
+        if (arrives) {
+            m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
+            handleMessage(worker, std::move(message), view);
+        }
+    }
+    view.flush();
+    return arrives;
+}
+
+/// Another PC may only pretend to rejoin. It must neither fill the memory with replies nor follow a model step by step.
+bool Cluster::maySendState(const Replica& worker, int rejoiner) const
+{
+    const Placement& placement = m_nodes.placement;
+    if (placement.isLocal(rejoiner)) {
+        return true;
+    }
+    const auto last = worker.stepsAtStateReply.find(rejoiner);
+    const bool isTooSoon = last != worker.stepsAtStateReply.end() && worker.steps > last->second &&
+                           worker.steps < last->second + placement.privateSteps;
+    return !isTooSoon && placement.transport->queuedCount(worker.id) <= workers();
+}
+
+void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaContext& view)
+{
+    const bool finite = allFinite(message.values());
+    m_router.trace(message, finite ? MessageStatus::delivered : MessageStatus::rejected, view.nowS());
+    if (!finite) {
+        reject(worker, std::move(message), view);
+    } else if (message.content == MessageContent::stateRequest) {
+        if (!m_nodes.placement.isLocal(message.from)) {
+            worker.stepsAtStateReply[message.from] = worker.steps;
+        }
+        worker.protocol->sendState(view, message.from);
+    } else if (worker.state == ReplicaState::running) {
+        worker.protocol->receive(view, std::move(message));
+    } else if (worker.pendingRestore) {  // Only the first reply is used; a second one is lost along with its weight.
+        m_nodes.ledger.add(WeightLoss::lost, message.weight, message.values());
+    } else if (worker.stepping) {  // A dropped step is still reading x.
+        worker.pendingRestore = std::move(message);
+    } else {
+        m_lifecycle.restoreState(worker, message, view);
+    }
+}
+
+void Cluster::reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view)
+{
+    m_router.recordLoss(WeightLoss::rejected, message);
+    ++m_nodes.rejected;
+    if (receiver.rejectedFrom.insert(message.from).second) {  // Log only the first rejection per sender.
+        m_nodes.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejected, m_nodes.scenarioId(receiver.id),
+                                                 m_nodes.scenarioId(message.from)));
+    }
+    if (receiver.state == ReplicaState::running) {
+        receiver.protocol->onRejected(view, std::move(message));
+    }
+}
+
+void Cluster::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
+{
+    Replica& worker = m_nodes.at(ticket.node);
+    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    {
+        const Lock lock(worker.mutex);
+        if (worker.state == ReplicaState::running && worker.incarnation == ticket.incarnation) {
+            worker.protocol->onTimer(view, ticket.token);
+        }
+    }
+    view.flush();
+}
+
+void Cluster::serialize(Archive& archive)
+{
+    const auto nodes = int(m_nodes.replicas.size());
+    archive.setArrayPool(m_nodes.arrays);
+    archive.section("cluster");
+    for (const std::size_t expected : {m_nodes.replicas.size(), m_nodes.work->flatSize()}) {
+        std::size_t stored = expected;
+        archive.bounded(stored, expected, expected);
+    }
+    archive(m_nodes.steps, m_router, m_nodes.rejected, m_nodes.lostExchangeReplies);
+    double lastProgressS = m_nodes.lastProgressS;
+    archive.anyNumber(lastProgressS);
+    serializeInterval(archive);
+    archive(m_nodes.ledger, m_nodes.network);
+    archive.section("disturbances");
+    std::vector<FaultInstance> faults = m_nodes.activeFaults()->all();
+    serializeFaultInstances(archive, faults, nodes, server().has_value());
+    if (archive.isLoading()) {
+        m_nodes.lastProgressS = lastProgressS;
+        auto active = std::make_shared<ActiveFaults>(m_nodes.scenario, server().has_value());
+        active->restore(std::move(faults));
+        m_nodes.setActiveFaults(std::move(active));
+    }
+    for (const auto& replica : m_nodes.replicas) {
+        archive.section("worker " + std::to_string(replica->id));
+        if (m_nodes.placement.isLocal(replica->id)) {
+            replica->serialize(archive, nodes);
+        } else {
+            archive(replica->steps);
+        }
+    }
+}
+
+}  // namespace gossip

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/workers/cluster_view.h"
+#include "engine/run/workers/message_router.h"
+#include "engine/run/workers/node_directory.h"
+#include "engine/run/workers/node_lifecycle.h"
+
+#include <cstdint>
+#include <optional>
+
+namespace gossip {
+
+/// Identifies a step in progress.
+struct StepTicket {
+    int worker = 0;
+    std::uint64_t incarnation = 0;  ///< The worker's crash count when the step started.
+};
+
+/// The replicas of a run and the operations that step them and deliver their messages. A cluster has no threads and no
+/// clock; its ClusterHost calls it and passes in the time.
+///
+/// Threading: all members are thread-safe.
+class Cluster : public ClusterView {
+public:
+    Cluster(const ClusterSetup& setup, ClusterHost& host);
+
+    // --- The three phases of a step ---
+
+    /// Returns true if the worker is alive, is not suspended, and the step limit allows another step.
+    [[nodiscard]] bool isRunnable(int worker) const;
+    /// Mixes the inbox and freezes the step's input. Returns nullopt if the worker cannot step now or the step limit is
+    /// reached.
+    std::optional<StepTicket> beginStep(int worker, double nowS, Outbox& outbox);
+    /// Computes the gradient without holding a lock and returns the loss.
+    float computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot);
+    /// Applies the update and lets the protocol send.
+    /// \return False if the step was dropped because its worker crashed or diverged.
+    bool finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox);
+    /// False if the worker has crashed since the step started.
+    [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;
+    /// Returns true if the scenario has a trace of worker speeds, so that slowFactor() varies over time.
+    [[nodiscard]] bool hasSpeedTrace() const { return !m_nodes.scenario.traces.workerTrace.empty(); }
+    /// Returns the worker's step time relative to the fastest worker's, including slowdown faults.
+    [[nodiscard]] double slowFactor(int worker) const { return m_nodes.slowFactor(worker); }
+
+    // --- Communication between nodes ---
+
+    [[nodiscard]] NodeLifecycle& lifecycle() { return m_lifecycle; }
+    [[nodiscard]] NodeDirectory directory() { return NodeDirectory(m_nodes); }
+    [[nodiscard]] MessageRouter& router() { return m_router; }
+    [[nodiscard]] const MessageRouter& router() const { return m_router; }
+    using ClusterView::network;
+    [[nodiscard]] Network& network() { return m_nodes.network; }
+    [[nodiscard]] ArrayPool& arrays() { return m_nodes.arrays; }  ///< The pool from which messages borrow their arrays.
+    /// Delivers a message: it is passed to the protocol, answered, used to restore state, rejected, or lost (because of
+    /// a partition or a crashed receiver). A message for another process is passed to the Transport.
+    void deliver(ModelMessage&& message, double nowS, Outbox& outbox);
+    /// Returns true if a message from another process is addressed to a local node and is valid for its protocol.
+    [[nodiscard]] bool isValidMessage(const ModelMessage& message) const;
+    /// Passes a message to its local receiver.
+    /// \return False if the receiver cannot accept it now; the message is then unchanged.
+    bool receive(ModelMessage& message, double nowS, Outbox& outbox);
+    /// Fires a protocol timer, unless its node has crashed since the timer was set.
+    void fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox);
+
+    /// Saves or loads all state that does not follow from the scenario, so that the run can resume exactly. Future
+    /// events are left to the host. It also sets the archive's array pool to arrays().
+    /// While saving, no gradient may be in computation: each worker must be between steps or between computeStep() and
+    /// finishStep(). Loading must be the first call on a new cluster of the same scenario (stop limits may differ).
+    void serialize(Archive& archive);
+
+private:
+    [[nodiscard]] bool maySendState(const Replica& worker, int rejoiner) const GOSSIP_REQUIRES(worker.mutex);
+    void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
+    void reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
+
+    MessageRouter m_router;
+    NodeLifecycle m_lifecycle;
+};
+
+}  // namespace gossip

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/cluster_view.h"
+
+#include "engine/core/vector_ops.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/workers/islands.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numeric>
+#include <span>
+#include <utility>
+
+namespace gossip {
+
+bool ClusterView::allDiverged() const
+{
+    return std::all_of(m_nodes.workerReplicas().begin(), m_nodes.workerReplicas().end(),
+                       [](const auto& worker) { return worker->state == ReplicaState::diverged; });
+}
+
+bool ClusterView::anyWorkerCanStep() const
+{
+    return std::any_of(m_nodes.workerReplicas().begin(), m_nodes.workerReplicas().end(), [](const auto& worker) {
+        return (worker->state == ReplicaState::running && !worker->suspended) ||
+               worker->state == ReplicaState::rejoining;
+    });
+}
+
+RunStatus ClusterView::status(double nowS) const
+{
+    const Lock unchanged(m_nodes.faultChangeMutex);
+    RunStatus status;
+    status.steps = stepsDone();
+    status.epochs = m_nodes.epochsDone();
+    status.workers = statuses();
+    if (server()) {
+        status.server = ServerStatus{isAlive(*server()), m_nodes.network.waitingAtServer(nowS)};
+    }
+    status.islands = islands();
+    status.faults = activeFaults();
+    status.network = status.faults->network();
+    status.probability = status.faults->highestProbability();
+    status.standstillS = anyWorkerCanStep() ? 0.0 : std::max(0.0, nowS - m_nodes.lastProgressS.load());
+    const Network::Totals totals = m_nodes.network.totals();
+    status.messagesSent = totals.sent;
+    status.bytesSent = totals.bytes;
+    return status;
+}
+
+std::vector<WorkerStatus> ClusterView::statuses() const
+{
+    std::vector<WorkerStatus> all;
+    for (const auto& worker : m_nodes.workerReplicas()) {
+        const double slow = m_nodes.slowFactor(worker->id);
+        const Lock lock(worker->mutex);
+        WorkerStatus status;
+        status.state = worker->state == ReplicaState::crashed     ? WorkerState::crashed
+                       : worker->state == ReplicaState::rejoining ? WorkerState::rejoining
+                       : worker->state == ReplicaState::diverged  ? WorkerState::diverged
+                       : worker->suspended                        ? WorkerState::waiting
+                       : slow > 1.0                               ? WorkerState::slow
+                                                                  : WorkerState::running;
+        status.steps = worker->steps.load();
+        status.trainLoss = m_nodes.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
+        status.speed = 1.0 / slow;
+        status.inbox = worker->protocol->pendingModelCount();
+        status.probability = worker->protocol->probability().value_or(status.probability);
+        if (const auto weight = worker->protocol->sumWeight(); weight && !weight->isZero()) {
+            status.log2SumWeight = weight->log2();
+        }
+        all.push_back(status);
+    }
+    return all;
+}
+
+std::vector<std::vector<int>> ClusterView::islands() const
+{
+    return islandsOf(m_nodes);
+}
+
+bool ClusterView::isTrainingAlone() const
+{
+    return trainsAlone(m_nodes.scenario) &&
+           std::ranges::all_of(islands(), [](const std::vector<int>& island) { return island.size() == 1; });
+}
+
+double ClusterView::weightAwaitingResend() const
+{
+    SumWeight sum;
+    for (const auto& worker : m_nodes.replicas) {
+        const Lock lock(worker->mutex);
+        for (const auto& [receiver, message] : worker->unsent) {
+            sum += message.weight;
+        }
+    }
+    return sum.value();
+}
+
+std::uint64_t ClusterView::incompleteExchanges() const
+{
+    std::uint64_t count = m_nodes.lostExchangeReplies;
+    for (const auto& worker : m_nodes.replicas) {
+        const Lock lock(worker->mutex);
+        count += std::uint64_t(std::count_if(worker->unsent.begin(), worker->unsent.end(), [](const auto& waiting) {
+            return waiting.second.mergePolicy == MergePolicy::bySum;
+        }));
+    }
+    return count;
+}
+
+void ClusterView::visitWeights(const WeightVisitor& visit) const
+{
+    for (const auto& worker : m_nodes.replicas) {
+        const Lock lock(worker->mutex);
+        if (const auto weight = worker->protocol->sumWeight(); weight && m_nodes.placement.isLocal(worker->id)) {
+            visit(*weight, worker->x);
+        }
+        worker->protocol->visitPending(visit);
+        for (const auto& [receiver, message] : worker->unsent) {
+            visit(message.mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message.weight, message.values());
+        }
+        if (worker->pendingRestore) {
+            visit(worker->pendingRestore->weight, *worker->pendingRestore->parameters);
+        }
+    }
+}
+
+ClusterView::RobustnessTotals ClusterView::robustnessTotals() const
+{
+    std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
+    std::uint64_t messages = 0;
+    for (const auto& node : m_nodes.replicas) {
+        const Lock lock(node->mutex);
+        if (node->aggregator) {
+            messages += node->aggregator->alteredCount();
+            addTo(std::span(sum).first(node->aggregator->weightedShift().size()), node->aggregator->weightedShift());
+        }
+    }
+    return {messages, std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0))};
+}
+
+std::optional<double> ClusterView::meanDrift() const
+{
+    std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
+    std::uint64_t leftOut = 0;
+    for (const auto& worker : m_nodes.workerReplicas()) {
+        const Lock lock(worker->mutex);
+        if (const MixingBalance* account = worker->protocol->mixingBalance(); account && !account->change.empty()) {
+            addTo(sum, account->change);
+            leftOut += account->skippedCount;
+        }
+    }
+    return leftOut == 0 ? std::nullopt
+                        : std::optional(std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0)) /
+                                        double(workers()));
+}
+
+ClusterSnapshot ClusterView::snapshot(double nowS)
+{
+    ClusterSnapshot result;
+    result.timeS = nowS;
+    if (server()) {
+        copyParameters(*server(), result.server.emplace());
+    }
+    result.islands = islands();
+    StepStatistics all;
+    for (const auto& owned : m_nodes.workerReplicas()) {
+        Replica& worker = *owned;
+        const double slow = m_nodes.slowFactor(worker.id);
+        const Lock lock(worker.mutex);
+        WorkerRow row;
+        row.timeS = nowS;
+        row.worker = worker.id;
+        row.steps = worker.steps.load();
+        row.alive = worker.state == ReplicaState::running;
+        row.speed = 1.0 / slow;
+        row.inbox = worker.protocol->pendingModelCount();
+        row.waitedS = worker.waitedUntil(nowS);
+        if (worker.tally.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
+            row.trainLoss = worker.tally.lossSum / double(worker.tally.lossCount);
+        }
+        if (worker.tally.stalenessShare > 0.0) {
+            row.staleness = worker.tally.stalenessSum / worker.tally.stalenessShare;
+        }
+        row.probability = worker.protocol->probability();
+        if (const auto weight = worker.protocol->sumWeight(); weight && row.alive) {
+            row.sumWeight = weight->value();
+            row.log2SumWeight = weight->log2();
+        }
+        all += worker.tally;
+        worker.earlierTally += std::exchange(worker.tally, {});
+        result.metrics.workersAlive += row.alive ? 1 : 0;
+        const bool isAtHand = m_nodes.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
+        if (row.alive && isAtHand) {
+            result.living.push_back(worker.id);
+            result.parameters.push_back(worker.x);
+        }
+        result.rows.push_back(row);
+    }
+    // On the live clock, a worker may have crashed since the islands were computed.
+    for (std::vector<int>& island : result.islands) {
+        std::erase_if(island, [&](int worker) { return !result.rows[std::size_t(worker)].alive; });
+    }
+    std::erase_if(result.islands, [](const std::vector<int>& island) { return island.empty(); });
+    for (const std::vector<int>& island : result.islands) {
+        useSynchronizedModels(island, result.living, result.parameters);
+    }
+    for (std::size_t i = 0; i < result.living.size() && m_nodes.work->samplesPerStep() == 0; ++i) {
+        result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
+    }
+    MetricsRow& metrics = result.metrics;
+    metrics.timeS = nowS;
+    metrics.steps = stepsDone();
+    metrics.epochs = m_nodes.epochsDone();
+    result.isComplete = metrics.workersAlive == int(result.living.size()) && !(result.server && result.server->empty());
+    if (all.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
+        metrics.trainLoss = all.lossSum / double(all.lossCount);
+    }
+    if (all.stalenessShare > 0.0) {
+        metrics.stalenessMean = all.stalenessSum / all.stalenessShare;
+    }
+    const double elapsed = nowS - m_lastSnapshotS;
+    if (elapsed > 0.0 && metrics.steps > m_stepsAtSnapshot && m_nodes.work->samplesPerStep() > 0) {
+        metrics.samplesPerSecond = double(metrics.steps - m_stepsAtSnapshot) * m_nodes.work->samplesPerStep() / elapsed;
+    }
+    const Network::Totals totals = m_nodes.network.totals();
+    metrics.messagesSent = totals.sent;
+    metrics.messagesDelivered = totals.delivered;
+    metrics.messagesLost = totals.lost;
+    metrics.bytesSent = totals.bytes;
+    m_lastSnapshotS = nowS;
+    m_stepsAtSnapshot = metrics.steps;
+    return result;
+}
+
+std::vector<int> ClusterView::workersOfOutputModel() const
+{
+    const auto isElsewhere = [this](int worker) {
+        const Replica& replica = m_nodes.at(worker);
+        const Lock lock(replica.mutex);
+        return replica.x.empty();
+    };
+    std::vector<int> largest;
+    for (std::vector<int>& island : islands()) {
+        std::erase_if(island, isElsewhere);
+        if (island.size() > largest.size()) {
+            largest = std::move(island);
+        }
+    }
+    if (largest.empty()) {
+        largest.resize(m_nodes.workerReplicas().size());
+        std::iota(largest.begin(), largest.end(), 0);
+        std::erase_if(largest, isElsewhere);
+    }
+    return largest;
+}
+
+void ClusterView::copyParameters(int id, FlatArray& out) const
+{
+    const Replica& worker = m_nodes.at(id);
+    const Lock lock(worker.mutex);
+    out = worker.x;
+}
+
+std::vector<FlatArray> ClusterView::modelsOf(const std::vector<int>& workers) const
+{
+    std::vector<FlatArray> models(workers.size());
+    for (std::size_t i = 0; i < workers.size(); ++i) {
+        copyParameters(workers[i], models[i]);
+    }
+    for (const std::vector<int>& island : islands()) {
+        useSynchronizedModels(island, workers, models);
+    }
+    return models;
+}
+
+/// Replaces the models of the island's workers with their own results of the last round that all of them have
+/// completed. Workers whose results differ, or that are more than one round apart, therefore still differ.
+/// \param models  One per entry of \p workers, which ascend.
+void ClusterView::useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
+                                        std::vector<FlatArray>& models) const
+{
+    // No further round can complete while one worker is locked, so the others keep the models of the common round.
+    const Replica& first = m_nodes.at(island.front());
+    const Lock holdsRound(first.mutex);
+    const std::optional<SynchronizedModels> ofFirst = first.protocol->synchronizedModels();
+    if (!ofFirst || m_nodes.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
+        return;
+    }
+    const auto visitAll = [&](const auto& visit) {
+        visit(island.front(), *ofFirst);
+        for (const int worker : std::span(island).subspan(1)) {
+            const Replica& other = m_nodes.at(worker);
+            const Lock lock(other.mutex);
+            visit(worker, *other.protocol->synchronizedModels());
+        }
+    };
+    std::uint32_t common = ofFirst->round;
+    visitAll([&](int, const SynchronizedModels& own) { common = std::min(common, own.round); });
+    visitAll([&](int worker, const SynchronizedModels& own) {
+        const auto model = own.round == common + 1 && !own.previous.empty() ? own.previous : own.latest;
+        const auto place = std::ranges::lower_bound(workers, worker);
+        if (place != workers.end() && *place == worker && !model.empty()) {
+            models[std::size_t(place - workers.begin())].assign(model.begin(), model.end());
+        }
+    });
+}
+
+void ClusterView::serializeInterval(Archive& archive)
+{
+    archive.anyNumber(m_lastSnapshotS);
+    archive(m_stepsAtSnapshot);
+}
+
+}  // namespace gossip

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/metrics/run_status.h"
+#include "engine/run/workers/nodes.h"
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace gossip {
+
+/// A copy of the workers' parameters and metrics at one instant.
+struct ClusterSnapshot {
+    double timeS = 0.0;
+    std::vector<int> living;            ///< Live workers whose parameters are included.
+    std::vector<FlatArray> parameters;  ///< One array per entry of `living`.
+    std::optional<FlatArray> server;    ///< The server's parameters, if the protocol has a server.
+    std::vector<WorkerRow> rows;        ///< One row per worker; distance and accuracy are not filled in yet.
+    MetricsRow metrics;                 ///< Counters, and the loss and staleness since the previous snapshot.
+    std::vector<std::vector<int>> islands;
+    bool isComplete = true;  ///< False if the parameters of some live nodes are in another process and missing here.
+};
+
+/// The observer's interface to a cluster, used for measuring, recording and display. No member affects the training.
+/// Threading: all members are thread-safe, but only one thread at a time may call snapshot().
+class ClusterView {
+public:
+    ClusterView(const ClusterView&) = delete;
+    ClusterView& operator=(const ClusterView&) = delete;
+
+    [[nodiscard]] int workers() const { return m_nodes.workers(); }
+    /// Returns the server's node number, or nullopt if the protocol has no server.
+    [[nodiscard]] std::optional<int> server() const { return m_nodes.server(); }
+    [[nodiscard]] const WorkFactory& work() const { return *m_nodes.work; }
+    [[nodiscard]] const Network& network() const { return m_nodes.network; }
+    /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
+    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const { return m_nodes.activeFaults(); }
+
+    [[nodiscard]] bool isLocal(int node) const { return m_nodes.placement.isLocal(node); }
+    [[nodiscard]] bool isAlive(int node) const { return m_nodes.at(node).isAlive(); }
+    /// Returns true if the node's parameters must not leave this process yet; see Placement::privateSteps.
+    [[nodiscard]] bool isPrivate(int node) const { return m_nodes.at(node).isPrivate(); }
+    [[nodiscard]] bool allDiverged() const;
+    [[nodiscard]] bool anyWorkerCanStep() const;  ///< True if a worker is running and not suspended, or is rejoining.
+    [[nodiscard]] std::uint64_t stepsDone() const { return m_nodes.steps.done(); }
+    /// True once all steps are done.
+    [[nodiscard]] bool reachedLimit() const { return m_nodes.steps.isLimitReached(); }
+    /// Returns true if the step limit may prevent a worker from starting at the next instant. Until then, the run is
+    /// identical to one with a higher limit.
+    [[nodiscard]] bool isInLastSteps() const { return m_nodes.steps.mayRunOut(workers()); }
+
+    /// Returns the status, consistent with one set of active faults. The caller fills in state, time and pace from the
+    /// scheduler.
+    [[nodiscard]] RunStatus status(double nowS) const;
+    [[nodiscard]] std::vector<WorkerStatus> statuses() const;
+    [[nodiscard]] std::vector<std::vector<int>> islands() const;
+    /// Returns true if the protocol does not communicate and no command has raised its exchange probability.
+    [[nodiscard]] bool isTrainingAlone() const;
+    [[nodiscard]] std::uint64_t rejectedCount() const { return m_nodes.rejected.load(); }
+    /// Returns how far skipped neighbors have shifted the global mean, or nullopt if no neighbor was skipped.
+    [[nodiscard]] std::optional<double> meanDrift() const;
+    /// The total effect of robust aggregation.
+    struct RobustnessTotals {
+        std::uint64_t messages = 0;  ///< Number of modified messages.
+        double weightedSum = 0.0;    ///< Norm of the resulting change of Σ w·x.
+    };
+    [[nodiscard]] RobustnessTotals robustnessTotals() const;  ///< Summed over the RobustAggregator of every node.
+    [[nodiscard]] double weightAwaitingResend() const;
+    /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
+    /// awaits retransmission.
+    [[nodiscard]] std::uint64_t incompleteExchanges() const;
+    /// Calls \p visit with every sum-weight that the nodes hold and its parameters: their models, inboxes and pending
+    /// retransmissions (see Protocol::visitPending()). Used to check the weight invariant. \p visit runs under each
+    /// node's lock.
+    void visitWeights(const WeightVisitor& visit) const;
+
+    /// Copies parameters and metrics, and starts a new measurement interval.
+    ClusterSnapshot snapshot(double nowS);
+    /// Of the workers whose parameters are available locally, returns those of the island that has the most, or all of
+    /// them if none is alive. The first of equally large islands is chosen.
+    [[nodiscard]] std::vector<int> workersOfOutputModel() const;
+    /// Copies one node's parameters. For a remote node these are the last ones received, or empty.
+    void copyParameters(int node, FlatArray& out) const;
+    /// Returns the models of \p workers (in ascending order) as snapshot() does. They are the workers' parameters
+    /// unless the protocol has Protocol::synchronizedModels().
+    [[nodiscard]] std::vector<FlatArray> modelsOf(const std::vector<int>& workers) const;
+
+protected:
+    ClusterView(const ClusterSetup& setup, ClusterHost& host) : m_nodes(setup, host) {}
+    ~ClusterView() = default;
+    void serializeInterval(Archive& archive);
+
+    Nodes m_nodes;
+
+private:
+    void useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
+                               std::vector<FlatArray>& models) const;
+
+    double m_lastSnapshotS = 0.0;  ///< This and the next field are used only by snapshot(), so they need no lock.
+    std::uint64_t m_stepsAtSnapshot = 0;
+};
+
+}  // namespace gossip

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/islands.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <memory>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+/// Reachability between workers at one instant.
+class Reachability {
+public:
+    explicit Reachability(const Nodes& nodes)
+        : m_nodes(nodes),
+          m_topology(nodes.topologyAt(nodes.lastProgressS)),
+          m_faults(nodes.activeFaults()),
+          m_living(std::size_t(nodes.workers()))
+    {
+        for (int worker = 0; worker < nodes.workers(); ++worker) {
+            m_living[std::size_t(worker)] = nodes.at(worker).isAlive();
+            m_aliveCountBySide[sideOf(worker)] += isAlive(worker) ? 1 : 0;
+        }
+    }
+
+    [[nodiscard]] bool isAlive(int worker) const { return m_living[std::size_t(worker)]; }
+    [[nodiscard]] bool anyWorkerExchanges() const
+    {
+        const bool always = !initialExchangeProbability(m_nodes.scenario.protocol);
+        return m_nodes.exchanges && (always || m_faults->highestProbability() > 0.0);
+    }
+    /// Returns, per worker, whether it both can be reached from \p start and can reach \p start.
+    [[nodiscard]] std::vector<bool> mutuallyReachable(int start) const
+    {
+        std::vector<bool> there = search(start, false);
+        // Links may be directed, so an island is a strongly connected component.
+        if (!m_nodes.server() && (!m_topology.isSymmetric() || m_faults->hasLinkFaults())) {
+            const std::vector<bool> back = search(start, true);
+            std::transform(there.begin(), there.end(), back.begin(), there.begin(), std::logical_and<>());
+        }
+        return there;
+    }
+
+private:
+    [[nodiscard]] std::vector<bool> search(int start, bool backwards) const
+    {
+        std::vector<bool> seen(m_living.size(), false);
+        std::vector<int> queue{start};
+        // Lets the search stop early in a complete graph.
+        const std::size_t maxReachable = m_aliveCountBySide.at(sideOf(start));
+        seen[std::size_t(start)] = true;
+        for (std::size_t next = 0; next < queue.size() && queue.size() < maxReachable; ++next) {
+            for (const int peer : partners(queue[next], backwards)) {
+                const auto [sender, receiver] = backwards ? std::pair(peer, queue[next]) : std::pair(queue[next], peer);
+                if (isAlive(peer) && !seen[std::size_t(peer)] && passes(sender, receiver)) {
+                    seen[std::size_t(peer)] = true;
+                    queue.push_back(peer);
+                }
+            }
+        }
+        return seen;
+    }
+    [[nodiscard]] int sideOf(int worker) const { return m_faults->sides()[std::size_t(worker)]; }
+    [[nodiscard]] Neighbors partners(int worker, bool backwards) const
+    {
+        if (m_nodes.server()) {
+            return isConnectedToServer(worker) ? Neighbors::allExcept(worker, m_nodes.workers()) : Neighbors();
+        }
+        return backwards ? m_topology.in(worker) : m_topology.out(worker);
+    }
+    [[nodiscard]] bool passes(int sender, int receiver) const
+    {
+        return m_nodes.server() ? isConnectedToServer(receiver) : isOpen(sender, receiver);
+    }
+    [[nodiscard]] bool isOpen(int from, int to) const
+    {
+        // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
+        constexpr double kMaxUsableLoss = 0.958;
+        return !m_faults->isPartitionedBetween(from, to) && m_faults->link(from, to).loss <= kMaxUsableLoss &&
+               m_nodes.receivesFrom(from, to) && m_nodes.receivesFrom(to, from);
+    }
+    [[nodiscard]] bool isConnectedToServer(int worker) const
+    {
+        const int server = *m_nodes.server();
+        return m_nodes.at(server).isAlive() && isOpen(worker, server) && isOpen(server, worker);
+    }
+
+    const Nodes& m_nodes;
+    const Topology& m_topology;
+    std::shared_ptr<const ActiveFaults> m_faults;
+    std::vector<bool> m_living;
+    std::map<int, std::size_t> m_aliveCountBySide;  ///< Keyed by the side of the partition.
+};
+
+}  // namespace
+
+std::vector<std::vector<int>> islandsOf(const Nodes& nodes)
+{
+    const Reachability reach(nodes);
+    const bool exchanges = reach.anyWorkerExchanges();
+    std::vector<std::vector<int>> islands;
+    std::vector<bool> placed(std::size_t(nodes.workers()), false);
+    for (int start = 0; start < nodes.workers(); ++start) {
+        if (placed[std::size_t(start)] || !reach.isAlive(start)) {
+            continue;
+        }
+        std::vector<int>& island = islands.emplace_back(1, start);
+        if (!exchanges) {
+            continue;
+        }
+        const std::vector<bool> reached = reach.mutuallyReachable(start);
+        for (int peer = start + 1; peer < nodes.workers(); ++peer) {
+            if (reached[std::size_t(peer)]) {
+                island.push_back(peer);
+                placed[std::size_t(peer)] = true;
+            }
+        }
+    }
+    return islands;
+}
+
+}  // namespace gossip

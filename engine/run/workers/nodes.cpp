@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/nodes.h"
+
+#include "engine/core/rounding.h"
+#include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/topology/topology_catalog.h"
+#include "engine/run/workers/node_directory.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+std::uint64_t stepLimitOf(const StopSpec& stop, const WorkFactory& work)
+{
+    std::uint64_t limit = stop.steps;
+    if (stop.epochs > 0.0 && work.samplesPerStep() > 0) {
+        const std::uint64_t byEpochs =
+            ceilWithTolerance(stop.epochs * double(work.samplesPerEpoch()) / work.samplesPerStep());
+        limit = limit == 0 ? byEpochs : std::min(limit, byEpochs);
+    }
+    return limit;
+}
+
+std::vector<Topology> topologiesOf(const Scenario& scenario)
+{
+    std::vector<Topology> all{*Topology::make(scenario.topology, scenario.workers.count, scenario.seed)};
+    for (const TopologyChange& change : scenario.topologyChanges) {
+        all.push_back(*Topology::make(change.topology, scenario.workers.count, scenario.seed));
+    }
+    return all;
+}
+
+}  // namespace
+
+double maxWorkerSpeed(const WorkersSpec& workers)
+{
+    return workers.speed.empty() ? 1.0 : *std::max_element(workers.speed.begin(), workers.speed.end());
+}
+
+Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
+    : scenario(setup.scenario),
+      work(setup.work),
+      host(owner),
+      listener(setup.listener),
+      ledger(setup.ledger),
+      placement(setup.placement),
+      topologies(topologiesOf(scenario)),
+      network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer,
+              *NetworkTrace::read(scenario)),
+      arrays(work->flatSize()),
+      steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
+      exchanges(findProtocol(scenario.protocol.id)->exchanges),
+      stepsByNode(std::size_t(workers()) + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
+      m_maxSpeed(maxWorkerSpeed(scenario.workers)),
+      m_activeFaults(std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer))
+{
+    for (int id = 0; id < int(stepsByNode.size()); ++id) {
+        const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
+            replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),
+                                                         std::move(protocol), stepsByNode[std::size_t(id)]));
+        };
+        if (!placement.isLocal(id)) {
+            add({}, nullptr, std::make_unique<ProxyProtocol>());
+            replicas.back()->state = ReplicaState::crashed;  // Until its first report arrives.
+        } else if (id < workers()) {
+            add(initialParameters(id), work->makeLocal(id), makeProtocol(scenario.protocol, workers()));
+            replicas.back()->privateStepsLeft = placement.privateSteps;
+        } else {
+            add(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));
+        }
+    }
+}
+
+bool Nodes::returnWeight(Replica& node, const SumWeight& weight)
+{
+    ModelMessage own;
+    own.from = own.to = node.id;
+    own.parameters = arrays.acquire();
+    std::ranges::copy(node.x, own.parameters->begin());
+    own.count = node.x.size();
+    own.weight = weight;
+    own.senderStep = node.steps;
+    return node.protocol->reclaim(own);
+}
+
+FlatArray Nodes::initialParameters(int worker) const
+{
+    FlatArray x(work->flatSize());
+    work->initialize(worker, x);
+    return x;
+}
+
+/// Returns the server's initial parameters. In EASGD and Downpour all workers start at the center (arXiv 1412.6651,
+/// algorithms 1 to 3: x̃ is drawn, xⁱ = x̃). If the workers start apart, as in the averaging workload, only their mean
+/// preserves the mean: elastic exchanges keep the sum of workers and center, and Downpour's workers copy the center.
+FlatArray Nodes::meanInitialParameters() const
+{
+    std::vector<double> sum(work->flatSize(), 0.0);
+    for (int worker = 0; worker < workers(); ++worker) {
+        addTo(sum, initialParameters(worker));
+    }
+    FlatArray mean(sum.size());
+    std::transform(sum.begin(), sum.end(), mean.begin(), [this](double all) { return float(all / workers()); });
+    return mean;
+}
+
+double Nodes::epochsDone() const
+{
+    const std::size_t perEpoch = work->samplesPerEpoch();
+    return perEpoch == 0 ? 0.0 : double(steps.done()) * work->samplesPerStep() / double(perEpoch);
+}
+
+std::shared_ptr<const ActiveFaults> Nodes::activeFaults() const
+{
+    const Lock lock(m_activeFaultsMutex);
+    return m_activeFaults;
+}
+
+void Nodes::setActiveFaults(std::shared_ptr<const ActiveFaults> now)
+{
+    network.setActiveFaults(now);
+    const Lock lock(m_activeFaultsMutex);
+    m_activeFaults = std::move(now);
+}
+
+double Nodes::slowFactor(int worker) const
+{
+    const auto& speed = scenario.workers.speed;
+    const double own = speed.empty() ? 1.0 : m_maxSpeed / speed[std::size_t(worker)];
+    const Lock lock(m_activeFaultsMutex);
+    return own * m_activeFaults->slowFactor(worker) / network.networkTrace().speed(worker, lastProgressS);
+}
+
+}  // namespace gossip

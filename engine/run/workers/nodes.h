@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/mutex.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/network/network.h"
+#include "engine/exchange/topology/topology.h"
+#include "engine/run/workers/cluster_host.h"
+#include "engine/run/workers/replica.h"
+#include "engine/run/workers/step_counter.h"
+#include "engine/run/workers/transport.h"
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace gossip {
+
+/// Returns the highest worker speed.
+double maxWorkerSpeed(const WorkersSpec& workers);
+
+/// The inputs from which a cluster is constructed.
+struct ClusterSetup {
+    const Scenario& scenario;  ///< Copied by the cluster.
+    std::shared_ptr<const WorkFactory> work;
+    ClusterListener& listener;
+    WeightLedger& ledger;
+    Placement placement = {};
+};
+
+/// The state shared by all components of a Cluster: the replicas, the network between them, and the active faults.
+///
+/// Threading: thread-safe, except that a replica's guarded fields need its lock. There is one lock per replica, and no
+/// call holds two, except that ClusterView::useSynchronizedModels() takes a second one with a higher worker number.
+struct Nodes {
+    Nodes(const ClusterSetup& setup, ClusterHost& owner);
+
+    [[nodiscard]] int workers() const { return scenario.workers.count; }
+    /// Returns the server's node number, or nullopt if the protocol has no server.
+    [[nodiscard]] std::optional<int> server() const
+    {
+        return int(replicas.size()) > workers() ? std::optional(workers()) : std::nullopt;
+    }
+    /// Returns the number by which scenarios and events refer to a node (kServerNode for the server).
+    [[nodiscard]] int scenarioId(int node) const { return node == workers() ? kServerNode : node; }
+    [[nodiscard]] Replica& at(int node) const { return *replicas[std::size_t(node)]; }
+    [[nodiscard]] std::span<const std::unique_ptr<Replica>> workerReplicas() const
+    {
+        return {replicas.data(), std::size_t(workers())};
+    }
+    [[nodiscard]] const Topology& topologyAt(double timeS) const
+    {
+        return topologies[scenario.topologyChangeCountAt(timeS)];
+    }
+    /// Returns true if the process hosting \p node receives from the process hosting \p other over the real network.
+    [[nodiscard]] bool receivesFrom(int node, int other) const
+    {
+        return (at(node).unreachableHosts >> placement.host(other) & 1U) == 0;
+    }
+    [[nodiscard]] double epochsDone() const;
+    /// Returns false if \p rejoiner has discarded its model, and that of \p peer is just as outdated.
+    [[nodiscard]] bool mayAdoptFrom(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex)
+    {
+        return !rejoiner.keptWeight || (outdatedHosts >> placement.host(peer) & 1U) == 0;
+    }
+    /// Adds \p weight to a live node's sum-weight, on its current model. Returns false if its protocol declines.
+    bool returnWeight(Replica& node, const SumWeight& weight) GOSSIP_REQUIRES(node.mutex);
+
+    /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
+    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
+    void setActiveFaults(std::shared_ptr<const ActiveFaults> now);
+    /// Returns the worker's step time relative to the fastest worker's. A speed trace is evaluated at the time of the
+    /// latest step or message.
+    [[nodiscard]] double slowFactor(int worker) const;
+
+    const Scenario scenario;
+    const std::shared_ptr<const WorkFactory> work;
+    ClusterHost& host;
+    ClusterListener& listener;
+    WeightLedger& ledger;
+    const Placement placement;
+    const std::vector<Topology> topologies;  ///< The initial topology, then one for each change.
+    Network network;
+    ArrayPool arrays;  ///< Provides the messages' arrays; must outlive the replicas' inboxes.
+    std::vector<std::unique_ptr<Replica>> replicas;  ///< Indexed by node number; the server, if any, is last.
+    StepCounter steps;
+    const bool exchanges;                                 ///< False if the protocol never sends.
+    std::vector<std::atomic<std::uint64_t>> stepsByNode;  ///< Stored contiguously, because other nodes read them often.
+
+    std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
+    std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
+    std::atomic<std::uint64_t> lostExchangeReplies{0};
+    std::atomic<std::uint64_t> outdatedHosts{0};  ///< Bit mask; see NodeLifecycle::discardModels().
+    /// Held while the faults change and nodes are updated. Acquired before any other lock.
+    mutable Mutex faultChangeMutex;
+
+private:
+    [[nodiscard]] FlatArray initialParameters(int worker) const;
+    [[nodiscard]] FlatArray meanInitialParameters() const;
+
+    double m_maxSpeed;
+    mutable Mutex m_activeFaultsMutex;  ///< No other lock is acquired while this one is held.
+    std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_activeFaultsMutex);
+};
+
+}  // namespace gossip

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/replica.h"
+
+#include "engine/core/archive.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip {
+
+StepStatistics& StepStatistics::operator+=(const StepStatistics& more)
+{
+    lossSum += more.lossSum;
+    lossCount += more.lossCount;
+    stalenessSum += more.stalenessSum;
+    stalenessShare += more.stalenessShare;
+    return *this;
+}
+
+void StepStatistics::serialize(Archive& archive)
+{
+    archive.anyNumber(lossSum);
+    archive(lossCount);
+    archive.anyNumber(stalenessSum, stalenessShare);
+}
+
+Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
+                 std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps)
+    : id(number),
+      steps(countOfSteps),
+      x(std::move(start)),
+      work(std::move(ownWork)),
+      protocol(std::move(ownProtocol)),
+      aggregator(RobustAggregator::create(scenario.protocol)),
+      exchangeRandom(scenario.seed, RandomPurpose::exchange, std::uint32_t(number)),
+      rejoinRandom(scenario.seed, RandomPurpose::scheduler, std::uint32_t(number)),
+      corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | 0x80000000U)
+{}
+
+void Replica::serialize(Archive& archive, int nodes)
+{
+    const auto serializeMessage = [&](ModelMessage& message) {
+        message.serialize(archive, nodes);
+        archive.require(message.parameters != nullptr);
+    };
+    const Lock lock(mutex);
+    ReplicaState plainState = state;
+    archive.enumeration(plainState, ReplicaState::diverged);
+    if (archive.isLoading()) {
+        state = plainState;
+    }
+    archive(incarnation, stepping);
+    archive(suspended);
+    archive.seconds(suspendedSinceS, waitedS);
+    archive.optional(pendingRestore, serializeMessage);
+    archive.boundedSequence(rejectedFrom, 0, nodes - 1);
+    archive.boundedSequence(askedPeers, 0, nodes - 1);
+    archive.map(unsent, [&](std::pair<int, std::uint64_t>& key, ModelMessage& message) {
+        serializeMessage(message);
+        key = unsentKey(message);  // The key is not stored.
+    });
+    archive.floats(x);
+    if (work) {
+        work->serialize(archive, stepping);
+    }
+    protocol->serialize(archive);
+    if (aggregator) {
+        aggregator->serialize(archive);
+    }
+    archive(exchangeRandom, rejoinRandom, corruptNoise);
+    archive.paddedOptional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
+    archive(steps);
+    if (archive.isLoading()) {
+        privateStepsLeft -= std::min(privateStepsLeft.load(), steps.load());
+    }
+    archive.anyNumber(newestLoss);
+    archive(tally);
+}
+
+}  // namespace gossip

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/aligned.h"
+#include "engine/core/mutex.h"
+#include "engine/core/philox.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/exchange/protocols/common/robust_aggregator.h"
+#include "engine/exchange/protocols/protocol.h"
+#include "engine/run/workers/work.h"
+
+#include <atomic>
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <span>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+
+/// The lifecycle state of a replica.
+enum class ReplicaState : std::uint8_t { running, crashed, rejoining, diverged };
+
+/// Running sums from which the mean loss and the mean staleness are computed.
+struct StepStatistics {
+    double lossSum = 0.0;
+    std::uint64_t lossCount = 0;
+    double stalenessSum = 0.0;
+    double stalenessShare = 0.0;
+
+    StepStatistics& operator+=(const StepStatistics& more);
+    void serialize(Archive& archive);
+};
+
+/// The state of one node: a worker, the server (which has no work and never steps), or a proxy for a node in another
+/// process (see NodeDirectory). Aligned to a cache line so that a step touches as few lines as possible.
+struct alignas(64) Replica {
+    Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
+            std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
+    /// \param nodes  Number of nodes, including the server.
+    void serialize(Archive& archive, int nodes);
+
+    [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
+    /// Returns true while the worker neither sends nor receives models; see Placement::privateSteps.
+    [[nodiscard]] bool isPrivate() const { return privateStepsLeft > 0; }
+    [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)
+    {
+        return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
+    }
+    /// Returns the key in `unsent`; messages with equal keys are merged. Within one incarnation of the sender, all
+    /// weighted messages share a key, and other messages share one per receiver.
+    static std::pair<int, std::uint64_t> unsentKey(const ModelMessage& message)
+    {
+        constexpr int kAnyReceiver = -1;
+        return {message.mergePolicy == MergePolicy::byWeight ? kAnyReceiver : message.to, message.senderIncarnation};
+    }
+
+    const int id;
+    /// Like `suspended` and `incarnation`, written under the lock but readable without it.
+    std::atomic<ReplicaState> state{ReplicaState::running};
+    std::atomic<bool> suspended{false};  ///< True while the worker waits for other nodes and starts no step.
+    bool stepping GOSSIP_GUARDED_BY(mutex) = false;
+    mutable Mutex mutex;
+    std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
+    std::atomic<std::uint64_t>& steps;          ///< An element of Nodes::stepsByNode; read by receivers.
+    std::atomic<std::uint64_t> privateStepsLeft{0};
+
+    FlatArray x GOSSIP_GUARDED_BY(mutex);
+    const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
+    const std::unique_ptr<Protocol> protocol GOSSIP_PT_GUARDED_BY(mutex);
+    /// Null if received models are mixed unmodified.
+    const std::unique_ptr<RobustAggregator> aggregator GOSSIP_PT_GUARDED_BY(mutex);
+    /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
+    /// must not be modified until the step has ended.
+    std::span<const float> gradientPoint;
+    std::optional<CorruptMode> corruption GOSSIP_GUARDED_BY(mutex);
+    float newestLoss GOSSIP_GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
+    StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
+    RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);
+
+    // Rarely used fields follow, so that the fields above share few cache lines.
+    StepStatistics earlierTally GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
+    /// One bit for each host from which this node's host receives nothing.
+    std::atomic<std::uint64_t> unreachableHosts{0};
+    bool hasFreshModel GOSSIP_GUARDED_BY(mutex) = false;  ///< For a proxy: x was received since the last snapshot.
+    double suspendedSinceS GOSSIP_GUARDED_BY(mutex) = 0.0;
+    double waitedS GOSSIP_GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
+    /// A state reply that is deferred because the rejoining worker's dropped step is still computing.
+    std::optional<ModelMessage> pendingRestore GOSSIP_GUARDED_BY(mutex);
+    /// Messages of earlier incarnations carry a model that was discarded; see NodeLifecycle::discardModels().
+    std::atomic<std::uint64_t> firstCurrentIncarnation{0};
+    /// While the node replaces a discarded model: the sum-weight that it gets back afterward.
+    std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
+    std::map<int, std::uint64_t> stepsAtStateReply GOSSIP_GUARDED_BY(mutex);  ///< By rejoiner, for the latest reply.
+    std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
+    /// The latest state request was refused, or its peer has been down since. It is repeated when a peer is available.
+    std::atomic<bool> mayGetNoState{false};
+    RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);  ///< Selects the peer to ask.
+    RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);
+    /// Mergeable messages awaiting retransmission, keyed by unsentKey(). For each, the scheduler holds a placeholder
+    /// without parameters that triggers the retransmission.
+    std::map<std::pair<int, std::uint64_t>, ModelMessage> unsent GOSSIP_GUARDED_BY(mutex);
+    std::set<int> rejectedFrom GOSSIP_GUARDED_BY(mutex);  ///< Senders whose first rejected message has been logged.
+};
+
+}  // namespace gossip

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/replica_context.h"
+
+#include "engine/core/vector_ops.h"
+#include "engine/exchange/network/compression.h"
+#include "engine/exchange/network/event_format.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+#include <cstdlib>
+
+namespace gossip {
+
+namespace {
+
+/// Corrupts the values that a Byzantine worker sends.
+void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
+{
+    constexpr float kScale = 10.0F;
+    const auto change = [x](const auto& each) { std::transform(x.begin(), x.end(), x.begin(), each); };
+    switch (mode) {
+    case CorruptMode::nan:
+        return change([](float) { return std::numeric_limits<float>::quiet_NaN(); });
+    case CorruptMode::noise:
+        return change([&noise, rms = std::sqrt(squaredNorm(x) / double(x.size()))](float value) {
+            return value + float(rms * noise.normal());
+        });
+    case CorruptMode::signFlip:
+        return change([](float value) { return -value; });
+    case CorruptMode::scale:
+        return change([](float value) { return kScale * value; });
+    case CorruptMode::labelFlip:
+        return;  // The worker sends its model unchanged; its training labels are wrong.
+    }
+}
+
+}  // namespace
+
+void ReplicaContext::require(bool condition, const char* violation) const
+{
+    if (!condition) {
+        std::fprintf(stderr, "Protocol \"%s\" on node %d %s.\n", m_nodes.scenario.protocol.id.c_str(), id(), violation);
+        std::abort();
+    }
+}
+
+void ReplicaContext::requireNode(int node) const
+{
+    require(node >= 0 && std::size_t(node) < m_nodes.replicas.size(), "named a node that does not exist");
+}
+
+Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
+{
+    return outgoing.exact ? Compression::none : m_nodes.scenario.network.compression;
+}
+
+std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
+{
+    // The padding in the flat array does not count as payload.
+    const double share = double(outgoing.values.size()) / double(m_nodes.work->flatSize());
+    const auto parameters = std::size_t(std::llround(share * double(m_nodes.work->parameterCount())));
+    return outgoing.bytes.value_or(wireBytes(parameters, compressionOf(outgoing)) +
+                                   (outgoing.code ? outgoing.code->size() : 0) +
+                                   (outgoing.weight.isZero() ? 0 : kWeightBytes));
+}
+
+bool ReplicaContext::canReach(int node) const
+{
+    requireNode(node);
+    return m_nodes.at(node).isAlive() && m_nodes.network.connected(m_replica.id, node);
+}
+
+int ReplicaContext::messagesInFlight() const
+{
+    const Transport* transport = m_nodes.placement.transport;
+    return m_nodes.network.messagesInFlight(m_replica.id, m_nowS) +
+           (transport ? transport->queuedCount(m_replica.id) : 0);
+}
+
+void ReplicaContext::send(const OutgoingMessage& outgoing)
+{
+    m_replica.mutex.assertHeld();
+    requireNode(outgoing.to);
+    const std::size_t size = m_replica.x.size();
+    require(outgoing.offset <= size && outgoing.values.size() <= size - outgoing.offset,
+            "sent values that reach beyond the parameter array");
+    require(outgoing.values.size() == size ||
+                (outgoing.content != MessageContent::model && outgoing.mergePolicy == MergePolicy::never),
+            "sent a model or a mergeable message that is not a whole parameter array");
+    require(outgoing.content == MessageContent::encoded ? outgoing.code && outgoing.values.empty() : !outgoing.code,
+            "sent a code that does not agree with the content of its message");
+    if (m_replica.isPrivate() && (!outgoing.values.empty() || outgoing.code)) {
+        return;  // Only a protocol that announces a restart gets here.
+    }
+    ModelMessage& message = m_outbox.emplace_back();
+    message.from = m_replica.id;
+    message.to = outgoing.to;
+    message.count = outgoing.values.size();
+    message.weight = outgoing.weight;
+    message.content = outgoing.content;
+    message.kind = outgoing.kind;
+    message.round = outgoing.round;
+    message.tag = outgoing.tag;
+    message.mergePolicy = outgoing.mergePolicy;
+    message.members = outgoing.members;
+    message.code = outgoing.code;
+    message.payloadBytes = payloadSize(outgoing);
+    message.senderStep = m_replica.steps.load();
+    message.senderIncarnation = m_replica.incarnation.load();
+    message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? m_nowS + outgoing.deliveryTimeoutS : 0.0;
+    if (!outgoing.values.empty()) {
+        message.offset = outgoing.offset;
+        message.parameters = m_nodes.arrays.acquire();
+        const auto carried = std::span<float>(*message.parameters).subspan(outgoing.offset, outgoing.values.size());
+        std::copy(outgoing.values.begin(), outgoing.values.end(), carried.begin());
+        applyCorruption(carried);
+        quantizeInPlace(carried, compressionOf(outgoing));
+    }
+}
+
+void ReplicaContext::applyCorruption(std::span<float> values)
+{
+    m_replica.mutex.assertHeld();
+    if (m_replica.corruption) {
+        corrupt(values, *m_replica.corruption, m_replica.corruptNoise);
+    }
+}
+
+void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
+{
+    m_replica.mutex.assertHeld();
+    requireNode(from);
+    const std::uint64_t now = m_nodes.stepsByNode[std::size_t(from)].load();
+    m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
+    m_replica.tally.stalenessShare += share;
+}
+
+void ReplicaContext::robustify(const ReceivedModel& received, std::span<const float> own)
+{
+    m_replica.mutex.assertHeld();
+    if (m_replica.aggregator) {
+        m_replica.aggregator->apply(received, own);
+    }
+}
+
+void ReplicaContext::reportContributorCount(std::uint32_t workers)
+{
+    m_nodes.listener.onEvent(makeCountedEvent(m_nowS, m_replica.id, int(workers)));
+}
+
+void ReplicaContext::suspend()
+{
+    m_replica.mutex.assertHeld();
+    if (!m_replica.suspended) {
+        m_replica.suspended = true;
+        m_replica.suspendedSinceS = m_nowS;
+    }
+}
+
+void ReplicaContext::resume()
+{
+    m_replica.mutex.assertHeld();
+    if (m_replica.suspended) {
+        endWait();
+        makeRunnable();
+    }
+}
+
+void ReplicaContext::endWait()
+{
+    m_replica.mutex.assertHeld();
+    m_replica.suspended = false;
+    m_replica.waitedS += m_nowS - m_replica.suspendedSinceS;
+}
+
+void ReplicaContext::startTimer(double delayS, std::uint32_t token)
+{
+    m_timers.emplace_back(m_nowS + delayS, TimerTicket{m_replica.id, m_replica.incarnation.load(), token});
+}
+
+void ReplicaContext::notifyHost()
+{
+    for (const auto& [atS, ticket] : m_timers) {
+        m_nodes.host.scheduleTimer(ticket, atS);
+    }
+    m_timers.clear();
+    if (m_runnable && m_replica.id < m_nodes.workers()) {
+        m_nodes.host.onRunnable(m_replica.id);
+    }
+    m_runnable = false;
+}
+
+}  // namespace gossip

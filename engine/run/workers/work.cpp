@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/workers/work.h"
+
+#include "engine/core/aligned.h"
+#include "engine/core/gaussian_noise.h"
+#include "engine/learning/data/augment.h"
+#include "engine/learning/data/initial_vector.h"
+#include "engine/learning/data/labels.h"
+#include "engine/learning/nn/adamw.h"
+#include "engine/learning/nn/sgd.h"
+#include "engine/run/metrics/derived_metrics.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <variant>
+
+namespace gossip {
+
+namespace {
+
+using Sampler = std::variant<data::BatchSampler, data::BalancedSampler>;
+
+/// Mini-batch training on one worker's shard of the data.
+class TrainingWork : public LocalWork {
+public:
+    TrainingWork(const Scenario& scenario, const nn::Net& net, std::shared_ptr<const TrainingData> data, int worker,
+                 Sampler sampler, double stopEpochs)
+        : m_training(scenario.training),
+          m_stopEpochs(stopEpochs),
+          m_seed(scenario.seed),
+          m_worker(std::uint32_t(worker)),
+          m_data(std::move(data)),
+          m_sampler(std::move(sampler)),
+          m_images(std::size_t(net.options().batch)),
+          m_views(m_images.size()),
+          m_labels(m_images.size()),
+          m_gradient(net.flatSize()),
+          m_moments(m_training.optimizer == Optimizer::adamw ? 2 * net.flatSize()
+                    : m_training.momentum > 0.0              ? net.flatSize()
+                                                             : 0)
+    {
+        if (data::needsAugmenter(m_training.augment)) {
+            m_augmenter.emplace(m_data->dataset->shape, m_data->gather.window());
+            m_augmentations.resize(m_images.size());
+        }
+    }
+
+    void prepareStep(const StepInput& input) override
+    {
+        if (auto* order = std::get_if<data::BatchSampler>(&m_sampler)) {
+            order->next(m_images);
+        } else {
+            std::get<data::BalancedSampler>(m_sampler).draw(input.step, m_images);
+        }
+        for (std::size_t i = 0; i < m_images.size(); ++i) {
+            const std::uint16_t label = m_data->labels[m_images[i]];
+            m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
+        }
+        const double stepEpochs = double(m_images.size()) / double(m_data->samplesPerEpoch);
+        m_learningRate = float(nn::learningRateAt(m_training, input.epoch, stepEpochs, m_stopEpochs));
+        m_dropout = {m_seed, m_worker, input.step};
+        const AugmentSpec& augment = m_training.augment;
+        const ImageShape& images = m_data->dataset->shape;
+        const ImageShape& window = m_data->gather.window();
+        if (m_augmenter) {
+            data::drawAugmentations(augment, images, window, m_seed, m_worker, input.step, m_augmentations);
+        } else if (augment.crop > 0 || augment.flip) {
+            data::drawCrops(images, window, augment.flip, m_seed, m_worker, input.step, m_views);
+        }
+    }
+
+    float compute(std::span<const float> x, nn::ExecutionSlot* slot) override
+    {
+        const LabeledSamples& train = m_data->dataset->modelInputs().train;
+        if (m_augmenter) {
+            (*m_augmenter)(train, m_images, m_augmentations, m_data->scaling, slot->trainingInput());
+        } else {
+            m_data->gather(train, m_images, m_views, slot->trainingInput());
+        }
+        const float loss = slot->gradient(x, m_gradient, m_labels, m_dropout);
+        if (m_training.clipNorm > 0.0) {
+            nn::clipGradientNorm(m_gradient, m_training.clipNorm);
+        }
+        return loss;
+    }
+
+    void apply(std::span<float> x) override
+    {
+        if (m_training.optimizer == Optimizer::adamw) {
+            return nn::adamwUpdate(x, m_moments, m_gradient, m_learningRate, float(m_training.weightDecay),
+                                   ++m_updates);
+        }
+        nn::sgdUpdate(x, m_moments, m_gradient, m_learningRate, float(m_training.momentum),
+                      float(m_training.weightDecay), m_training.nesterov);
+    }
+
+    void reset() override
+    {
+        std::fill(m_moments.begin(), m_moments.end(), 0.0F);
+        m_updates = 0;
+    }
+
+    void serialize(Archive& archive, bool computed) override
+    {
+        if (auto* order = std::get_if<data::BatchSampler>(&m_sampler)) {
+            archive(*order);
+        }
+        archive.floats(m_moments);
+        archive(m_updates);
+        if (computed) {
+            archive.floats(m_gradient);
+            archive.anyNumber(m_learningRate);
+        }
+    }
+
+private:
+    TrainingSpec m_training;
+    double m_stopEpochs;
+    std::uint64_t m_seed;
+    std::uint32_t m_worker;
+    std::shared_ptr<const TrainingData> m_data;
+    Sampler m_sampler;
+    std::vector<std::uint32_t> m_images;
+    std::vector<data::ImageCrop> m_views;  ///< Without augmentation, these select the whole unmodified images.
+    std::optional<data::Augmenter> m_augmenter;
+    std::vector<data::Augmentation> m_augmentations;  ///< Used with m_augmenter instead of m_views.
+    std::vector<std::uint16_t> m_labels;
+    FlatArray m_gradient;
+    FlatArray m_moments;          ///< The velocity of SGD, or the two moments of AdamW.
+    std::uint64_t m_updates = 0;  ///< Number of AdamW updates in m_moments.
+    float m_learningRate = 0.0F;
+    nn::DropoutKey m_dropout;
+};
+
+class TrainingWorkFactory : public WorkFactory {
+public:
+    TrainingWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
+                        std::shared_ptr<const TrainingData> data, std::vector<float> initial)
+        : m_scenario(scenario),
+          m_net(std::move(net)),
+          m_data(std::move(data)),
+          m_initial(std::move(initial)),
+          m_classSizes(data::classSizes(m_data->dataset->classNames.size(), m_data->labels, m_data->parts))
+    {}
+    [[nodiscard]] std::size_t flatSize() const override { return m_net->flatSize(); }
+    [[nodiscard]] std::size_t parameterCount() const override { return m_net->parameterCount(); }
+    [[nodiscard]] int samplesPerStep() const override { return m_net->options().batch; }
+    [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_data->samplesPerEpoch; }
+    void initialize(int /*worker*/, std::span<float> x) const override
+    {
+        if (m_initial.empty()) {
+            m_net->initialize(m_scenario.seed, x);
+        } else {
+            m_net->importPlain(m_initial, x);
+        }
+    }
+    [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
+    {
+        return std::make_unique<TrainingWork>(m_scenario, *m_net, m_data, worker, makeSampler(worker),
+                                              epochsAtStop(m_scenario.stop, *this));
+    }
+
+private:
+    [[nodiscard]] Sampler makeSampler(int worker) const
+    {
+        const std::vector<std::uint32_t>& part = m_data->parts[std::size_t(worker)];
+        if (m_scenario.training.sampling == Sampling::shuffle) {
+            return data::BatchSampler(part, m_scenario.seed, std::uint32_t(worker));
+        }
+        // Workers that train one model balance the classes together. If each balanced its own shard, a class that all
+        // sites hold would still outweigh those that only one site holds.
+        const std::vector<double> sizes =
+            communicates(m_scenario.protocol)
+                ? m_classSizes
+                : data::classSizes(m_classSizes.size(), m_data->labels, std::span(&part, 1));
+        return data::BalancedSampler(part, m_data->labels, sizes, m_scenario.seed, std::uint32_t(worker));
+    }
+
+    Scenario m_scenario;
+    std::shared_ptr<const nn::Net> m_net;
+    std::shared_ptr<const TrainingData> m_data;
+    const std::vector<float> m_initial;
+    std::vector<double> m_classSizes;  ///< Over all shards that this process knows.
+};
+
+/// Does nothing (averaging) or adds a standard normal step in every dimension (random walk).
+class VectorWork : public LocalWork {
+public:
+    VectorWork(std::uint64_t seed, int worker, bool walks)
+        : m_walks(walks),
+          m_noise(seed, RandomPurpose::noise, std::uint32_t(worker))
+    {}
+    void prepareStep(const StepInput&) override {}
+    float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
+    void apply(std::span<float> x) override
+    {
+        if (m_walks) {
+            addGaussianNoise(x, m_noise);
+        }
+    }
+    void serialize(Archive& archive, bool /*computed*/) override { archive(m_noise); }
+
+private:
+    bool m_walks;
+    RandomStream m_noise;
+};
+
+/// The workloads without data, in which each worker holds a plain vector.
+class VectorWorkFactory : public WorkFactory {
+public:
+    explicit VectorWorkFactory(Scenario scenario) : m_scenario(std::move(scenario)) {}
+    [[nodiscard]] std::size_t flatSize() const override { return std::size_t(m_scenario.dimension); }
+    [[nodiscard]] std::size_t parameterCount() const override { return flatSize(); }
+    [[nodiscard]] int samplesPerStep() const override { return 0; }
+    [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
+    void initialize(int worker, std::span<float> x) const override { data::fillInitialVector(m_scenario, worker, x); }
+    [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
+    {
+        return std::make_unique<VectorWork>(m_scenario.seed, worker, m_scenario.workload == Workload::randomWalk);
+    }
+
+private:
+    const Scenario m_scenario;
+};
+
+}  // namespace
+
+double epochsAtStop(const StopSpec& stop, const WorkFactory& work)
+{
+    const double bySteps = double(stop.steps) * work.samplesPerStep() / double(work.samplesPerEpoch());
+    return stop.epochs > 0.0 && bySteps > 0.0 ? std::min(stop.epochs, bySteps) : std::max(stop.epochs, bySteps);
+}
+
+std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
+                                             std::shared_ptr<const TrainingData> data, std::vector<float> initial)
+{
+    if (net) {
+        return std::make_unique<TrainingWorkFactory>(scenario, std::move(net), std::move(data), std::move(initial));
+    }
+    return std::make_unique<VectorWorkFactory>(scenario);
+}
+
+}  // namespace gossip

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/exchange/network/event_format.h"
+
+#include <QTest>
+
+#include <string>
+#include <vector>
+
+namespace test_event_format {
+
+using namespace gossip;
+
+class TestEventFormat : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void fixedKindsKeepTheirNames()
+    {
+        int next = int(EventKind::started);
+        for (const std::string name :
+             {"started", "paused", "resumed", "finished", "stopped", "stalled", "failed", "rejoined", "diverged",
+              "rejected", "counted", "pc-up", "pc-silent", "pc-dead", "pc-cut", "pc-healed"}) {
+            const Event event = parseEvent(0.0, name, "1", "");
+            QCOMPARE(int(event.kind), next++);
+            QCOMPARE(eventKindName(event), name);
+            QCOMPARE(isPcEvent(event), event.kind >= EventKind::pcUp);
+        }
+    }
+
+    void everyFaultKindIsReadBackInEveryPhase()
+    {
+        for (const FaultKindInfo& info : faultKinds()) {
+            for (const char* suffix : {"", "-end"}) {
+                const std::string name = info.name + std::string(suffix);
+                const Event event = parseEvent(0.0, name, "1", "id=3");
+                QCOMPARE(event.kind, EventKind::fault);
+                QCOMPARE(event.fault->kind, info.kind);
+                QCOMPARE(eventKindName(event), name);
+            }
+        }
+    }
+
+    void unknownAndMalformedRowsKeepTheirText()
+    {
+        for (const std::string name : {"", "flood", "flood-end", "pc-asleep", "crash", "crash-end"}) {
+            const Event event = parseEvent(0.0, name, "three", "depth=2");
+            QCOMPARE(event.kind, EventKind::unknown);
+            QVERIFY(!event.fault && !event.worker);
+            QCOMPARE(eventKindName(event), name);
+            QCOMPARE(event.subject + " " + event.detail, std::string("three depth=2"));
+            QCOMPARE(isPcEvent(event), name == "pc-asleep");
+        }
+    }
+
+    void theTableOfFaultKindsIsOrderedAndComplete()
+    {
+        int next = 0;
+        for (const FaultKindInfo& info : faultKinds()) {
+            QCOMPARE(int(info.kind), next++);
+            const FaultTexts& texts = info.texts;
+            QVERIFY2(*texts.label && *texts.mark && *texts.began, info.name);
+            Fault fault;
+            fault.kind = info.kind;
+            fault.factor = 2.0;
+            QVERIFY2(isRecovery(fault) || (*texts.band && *texts.ended), info.name);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestEventFormat)
+
+}  // namespace test_event_format
+
+#include "test_event_format.moc"

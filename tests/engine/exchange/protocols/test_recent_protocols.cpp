@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/scenario/parser.h"
+#include "tests/support/drifting_rig.h"
+#include "tests/support/seeds.h"
+
+#include <QTest>
+
+#include <array>
+
+namespace test_recent_protocols {
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+using Settings = std::vector<std::string>;
+using Start = DriftingRig::Start;
+
+template <class Number>
+std::string set(const std::string& key, Number value)
+{
+    return key + "=" + QString::number(value).toStdString();
+}
+
+/// Adds latency, reordering and retransmission to the settings, without timeouts.
+Settings onUnreliableLinks(Settings settings, int seed)
+{
+    settings.insert(settings.end(), {set("seed", seed), "workers.step_jitter=0.5", "network.jitter_ms=15",
+                                     "network.loss=0.2", "protocol.timeout_s=0", "stop.seconds=25"});
+    return settings;
+}
+
+template <class Of>
+double meanOver(int workers, const Of& of)
+{
+    double sum = 0.0;
+    for (int worker = 0; worker < workers; ++worker) {
+        sum += of(worker);
+    }
+    return sum / workers;
+}
+
+/// Mean square distance at \p step from the mean at the start.
+double spreadAt(const DriftingRig& rig, int step)
+{
+    const int workers = rig.scenario.workers.count;
+    double sum = 0.0;
+    for (std::size_t i = 0; i < std::size_t(rig.scenario.dimension); ++i) {
+        const double mean = meanOver(workers, [&](int worker) { return rig.at(worker, 0, i); });
+        sum += meanOver(workers, [&](int worker) { return std::pow(rig.at(worker, step, i) - mean, 2); });
+    }
+    return sum;
+}
+
+/// Returns the contraction of the first round, averaged over many seeds.
+double contractionOf(Settings settings)
+{
+    constexpr int kSeeds = 200;
+    settings.insert(settings.end(), {"workload=averaging", "protocol.tau=1", "stop.seconds=0.025", ""});
+    return meanOver(kSeeds, [&](int seed) {
+        settings.back() = set("seed", seed);
+        const DriftingRig rig(settings);
+        return spreadAt(rig, 1) / spreadAt(rig, 0);
+    });
+}
+
+}  // namespace
+
+/// Tests DiLoCo and its variants, Epidemic Learning, DivShare and RelaySGD against their closed-form properties.
+class TestRecentProtocols : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theMeanFollowsTheOuterOptimiser();
+    void gaslocOnARingIsItsMatrixForm();
+    void pairsShrinkTheSpreadAsPredicted();
+    void epidemicsShrinkTheSpreadAsPredicted();
+    void onlyTheOraclesEpidemicKeepsTheMean();
+    void oneFragmentIsEpidemicLearning();
+    void fragmentsHoldEveryNumberOnce();
+    void fragmentsBeyondASlowLinksCapacityAreDropped();
+    void aFullQuorumIsDilocoBitForBit();
+    void aQuorumWaitsForItsGraceTimeOnly();
+    void learnersNeverWaitAndDriftApartWithoutTheirServer();
+    void relayedMeansAreExactButLate();
+    void relayCountsFreezeDuringAPartition();
+    void afterFaultsAllAgreeAgain();
+    void workersWithoutATimeoutDoNotDeadlock();
+    void linksSlowerThanRoundsAndTimeoutsStillMix();
+    void aBudgetIsNeverExceeded();
+};
+
+void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
+{
+    constexpr int kTau = 3;
+    const std::vector<Settings> all = {
+        {"protocol.id=noloco"},
+        {"protocol.id=diloco"},
+        {"protocol.id=gasloc"},
+        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=erdos-renyi"},
+        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=star"},
+        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=one-peer-exponential"}};
+    for (int seed = 1; seed <= seeds(6); ++seed) {
+        for (Settings settings : all) {
+            const int workers = 5 + seed;
+            settings.insert(settings.end(),
+                            {set("workers.count", workers), set("protocol.tau", kTau), "protocol.outer_momentum=0.6"});
+            const DriftingRig rig(onUnreliableLinks(settings, seed));
+            double theta = meanOver(workers, [](int worker) { return driftOf(worker, -1, 0); });
+            double velocity = 0.0;
+            for (int step = 0; step < 10 * kTau; step += kTau) {  // torch.optim.SGD(lr=0.7, momentum=0.6)
+                const double gradient =
+                    -kTau * meanOver(workers * kTau, [&](int k) { return driftOf(k / kTau, step + k % kTau, 0); });
+                velocity = 0.6 * velocity + gradient;
+                theta -= 0.7 * (settings[0] == all[0][0] ? velocity : gradient + 0.6 * velocity);
+                const double mean = meanOver(workers, [&](int worker) { return rig.at(worker, step + kTau); });
+                QVERIFY2(std::abs(mean - theta) < 1e-4, toJson(rig.scenario).c_str());
+            }
+        }
+    }
+}
+
+/// Compares with the whole matrix form, because the mean would be correct even without any mixing.
+void TestRecentProtocols::gaslocOnARingIsItsMatrixForm()
+{
+    const DriftingRig rig(onUnreliableLinks(
+        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=ring", "protocol.tau=1"}, 1));
+    const auto u = [&](int worker, int round) {
+        return round < 0 ? rig.at(worker, 0) : rig.at(worker % 8, round) + 0.7 * driftOf(worker % 8, round, 0);
+    };
+    for (int k = 0; k < 8 * 30; ++k) {
+        const auto [round, i] = std::div(k, 8);
+        const double expected =
+            (u(i + 7, round) + u(i, round) + u(i + 1, round)) / 3.0 + 0.3 * (u(i, round) - u(i, round - 1));
+        QVERIFY(std::abs(rig.at(i, round + 1) - expected) < 1e-4);
+    }
+}
+
+void TestRecentProtocols::pairsShrinkTheSpreadAsPredicted()
+{
+    for (const double eta : {0.3, 0.7, 1.0}) {
+        const double measured =
+            contractionOf({"protocol.id=noloco", "protocol.outer_momentum=0", set("protocol.outer_rate", eta)});
+        const double expected = 1.0 - eta * (2.0 - eta) * 8.0 / 14.0;
+        qInfo("η %.1f: %.4f, expected %.4f", eta, measured, expected);
+        QVERIFY(std::abs(measured / expected - 1.0) < 0.03);
+    }
+}
+
+void TestRecentProtocols::epidemicsShrinkTheSpreadAsPredicted()
+{
+    for (const double s : {2.0, 7.0}) {
+        const std::map<std::string, double> all = {{"local", (1.0 - std::pow(1.0 - s / 15.0, 16.0)) / s - 1.0 / 15.0},
+                                                   {"oracle", (1.0 - s / 15.0) / (s + 1.0)}};
+        for (const auto& [draw, expected] : all) {
+            const double measured = contractionOf(
+                {"protocol.id=epidemic", "workers.count=16", set("protocol.receivers", s), "protocol.draw=" + draw});
+            qInfo("%s, s %.0f: %.4f, expected %.4f", draw.c_str(), s, measured, expected);
+            QVERIFY(std::abs(measured / expected - 1.0) < 0.05);
+        }
+    }
+}
+
+void TestRecentProtocols::onlyTheOraclesEpidemicKeepsTheMean()
+{
+    const auto left = [](const char* draw) {
+        return spreadAt(DriftingRig({"workload=averaging", "protocol.id=epidemic", "protocol.tau=1", draw}), 90);
+    };
+    QVERIFY(left("protocol.draw=oracle") < 1e-9);
+    QVERIFY(left("protocol.draw=local") > 1e-2);
+}
+
+void TestRecentProtocols::oneFragmentIsEpidemicLearning()
+{
+    for (int seed = 1; seed <= seeds(5); ++seed) {
+        const DriftingRig whole(
+            {"protocol.id=epidemic", set("seed", seed), set("protocol.tau", seed), "topology.id=erdos-renyi"});
+        const DriftingRig parts({"protocol.id=divshare", set("seed", seed), set("protocol.tau", seed),
+                                 "topology.id=erdos-renyi", "protocol.fragments=1"});
+        QVERIFY(whole.held == parts.held);
+    }
+}
+
+void TestRecentProtocols::fragmentsHoldEveryNumberOnce()
+{
+    for (const int fragments : {5, 12, 64}) {  // Every worker receives every fragment, so the mean is exact.
+        const DriftingRig rig({"workload=averaging", "protocol.id=divshare", "protocol.tau=1", "protocol.receivers=7",
+                               set("protocol.fragments", fragments), "stop.seconds=0.025"});
+        QVERIFY(spreadAt(rig, 1) < 1e-10);
+    }
+}
+
+void TestRecentProtocols::fragmentsBeyondASlowLinksCapacityAreDropped()
+{
+    // A fragment of 80 bytes takes 20 ms: five of a round's twelve get through.
+    const DriftingRig rig({"protocol.id=divshare", "protocol.fragments=3", "protocol.receivers=4",
+                           "network.bandwidth_mbps=0.032", "stop.seconds=4.1"});
+    QCOMPARE(rig.stepsOf(0), 410);
+    QVERIFY2(std::abs(int(rig.sent().size()) - 8 * 200) < 80, qPrintable(QString::number(rig.sent().size())));
+    for (const MessageTrace& each : rig.sent()) {
+        QVERIFY(each.arrivesS - each.sentS < 0.0301);  // no queue grows at its sender
+    }
+}
+
+void TestRecentProtocols::aFullQuorumIsDilocoBitForBit()
+{
+    for (const int workers : {2, 7, 8, 13}) {
+        const DriftingRig ring({"protocol.id=diloco", "protocol.tau=4", set("workers.count", workers)}, Start::alike);
+        const DriftingRig server({"protocol.id=decoupled", "protocol.tau=4", set("workers.count", workers),
+                                  "protocol.quorum=1", "protocol.fragments=1", "protocol.outer_momentum=0.9"},
+                                 Start::alike);
+        QCOMPARE(ring.stepsOf(0), 100);
+        QVERIFY(ring.held == server.held);
+    }
+}
+
+void TestRecentProtocols::aQuorumWaitsForItsGraceTimeOnly()
+{
+    const auto merged = [](const char* grace, int reporters) {  // The last worker reports 25 ms late.
+        const DriftingRig rig({"workload=averaging", "protocol.id=decoupled", "workers.count=4",
+                               "workers.speed=[1,1,1,0.8]", "protocol.tau=10", "protocol.fragments=1",
+                               "protocol.outer_rate=1", "protocol.outer_momentum=0", grace});
+        return std::abs(rig.at(3, 13) - meanOver(reporters, [&](int worker) { return rig.at(worker, 0); })) < 1e-6;
+    };
+    QVERIFY(merged("protocol.grace_ms=20", 3));
+    QVERIFY(merged("protocol.grace_ms=30", 4));
+}
+
+void TestRecentProtocols::learnersNeverWaitAndDriftApartWithoutTheirServer()
+{
+    const DriftingRig rig(
+        {"protocol.id=decoupled", "protocol.tau=8", "network.jitter_ms=5", "network.loss=0.2", "stop.seconds=12",
+         R"(faults=[{"at_s": 1, "kind": "crash", "workers": [5, 6, 7]}, {"at_s": 4, "kind": "crash", "workers": ["server"], "for_s": 6}])"});
+    const auto apart = [&rig](std::size_t step) { return squaredDistance(rig.held[0][step], rig.held[1][step]); };
+    QCOMPARE(rig.stepsOf(0), 1200);
+    QVERIFY(apart(990) > 10.0 * apart(390));
+    QVERIFY(apart(990) > 10.0 * apart(1190));
+}
+
+void TestRecentProtocols::relayedMeansAreExactButLate()
+{
+    constexpr int kNodes = 9;
+    for (int seed = 1; seed <= seeds(6); ++seed) {
+        RandomStream random(std::uint64_t(seed), RandomPurpose::topology, 0);
+        std::array<std::array<int, kNodes>, kNodes> distance{};
+        QStringList edges;
+        for (int node = 1; node < kNodes; ++node) {
+            const int parent = seed == 1 ? (node - 1) / 2 : int(random.below(std::uint32_t(node)));
+            edges << QStringLiteral("[%1,%2],[%2,%1]").arg(node).arg(parent);
+            for (int other = 0; other < node; ++other) {
+                distance[node][other] = distance[other][node] = distance[parent][other] + 1;
+            }
+        }
+        const std::string tree =
+            seed == 1 ? "{}" : R"({"id": "edges", "edges": [)" + edges.join(u',').toStdString() + "]}";
+        const DriftingRig rig(
+            onUnreliableLinks({"protocol.id=relay", set("workers.count", kNodes), "topology=" + tree}, seed));
+        for (int k = kNodes * kNodes; k < 40 * kNodes; ++k) {
+            const double expected = meanOver(kNodes, [&](int other) {
+                const int then = k / kNodes - std::max(distance[k % kNodes][other] - 1, 0);
+                return rig.at(other, then) + driftOf(other, then, 0);
+            });
+            QVERIFY(std::abs(rig.at(k % kNodes, k / kNodes + 1) - expected) < 1e-4);
+        }
+        QVERIFY(rig.listener.events.empty());
+    }
+}
+
+void TestRecentProtocols::relayCountsFreezeDuringAPartition()
+{
+    const DriftingRig rig({"protocol.id=relay", "stop.seconds=6", "workers.step_jitter=0.2",
+                           R"(faults=[{"at_s": 1, "kind": "partition", "groups": [[0, 1, 2, 3, 7]], "for_s": 3}])"});
+    const auto countsAt = [&rig](double timeS) {
+        std::vector<int> counts(8, 8);
+        for (const Event& event : rig.listener.events) {
+            if (event.counted && event.timeS < timeS) {
+                counts[std::size_t(*event.worker)] = *event.counted;
+            }
+        }
+        return counts;
+    };
+    QCOMPARE(countsAt(3.9), (std::vector{5, 5, 5, 5, 1, 1, 1, 5}));  // No tree edge joins 4, 5 and 6.
+    QCOMPARE(countsAt(6.0), std::vector<int>(8, 8));
+}
+
+/// It is not enough that all workers step again: those that were separated must also return to the same round.
+void TestRecentProtocols::afterFaultsAllAgreeAgain()
+{
+    for (const char* id : {"diloco", "gasloc", "noloco", "relay", "decoupled", "epidemic", "divshare"}) {
+        for (int seed = 1; seed <= seeds(5); ++seed) {
+            const DriftingRig rig(
+                {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",
+                 "workers.step_jitter=0.3", "network.jitter_ms=3", "protocol.timeout_s=1",
+                 R"(faults=[{"at_s": 0, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 6}, {"at_s": 0, "kind": "slow", "workers": [1], "factor": 9, "for_s": 7},
+                           {"at_s": 0.3, "kind": "crash", "workers": [4], "for_s": 7}])"});
+            for (const std::vector<FlatArray>& course : rig.held) {
+                QVERIFY2(course.size() > 2000,
+                         qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
+                QVERIFY2(squaredDistance(course.back(), rig.held[0].back()) < 1e-4,
+                         qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
+            }
+        }
+    }
+}
+
+void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
+{
+    const std::vector<Settings> all = {
+        {"protocol.id=relay"},
+        {"protocol.id=noloco", "protocol.tau=2"},
+        {"protocol.id=gasloc", "protocol.tau=1", "protocol.partners=neighbours", "topology.id=ring"}};
+    for (int seed = 1; seed <= seeds(30); ++seed) {
+        for (Settings settings : all) {
+            settings.insert(
+                settings.end(),
+                {set("seed", seed), "workload=averaging", "protocol.timeout_s=0", "network.latency_ms=20",
+                 "network.jitter_ms=15", "workers.step_jitter=0.3", "stop.seconds=12",
+                 R"(faults=[{"at_s": 1.03, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 2}, {"at_s": 4, "kind": "crash", "workers": [1], "for_s": 1}])"});
+            const DriftingRig rig(settings);
+            for (int worker = 0; worker < 8; ++worker) {
+                QVERIFY2(rig.stepsOf(worker) > 140, qPrintable(QStringLiteral("%1, seed %2: %3 steps")
+                                                                   .arg(settings[0].c_str())
+                                                                   .arg(seed)
+                                                                   .arg(rig.stepsOf(worker))));
+                QVERIFY2(rig.simulated.endReason() == ClusterEnd::seconds,
+                         qPrintable(QStringLiteral("%1, seed %2: %3 steps")
+                                        .arg(settings[0].c_str())
+                                        .arg(seed)
+                                        .arg(rig.stepsOf(worker))));
+            }
+        }
+    }
+}
+
+void TestRecentProtocols::linksSlowerThanRoundsAndTimeoutsStillMix()
+{
+    const DriftingRig pairs(
+        {"workload=averaging", "protocol.id=gasloc", "protocol.tau=5", "network.latency_ms=1500", "stop.seconds=100"});
+    QVERIFY(squaredDistance(pairs.held[0].back(), pairs.held[1].back()) < 1e-3);
+    const DriftingRig server({"protocol.id=decoupled", "protocol.tau=5", "protocol.outer_momentum=0.9",
+                              "network.latency_ms=100", "workers.step_jitter=0.1", "stop.seconds=30"});
+    QVERIFY(squaredNorm(server.held[0].back()) < 12 * 3000);  // At most a single random walk.
+}
+
+void TestRecentProtocols::aBudgetIsNeverExceeded()
+{
+    constexpr double kPerSecond = 5.0;  // messages of 120 bytes
+    for (int seed = 1; seed <= seeds(5); ++seed) {
+        const DriftingRig rig(
+            {set("seed", seed), "protocol.adapt=tokens", "protocol.budget_mb_per_h=2.16",
+             set("protocol.probability", seed % 2 == 0 ? 1.0 : 0.001), "workers.step_jitter=1", "stop.seconds=20",
+             R"(faults=[{"at_s": 5, "kind": "crash", "workers": [1, 2, 3, 4, 5, 6, 7], "for_s": 4}])"});
+        QCOMPARE(expectedTraffic(rig.scenario, 12).messages, kPerSecond * 0.01);
+        std::map<int, std::vector<double>> times;
+        for (const MessageTrace& each : rig.sent()) {
+            if (!each.request) {
+                times[each.from].push_back(each.sentS);
+            }
+        }
+        QVERIFY(double(times[0].size()) > 0.85 * kPerSecond * 20.0);  // The budget is used for any p.
+        for (const auto& [worker, sentS] : times) {
+            for (std::size_t last = 0; last < sentS.size(); ++last) {
+                QVERIFY(double(last + 1) <= kPerSecond * sentS[last] + 1e-9);
+                for (std::size_t first = 0; first < last; ++first) {
+                    QVERIFY(double(last - first + 1) <= kPerSecond * (sentS[last] - sentS[first]) + 3.0 + 1e-9);
+                }
+            }
+        }
+    }
+    QVERIFY(!parseScenario("{}", {"protocol.adapt=tokens", "network.delivery=reliable"}));
+}
+
+QTEST_GUILESS_MAIN(TestRecentProtocols)
+
+}  // namespace test_recent_protocols
+
+#include "test_recent_protocols.moc"

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "engine/experiment/lesson/lesson.h"
+
+#include <QDir>
+#include <QTest>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+
+namespace test_lesson_answers {
+
+using namespace gossip;
+
+/// Runs the bundled lessons with three seeds and checks that the results match their answers and explanations.
+class TestLessonAnswers : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void answersDoNotDependOnTheSeed();
+    void resultsAreAsTypicalAsTheLessonsState();
+    void formulasPredictTheResults_data();
+    void formulasPredictTheResults();
+    void stepsCompareAsTheirExplanationsClaim_data();
+    void stepsCompareAsTheirExplanationsClaim();
+
+private:
+    using ValuesBySeed = std::array<double, 3>;  ///< Holds one value per seed.
+
+    std::vector<Lesson> m_lessons;
+    std::map<std::string, ValuesBySeed> m_answers;  ///< The key is "lesson/step".
+};
+
+void TestLessonAnswers::initTestCase()
+{
+    if (qEnvironmentVariableIsSet("GOSSIP_TEST_SEEDS")) {
+        QSKIP("Builds with sanitizers would take a quarter of an hour for figures that the fast one checks");
+    }
+    const QDir folder(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/lessons"));
+    for (const QString& name : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
+        const Result<Lesson> lesson = readLesson(folder.filePath(name).toStdString());
+        QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
+        m_lessons.push_back(*lesson);
+        const auto answers =
+            computeLessonAnswers(*lesson, {[](const Scenario& scenario) { return datasets::load(scenario.dataset); }});
+        QVERIFY2(answers, answers ? "" : answers.error().str().c_str());
+        for (const LessonStep& step : lesson->steps) {
+            if (!step.hasAnswer()) {
+                continue;  // The student chooses the scenario here.
+            }
+            ValuesBySeed& measured = m_answers[lesson->id + "/" + step.id];
+            for (std::size_t i = 0; i < measured.size(); ++i) {
+                measured[i] = answers->at(step.id)[i].at(step.observed);
+            }
+            qInfo("%-28s %-18s %7.3f %7.3f %7.3f", (lesson->id + "/" + step.id).c_str(), step.observed.c_str(),
+                  measured[0], measured[1], measured[2]);
+        }
+    }
+}
+
+void TestLessonAnswers::answersDoNotDependOnTheSeed()
+{
+    for (const Lesson& lesson : m_lessons) {
+        for (const LessonStep& step : lesson.steps) {
+            const auto found = m_answers.find(lesson.id + "/" + step.id);
+            if (found == m_answers.end()) {
+                continue;
+            }
+            const auto [least, most] = std::minmax_element(found->second.begin(), found->second.end());
+            if (step.limits.empty()) {
+                QVERIFY2(*most - *least < 0.12, found->first.c_str());
+            } else {
+                QVERIFY2(correctAnswerIndex(step, *least) == correctAnswerIndex(step, *most), found->first.c_str());
+            }
+        }
+    }
+}
+
+/// The three seeds are among the twenty from which the median and the range come.
+void TestLessonAnswers::resultsAreAsTypicalAsTheLessonsState()
+{
+    for (const Lesson& lesson : m_lessons) {
+        for (const LessonStep& step : lesson.steps) {
+            const auto found = m_answers.find(lesson.id + "/" + step.id);
+            if (found == m_answers.end()) {
+                continue;
+            }
+            QVERIFY2(step.typical && step.scenario.seed + 2 <= std::uint64_t(kTypicalSeeds), found->first.c_str());
+            const auto [minimum, median, maximum] = *step.typical;
+            const double tolerance = step.observed == "time_to_target" ? 1.0 : 0.04;  // Processors round differently.
+            for (const double measured : found->second) {
+                QVERIFY2(measured > minimum - tolerance && measured < maximum + tolerance, found->first.c_str());
+            }
+            const double own = found->second[0];
+            QVERIFY2(std::abs(own - median) < 0.25 * (maximum - minimum) + tolerance, found->first.c_str());
+            QVERIFY2(correctAnswerIndex(step, own) == correctAnswerIndex(step, median), found->first.c_str());
+        }
+    }
+}
+
+void TestLessonAnswers::formulasPredictTheResults_data()
+{
+    QTest::addColumn<double>("predicted");
+    QTest::addColumn<double>("tolerance");  // Relative to the prediction.
+    const auto afterExchanges = [](double k, double n) { return std::exp(-k * n / (2.0 * (n - 1.0))); };
+    QTest::newRow("01-averaging/pairs") << afterExchanges(3, 32) << 0.15;
+    QTest::newRow("01-averaging/twice") << afterExchanges(6, 32) << 0.15;
+    QTest::newRow("01-averaging/crowd") << afterExchanges(6, 256) << 0.15;
+    QTest::newRow("02-topologies/ring") << std::pow(1.0 - 0.0507, 10) << 0.002;
+    QTest::newRow("02-topologies/star") << std::pow(1.0 - 1.0 / 16.0, 10) << 0.002;
+    QTest::newRow("02-topologies/torus") << std::pow(1.0 - 0.4, 10) << 0.1;
+    QTest::newRow("05-waiting/allreduce") << 20 * 0.5 << 0.25;
+    QTest::newRow("05-waiting/local") << 30 * 0.122 << 0.25;
+    QTest::newRow("05-waiting/gossip") << 50 * 0.08 << 0.25;
+    QTest::newRow("05-waiting/barrier") << 30 * 0.442 << 0.25;
+    QTest::newRow("06-failures/waits") << 1.0 - 13.0 / 20.0 << 0.002;
+    QTest::newRow("06-failures/timeout") << 1.0 - (1.0 + 12.0 / 8.0) / 20.0 << 0.002;
+}
+
+void TestLessonAnswers::formulasPredictTheResults()
+{
+    QFETCH(double, predicted);
+    QFETCH(double, tolerance);
+    const double measured = m_answers.at(QTest::currentDataTag()).front();
+    QVERIFY2(std::abs(measured / predicted - 1.0) < tolerance, qPrintable(QString::number(measured)));
+}
+
+void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
+{
+    QTest::addColumn<double>("apart");  // The minimum difference for every seed.
+    const auto row = [](const char* less, double apart, const char* more) {
+        QTest::addRow("%s < %s", less, more) << apart;
+    };
+    row("03-push-sum/weights", 0.1, "03-push-sum/middle");
+    row("04-gossip/skewed", 0.4, "04-gossip/iid");
+    row("04-gossip/skewed", 0.4, "04-gossip/often");
+    row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the next two.
+    row("05-waiting/gossip", 4.0, "05-waiting/allreduce");
+    row("05-waiting/straggler", 4.0, "05-waiting/barrier");
+    row("06-failures/cut", 0.02, "06-failures/gossip");
+}
+
+void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
+{
+    QFETCH(double, apart);
+    const QList<QByteArray> pair = QByteArray(QTest::currentDataTag()).replace(" < ", "<").split('<');
+    const ValuesBySeed& less = m_answers.at(pair[0].toStdString());
+    const ValuesBySeed& more = m_answers.at(pair[1].toStdString());
+    for (std::size_t i = 0; i < less.size(); ++i) {
+        QVERIFY2(more[i] - less[i] > apart, qPrintable(QStringLiteral("%1 and %2").arg(less[i]).arg(more[i])));
+    }
+}
+
+QTEST_APPLESS_MAIN(TestLessonAnswers)
+
+}  // namespace test_lesson_answers
+
+#include "test_lesson_answers.moc"

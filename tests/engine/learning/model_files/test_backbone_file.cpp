@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests model files with a backbone: complete ones, and those that hold only the head.
+#include "engine/learning/model_files/model_export.h"
+#include "engine/learning/model_files/model_file.h"
+#include "engine/learning/model_files/onnx_metadata.h"
+#include "engine/learning/model_files/onnx_reader.h"
+#include "engine/learning/nn/weights.h"
+#include "tests/support/backbone_model.h"
+#include "tests/support/programs.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+#include <onnx/onnx_pb.h>
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <fstream>
+#include <limits>
+
+namespace test_backbone_file {
+
+using namespace gossip;
+
+namespace {
+
+const ImageShape kImages{3, 20, 30};
+
+std::string contentOf(const std::string& path)
+{
+    return test::contentOf(QString::fromStdString(path)).toStdString();
+}
+
+/// Returns why a model file cannot be read, or an empty string if it can.
+QString refusalOf(const std::string& path)
+{
+    const auto model = ModelFile::read(path);
+    return model ? QString() : QString::fromStdString(model.error().str());
+}
+
+}  // namespace
+
+class TestBackboneFile : public QObject {
+    Q_OBJECT
+
+    [[nodiscard]] std::string path(const char* name) const { return m_folder->filePath(name).toStdString(); }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    io::TrainedModel m_model;
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_model = test::modelWithBackbone(test::writeRandomBackbone(path("net.safetensors")), kImages);
+        QVERIFY(io::writeModel(m_model, path("model.onnx")));
+    }
+
+    void aCompleteFileNeedsNoBackboneOnThisPc()
+    {
+        QVERIFY(std::filesystem::remove(path("net.safetensors")));
+        QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx"), InspectionRule{"good", 0.25}));
+        const Result<io::TrainedModel> back = io::fromOnnx(contentOf(path("model.onnx")), "model.onnx");
+        QVERIFY(back && back->backbone->parameters == m_model.backbone->parameters);
+        QCOMPARE(back->backbone->checksum, m_model.backbone->checksum);
+
+        const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
+        QVERIFY(model->shape() == kImages && !model->isTabular() && model->inspection().threshold == 0.25);
+        const LabeledSamples images = test::randomImages(kImages, 3);
+        for (std::size_t i = 0; i < images.count(); ++i) {
+            const auto logits = test::logitsOf(m_model, std::span(images.pixels).subspan(i * kImages.size()));
+            const std::vector<float> probabilities = model->predict(images, i).probabilities;
+            QVERIFY(std::abs(std::log(double(probabilities[0] / probabilities[1])) - (logits[0] - logits[1])) < 1e-4);
+        }
+    }
+
+    void brightnessIsJudgedByPixelsAndNotByFeatures()
+    {
+        const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
+        QCOMPARE(model->mean(), (std::vector{90.0F, 100.0F, 110.0F}));
+        QCOMPARE(model->deviation(), std::vector(3, 10.0F));
+        const auto description = nlohmann::json::parse(contentOf(path("model.onnx.json")));
+        QVERIFY(description["preprocessing"]["brightness"] == nlohmann::json({{"mean", 100.0}, {"deviation", 10.0}}));
+        QVERIFY(description["backbone"]["name"] == "net.safetensors");
+    }
+
+    void safetensorsHoldTheHeadAndNameTheBackbone()
+    {
+        QVERIFY(ModelFile::convert(path("model.onnx"), path("head.safetensors")));
+        const auto stored = nn::parseSafetensors(contentOf(path("head.safetensors")), "head");
+        QVERIFY(stored && stored->tensors.size() == 2);
+        QVERIFY(nlohmann::json::parse(stored->metadata.at("backbone")) ==
+                nlohmann::json({{"name", "net.safetensors"}, {"checksum", m_model.backbone->checksum}}));
+    }
+
+    void aHeadFindsItsBackboneAndIsExportedWithIt()
+    {
+        m_model.backboneSource = path("net.safetensors");
+        QVERIFY(io::writeModel(m_model, path("head.onnx")));
+        QVERIFY(10 * contentOf(path("head.onnx")).size() < contentOf(path("model.onnx")).size());
+        QVERIFY(!std::filesystem::exists(path("head.onnx.json")) && !std::filesystem::exists(path("head.onnx.py")));
+        QCOMPARE(refusalOf(path("head.onnx")), QString());
+        QVERIFY(ModelFile::convert(path("head.onnx"), path("whole.onnx")));
+        QVERIFY(contentOf(path("whole.onnx")) == contentOf(path("model.onnx")));
+
+        test::writeRandomBackbone(path("net.safetensors"), 2);
+        QVERIFY(refusalOf(path("head.onnx")).contains("a different version of the backbone"));
+        QVERIFY(std::filesystem::remove(path("net.safetensors")));
+        QVERIFY(refusalOf(path("head.onnx")).contains("holds only the head"));
+        QVERIFY(!ModelFile::convert(path("head.onnx"), path("none.onnx")));
+    }
+
+    void aHeadOpensNoSpecialFiles()
+    {
+        QCOMPARE(::mkfifo(path("pipe").c_str(), 0600), 0);
+        for (const std::string& source : std::vector<std::string>{path("pipe"), "/dev/zero", "/proc/self/maps", "/"}) {
+            m_model.backboneSource = source;
+            QVERIFY(io::writeModel(m_model, path("head.onnx")));
+            QVERIFY2(refusalOf(path("head.onnx")).contains("cannot read"), source.c_str());
+        }
+    }
+
+    void aHeadMustFitItsBackbone()
+    {
+        m_model.backboneSource = path("net.safetensors");
+        m_model.input.channels = 2;
+        m_model.dims = {{3, 2}, {3}};
+        m_model.parameters.resize(9);
+        m_model.mean = m_model.deviation = {1.0F, 1.0F};
+        QVERIFY(io::writeModel(m_model, path("head.onnx")));
+        QVERIFY(!ModelFile::read(path("head.onnx")));
+    }
+
+    void weightsThatAreNotFiniteAreRefused()
+    {
+        Backbone damaged = *m_model.backbone;
+        damaged.parameters.back() = std::numeric_limits<float>::infinity();
+        m_model.backbone = std::make_shared<Backbone>(damaged);
+        QVERIFY(io::writeModel(m_model, path("model.onnx")));
+        QVERIFY(!ModelFile::read(path("model.onnx")));
+    }
+
+    void hostileMetadataAreRefused_data()
+    {
+        QTest::addColumn<QString>("key");
+        QTest::addColumn<QString>("from");  // If it is empty, the whole value is replaced.
+        QTest::addColumn<QString>("to");
+        QTest::addColumn<QString>("blamed");
+        const auto row = [](const char* key, const char* from, const QString& to, const char* blamed) {
+            QTest::addRow("%s: %s", key, qPrintable(to.left(40)))
+                << QString(key) << QString(from) << to << QString(blamed);
+        };
+        row("backbone", "", "[]", "backbone");
+        row("backbone", "net.", "\\u001b[2J", "backbone");
+        row("backbone_source", "", "\x1b[2J", "backbone_source");
+        row("backbone_layers", "", "[]", "backbone_layers");
+        row("backbone_layers", "", QString(99999, '['), "backbone_layers");
+        row("backbone_layers", "\"filters\":12", "\"filters\":4000", "parameters");
+        row("backbone_layers", "\"kernel\":7", "\"kernel\":5", "parameters");
+        row("backbone_stages", "", "{}", "backbone_stages");
+        row("backbone_stages", "", "[8,10,-1]", "backbone_stages");
+        for (const char* stages : {"[]", "[0,8,10]", "[8,11]", "[10,8,10]", "[8]", "[10]"}) {
+            row("backbone_stages", "", stages, "parameters");
+        }
+        row("pixel_statistics", "", R"({"mean": [1], "deviation": [1]})", "pixel_statistics");
+        row("pixel_statistics", "[10.0,", "[0,", "pixel_statistics");
+        row("input", "[3,20,30]", "[1,20,30]", "pixel_statistics");
+        row("input", "[3,20,30]", "[3,-2147483648,1]", "input");
+        for (const char* shape : {"[3,0,30]", "[3,2147483647,2]", "[3,4000,4000]"}) {
+            row("input", "[3,20,30]", shape, "parameters");
+        }
+        row("input", "\"table\":false", "\"table\":true", "parameters");
+    }
+
+    void hostileMetadataAreRefused()
+    {
+        QFETCH(QString, key);
+        QFETCH(QString, from);
+        QFETCH(QString, to);
+        QFETCH(QString, blamed);
+        QString value = QString::fromStdString(io::metadataOf(m_model)[key.toStdString()]);
+        QVERIFY(value.contains(from));
+        onnx::ModelProto change;  // Appended entries replace earlier ones.
+        onnx::StringStringEntryProto& entry = *change.add_metadata_props();
+        entry.set_key(key.toStdString());
+        entry.set_value((from.isEmpty() ? to : value.replace(from, to)).toStdString());
+        const std::string bytes = contentOf(path("model.onnx")) + change.SerializeAsString();
+        std::ofstream(path("model.onnx"), std::ios::binary) << bytes << io::checksumTrailer(bytes);
+        const QString refusal = refusalOf(path("model.onnx"));
+        QVERIFY2(refusal.contains("(" + blamed + ")"), qPrintable(refusal));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestBackboneFile)
+
+}  // namespace test_backbone_file
+
+#include "test_backbone_file.moc"

@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measures the "Several PCs" results in resources/docs/results/speed.md. Not a test; needs an idle computer for five minutes."""
+import json
+import time
+
+import lan
+from lan import Cluster, until
+
+LENET = {"workers": {"count": 4, "step_ms": 30}, "dataset": {"train_limit": 8000}, "stop": {"seconds": 12},
+         "evaluation": {"every_s": 600, "samples": 100}}
+
+
+def rates(summary):
+    final = summary["final"]
+    return f"{final['steps'] / final['time_s']:.1f} | {final['bytes_sent'] / final['time_s'] / 1e6:.2f}"
+
+
+def on_pcs(c, name, scenario, *settings):
+    """Runs without an observer until the end, so that observing does not affect the measurement."""
+    c.start(scenario, *settings)
+    time.sleep(LENET["stop"]["seconds"])
+    c.observe(name)
+    return c.result(name)
+
+
+def in_one_process(c, *settings):
+    return json.loads(c.call("run", "scenario.json", "--json", "--threads=2", *(f"--set={each}" for each in settings)))
+
+
+def speed():
+    print("| two workers, unpaced | steps/s | MB/s |")
+    with Cluster("AB") as c:
+        for turn in range(3):
+            print("| two processes |", rates(on_pcs(c, f"turn{turn}", {**LENET, "workers": {"count": 2}})), "|")
+            print("| one process |", rates(in_one_process(c)), "|", flush=True)
+
+
+def model_and_line():
+    print("| protocol | loss | modelled steps/s | MB/s | measured steps/s | MB/s |")
+    for protocol in {"id": "gosgd", "probability": 0.1}, {"id": "easgd", "tau": 10}, {"id": "allreduce"}:
+        hosts = {"A": [0], "B": [1], "C": [2], "D": [3], **({"S": ["server"]} if "tau" in protocol else {})}
+        with Cluster(hosts, lines=True) as c:
+            for loss in 0, 0.01:
+                c.switch.delay, c.switch.loss, c.switch.mbps = 0.02, loss, 100
+                measured = on_pcs(c, f"loss{loss}", {**LENET, "protocol": protocol}, f"nodes.hosts={json.dumps(hosts)}")
+                modelled = in_one_process(c, "clock=simulated", "network.latency_ms=20", "network.bandwidth_mbps=100", f"network.loss={loss}")
+                print(f"| {protocol['id']} | {loss} | {rates(modelled)} | {rates(measured)} |", flush=True)
+
+
+def noticing():
+    with Cluster("AB", lines=True) as c:
+        c.start({"workload": "averaging", "workers": {"count": 2, "step_ms": 10}, "stop": {"seconds": 600}})
+        c.alive("A", 2)
+        acts = {"cut": lambda: c.switch.cuts.add(("B", "A")), "healed": c.switch.cuts.clear, "killed": lambda: c.kill("B"), "restarted": lambda: c.node("B")}
+        for _ in range(5):
+            for what, act in acts.items():
+                known, began = len(c.table("A", "events")), time.monotonic()
+                act()
+                until(lambda: len(c.table("A", "events")) > known, what)
+                print(f"{what} {time.monotonic() - began:.2f} s", end=", ", flush=True)
+                time.sleep(1.1)
+            print()
+
+
+lan.enter_own_network()
+speed()
+if lan.HAS_NAMESPACES:
+    model_and_line()
+    noticing()
+else:
+    print("Lines were not measured: no right to make network namespaces")

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/transport/address.h"
+#include "engine/remote/transport/encrypted_mesh.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <zmq.h>
+
+#include <list>
+
+namespace test_transport_limits {
+
+using namespace gossip;
+using namespace gossip::transport;
+
+namespace {
+
+constexpr std::size_t kMiB = std::size_t{1} << 20U;
+
+/// Node A, an honest peer, and member B, which uses its valid key on bare sockets.
+struct Rig {
+    Rig()
+    {
+        (void)createCluster(path("net"));
+        for (const char* name : {"B", "A"}) {
+            (void)inviteMember(path("net"), {name}, path(name));
+        }
+        node = std::move(*EncryptedMesh::open({path("A"), 0}));
+        honest = std::move(*EncryptedMesh::open({ownerMemberFile(path("net")), {}, {address()}}));
+        secret = MemberFile::read(path("B"))->secret;
+    }
+    [[nodiscard]] std::string path(const char* name) const { return folder.filePath(name).toStdString(); }
+    [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(node->port()); }
+
+    /// Opens a connection as B, which never reads.
+    Socket& connect(const std::string& routingId = {})
+    {
+        Socket& socket = sockets.emplace_back(context, ZMQ_DEALER);
+        socket.configureForNetwork();
+        socket.setOption(ZMQ_RCVHWM, 2);
+        socket.setOption(ZMQ_SNDHWM, 0);
+        socket.setOption(ZMQ_RECONNECT_IVL, -1);
+        socket.setOption(ZMQ_ROUTING_ID, routingId);
+        socket.setOption(ZMQ_CURVE_SERVERKEY, node->self().key);
+        socket.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
+        socket.setOption(ZMQ_CURVE_SECRETKEY, secret);
+        socket.connect("tcp://" + address());
+        return socket;
+    }
+    Connection greet(Lane lane = Lane::control, ProcessId nonce = randomId())
+    {
+        Connection connection(connect(), {});
+        connection.send(KeepAlive{nonce, lane, 0, node->memberList().version});
+        return connection;
+    }
+    bool until(const std::function<bool()>& isDone)
+    {
+        for (const double endS = steadyS() + 60.0; steadyS() < endS;) {
+            node->silentS = honest->silentS = 60.0;  // Only the limits are to close connections.
+            received += node->receive(0.002).size();
+            honest->receive(0.0);
+            if (isDone()) {
+                return true;
+            }
+        }
+        return false;
+    }
+    bool untilRefused(const char* reason)
+    {
+        return until([&] { return node->refused[reason] > 0; });
+    }
+    /// ZeroMQ may abort if a socket is closed in the middle of sending a multipart message, so the attacker waits.
+    bool untilDisconnected(Socket& attacker)
+    {
+        return until([&] {
+            (void)attacker.receive();
+            return attacker.nextEvent().value_or(Socket::Event()).kind == ZMQ_EVENT_DISCONNECTED;
+        });
+    }
+    bool servesTheHonestPeer()
+    {
+        const std::size_t before = received;
+        return until([&] {
+            honest->send(node->process(), Lane::bulk, {"hello"});
+            return received > before;
+        });
+    }
+
+    QTemporaryDir folder;
+    std::unique_ptr<EncryptedMesh> node;
+    std::unique_ptr<EncryptedMesh> honest;
+    std::string secret;
+    ZmqContext context = makeZmqContext();
+    std::list<Socket> sockets;
+    std::size_t received = 0;
+};
+
+}  // namespace
+
+/// Tests addresses, and that no member can make the transport hold more than a fixed amount of memory.
+class TestTransportLimits : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void addressesHaveOneSpelling()
+    {
+        for (const auto& [text, expected] : {std::pair("fd77:1::2", "[fd77:1::2]:47800"),
+                                             {"[FD77:1:0::2]", "[fd77:1::2]:47800"},
+                                             {"[fd77:1::2]:9", "[fd77:1::2]:9"},
+                                             {"[fe80::1%eth0]:9", "[fe80::1%eth0]:9"},
+                                             {"::ffff:10.0.0.1", "10.0.0.1:47800"},
+                                             {"10.0.0.1:09", "10.0.0.1:9"},
+                                             {"plant-a.example", "plant-a.example:47800"}}) {
+            QCOMPARE(*normalizeAddress(text), expected);
+        }
+        for (const char* text : {"", "[", "]", "[]", "[]:1", "[a]:1", "[::1]:", "[::1]9", "[::1]:0", "::1:47800",
+                                 "fd::1::2", "fd77::1%eth0", "fe80::1%", "fe80::1%a;b", "*:1"}) {
+            QVERIFY2(!normalizeAddress(text), text);
+        }
+    }
+
+    void passedAddressesAreTranslated()
+    {
+        QCOMPARE(translatePassedAddress("[fd77::2]:9", "10.0.0.1"), "[fd77::2]:9");
+        QCOMPARE(translatePassedAddress("127.0.0.1:9", "fd77::1"), "[fd77::1]:9");
+        QCOMPARE(translatePassedAddress("[::1]:9", "10.0.0.1"), "10.0.0.1:9");
+        QCOMPARE(translatePassedAddress("[fe80::2%theirs]:9", "fe80::1%ours"), "[fe80::2%ours]:9");
+        QCOMPARE(translatePassedAddress("[fe80::2%theirs]:9", "10.0.0.1"), "");
+        QCOMPARE(translatePassedAddress("slow-to-look-up.example:9", "10.0.0.1"), "");
+    }
+
+    /// An error of one byte per frame would close an honest connection after some days, or let a limit grow.
+    void wireBytesAreWhatTheSystemCounts()
+    {
+        Rig rig;
+        Socket server(rig.context, ZMQ_DEALER);
+        server.setOption(ZMQ_CURVE_SERVER, 1);
+        server.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        QVERIFY(server.bind("tcp://127.0.0.1:*"));
+        Socket client(rig.context, ZMQ_DEALER);
+        client.setOption(ZMQ_CURVE_SERVERKEY, publicKeyOf(rig.secret));
+        client.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(rig.secret));
+        client.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        QVERIFY(client.connect(server.lastEndpoint()));
+        std::uint64_t before = 0;
+        for (const std::size_t size : {1, 0, 1, 221, 222, 223, 255, 256, 65536}) {
+            QVERIFY(client.send({}, std::string(size, 'x')));
+            std::vector<Frame> frames;
+            QVERIFY(rig.until([&] { return !(frames = server.receive()).empty(); }));
+            const std::uint64_t read = TcpConnection(frames.back().descriptor()).bytesRead();
+            QVERIFY(before == 0 ? read > 0 : read - before == frames.back().wireBytes());
+            before = read;
+        }
+    }
+
+    void largeModelsAndHeadersPass()
+    {
+        Rig rig;
+        rig.node->maxBodyBytes = 40 * kMiB;
+        QVERIFY(
+            rig.until([&] { return !rig.honest->connectedPeers().empty() && !rig.node->connectedPeers().empty(); }));
+        const auto model = std::make_shared<const std::string>(rig.node->maxBodyBytes, 'x');
+        for (int i = 0; i < 2; ++i) {
+            rig.honest->send(rig.node->process(), Lane::bulk, {std::string(3 * kMiB, 'h'), model});
+        }
+        QVERIFY(rig.until([&] { return rig.received == 2; }));
+        QCOMPARE(rig.node->refused["oversized"] + rig.honest->refused["not-reading"], 0U);
+    }
+
+    void aShortMultipartMessageIsMalformed()
+    {
+        Rig rig;
+        Connection(rig.connect(), {}).send(KeepAlive{1});
+        rig.sockets.back().send(std::vector<std::string>(20, "part"));
+        QVERIFY(rig.untilRefused("malformed"));
+    }
+
+    /// If the message had been buffered to its end, it would count as malformed instead.
+    void aLongMultipartMessageIsCutOff()
+    {
+        for (const bool greets : {false, true}) {
+            Rig rig;
+            if (greets) {
+                rig.greet(Lane::control, 1);
+                rig.greet(Lane::bulk, 1);
+                QVERIFY(rig.until([&] { return rig.node->connectedPeers().size() == 2; }));
+            }
+            (greets ? rig.sockets.back() : rig.connect()).send(std::vector(200, std::string(kMiB, 'x')));
+            QVERIFY(rig.untilRefused("oversized"));
+            QVERIFY(rig.untilDisconnected(rig.sockets.back()));
+            QVERIFY(rig.servesTheHonestPeer());
+            QCOMPARE(rig.node->refused["malformed"], 0U);
+        }
+    }
+
+    void aLongMultipartMessageIsCutOffOnAnOutgoingConnectionToo()
+    {
+        Rig rig;
+        Socket server(rig.context, ZMQ_DEALER);
+        server.setOption(ZMQ_CURVE_SERVER, 1);
+        server.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        server.configureForNetwork();
+        QVERIFY(server.bind("tcp://127.0.0.1:*"));
+        rig.node = std::move(*EncryptedMesh::open({rig.path("A"), {}, {"127.0.0.1:" + portOf(server.lastEndpoint())}}));
+        QVERIFY(rig.until([&] { return !server.receive().empty(); }));
+        while (server.nextEvent()) {}  // The node has tried other keys first.
+        server.send(std::vector(200, std::string(kMiB, 'x')));
+        QVERIFY(rig.untilRefused("oversized"));
+        QVERIFY(rig.untilDisconnected(server));
+        QCOMPARE(rig.node->refused["malformed"], 0U);
+    }
+
+    void aMemberHasOnlySoManyConnections()
+    {
+        Rig rig;
+        constexpr std::size_t kExtra = 8;
+        for (std::size_t i = 0; i < EncryptedMesh::kMaxConnectionsPerMember + kExtra; ++i) {
+            rig.greet();
+        }
+        QVERIFY(rig.until([&] { return rig.node->refused["too-many"] == kExtra; }));
+        QVERIFY(rig.servesTheHonestPeer());
+    }
+
+    void aMemberHasOnlyTwoUnfinishedBodies()
+    {
+        Rig rig;
+        rig.node->maxBodyBytes = kMiB;
+        for (int i = 0; i < 6; ++i) {
+            rig.greet(Lane::bulk).send(MessageStart{"", kMiB});
+        }
+        QVERIFY(rig.until([&] { return rig.node->refused["too-many"] == 4; }));
+        QVERIFY(rig.servesTheHonestPeer());
+    }
+
+    void whatIsQueuedForAMemberThatNeverReadsIsLimitedAndFreed()
+    {
+        for (const bool hasBodies : {false, true}) {
+            Rig rig;
+            rig.greet(Lane::control, 1);
+            rig.greet(Lane::bulk, 1);
+            QVERIFY(rig.until([&] { return rig.node->connectedPeers().size() == 2; }));
+            auto peers = rig.node->connectedPeers();
+            peers.erase(rig.honest->process());
+            const auto body = std::make_shared<const std::string>(kMiB, 'x');
+            for (int i = 0; i < 200; ++i) {
+                rig.node->send(peers.begin()->first, Lane::bulk,
+                               hasBodies ? WireMessage{"", body} : WireMessage{*body});
+                QVERIFY(body.use_count() < 40);
+            }
+            QVERIFY(rig.untilRefused("not-reading"));
+            QVERIFY(rig.until([&] { return body.use_count() == 1; }));
+            QVERIFY(rig.servesTheHonestPeer());
+        }
+    }
+
+    void connectionsWithTheSameRoutingIdDoNotPileUp()
+    {
+        Rig rig;
+        for (std::uint64_t i = 1; i <= 5; ++i) {
+            rig.connect("same").send({"rubbish"});
+            QVERIFY(rig.until([&] { return rig.node->refused["malformed"] == i; }));  // Each one is read.
+        }
+        QVERIFY(rig.servesTheHonestPeer());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestTransportLimits)
+
+}  // namespace test_transport_limits
+
+#include "test_transport_limits.moc"

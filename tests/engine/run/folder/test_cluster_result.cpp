@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/export/embedded_text.h"
+#include "engine/report/export/run_export.h"
+#include "engine/report/report.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "tests/support/cluster_results.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+#include <nlohmann/json.hpp>
+
+#include <string>
+#include <vector>
+
+namespace test_cluster_result {
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+QString joined(const std::vector<LocalizedText>& texts)
+{
+    QStringList parts;
+    for (const LocalizedText& text : texts) {
+        parts << QString::fromStdString(text.str());
+    }
+    return parts.join(u'|');
+}
+
+std::string jsonOf(const ClusterResult& result)
+{
+    return clusterResultFiles(result).at(0).second;
+}
+
+QStringList csvOf(const ClusterResult& result)
+{
+    return QString::fromStdString(clusterResultFiles(result).at(1).second).split(u'\n', Qt::SkipEmptyParts);
+}
+
+}  // namespace
+
+/// Tests the files of a result on several PCs, its wording, and its place in reports and workbooks.
+class TestClusterResult : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theTableHasARowPerSiteAndTheirSum()
+    {
+        const std::vector<SiteMetrics> rows = siteMetrics(threeSites());
+        QCOMPARE(*rows.at(0).balancedAccuracy, (0.9 + 0.95 + 0.5) / 3);
+        QCOMPARE(*rows.at(3).balancedAccuracy, (19.0 / 50 + 136.0 / 140 + 0.5) / 3);
+        const QStringList csv = csvOf(threeSites());
+        QCOMPARE(csv.size(), 5);
+        QCOMPARE(csv[0], "site,contributed,test_samples,test_accuracy,balanced_accuracy,defects,missed_defects,"
+                         "good_samples,false_alarms,untested_classes");
+        QCOMPARE(csv[2], "osaka,1,100,0.7,0.625,40,30,60,0,dent;stain");
+        QCOMPARE(csv[3], "nagoya,0,0,,,0,,0,,scratch;good;dent;stain");
+        QVERIFY(csv[4].startsWith("all sites,0,200,0.8,") && csv[4].endsWith(",60,34,140,4,stain"));
+        QVERIFY(contentOf(GOSSIP_SOURCE_DIR "/resources/docs/files.md").contains(csv[0].toUtf8().replace(",", ", ")));
+    }
+
+    void aSharedTestSetIsNotAddedUp()
+    {
+        const ClusterResult result{"", {"0"}, {}, false, false, {{"A", true, {{4, 3}}}, {"B", true, {{4, 3}}}}};
+        QCOMPARE(csvOf(result),
+                 QStringList({"site,contributed,test_samples,test_accuracy,balanced_accuracy,untested_classes",
+                              "A,1,4,0.75,0.75,", "B,1,4,0.75,0.75,"}));
+        QVERIFY(!describeClusterResult(result).warning);
+    }
+
+    void resultsSurviveARoundTripUpToTheLargest()
+    {
+        ClusterResult largest{"", std::vector(1000, std::string(200, '[')), 0, false, false, {}};
+        for (int i = 0; i < kMaxMembers; ++i) {
+            largest.sites.push_back(
+                {std::to_string(i), true, std::vector(1000, ClassCounts{1'000'000'000, 500'000'000, 500'000'000})});
+        }
+        for (const ClusterResult& result : {threeSites(), largest}) {
+            const Result<ClusterResult> back = parseClusterResult(jsonOf(result));
+            QVERIFY(back && *back == result);
+        }
+    }
+
+    void namesCannotBecomeFormulasOrControlCodes()
+    {
+        const ClusterResult result{"", {"=1+1", "@x\x1b[2J", "\xff"}, {}, false, false, {{"+cmd", true, {}}}};
+        QCOMPARE(csvOf(result).at(1), "'+cmd,1,0,,,'=1+1;'@x\uFFFD[2J;?");
+        QVERIFY(bool(parseClusterResult(jsonOf(result))));
+    }
+
+    void inconsistentFilesAreRefused()
+    {
+        using Json = nlohmann::json;
+        const Json good = Json::parse(jsonOf(threeSites()));
+        const std::vector<std::pair<const char*, Json>> changes{{"/format", 2},
+                                                                {"/scenario", "a\nb"},
+                                                                {"/classes/0", "\x1b[2J"},
+                                                                {"/classes/0", std::string(300, 'x')},
+                                                                {"/classes/4", "fifth"},
+                                                                {"/good_class", 4},
+                                                                {"/good_class", -1},
+                                                                {"/good_class", nullptr},
+                                                                {"/user_dataset", 1},
+                                                                {"/sites", Json::array()},
+                                                                {"/sites/0", 1},
+                                                                {"/sites/0/name", ""},
+                                                                {"/sites/0/name", "osaka"},
+                                                                {"/sites/0/tested/0", UINT64_MAX},
+                                                                {"/sites/0/tested/0", -10},
+                                                                {"/sites/0/tested/0", 10.5},
+                                                                {"/sites/0/correct/0", 11},
+                                                                {"/sites/0/called_good/0", 2},
+                                                                {"/sites/0/called_good/1", 77},
+                                                                {"/sites/2/correct/0", 1}};
+        for (const auto& [path, value] : changes) {
+            Json changed = good;
+            changed[Json::json_pointer(path)] = value;
+            QVERIFY2(!parseClusterResult(changed.dump()), path);
+        }
+        for (const std::string& text : {std::string(), good.dump().substr(0, 100), std::string(1 << 20, '['),
+                                        good.dump() + std::string(9 << 20, ' ')}) {
+            QVERIFY(!parseClusterResult(text));
+        }
+    }
+
+    void whatWasNotTestedIsNamed()
+    {
+        const ClusterResultText text = describeClusterResult(threeSites());
+        QVERIFY(joined({*text.warning}).contains("did not include \"nagoya\", and it is untested there"));
+        QCOMPARE(joined(text.rows.at(1)), "osaka|100|70.0 %|62.5 %|30 / 40|0 / 60");
+        QCOMPARE(joined(text.rows.at(2)), "nagoya (not included)|0|-|-|-|-");
+        QVERIFY(joined(text.rows.at(3)).startsWith("Sites that tested|200|80.0 %"));
+        for (const char* part : {"No site tested these classes: \"stain\".", "not tested at \"osaka\": \"dent\".",
+                                 "no test result from \"nagoya\""}) {
+            QVERIFY2(joined(text.notes).contains(part), part);
+        }
+    }
+
+    void separateModelsAreNeitherCommonNorPartial()
+    {
+        ClusterResult result = threeSites();
+        result.isOfSeparateModels = true;
+        const ClusterResultText text = describeClusterResult(result);
+        QVERIFY(!text.warning && result.missingSites().empty());
+        QVERIFY(joined(text.notes).contains("Each site tested its own model."));
+    }
+
+    void aNodeSaysWhichModelItHas()
+    {
+        const QTemporaryDir dir;
+        const std::string folder = dir.path().toStdString();
+        QVERIFY(describeNodeModel(folder).empty());
+        writeTestFile(folder + "/model.onnx", "");
+        QVERIFY(
+            joined(describeNodeModel(folder)).startsWith("This PC's local model is in " + dir.filePath("model.onnx")));
+        ClusterResult result = threeSites();
+        writeClusterResult(result, folder);
+        QVERIFY(joined(describeNodeModel(folder)).contains("|Partial model: "));
+        result.sites.pop_back();
+        writeClusterResult(result, folder);
+        QVERIFY(joined(describeNodeModel(folder)).startsWith("The averaged model is in "));
+    }
+
+    void noHeadlinePresentsOnePcAsTheCluster()
+    {
+        const QTemporaryDir dir;
+        const std::string folder = dir.filePath("run").toStdString();
+        writeObserverFolder(folder);
+        const Result<report::Document> old = report::buildReport(folder);
+        QVERIFY2(bool(old), old ? "" : old.error().str().c_str());
+        QVERIFY(joined({old->answer.front()}).contains("only on this PC's test data"));
+        QCOMPARE(joined({old->keyMetrics.front().name}), "This PC's data, accuracy");
+
+        writeClusterResult(threeSites(), folder);
+        const report::Document document = *report::buildReport(folder);
+        QVERIFY(joined(document.warnings).startsWith("Partial model"));
+        QCOMPARE(joined({document.answer.front()}), "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
+                                                    "overall and lowest at \"osaka\", with 70.0 %.");
+        QVERIFY(joined(document.answer).contains("Of 60 defects, 34 were missed"));
+        QCOMPARE(document.keyMetrics.size(), 2U);
+        QCOMPARE(joined({document.keyMetrics[0].value, document.keyMetrics[1].value}), "80.0 %|70.0 %");
+        QCOMPARE(std::get<report::Table>(document.sections.at(0).blocks.at(0)).rows.size(), 4U);
+        QVERIFY(
+            joined(std::get<report::Paragraph>(document.sections.at(1).blocks.at(0)).sentences).contains("this PC"));
+
+        const std::string book = dir.filePath("run.xlsx").toStdString();
+        QVERIFY(bool(exportFolder(folder, book)));
+        const auto sheet = [&book](const std::string& number) {
+            return QString::fromStdString(*io::readZipMember(book, "xl/worksheets/sheet" + number + ".xml", 1 << 20));
+        };
+        QVERIFY(sheet("1").contains("Partial model") && sheet("1").contains("30 / 40"));
+        QVERIFY(sheet("2").contains("test data only"));
+        QVERIFY(joined(*exportFolder(folder, dir.filePath("m.onnx").toStdString())).startsWith("Partial model"));
+
+        writeTestFile(folder + "/sites.json", "{");
+        QVERIFY(joined(report::buildReport(folder)->warnings).contains("sites.json is damaged"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestClusterResult)
+
+}  // namespace test_cluster_result
+
+#include "test_cluster_result.moc"

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+#include "tests/engine/run/workers/counted_new.h"
+#include "tests/support/cluster_rig.h"
+
+#include <QtTest>
+
+namespace test_allocations {
+
+using namespace gossip;
+
+/// Tests how much memory exchanges allocate, and that queued messages stay bounded.
+class TestAllocations : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void steadyExchangeAllocatesNoArrays();
+    void whatIsAllocatedDoesNotGrowWithTheModel();
+    void pausedReceiverHoldsOneModelAndThePoolStaysSmall();
+    void aPartitionHoldsOneModelPerSender();
+    void slowLinksHoldFewModels_data();
+    void slowLinksHoldFewModels();
+    void aWorkerNeedsNoMoreInALargerCluster_data();
+    void aWorkerNeedsNoMoreInALargerCluster();
+};
+
+namespace {
+
+constexpr int kWorkers = 8;
+constexpr int kWarmUpRounds = 50;
+constexpr int kRounds = 125;  // × 8 workers: 1,000 steps
+
+struct Allocated {
+    std::size_t arrays = 0;
+    std::size_t bytes = 0;
+};
+
+/// Counts the allocations of 1,000 GoSGD steps with p = 1, after a warm-up.
+Allocated duringSteadyExchange(int dimension)
+{
+    test::SerialRig rig(test::vectorScenario(Workload::averaging, kWorkers, dimension, 1.0, 7));
+    for (int round = 0; round < kWarmUpRounds; ++round) {
+        rig.serial.round(nullptr);
+    }
+    g_watchedSize = std::size_t(dimension) * sizeof(float);
+    const Allocated before{g_watched, g_bytes};
+    for (int round = 0; round < kRounds; ++round) {
+        rig.listener.traces.clear();  // The listener's own memory is not under test.
+        rig.serial.round(nullptr);
+    }
+    const Allocated all{g_watched - before.arrays, g_bytes - before.bytes};
+    g_watchedSize = SIZE_MAX;
+    return all;
+}
+
+}  // namespace
+
+void TestAllocations::steadyExchangeAllocatesNoArrays()
+{
+    const Allocated allocated = duringSteadyExchange(100'000);
+    qInfo("%zu bytes a step", allocated.bytes / (kRounds * kWorkers));
+    QCOMPARE(allocated.arrays, std::size_t(0));
+}
+
+void TestAllocations::whatIsAllocatedDoesNotGrowWithTheModel()
+{
+    QCOMPARE(duringSteadyExchange(50'000).bytes, duringSteadyExchange(200'000).bytes);
+}
+
+void TestAllocations::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
+{
+    constexpr int kDimension = 100'000;
+    constexpr int kPushes = 1000;
+    test::SerialRig rig(test::vectorScenario(Workload::averaging, 2, kDimension, 1.0, 7));
+    Cluster& cluster = rig.cluster;
+    g_watchedSize = kDimension * sizeof(float);
+    const std::size_t before = g_watched;
+    for (int push = 0; push < kPushes; ++push) {  // worker 1 never steps
+        Outbox outbox;
+        const auto ticket = cluster.beginStep(0, double(push), outbox);
+        QVERIFY(ticket);
+        cluster.finishStep(*ticket, cluster.computeStep(*ticket, nullptr), double(push), outbox);
+        QCOMPARE(outbox.size(), std::size_t(1));
+        auto flight = cluster.router().send(std::move(outbox.front()), double(push));
+        QVERIFY(flight);
+        Outbox answers;
+        cluster.deliver(std::move(flight->message), double(push), answers);
+    }
+    const std::size_t arrays = g_watched - before;
+    g_watchedSize = SIZE_MAX;
+    QCOMPARE(cluster.network().totals().delivered, std::uint64_t(kPushes));
+    QCOMPARE(cluster.statuses()[1].inbox, 1);
+    QVERIFY2(arrays <= 2, qPrintable(QString::number(arrays)));  // One queued, one in flight.
+    QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
+}
+
+void TestAllocations::aPartitionHoldsOneModelPerSender()
+{
+    constexpr int kDimension = 10'000;
+    Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, kDimension, 1.0, 7);
+    scenario.network.delivery = Delivery::reliable;
+    test::SerialRig rig(scenario);
+    Fault cut;
+    cut.kind = FaultKind::partition;
+    cut.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
+    rig.serial.applyCommand(cut);
+    g_watchedSize = kDimension * sizeof(float);
+    const std::size_t before = g_watched;
+    for (int round = 0; round < 1000; ++round) {
+        rig.serial.round(nullptr);
+    }
+    const std::size_t arrays = g_watched - before;
+    g_watchedSize = SIZE_MAX;
+    QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // Includes those in flight.
+    QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // Most weight was sent across the partition.
+    QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
+    cut.kind = FaultKind::heal;
+    rig.serial.applyCommand(cut);
+    for (int round = 0; round < 10; ++round) {
+        rig.serial.round(nullptr);
+    }
+    QCOMPARE(rig.cluster.weightAwaitingResend(), 0.0);
+    QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
+}
+
+void TestAllocations::slowLinksHoldFewModels_data()
+{
+    QTest::addColumn<QString>("protocol");
+    QTest::addColumn<double>("serverMs");
+    QTest::addColumn<int>("most");  // Maximum models in flight among eight workers.
+    for (const char* protocol : {"gosgd", "gosgd-rr", "gossip-average", "push-sum"}) {
+        QTest::newRow(protocol) << protocol << 0.0 << 2 * kWorkers;
+    }
+    for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {
+        QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // Requests and replies.
+    }
+    for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("divshare", 16), std::pair("relay", 2),
+                                         std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // Messages per round.
+        QTest::newRow(protocol) << protocol << 0.0 << 3 * each * kWorkers;
+    }
+    QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
+    for (const char* protocol :
+         {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd", "sparse-broadcast"}) {  // whole rounds to 7 others
+        QTest::newRow(protocol) << protocol << 0.0 << 3 * 7 * kWorkers;
+    }
+    QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << 2 * kWorkers;
+}
+
+void TestAllocations::slowLinksHoldFewModels()
+{
+    QFETCH(QString, protocol);
+    QFETCH(double, serverMs);
+    QFETCH(int, most);
+    Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, 1000, 1.0, 7);
+    scenario.protocol.id = protocol.section(',', 0, 0).toStdString();
+    scenario.protocol.timeoutS = 3.0;  // Times out long before a message arrives.
+    scenario.protocol.parameters.clear();
+    for (const ParameterInfo& parameter : findProtocol(scenario.protocol.id)->parameters) {
+        if (parameter.key == "probability" || parameter.key == "tau" ||
+            (parameter.key == "overlap" && !protocol.contains(','))) {
+            scenario.protocol.parameters[parameter.key] = 1.0;
+        }
+    }
+    scenario.network.bandwidthMbps = serverMs > 0.0 ? 0.0 : 0.001;  // 30 s per model, 1 s per step.
+    scenario.network.serverMs = serverMs;
+    test::SerialRig rig(*checkScenario(scenario));
+    std::size_t atMost = 0;
+    for (int round = 0; round < 2000; ++round) {
+        rig.listener.traces.clear();
+        rig.serial.round(nullptr);
+        std::size_t flying = 0;
+        rig.serial.visitMessagesInFlight(
+            [&](const ModelMessage& message) { flying += message.parameters || message.code ? 1 : 0; });
+        atMost = std::max(atMost, flying);
+    }
+    QVERIFY2(atMost >= kWorkers, qPrintable(QString::number(atMost)));
+    QVERIFY2(atMost <= std::size_t(most), qPrintable(QString::number(atMost)));
+    QVERIFY(rig.cluster.network().totals().delivered > 60);
+}
+
+void TestAllocations::aWorkerNeedsNoMoreInALargerCluster_data()
+{
+    QTest::addColumn<QString>("protocol");
+    for (const ProtocolInfo& info : protocols()) {
+        // The first supports only training, and the second exchanges a message with every other worker by definition.
+        if (info.id != "pooled" && info.id != "sparse-broadcast") {
+            QTest::newRow(info.id.c_str()) << QString::fromStdString(info.id);
+        }
+    }
+}
+
+void TestAllocations::aWorkerNeedsNoMoreInALargerCluster()
+{
+    QFETCH(QString, protocol);
+    const auto needs = [&](int workers) {  // Returns bytes per worker: allocated, and checkpointed.
+        Scenario scenario = test::vectorScenario(Workload::averaging, workers, 10, 1.0, 7);
+        scenario.protocol.id = protocol.toStdString();
+        scenario.protocol.parameters.clear();
+        scenario.topology.id = "ring";
+        scenario = *checkScenario(scenario);
+        const std::size_t before = g_bytes;
+        test::SerialRig rig(scenario);
+        const std::size_t made = g_bytes - before;
+        for (int round = 0; round < 3; ++round) {
+            rig.serial.round(nullptr);
+        }
+        return std::pair(double(made) / workers, double(toBytes(rig.serial).size()) / workers);
+    };
+    const auto [madeOfFew, savedOfFew] = needs(100);
+    const auto [madeOfMany, savedOfMany] = needs(1000);
+    qInfo("made: %.0f and %.0f bytes, saved: %.0f and %.0f", madeOfFew, madeOfMany, savedOfFew, savedOfMany);
+    QVERIFY(madeOfMany < 1.1 * madeOfFew);
+    QVERIFY(savedOfMany < 1.1 * savedOfFew);
+}
+
+QTEST_GUILESS_MAIN(TestAllocations)
+
+}  // namespace test_allocations
+
+#include "test_allocations.moc"
