@@ -11,6 +11,7 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/exchange/protocols/catalog.h"
 #include "engine/learning/data/partition.h"
 #include "engine/remote/mpi/rank_run.h"
 #include "engine/run/failure.h"
@@ -125,7 +126,8 @@ void printPartitionWarnings(const Scenario& scenario, const Dataset& data)
         return;
     }
     for (const auto& warning :
-         {unusedClassesWarning(*counts, data.train.labels, data.classNames), tinyWorkersWarning(scenario, *counts)}) {
+         {unusedClassesWarning(*counts, data.train.labels, data.classNames),
+          findProtocol(scenario.protocol.id)->exchanges ? tinyWorkersWarning(*counts) : std::nullopt}) {
         if (warning) {
             printDiagnostic("Warning: " + warning->str(), kExitDone);
         }

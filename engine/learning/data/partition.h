@@ -29,8 +29,8 @@ std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std
                                                   std::span<const std::string> classNames);
 
 /// Returns a warning if at least half of the workers together hold less than a tenth of their even share of the
-/// samples. Every worker has the same influence, so their few samples outweigh all others.
-/// \param counts  the result of classCounts() for \p scenario
-std::optional<LocalizedText> tinyWorkersWarning(const Scenario& scenario, const ClassMatrix& counts);
+/// samples. Workers that exchange models all have the same influence, so those few samples outweigh all others.
+/// \param counts  the result of classCounts()
+std::optional<LocalizedText> tinyWorkersWarning(const ClassMatrix& counts);
 
 }  // namespace gossip

@@ -49,11 +49,8 @@ std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std
                          {formatNameList(names), std::to_string(images), std::to_string(labels.size())}};
 }
 
-std::optional<LocalizedText> tinyWorkersWarning(const Scenario& scenario, const ClassMatrix& counts)
+std::optional<LocalizedText> tinyWorkersWarning(const ClassMatrix& counts)
 {
-    if (!findProtocol(scenario.protocol.id)->exchanges) {
-        return std::nullopt;
-    }
     std::vector<double> cumulative;  // Element i is the number of samples of the i + 1 smallest workers.
     for (const std::vector<std::uint32_t>& worker : counts) {
         cumulative.push_back(std::accumulate(worker.begin(), worker.end(), 0.0));
