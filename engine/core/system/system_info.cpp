@@ -12,7 +12,6 @@
 #include <windows.h>
 #else
 #include <sys/resource.h>
-#include <sys/utsname.h>
 #include <time.h>
 #include <unistd.h>
 #endif
@@ -118,31 +117,6 @@ std::string cpuDescription()
 {
     const int cores = coreCount();
     return processorName() + ", " + std::to_string(cores) + (cores == 1 ? " core" : " cores");
-}
-
-std::string instructionSets()
-{
-    const std::string flags = " " + readSystemFileValue("/proc/cpuinfo", "flags", ": ") + " ";
-    std::string found;
-    for (const char* each : {"sse4_2", "avx", "avx2", "fma", "avx512f", "avx512_vnni"}) {
-        if (flags.find(" " + std::string(each) + " ") != std::string::npos) {
-            found.append(found.empty() ? "" : ", ").append(each);
-        }
-    }
-    return found;
-}
-
-std::string systemName()
-{
-    std::string name = readSystemFileValue("/etc/os-release", "PRETTY_NAME", "=");
-    std::erase(name, '"');
-#ifndef _WIN32
-    utsname kernel{};
-    if (::uname(&kernel) == 0) {
-        name.append(name.empty() ? "" : ", ").append(kernel.sysname).append(" ").append(kernel.release);
-    }
-#endif
-    return name;
 }
 
 }  // namespace gossip::platform

@@ -36,10 +36,4 @@ SystemMemory systemMemory();
 /// The processor's name and the number of cores, e.g. "AMD EPYC, 2 cores".
 std::string cpuDescription();
 
-/// Lists the supported instruction set extensions that speed up training, e.g. "avx, avx2, fma".
-std::string instructionSets();
-
-/// Returns the name and version of the operating system, or an empty string if they are unknown.
-std::string systemName();
-
 }  // namespace gossip::platform

@@ -5,7 +5,6 @@
 #include "engine/core/system/files.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/model_files/model_file.h"
-#include "engine/report/export/support_report.h"
 #include "engine/report/export/tensorboard_writer.h"
 #include "engine/report/export/xlsx_writer.h"
 #include "engine/run/folder/cluster_result_text.h"
@@ -52,14 +51,6 @@ Result<ExportNotes> writeMainTable(const std::string& folder, const std::string&
     return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
 }
 
-Result<ExportNotes> writeSupportReport(const std::string& folder, const std::string& path)
-{
-    const Result<Scenario> scenario = readFolderScenario(folder);
-    GOSSIP_TRY(scenario);
-    GOSSIP_TRY(platform::writeFileAtomically(path, supportReportText({.folder = folder, .scenario = *scenario})));
-    return ExportNotes();
-}
-
 const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
@@ -69,9 +60,6 @@ const std::vector<ExporterEntry>& exporterTable()
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
         {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},
-        {{".txt", "For a support request: versions, system details, settings and recent log lines, without images or "
-                  "full paths"},
-         writeUntranslated<writeSupportReport>},
     };
     return all;
 }

@@ -56,7 +56,6 @@ private Q_SLOTS:
     void aFullDiskIsReportedAndFailsTheRun();
     void aFailedRunSuggestsAFix();
     void aModelThatCallsEverythingGoodGetsAWarning();
-    void aSupportReportDescribesARunWithoutItsPath();
     void lessonsAreListedAndValidated();
     void aRunIsExportedAsCsvWithoutAnIncompleteLine();
     void helpAndVersionContainNoBuildPaths();
@@ -301,17 +300,6 @@ void TestCli::aModelThatCallsEverythingGoodGetsAWarning()
         QVERIFY2(again.code == 0, qPrintable(remedies.last() + again.err));
     }
     QCOMPARE(remedies.value(0), QStringLiteral("--set training.sampling=balanced"));
-}
-
-void TestCli::aSupportReportDescribesARunWithoutItsPath()
-{
-    QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "r", "--set", "stop.steps=4"}).code, 0);
-    QCOMPARE(cli({"export", QDir::current().absoluteFilePath(QStringLiteral("r")), "support.txt"}).code, 0);
-    const QString report = QString::fromUtf8(contentOf(QStringLiteral("support.txt")));
-    QVERIFY2(report.contains(QStringLiteral("run.ended")), qPrintable(report));
-    QVERIFY2(report.contains(QStringLiteral("\"steps\":4")), qPrintable(report));
-    QVERIFY2(!report.contains(m_folder->path()), qPrintable(report));
-    QCOMPARE(cli({"export", "nowhere", "support.txt"}).code, 2);
 }
 
 void TestCli::aRunIsExportedAsCsvWithoutAnIncompleteLine()
