@@ -143,7 +143,7 @@ set_property(TEST
 # Comparisons with naive implementations and with PyTorch's results.
 set_property(TEST test_golden test_image_variants test_layers test_no_reference_impl PROPERTY LABELS differential)
 set_property(TEST
-    test_fuzz_cifar10 test_fuzz_exports test_fuzz_idx test_fuzz_lesson test_fuzz_model_file test_fuzz_run_folder
+    test_fuzz_cifar10 test_fuzz_idx test_fuzz_lesson test_fuzz_model_file test_fuzz_run_folder
     test_fuzz_scenario test_fuzz_state test_fuzz_comparison
     PROPERTY LABELS fuzz)
 set_property(TEST

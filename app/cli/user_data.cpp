@@ -7,12 +7,15 @@
 #include "engine/core/text/format.h"
 #include "engine/experiment/proposal/inspect.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/model_files/initial_model.h"
+#include "engine/run/folder/run_files.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 #include "engine/run/scenario/provenance.h"
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <functional>
 #include <iterator>
 #include <utility>
@@ -31,6 +34,19 @@ datasets::ValidationPolicy validationPolicyFor(const std::vector<std::string>& s
     return isExplicit ? datasets::ValidationPolicy::fromScenario : datasets::ValidationPolicy::proposed;
 }
 
+/// Returns the scenario that produced a run folder or model file, or nullopt if Gossip Lab did not train it.
+std::optional<Scenario> scenarioOfModel(const std::string& path)
+{
+    if (const Result<Scenario> ofFolder = readFolderScenario(path)) {
+        return *ofFolder;
+    }
+    std::optional<Scenario> embedded = scenarioInProvenance(io::initialModelProvenance(path));
+    if (embedded) {
+        makePathsAbsolute(*embedded, std::filesystem::path(path).parent_path().string());
+    }
+    return embedded;
+}
+
 /// Returns \p settings, preceded by those that the model of `model.init` needs if Gossip Lab trained it.
 Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<std::string>& settings)
 {
@@ -40,12 +56,12 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
         return settings;
     }
     std::vector<std::string> all;
-    if (const Result<Provenance> earlier = provenanceOf(absolutePath(asked->model.init, "."))) {
-        const std::string layersKey = earlier->scenario.model.layers.empty() ? "model.id" : "model.layers";
-        all.push_back(layersKey + "=" + fieldValue(earlier->scenario, layersKey));
+    if (const std::optional<Scenario> earlier = scenarioOfModel(absolutePath(asked->model.init, "."))) {
+        const std::string layersKey = earlier->model.layers.empty() ? "model.id" : "model.layers";
+        all.push_back(layersKey + "=" + fieldValue(*earlier, layersKey));
         for (const std::string key :
              {"model.backbone", "dataset.import.size", "dataset.import.colour", "dataset.import.fit"}) {
-            if (const std::string value = fieldValue(earlier->scenario, key); value != fieldValue(Scenario(), key)) {
+            if (const std::string value = fieldValue(*earlier, key); value != fieldValue(Scenario(), key)) {
                 all.push_back(key + "=" + value);
             }
         }

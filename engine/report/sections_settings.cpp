@@ -150,10 +150,10 @@ Section settingsSection(const ReproductionInfo& reproduction)
         Paragraph::Kind::plain,
         {{reproduction.armRows.empty()
               ? GOSSIP_TEXT("The command below repeats the run, without any faults or changes that were added by hand. "
-                            "The scenario is embedded in this file; drop the file on the window to open it.")
+                            "The scenario is embedded in this file.")
               : GOSSIP_TEXT(
                     "The command below reproduces the comparison from the plan file in its folder. The scenario of "
-                    "the leading variant is embedded in this file; drop the file on the window to open it."),
+                    "the leading variant is embedded in this file."),
           {}}}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
     return section;

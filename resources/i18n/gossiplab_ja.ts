@@ -866,10 +866,6 @@
         <translation>%1 / %2ページ</translation>
     </message>
     <message>
-        <source>Its scenario cannot be read: %1</source>
-        <translation>埋め込まれたシナリオを読み込めません：%1</translation>
-    </message>
-    <message>
         <source>Cannot read %1</source>
         <translation>%1を読み込めません</translation>
     </message>
@@ -2270,10 +2266,6 @@
         <translation>%1はそれまでの実行とデータが異なるため、比較できません</translation>
     </message>
     <message>
-        <source>%1 has no embedded scenario.</source>
-        <translation>%1にはシナリオが埋め込まれていません。</translation>
-    </message>
-    <message>
         <source>%1 holds no trained model: the run has not finished, or does not train one.</source>
         <translation>%1に学習済みモデルがありません。実行が完了していないか、モデルを学習しないシナリオです。</translation>
     </message>
@@ -2420,22 +2412,6 @@
     <message>
         <source>The model cannot be exported to ONNX: %1</source>
         <translation>モデルをONNX形式でエクスポートできません：%1</translation>
-    </message>
-    <message>
-        <source>Its embedded scenario was modified and can no longer be read.</source>
-        <translation>埋め込まれたシナリオが変更されているため、読み込めません。</translation>
-    </message>
-    <message>
-        <source>It was created by Gossip Lab %1, which is newer than this version (%2): %3</source>
-        <translation>このバージョン（%2）より新しいGossip Lab %1で作成されています：%3</translation>
-    </message>
-    <message>
-        <source>The scenario in this file was modified after Gossip Lab wrote it.</source>
-        <translation>このファイルのシナリオは、Gossip Labで出力したあとに変更されています。</translation>
-    </message>
-    <message>
-        <source>This file was created by Gossip Lab %1, which is newer than this version (%2).</source>
-        <translation>このファイルは、このバージョン（%2）より新しいGossip Lab %1で作成されています。</translation>
     </message>
     <message>
         <source>%1, line %2: the column &quot;%3&quot; is unknown or repeated; the valid columns, separated by commas, are %4</source>
@@ -6642,8 +6618,8 @@
         <translation>画像とデータの警告は、このPCのものだけです。拠点間のラベルの食い違いを検出できないこともあります。データは各拠点で確認してください。</translation>
     </message>
     <message>
-        <source>The command below repeats the run, without any faults or changes that were added by hand. The scenario is embedded in this file; drop the file on the window to open it.</source>
-        <translation>次のコマンドで再実行できます。実行中に手動で加えた障害や変更は含まれません。シナリオは本ファイルに埋め込まれており、ウィンドウにドロップすると開けます。</translation>
+        <source>The command below repeats the run, without any faults or changes that were added by hand. The scenario is embedded in this file.</source>
+        <translation>次のコマンドで再実行できます。実行中に手動で加えた障害や変更は含まれません。シナリオは本ファイルに埋め込まれています。</translation>
     </message>
     <message>
         <source>This would compare %1 variants, but the limit is %2</source>
@@ -6726,8 +6702,8 @@
         <translation>%1条件の比較</translation>
     </message>
     <message>
-        <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading variant is embedded in this file; drop the file on the window to open it.</source>
-        <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれており、ウィンドウにドロップすると開けます。</translation>
+        <source>The command below reproduces the comparison from the plan file in its folder. The scenario of the leading variant is embedded in this file.</source>
+        <translation>次のコマンドは、フォルダー内の実行計画から比較を再現します。このファイルには最上位の条件のシナリオが埋め込まれています。</translation>
     </message>
     <message>
         <source>%1: a step without an explanation is an open question and has no limits</source>

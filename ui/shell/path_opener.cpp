@@ -2,9 +2,7 @@
 #include "ui/shell/path_opener.h"
 
 #include "engine/experiment/experiment.h"
-#include "engine/run/scenario/provenance.h"
 #include "ui/common/bundled_files.h"
-#include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/scenario_io.h"
 #include "ui/shell/window_sessions.h"
@@ -17,7 +15,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr auto kExperimentFiles = "experiment.json prices.json study.json study.csv comparison.csv runs.csv";
-constexpr auto kExportedSuffixes = "png svg pdf xlsx onnx safetensors tfevents json";
 /// Formats that are not read are included, because the import page says what to do with them.
 constexpr auto kDataSuffixes = "zip tar gz tgz csv tsv tab txt dat log xlsx xlsm xls xlsb ods 7z rar xz bz2 zst lzh "
                                "parquet npy npz h5 hdf5 sqlite lnk";
@@ -62,9 +59,6 @@ PathOpener::Outcome PathOpener::openPath(const QString& path)
         return openRunFolder(path);
     }
     const QString parent = info.absolutePath();
-    if (const std::optional<Outcome> opened = isRunFolder(parent) ? std::nullopt : openEmbeddedScenario(path)) {
-        return *opened;
-    }
     const bool isResultJson = info.fileName() == u"summary.json" || path.endsWith(u".onnx.json");
     if (info.suffix() == u"json" && !isResultJson) {
         return openScenario(path);
@@ -113,22 +107,6 @@ std::optional<PathOpener::Outcome> PathOpener::openExperiment(const QString& pat
         return Outcome{MainWindow::Page::compare};
     }
     return dataOutcome(m_sessions.yourData.openStudy(folder));
-}
-
-std::optional<PathOpener::Outcome> PathOpener::openEmbeddedScenario(const QString& path)
-{
-    constexpr qint64 kMaxFileBytes = 512 << 20;  // Reading more would block the window.
-    const QFileInfo info(path);
-    if (!info.isFile() || info.size() > kMaxFileBytes || !isOneOf(info.suffix(), kExportedSuffixes)) {
-        return std::nullopt;
-    }
-    const Result<Provenance> found = provenanceOf(path.toStdString());
-    if (!found) {
-        return std::nullopt;
-    }
-    m_sessions.loadIntoLab(found->scenario);
-    const std::optional<LocalizedText> warning = provenanceWarning(*found);
-    return Outcome{MainWindow::Page::lab, warning ? engineText(*warning) : QString()};
 }
 
 PathOpener::Outcome PathOpener::openRunFolder(const QString& folder)

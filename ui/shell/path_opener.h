@@ -28,7 +28,6 @@ private:
     Outcome openPath(const QString& path);
     Outcome openClassFolders(const QStringList& paths);
     std::optional<Outcome> openExperiment(const QString& path);
-    std::optional<Outcome> openEmbeddedScenario(const QString& path);
     Outcome openRunFolder(const QString& folder);
     Outcome openScenario(const QString& path);
 

@@ -211,7 +211,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
         formats += labeledText(std::string("  ") + format.extension, format.description, 16, 80);
     }
     formats += labeledText("  .svg, .png", "The charts of a run or comparison as one image", 16, 80);
-    command->footer(formats + "All but text files embed their scenario; drop one on the window to open it.\n\n"
+    command->footer(formats + "All but text files embed their scenario.\n\n"
                               "Examples:\n"
                               "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
                               "  gossiplab-cli export results/study model.onnx\n"

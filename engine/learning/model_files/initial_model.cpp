@@ -338,4 +338,10 @@ std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& data
                                              [&seen](std::uint64_t image) { return seen.contains(image); }));
 }
 
+std::string initialModelProvenance(const std::string& path)
+{
+    const Result<InitFile> file = readInitFile(path);
+    return file && file->own ? file->own->provenance : std::string();
+}
+
 }  // namespace gossip::io

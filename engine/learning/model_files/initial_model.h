@@ -43,4 +43,8 @@ std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Data
 /// Returns how many test images of \p dataset \p initial is known to have been trained on.
 std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& dataset);
 
+/// Returns the provenance document of the model that \p path names as `model.init`. It is empty if the model cannot be
+/// read or comes from another program.
+std::string initialModelProvenance(const std::string& path);
+
 }  // namespace gossip::io

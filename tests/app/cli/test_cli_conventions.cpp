@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/model_files/initial_model.h"
 #include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/provenance.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 
@@ -201,7 +201,7 @@ void TestCliConventions::settingsWithoutEffectAreNotRecorded()
         " --set dataset.partition.alpha=3 --set dataset.surface.plants=2 --set protocol.p_min=0.01"
         " --set protocol_overrides.easgd.tau=7";
     QCOMPARE(command("run small.json -q -o a" + idle).code, 0);
-    const std::string embedded = gossip::toEffectiveJson(gossip::provenanceOf("a/model.onnx")->scenario);
+    const std::string embedded = gossip::io::initialModelProvenance("a/model.onnx");
     for (const QByteArray& written : {contentOf("a/scenario.json"), QByteArray::fromStdString(embedded)}) {
         QVERIFY(written.contains("adamw"));
         for (const char* key : {"momentum", "alpha", "surface", "p_min", "easgd", "workload_options", "test_share"}) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/folder/run_files.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/provenance.h"
 #include "tests/support/programs.h"
+#include "tests/support/zip_member.h"
 
 #include <QJsonArray>
 #include <QStandardPaths>
@@ -24,7 +26,6 @@ private Q_SLOTS:
     void aRunWithAValidationSetHasABestModel();
     void everyFileEmbedsItsScenario_data();
     void everyFileEmbedsItsScenario();
-    void foldersAndTablesShowTheirScenario();
     void invalidRequestsGiveOneError_data();
     void invalidRequestsGiveOneError();
 
@@ -184,37 +185,15 @@ void TestCliExport::everyFileEmbedsItsScenario()
     QFETCH(QString, ending);
     const QString file = at(QStringLiteral("told.") + ending);
     QCOMPARE(test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file}).code, 0);
-    const Result<Provenance> found = provenanceOf(file.toStdString());
-    QVERIFY(found);
-    QVERIFY(!provenanceWarning(*found));
-    const std::string scenario = test::contentOf(at(QStringLiteral("gossip/scenario.json"))).toStdString();
-    QCOMPARE(toEffectiveJson(found->scenario), scenario);
-    if (ending == QLatin1String("onnx")) {
-        QCOMPARE(toEffectiveJson(provenanceOf(file.toStdString() + ".json")->scenario), scenario);
-    }
-    if (ending == QLatin1String("xlsx")) {
-        return;  // It is compressed, so any changed byte breaks it.
-    }
-    QByteArray bytes = test::contentOf(file);
-    bytes.replace("\"loss\":0.2", "\"loss\":0.3").replace("\\\"loss\\\":0.2", "\\\"loss\\\":0.3");
-    QFile changed(file);
-    QVERIFY(changed.open(QIODevice::WriteOnly));
-    QVERIFY(changed.write(bytes) == bytes.size());
-    changed.close();
-    const Result<Provenance> tampered = provenanceOf(file.toStdString());
-    QVERIFY(tampered);
-    QCOMPARE(tampered->scenario.network.loss, 0.3);
-    QVERIFY(tampered->state == Provenance::State::changed);
-}
-
-void TestCliExport::foldersAndTablesShowTheirScenario()
-{
-    for (const char* path : {"gossip", "gossip/metrics.csv"}) {
-        const Result<Provenance> found = provenanceOf(at(QLatin1String(path)).toStdString());
-        QVERIFY(found);
-        QCOMPARE(toEffectiveJson(found->scenario),
-                 test::contentOf(at(QStringLiteral("gossip/scenario.json"))).toStdString());
-    }
+    const Result<Scenario> scenario = readFolderScenario(at(QStringLiteral("gossip")).toStdString());
+    QVERIFY(scenario);
+    const auto embedsIt = [expected = provenanceJson(*scenario, {})](QByteArray bytes) {
+        return bytes.replace("\\\"", "\"").contains(expected.c_str());  // Inside JSON, quotation marks are escaped.
+    };
+    QVERIFY(embedsIt(ending == u"xlsx"
+                         ? QByteArray::fromStdString(test::zipMember(file.toStdString(), "docProps/core.xml"))
+                         : test::contentOf(file)));
+    QVERIFY(ending != u"onnx" || embedsIt(test::contentOf(file + QStringLiteral(".json"))));
 }
 
 void TestCliExport::invalidRequestsGiveOneError_data()

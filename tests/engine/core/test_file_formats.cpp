@@ -2,8 +2,8 @@
 #include "engine/core/inflate.h"
 #include "engine/core/text/csv_splitter.h"
 #include "engine/core/zip_archive.h"
-#include "engine/report/export/embedded_text.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/zip_member.h"
 
 #include <QScopeGuard>
 #include <QTemporaryDir>
@@ -168,9 +168,7 @@ void TestFileFormats::hostileZipDirectoriesAreRefused()
 void TestFileFormats::zipContentMustMatchItsEntry()
 {
     const user_files::Files files{{"a", "content"}};
-    QCOMPARE(io::readZipMember(written(user_files::zip(files)), "a", 7).value_or(""), std::string("content"));
-    QVERIFY(!io::readZipMember(written(user_files::zip(files)), "a", 6));
-    QVERIFY(!io::readZipMember(written(user_files::zip(files)), "b", 7));
+    QCOMPARE(test::zipMember(written(user_files::zip(files)), "a"), std::string("content"));
     for (const bool packed : {false, true}) {
         QByteArray wrongChecksum = user_files::zip(files, {.packed = packed});
         ++wrongChecksum[wrongChecksum.indexOf("PK\1\2") + 16];

@@ -4,7 +4,6 @@
 #include "engine/learning/model_files/model_file.h"
 #include "engine/remote/session/command_log.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/provenance.h"
 #include "tests/datasets/support/tables.h"
 #include "tests/engine/learning/nn/safetensors_file.h"
 #include "tests/support/random_backbone.h"

@@ -138,7 +138,7 @@ void TestReportFiles::theExportCommandWritesCharts()
     QVERIFY(exported(protocols + "/runs/gosgd-1", "run.svg").contains("Training loss"));
     exported(protocols, "protocols.png");
     QCOMPARE(QImage(dir.filePath("protocols.png")).width(), 2560);
-    QVERIFY(provenanceOf(dir.filePath("protocols.png").toStdString()));
+    QVERIFY(scenarioInProvenance(QImage(dir.filePath("protocols.png")).text(kProvenanceName).toStdString()));
     QVERIFY(exported(protocols, "missing/protocols.png").contains("Cannot write"));
 }
 

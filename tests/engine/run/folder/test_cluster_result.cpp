@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/report/export/embedded_text.h"
 #include "engine/report/export/run_export.h"
 #include "engine/report/report.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "tests/support/cluster_results.h"
+#include "tests/support/zip_member.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -186,7 +186,7 @@ private Q_SLOTS:
         const std::string book = dir.filePath("run.xlsx").toStdString();
         QVERIFY(bool(exportFolder(folder, book)));
         const auto sheet = [&book](const std::string& number) {
-            return QString::fromStdString(*io::readZipMember(book, "xl/worksheets/sheet" + number + ".xml", 1 << 20));
+            return QString::fromStdString(test::zipMember(book, "xl/worksheets/sheet" + number + ".xml"));
         };
         QVERIFY(sheet("1").contains("Partial model") && sheet("1").contains("30 / 40"));
         QVERIFY(sheet("2").contains("test data only"));
