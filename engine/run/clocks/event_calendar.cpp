@@ -20,16 +20,12 @@ constexpr double kLastTickS = 9e9;   // Largest time that fits into Ticks [s].
 
 void EventCalendar::add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail)
 {
-    if (time <= m_now) {
-        m_queue.pushDue({m_now, m_order++, std::uint32_t(kind), subject, detail});
-    } else {
-        m_queue.push(time, m_order++, std::uint32_t(kind), subject, detail);
-    }
+    m_queue.push({std::max(time, m_now), m_order++, std::uint32_t(kind), subject, detail});
 }
 
 void EventCalendar::addLast(EventType kind, std::uint32_t subject)
 {
-    m_queue.pushLast({m_now, kAfterAll | m_order++, std::uint32_t(kind), subject, 0});
+    m_queue.push({m_now, kAfterAll | m_order++, std::uint32_t(kind), subject, 0});
 }
 
 void EventCalendar::add(Ticks time, const TimerTicket& ticket)

@@ -40,8 +40,8 @@ public:
     /// \param cluster  The cluster to which the messages and faults belong.
     explicit EventCalendar(const Cluster& cluster) : m_cluster(cluster) {}
 
-    /// Sets the current instant. Events added for this instant or earlier are queued at it in constant time. If it is
-    /// never set, all events are ordered by their own time.
+    /// Sets the current instant. Events added for this instant or earlier are queued at it. If it is never set, all
+    /// events are ordered by their own time.
     void setNow(Ticks now) { m_now = now; }
     void add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail = 0);
     /// Adds an event at the current instant, after all other events of that instant.
@@ -53,13 +53,13 @@ public:
     /// Schedules the expiry of those faults in \p begun that have a duration.
     void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
 
-    [[nodiscard]] Ticks nextTime() const { return m_queue.isEmpty() ? kNever : m_queue.top().time; }
+    [[nodiscard]] Ticks nextTime() const { return m_queue.empty() ? kNever : m_queue.top().time; }
     /// Returns true if no event remains other than the time limit.
     [[nodiscard]] bool isIdle() const
     {
-        return m_queue.isEmpty() || (m_queue.size() == 1 && EventType(m_queue.top().kind) == EventType::timeLimit);
+        return m_queue.empty() || (m_queue.size() == 1 && EventType(m_queue.top().kind) == EventType::timeLimit);
     }
-    SimEvent pop() { return m_queue.pop(); }
+    SimEvent pop() { return m_queue.take(); }
     /// Returns the message of a popped message event. It stays valid until release().
     [[nodiscard]] const Flight& flight(const SimEvent& entry) const { return m_flights[entry.subject]; }
     ModelMessage release(const SimEvent& entry);

@@ -23,7 +23,7 @@ public:
     void cycleEvents()
     {
         for (int i = 0; i < kWorkers; ++i) {
-            SimEvent event = m_events.pop();
+            SimEvent event = m_events.take();
             event.time += toTicks(VectorCluster::kStepS * (1.0 + VectorCluster::kJitter * m_random.uniform()));
             m_events.push(event);
         }

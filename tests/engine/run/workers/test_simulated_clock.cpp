@@ -213,16 +213,16 @@ void TestSimulatedClock::eventsOfOneInstantKeepTheirOrder()
     for (std::uint64_t order = 0; order < 5000; ++order) {
         queue.push({Ticks(random.below(50)), order, 0, 0, 0});
     }
-    SimEvent before = queue.pop();
+    SimEvent before = queue.take();
     constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;
     std::uint64_t order = 5000;
-    for (int popped = 1; !queue.isEmpty(); ++popped) {
-        const SimEvent event = queue.pop();
+    for (int popped = 1; !queue.empty(); ++popped) {
+        const SimEvent event = queue.take();
         QVERIFY(event.time > before.time || (event.time == before.time && event.order > before.order));
         before = event;
         if (popped % 3 == 0 && event.order < kAfterAll) {
-            queue.pushDue({event.time, order++, 0, 0, 0});
-            queue.pushLast({event.time, kAfterAll | order++, 0, 0, 0});
+            queue.push({event.time, order++, 0, 0, 0});
+            queue.push({event.time, kAfterAll | order++, 0, 0, 0});
         }
     }
     QVERIFY(order > 6000);
@@ -248,7 +248,7 @@ void TestSimulatedClock::eventsComeInOrderWhateverIsPushedMeanwhile()
                 expected.emplace(time, order);
                 continue;
             }
-            const SimEvent event = queue.pop();
+            const SimEvent event = queue.take();
             QVERIFY2((std::pair(event.time, event.order) == *expected.begin()),
                      qPrintable(QStringLiteral("seed %1, event %2").arg(seed).arg(order)));
             expected.erase(expected.begin());
