@@ -203,7 +203,7 @@ set_property(TEST test_demo_story test_demo_study test_lesson_answers test_live_
 
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
 set(threaded_tests ${command_tests}
-    test_allreduce_pooled test_failure test_image_store test_live_schedule
+    test_allreduce_pooled test_executor test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
     test_simulated_clock test_experiment_runs test_failed_training test_relay test_transport_limits test_site_policy

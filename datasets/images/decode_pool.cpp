@@ -3,6 +3,8 @@
 
 #include "engine/core/system/process.h"
 
+#include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace gossip::datasets {
@@ -28,70 +30,19 @@ void MemoryBudget::release(std::uint64_t bytes)
     m_changed.notifyAll();
 }
 
-DecodePool::DecodePool(Work work, std::size_t bytes) : m_work(std::move(work))
-{
-    const auto cores = unsigned(threadBudget());
-    m_maxBytes = cores * bytes;
-    for (unsigned i = 0; i < cores; ++i) {
-        m_threads.emplace_back([this] { this->threadLoop(); });
-    }
-}
-
-DecodePool::~DecodePool()
-{
-    {
-        const Lock lock(m_mutex);
-        m_jobs.clear();
-    }
-    finish();
-}
+DecodePool::DecodePool(Work work, std::size_t bytes)
+    : m_work(std::move(work)),
+      m_maxBytes(std::size_t(threadBudget()) * bytes),
+      m_budget(m_maxBytes),
+      m_executor(threadBudget())
+{}
 
 void DecodePool::add(std::size_t number, std::vector<std::uint8_t> content)
 {
-    const Lock lock(m_mutex);
-    while (m_jobs.size() >= kMaxQueuedJobs || (m_bytes > 0 && m_bytes + content.size() > m_maxBytes)) {
-        m_changed.wait(m_mutex);
-    }
-    m_bytes += content.size();
-    m_jobs.push_back({number, std::move(content)});
-    m_changed.notifyAll();
-}
-
-void DecodePool::finish()
-{
-    {
-        const Lock lock(m_mutex);
-        m_isClosed = true;
-        m_changed.notifyAll();
-    }
-    for (std::thread& thread : m_threads) {
-        thread.join();
-    }
-    m_threads.clear();
-}
-
-void DecodePool::threadLoop()
-{
-    const Lock lock(m_mutex);
-    for (;;) {
-        while (m_jobs.empty() && !m_isClosed) {
-            m_changed.wait(m_mutex);
-        }
-        if (m_jobs.empty()) {
-            return;
-        }
-        Job job = std::move(m_jobs.front());
-        m_jobs.pop_front();
-        m_changed.notifyAll();
-        const std::size_t bytes = job.content.size();
-        {
-            const ScopedUnlock unlocked(m_mutex);
-            m_work(job.number, job.content);
-            job = {};
-        }
-        m_bytes -= bytes;
-        m_changed.notifyAll();
-    }
+    m_executor.wait(kMaxQueuedJobs);
+    const auto memory = std::make_shared<MemoryReservation>(m_budget);
+    memory->acquire(std::min(content.size(), m_maxBytes));
+    m_executor.enqueue([this, number, memory, bytes = std::move(content)] { m_work(number, bytes); });
 }
 
 }  // namespace gossip::datasets

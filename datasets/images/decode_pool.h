@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/executor.h"
 #include "engine/core/mutex.h"
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <functional>
-#include <thread>
 #include <vector>
 
 namespace gossip::datasets {
@@ -49,39 +48,25 @@ private:
 };
 
 /// A thread pool that processes files on threadBudget() threads while the calling thread reads them. The number of
-/// bytes in memory is bounded.
+/// bytes in memory is bounded. Its destructor discards the files that have not been started.
 class DecodePool {
 public:
     using Work = std::function<void(std::size_t number, const std::vector<std::uint8_t>& content)>;
 
-    /// \param work  Called from several threads at once; must not throw.
+    /// \param work  Called from several threads at once. If it throws, so does a later add() or finish().
     /// \param bytes  Limit per core on the size of queued and running files. A single file may exceed the total limit.
     explicit DecodePool(Work work, std::size_t bytes = std::size_t{64} << 20U);
-    /// Discards the jobs that have not started.
-    ~DecodePool();
-    DecodePool(const DecodePool&) = delete;
-    DecodePool& operator=(const DecodePool&) = delete;
 
     /// Queues a file. Blocks while the memory limit is reached.
     void add(std::size_t number, std::vector<std::uint8_t> content);
-    /// Waits for all jobs to finish. No files may be added afterwards.
-    void finish();
+    /// Waits for all jobs to finish.
+    void finish() { m_executor.wait(); }
 
 private:
-    struct Job {
-        std::size_t number = 0;
-        std::vector<std::uint8_t> content;
-    };
-    void threadLoop();
-
     const Work m_work;
-    Mutex m_mutex;
-    ConditionVariable m_changed;
-    std::deque<Job> m_jobs GOSSIP_GUARDED_BY(m_mutex);
-    std::size_t m_maxBytes = 0;
-    std::size_t m_bytes GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< Total size of the unfinished jobs.
-    bool m_isClosed GOSSIP_GUARDED_BY(m_mutex) = false;
-    std::vector<std::thread> m_threads;
+    const std::size_t m_maxBytes;
+    MemoryBudget m_budget;
+    Executor m_executor;  // Declared last, so that its tasks end before the other members are destroyed.
 };
 
 }  // namespace gossip::datasets

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 gossip_add_module(gossip_base . system text HOT
-    LIBRARIES fmt::fmt ZLIB::ZLIB gossip::zip gossip::utf8proc Threads::Threads)
+    LIBRARIES fmt::fmt ZLIB::ZLIB gossip::zip gossip::utf8proc TBB::tbb Threads::Threads)
 gossip_add_module(gossip_spec spec json
     MODULES gossip_base)
 gossip_add_layer(gossip_core)

@@ -4,7 +4,7 @@ gossip_add_module(gossip_data data scores HOT
     LIBRARIES gossip::gsl)
 gossip_add_module(gossip_nn nn nn/layers nn/kernels HOT
     MODULES gossip_data
-    LIBRARIES TBB::tbb gossip::dnnl)
+    LIBRARIES gossip::dnnl)
 gossip_add_module(gossip_backbone backbone HOT
     MODULES gossip_nn
     LIBRARIES CURL::libcurl gossip::sodium TBB::tbb)

@@ -7,8 +7,7 @@ gossip_add_module(gossip_run_folder folder
     MODULES gossip_scenario gossip_metrics
     LIBRARIES spdlog::spdlog)
 gossip_add_module(gossip_workers workers clocks HOT
-    MODULES gossip_metrics
-    LIBRARIES TBB::tbb)
+    MODULES gossip_metrics)
 gossip_add_module(gossip_runner . HOT
     MODULES gossip_run_folder gossip_workers)
 gossip_add_layer(gossip_run)

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/executor.h"
 #include "engine/core/system/process.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/nn/table_data.h"
 
-#include <algorithm>
-#include <atomic>
-#include <future>
 #include <utility>
 
 namespace gossip {
@@ -39,33 +37,21 @@ std::vector<FeatureJob> readCachedFeatures(const Dataset& images, const FeatureC
     return missing;
 }
 
-/// Returns false if \p progress, which only the calling thread calls, cancels the work. The threads are not TBB's,
-/// because ThreadSanitizer cannot see how tbb::parallel_for synchronizes.
+/// Returns false if \p progress, which only the calling thread calls, cancels the work.
 bool extractInParallel(const std::vector<FeatureJob>& jobs, const FeatureExtractor& extractor,
                        const FeatureCache& cache, const BackboneProgress& progress)
 {
-    const auto threads = std::size_t(threadBudget());
-    std::atomic<std::size_t> next = threads;
-    const auto extractFrom = [&](std::size_t first, const BackboneProgress& report) {
-        for (std::size_t i = first; i < jobs.size(); i = next++) {
-            if (report && !report(double(i) / double(jobs.size()))) {
-                next = jobs.size();
-                return false;
-            }
-            extractor.extract(jobs[i].image, jobs[i].features);
-            cache.write(jobs[i].image, jobs[i].features);
-        }
-        return true;
-    };
-    std::vector<std::future<bool>> helpers;
-    for (std::size_t first = 1; first < std::min(threads, jobs.size()); ++first) {
-        helpers.push_back(std::async(extractFrom, first, BackboneProgress()));
+    Executor executor(threadBudget());
+    std::size_t next = 0;
+    for (; next < jobs.size() && (!progress || progress(double(next) / double(jobs.size()))); ++next) {
+        executor.enqueue([&, job = jobs[next]] {
+            extractor.extract(job.image, job.features);
+            cache.write(job.image, job.features);
+        });
+        executor.wait(std::size_t(executor.threads()));
     }
-    const bool isComplete = extractFrom(0, progress);
-    for (std::future<bool>& helper : helpers) {
-        helper.get();
-    }
-    return isComplete;
+    executor.wait();
+    return next == jobs.size();
 }
 
 }  // namespace

@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/clocks/live_scheduler.h"
 
-#include "engine/run/clocks/ordered_task.h"
-#include "engine/run/clocks/thread_setup.h"
-
-#include <tbb/global_control.h>
-
 #include <algorithm>
 #include <chrono>
+#include <limits>
 #include <memory>
 #include <utility>
 
@@ -18,30 +14,7 @@ namespace {
 constexpr double kSmoothing = 0.1;  // weight of the newest interval in a worker's running mean
 constexpr double kMaxWaitS = std::chrono::duration<double>(RunClock::kMaxPollInterval).count();
 
-void changeReservedThreads(int change)
-{
-    static Mutex mutex;
-    static int reserved = 0;
-    static std::unique_ptr<tbb::global_control> limit;
-    const Lock lock(mutex);
-    reserved += change;
-    // One more than the arenas' threads: TBB reserves a slot for the calling thread, which only enqueues.
-    limit = reserved == 0 ? nullptr
-                          : std::make_unique<tbb::global_control>(tbb::global_control::max_allowed_parallelism,
-                                                                  std::size_t(reserved) + 1);
-}
-
 }  // namespace
-
-ThreadReservation::ThreadReservation(int threads) : m_threads(threads)
-{
-    changeReservedThreads(m_threads);
-}
-
-ThreadReservation::~ThreadReservation()
-{
-    changeReservedThreads(-m_threads);
-}
 
 LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
                              const SchedulerOptions& options)
@@ -49,14 +22,11 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
       m_stepS(setup.scenario.workers.stepMs * 1e-3),
       m_isDistributed(setup.scenario.clock == Clock::distributed),
       m_options(options),
-      m_net(std::move(net)),
       m_schedules(std::size_t(m_cluster.workers())),
       m_calendar(m_cluster),
-      m_slots(std::size_t(options.threads) + 1),  // TBB may give a single thread the index 0 or 1.
-      m_reservation(options.threads),
-      m_arena(options.threads, 0)
+      m_slots(std::move(net), options.threads),
+      m_executor(options.threads)
 {
-    m_threadSetup = std::make_unique<ThreadSetup>(m_arena);
     if (options.saved) {
         const Lock lock(m_mutex);
         LiveScheduler::serialize(*options.saved);
@@ -73,11 +43,12 @@ LiveScheduler::~LiveScheduler()
 {
     m_control.request_stop();
     requestStop();
-    m_control.join();
-    const Lock lock(m_mutex);
-    m_ready.clear();  // Tasks already in the arena will find nothing to do.
-    while (m_jobsQueued > 0) {
-        m_wake.wait(m_mutex);
+}
+
+void LiveScheduler::attempt(const auto& action)
+{
+    if (!m_executor.attempt(action)) {
+        requestStop();
     }
 }
 
@@ -154,7 +125,7 @@ void LiveScheduler::enqueue(Job job)
         const std::size_t place = std::min(m_ready.size(), std::size_t(m_options.threads));
         m_ready.emplace(m_ready.begin() + std::ptrdiff_t(place), std::move(job));
     }
-    enqueueTask();
+    m_executor.enqueue([this] { runNextJob(); });
 }
 
 void LiveScheduler::runOnCluster(const std::function<void(Outbox&)>& action)
@@ -163,9 +134,11 @@ void LiveScheduler::runOnCluster(const std::function<void(Outbox&)>& action)
     ++m_externalActions;
     {
         const ScopedUnlock meanwhile(m_mutex);
-        Outbox outbox;
-        action(outbox);
-        flushOutbox(outbox);
+        attempt([&] {
+            Outbox outbox;
+            action(outbox);
+            flushOutbox(outbox);
+        });
     }
     --m_externalActions;
     checkEnd();
@@ -202,11 +175,13 @@ void LiveScheduler::setClockStopped(bool stopped)
 
 void LiveScheduler::advance(double)
 {
+    m_executor.throwIfFailed();
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
 }
 
 void LiveScheduler::runPendingWork()
 {
+    m_executor.throwIfFailed();
     std::this_thread::sleep_for(std::chrono::milliseconds(2));
 }
 
@@ -263,7 +238,7 @@ bool LiveScheduler::processNext()
         m_handlingEvent = true;
         {
             const ScopedUnlock meanwhile(m_mutex);
-            action();
+            attempt(action);
         }
         m_handlingEvent = false;
     };
@@ -412,13 +387,7 @@ void LiveScheduler::scheduleAll()
 void LiveScheduler::makeReady(int worker)
 {
     m_ready.emplace_back(worker);
-    enqueueTask();
-}
-
-void LiveScheduler::enqueueTask()
-{
-    ++m_jobsQueued;
-    m_arena.enqueue(OrderedTask([this] { runNextJob(); }));
+    m_executor.enqueue([this] { runNextJob(); });
 }
 
 double LiveScheduler::minStepInterval(int worker) const
@@ -446,19 +415,13 @@ double LiveScheduler::minStepInterval(int worker) const
 void LiveScheduler::runNextJob()
 {
     const Lock lock(m_mutex);
-    if (!m_ready.empty()) {
-        std::variant<int, Job> next = std::move(m_ready.front());
-        m_ready.pop_front();
-        const ScopedUnlock meanwhile(m_mutex);
-        if (const int* worker = std::get_if<int>(&next)) {
-            runStep(*worker);
-        } else {
-            std::get<Job>(next)(slotOfThisThread());
-        }
-        next = 0;  // Destroy the job's captures before the counter signals completion.
-    }
-    if (--m_jobsQueued == 0) {
-        m_wake.notifyAll();
+    std::variant<int, Job> next = std::move(m_ready.front());
+    m_ready.pop_front();
+    const ScopedUnlock meanwhile(m_mutex);
+    if (const int* worker = std::get_if<int>(&next)) {
+        runStep(*worker);
+    } else {
+        std::exchange(std::get<Job>(next), nullptr)(m_slots.at(Executor::threadIndex()));
     }
 }
 
@@ -487,15 +450,18 @@ void LiveScheduler::runStep(int worker)
     if (!tryStartStep(worker)) {
         return;
     }
-    Outbox outbox;
     bool stepped = false;
-    const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, m_clock.now(), outbox);
-    flushOutbox(outbox);
-    if (ticket) {
-        const float loss = compute(*ticket);
-        stepped = m_cluster.finishStep(*ticket, loss, m_clock.now(), outbox);
+    std::optional<StepTicket> ticket;
+    attempt([&] {
+        Outbox outbox;
+        ticket = m_cluster.beginStep(worker, m_clock.now(), outbox);
         flushOutbox(outbox);
-    }
+        if (ticket) {
+            const float loss = compute(*ticket);
+            stepped = m_cluster.finishStep(*ticket, loss, m_clock.now(), outbox);
+            flushOutbox(outbox);
+        }
+    });
     const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
     entry.computeS = m_clock.now() - entry.startedS;
@@ -516,10 +482,10 @@ float LiveScheduler::compute(const StepTicket& ticket)
 {
     const Lock lock(m_mutex);
     ++m_computing;
-    float loss = 0.0F;
+    float loss = std::numeric_limits<float>::quiet_NaN();  // A gradient that has failed must not be applied.
     {
         const ScopedUnlock meanwhile(m_mutex);
-        loss = m_cluster.computeStep(ticket, slotOfThisThread());
+        attempt([&] { loss = m_cluster.computeStep(ticket, m_slots.at(Executor::threadIndex())); });
     }
     while (m_frozen) {
         m_wake.wait(m_mutex);
@@ -556,18 +522,6 @@ void LiveScheduler::flushOutbox(Outbox& outbox)
     }
 }
 
-nn::ExecutionSlot* LiveScheduler::slotOfThisThread()
-{
-    if (!m_net) {
-        return nullptr;
-    }
-    auto& slot = m_slots[std::size_t(tbb::this_task_arena::current_thread_index())];
-    if (!slot) {
-        slot = std::make_unique<nn::ExecutionSlot>(m_net);
-    }
-    return slot.get();
-}
-
 // --- checkpoints ---
 
 void LiveScheduler::runQuiesced(const std::function<void()>& callback)
@@ -578,6 +532,7 @@ void LiveScheduler::runQuiesced(const std::function<void()>& callback)
     while (m_running > 0 || m_handlingEvent || m_externalActions > 0 || !m_commands.empty()) {
         m_wake.wait(m_mutex);
     }
+    m_executor.throwIfFailed();
     callback();
     m_quiescing = false;
     scheduleAll();

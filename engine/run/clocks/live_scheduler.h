@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/executor.h"
 #include "engine/core/mutex.h"
 #include "engine/run/clocks/event_calendar.h"
+#include "engine/run/clocks/execution_slots.h"
 #include "engine/run/clocks/run_clock.h"
 #include "engine/run/clocks/scheduler.h"
-
-#include <tbb/task_arena.h>
 
 #include <deque>
 #include <functional>
@@ -14,24 +14,6 @@
 #include <variant>
 
 namespace gossip {
-
-class ThreadSetup;
-
-/// Raises TBB's limit on worker threads by \p threads during this object's lifetime. That limit applies to the whole
-/// process, and TBB obeys the lowest of several limits. If each scheduler set its own, they would share the threads of
-/// one, and a busy arena could keep them for good while the workers of the others never step.
-///
-/// Threading: objects may be created and destroyed on any thread.
-class ThreadReservation {
-public:
-    explicit ThreadReservation(int threads);
-    ~ThreadReservation();
-    ThreadReservation(const ThreadReservation&) = delete;
-    ThreadReservation& operator=(const ThreadReservation&) = delete;
-
-private:
-    const int m_threads;
-};
 
 /// Runs a cluster in real time. Ready workers share TBB threads first come, first served, and other jobs take turns
 /// with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
@@ -49,6 +31,7 @@ public:
     void enqueue(Job job) override;
     void advance(double untilS) override;
     void runPendingWork() override;
+    void waitUntilIdle() override { m_executor.wait(); }
 
     void runQuiesced(const std::function<void()>& callback) override;
     void serialize(Archive& archive) override;
@@ -106,7 +89,8 @@ private:
     /// result of \p use.
     template <class Use>
     auto withCalendar(const Use& use);
-    void enqueueTask();
+    /// Runs \p action, and stops the run if it throws. Call it without the lock.
+    void attempt(const auto& action);
     void runNextJob();
     void runStep(int worker);
     float compute(const StepTicket& ticket);
@@ -120,12 +104,10 @@ private:
     void checkEnd() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
     bool tryStartStep(int worker);
-    nn::ExecutionSlot* slotOfThisThread();
 
     const double m_stepS;
     const bool m_isDistributed;  ///< If true, faults keep their planned times, however late they are applied here.
     const SchedulerOptions m_options;
-    std::shared_ptr<const nn::Net> m_net;
     RunClock m_clock;
 
     mutable Mutex m_mutex;
@@ -143,12 +125,9 @@ private:
     bool m_quiescing GOSSIP_GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.
     bool m_handlingEvent GOSSIP_GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
 
-    std::vector<std::unique_ptr<nn::ExecutionSlot>> m_slots;  // Each is used by only one arena thread.
-    ThreadReservation m_reservation;
-    tbb::task_arena m_arena;
-    std::unique_ptr<ThreadSetup> m_threadSetup;
-    std::atomic<int> m_jobsQueued{0};  // Tasks in the arena that will call runNextJob().
-    std::jthread m_control;            // Declared last, so that it is joined before the other members are destroyed.
+    ExecutionSlots m_slots;
+    Executor m_executor;
+    std::jthread m_control;  // Declared last, so that it is joined before the other members are destroyed.
 };
 
 }  // namespace gossip

@@ -21,6 +21,9 @@ struct SchedulerOptions {
 
 /// Drives a cluster on one clock: decides when workers step, when messages arrive and when faults take effect.
 ///
+/// An exception in a step, an event or a job, such as std::bad_alloc, comes out of advance(), runPendingWork(),
+/// runQuiesced() or, at the latest, waitUntilIdle(). The run cannot continue after that.
+///
 /// Threading: a single thread calls advance(), runPendingWork() and runQuiesced() in turn until ended(). All other
 /// members are thread-safe and never wait for training. The destructor stops the run and may block for one mini-batch.
 class Scheduler : private ClusterHost {
@@ -49,6 +52,8 @@ public:
     virtual void advance(double untilS) = 0;
     /// Runs some of the enqueued work, or waits briefly for the threads that are running it.
     virtual void runPendingWork() = 0;
+    /// Waits until no other thread runs a step or a job. Call it after requestStop().
+    virtual void waitUntilIdle() = 0;
     /// Calls \p callback while the cluster is quiescent, then continues. Blocks for about one step. Of this class,
     /// \p callback may call only serialize(), visitMessages() and now().
     virtual void runQuiesced(const std::function<void()>& callback) = 0;

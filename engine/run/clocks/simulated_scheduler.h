@@ -33,6 +33,7 @@ public:
     void enqueue(Job job) override { m_pool.enqueue(std::move(job)); }
     void advance(double untilS) override;
     void runPendingWork() override { m_pool.runPendingWork(); }
+    void waitUntilIdle() override { m_pool.waitUntilIdle(); }
     void runQuiesced(const std::function<void()>& callback) override;
     void serialize(Archive& archive) override;
     void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/clocks/step_pool.h"
 
-#include "engine/run/clocks/ordered_task.h"
-#include "engine/run/clocks/thread_setup.h"
+#include "engine/core/system/system_info.h"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -12,39 +10,22 @@ namespace gossip {
 
 StepPool::StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads)
     : m_cluster(cluster),
-      m_net(std::move(net)),
+      m_hasNet(net != nullptr),
       m_threads(threads),
-      m_steps(std::size_t(cluster.workers()))
-{
-    if (m_net && threads > 1) {
-        // One more than the helpers: TBB may give a single thread the index 0 or 1.
-        m_helperSlots.resize(std::size_t(threads));
-        // One more than the arena's threads: TBB reserves a slot for the owner, which never enters the arena.
-        m_parallelism.emplace(tbb::global_control::max_allowed_parallelism, std::size_t(threads));
-        m_arena.emplace(threads - 1, 0);
-        m_threadSetup = std::make_unique<ThreadSetup>(*m_arena);
-    }
-}
-
-StepPool::~StepPool()
-{
-    const Lock lock(m_mutex);
-    m_queue.clear();
-    m_jobs.clear();
-    while (m_helperTasks > 0) {
-        m_changed.wait(m_mutex);
-    }
-}
+      m_steps(std::size_t(cluster.workers())),
+      m_slots(std::move(net), threads),
+      m_helpers(m_hasNet ? threads - 1 : 0)
+{}
 
 void StepPool::add(const StepTicket& ticket)
 {
-    if (!m_net) {
+    if (!m_hasNet) {
         return;
     }
     {
         const Lock lock(m_mutex);
         stepOf(ticket) = {Stage::queued, ticket, 0.0F};
-        if (m_arena) {
+        if (m_helpers.threads() > 0) {
             m_queue.push_back(ticket.worker);
         }
     }
@@ -53,7 +34,7 @@ void StepPool::add(const StepTicket& ticket)
 
 float StepPool::take(const StepTicket& ticket)
 {
-    if (!m_net) {
+    if (!m_hasNet) {
         return m_cluster.computeStep(ticket, nullptr);
     }
     const Lock lock(m_mutex);
@@ -73,6 +54,7 @@ void StepPool::finish(Step& step)
             m_changed.wait(m_mutex);
         }
     }
+    m_helpers.throwIfFailed();
 }
 
 void StepPool::computeAll()
@@ -118,6 +100,7 @@ void StepPool::enqueue(Scheduler::Job job)
 
 void StepPool::runPendingWork()
 {
+    m_helpers.throwIfFailed();
     const Lock lock(m_mutex);
     if (!runNext(ownSlot())) {
         m_changed.waitFor(m_mutex, std::chrono::milliseconds(2));
@@ -156,7 +139,7 @@ void StepPool::compute(Step& step, nn::ExecutionSlot* slot)
     float loss = 0.0F;
     {
         const ScopedUnlock meanwhile(m_mutex);
-        loss = m_cluster.computeStep(ticket, slot);
+        m_helpers.attempt([&] { loss = m_cluster.computeStep(ticket, slot); });
     }
     step.loss = loss;
     step.stage = Stage::done;
@@ -165,41 +148,21 @@ void StepPool::compute(Step& step, nn::ExecutionSlot* slot)
 
 void StepPool::enqueueHelperTask()
 {
-    if (!m_arena) {
-        return;
+    if (m_helpers.threads() > 0) {
+        m_helpers.enqueue([this] {
+            nn::ExecutionSlot* slot = m_slots.at(Executor::threadIndex());
+            const Lock lock(m_mutex);
+            runNext(slot);
+        });
     }
-    {
-        const Lock lock(m_mutex);
-        ++m_helperTasks;
-    }
-    m_arena->enqueue(OrderedTask([this] {
-        m_mutex.lock();
-        m_mutex.unlock();  // Synchronizes with the previous user of this slot.
-        nn::ExecutionSlot* slot = helperSlot();
-        const Lock lock(m_mutex);
-        runNext(slot);
-        if (--m_helperTasks == 0) {
-            m_changed.notifyAll();
-        }
-    }));
 }
 
 nn::ExecutionSlot* StepPool::ownSlot()
 {
-    if (m_net && !m_ownSlot) {
-        prepareThread();
-        m_ownSlot = std::make_unique<nn::ExecutionSlot>(m_net);
+    if (m_hasNet && !std::exchange(m_hasLowPriority, true)) {
+        platform::lowerThreadPriority();
     }
-    return m_ownSlot.get();
-}
-
-nn::ExecutionSlot* StepPool::helperSlot()
-{
-    auto& slot = m_helperSlots[std::size_t(tbb::this_task_arena::current_thread_index())];
-    if (!slot) {
-        slot = std::make_unique<nn::ExecutionSlot>(m_net);
-    }
-    return slot.get();
+    return m_slots.at(m_threads);
 }
 
 }  // namespace gossip

@@ -1,32 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/executor.h"
 #include "engine/core/mutex.h"
+#include "engine/run/clocks/execution_slots.h"
 #include "engine/run/clocks/scheduler.h"
-
-#include <tbb/global_control.h>
-#include <tbb/task_arena.h>
 
 #include <deque>
 #include <memory>
-#include <optional>
 #include <vector>
 
 namespace gossip {
 
-class ThreadSetup;
-
 /// Computes the gradients of steps in progress on a thread pool while the owning thread continues. The owner adds a
 /// step when it starts and takes its loss when it ends; while the result is not ready, the owner computes that step or
-/// another one itself. The owner counts as one of the threads, and TBB supplies the rest. With one thread, each step is
-/// computed when it is taken.
+/// another one itself. The owner counts as one of the threads, and an Executor has the rest. With one thread, each step
+/// is computed when it is taken.
 ///
 /// Threading: only the owning thread may call the members. The destructor waits for running computations.
 class StepPool {
 public:
     /// \param net  If null, steps are assumed to be cheap and are computed when they are taken.
     StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads);
-    ~StepPool();
 
     void add(const StepTicket& ticket);
     /// Waits until the step's gradient is computed and returns its loss.
@@ -42,6 +37,7 @@ public:
     void enqueue(Scheduler::Job job);
     /// Runs one job or step, or waits briefly for the threads that are running them.
     void runPendingWork();
+    void waitUntilIdle() { m_helpers.wait(); }
     [[nodiscard]] int threads() const { return m_threads; }
 
 private:
@@ -58,10 +54,9 @@ private:
     void compute(Step& step, nn::ExecutionSlot* slot) GOSSIP_REQUIRES(m_mutex);
     void enqueueHelperTask();
     nn::ExecutionSlot* ownSlot();
-    nn::ExecutionSlot* helperSlot();
 
     Cluster& m_cluster;
-    std::shared_ptr<const nn::Net> m_net;
+    const bool m_hasNet;
     const int m_threads;
 
     mutable Mutex m_mutex;
@@ -70,13 +65,10 @@ private:
     std::deque<int>
         m_queue GOSSIP_GUARDED_BY(m_mutex);  // Workers whose step was added; some may have been taken since.
     std::deque<Scheduler::Job> m_jobs GOSSIP_GUARDED_BY(m_mutex);
-    int m_helperTasks GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of tasks in the arena.
 
-    std::unique_ptr<nn::ExecutionSlot> m_ownSlot;
-    std::vector<std::unique_ptr<nn::ExecutionSlot>> m_helperSlots;  // Each is used by only one arena thread.
-    std::optional<tbb::global_control> m_parallelism;
-    std::optional<tbb::task_arena> m_arena;  // Empty with a single thread.
-    std::unique_ptr<ThreadSetup> m_threadSetup;
+    bool m_hasLowPriority = false;
+    ExecutionSlots m_slots;
+    Executor m_helpers;  // Declared last, so that its tasks end before the other members are destroyed.
 };
 
 }  // namespace gossip

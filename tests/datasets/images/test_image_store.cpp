@@ -204,8 +204,8 @@ void TestImageStore::colorIsProposedFromWhatIsThere()
     QCOMPARE(decoded(files, importOptions).shape.channels, 1);
 }
 
-/// Each file needs more than half of the memory budget, so only one can be decoded at a time.
-void TestImageStore::concurrentDecodingUsesBoundedMemory()
+/// Passes files of \p fileBytes through a pool that has 100 bytes per core.
+int mostDecodesAtOnce(std::size_t fileBytes)
 {
     std::atomic<int> activeDecodes = 0;
     std::atomic<int> peakDecodes = 0;
@@ -218,12 +218,17 @@ void TestImageStore::concurrentDecodingUsesBoundedMemory()
             --activeDecodes;
         },
         100);
-    const std::size_t bytes = 60 * std::size_t(threadBudget());
     for (std::size_t number = 0; number < 4; ++number) {
-        decodePool.add(number, std::vector<std::uint8_t>(bytes));
+        decodePool.add(number, std::vector<std::uint8_t>(fileBytes));
     }
     decodePool.finish();
-    QCOMPARE(int(peakDecodes), 1);
+    return peakDecodes;
+}
+
+/// Each file needs more than half of the memory budget, so only one can be decoded at a time.
+void TestImageStore::concurrentDecodingUsesBoundedMemory()
+{
+    QCOMPARE(mostDecodesAtOnce(60 * std::size_t(threadBudget())), 1);
 }
 
 void TestImageStore::cameraDataAreScaledByTheirOwnRange()
@@ -487,15 +492,8 @@ void TestImageStore::severalProgramsMayOpenTheSameSource()
 
 void TestImageStore::decodingUsesOnlyTheThreadsGrantedAndAskedFor()
 {
-    const auto threadsOfAPool = [] {
-        const auto threads = [] { return QDir(QStringLiteral("/proc/self/task")).entryList(); };
-        const QStringList before = threads();
-        const datasets::DecodePool decodePool([](std::size_t, const std::vector<std::uint8_t>&) {});
-        return int(std::ranges::count_if(threads(), [&](const QString& id) { return !before.contains(id); }));
-    };
-    std::thread([] {}).join();  // ThreadSanitizer starts a thread of its own with the first one.
     limitThreadBudget(1);
-    const int whenAsked = threadsOfAPool();
+    const int whenAsked = mostDecodesAtOnce(1);
     limitThreadBudget(0);
     QCOMPARE(whenAsked, 1);
 
@@ -504,7 +502,7 @@ void TestImageStore::decodingUsesOnlyTheThreadsGrantedAndAskedFor()
         cpu_set_t one{};
         CPU_SET(sched_getcpu(), &one);
         sched_setaffinity(0, sizeof(one), &one);
-        whenGranted = threadsOfAPool();
+        whenGranted = mostDecodesAtOnce(1);
     }).join();
     QCOMPARE(whenGranted, 1);
 }

@@ -9,14 +9,14 @@ namespace gossip {
 /// Global, so that it predates every thread pool. ThreadSanitizer could not see the construction of a member either.
 inline std::atomic<unsigned> orderedTasks{0};
 
-/// Wraps a function enqueued in TBB with an explicit happens-before edge from the enqueuing thread, covering its
-/// captures. TBB guarantees this too, but inside a library that ThreadSanitizer cannot see into, which would cause
-/// false reports.
+/// Wraps a function that TBB or Qt passes to another thread with an explicit happens-before edge, which covers its
+/// captures. The libraries guarantee this too, but ThreadSanitizer cannot see into them, and no suppression is narrow
+/// enough, because the false reports would be about whatever the function touches.
 template <typename Function>
 class OrderedTask {
 public:
     explicit OrderedTask(Function function) : m_function(std::move(function)) {}
-    /// TBB copies the function into its task, so the release must come after that copy.
+    /// The library copies the function, so the release must come after that copy.
     OrderedTask(const OrderedTask& other) : m_function(other.m_function)
     {
         orderedTasks.fetch_add(1, std::memory_order_release);
