@@ -16,8 +16,8 @@ template <typename Function>
 class OrderedTask {
 public:
     explicit OrderedTask(Function function) : m_function(std::move(function)) {}
-    /// The library copies the function, so the release must come after that copy.
-    OrderedTask(const OrderedTask& other) : m_function(other.m_function)
+    /// The library moves the function into its queue, so the release must come after that move.
+    OrderedTask(OrderedTask&& other) noexcept : m_function(std::move(other.m_function))
     {
         orderedTasks.fetch_add(1, std::memory_order_release);
     }

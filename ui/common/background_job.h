@@ -1,25 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/mutex.h"
-
 #include <QObject>
 #include <QString>
-#include <QTimer>
 
 #include <functional>
-#include <optional>
 #include <stop_token>
 #include <thread>
-#include <vector>
 
 namespace gossip::ui {
 
 /// Runs one task at a time on a background thread, so that the GUI never blocks on file access or evaluations. No other
 /// class of the window starts a thread.
-///
-/// A task leaves its results under a mutex, and a timer on the GUI thread collects them. Tasks must not use queued
-/// calls or signals instead, because ThreadSanitizer cannot see how Qt synchronizes those.
 ///
 /// Threading: the object lives on the GUI thread. Only post() may be called from the task.
 /// Ownership: the destructor asks a running task to stop, waits for it and discards its undelivered callbacks. Declare
@@ -36,7 +28,7 @@ public:
     /// A task that returns early when its token is stopped. Its completion is delivered in that case too.
     using CancelableWork = std::function<Completion(const std::stop_token&)>;
 
-    explicit BackgroundJob(QObject* parent = nullptr);
+    using QObject::QObject;
 
     /// Starts \p work, or returns false if another task is still running. If no thread can be created, the task runs on
     /// the calling thread.
@@ -48,7 +40,7 @@ public:
     /// Stops the token of the latest task, even if that task has already returned. Does not wait.
     void requestStop() { m_thread.request_stop(); }
     /// Returns true from the start of a task until just before its completion is called.
-    [[nodiscard]] bool isBusy() const { return m_timer.isActive(); }
+    [[nodiscard]] bool isBusy() const { return m_isBusy; }
 
     /// Lets the running task report progress or partial results. The callbacks run on the GUI thread, in the order in
     /// which they were posted and before the completion.
@@ -59,15 +51,9 @@ Q_SIGNALS:
 
 private:
     void setBusy(bool busy);
-    void setCompletion(Completion completion);
-    [[nodiscard]] std::vector<std::function<void()>> takePosted();
-    [[nodiscard]] std::optional<Completion> takeCompletion();
-    void deliver();
+    void postCompletion(Completion completion);
 
-    QTimer m_timer;  ///< Calls deliver() while the job is busy.
-    Mutex m_mutex;
-    std::vector<std::function<void()>> m_posted GOSSIP_GUARDED_BY(m_mutex);
-    std::optional<Completion> m_completion GOSSIP_GUARDED_BY(m_mutex);  ///< Set when the task has returned.
+    bool m_isBusy = false;
     std::jthread m_thread;  // Declared last, so that the thread is joined before the other members are destroyed.
 };
 
