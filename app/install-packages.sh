@@ -26,7 +26,7 @@ packages=(
     libgl-dev
     libdnnl-dev libtbb-dev nlohmann-json3-dev libcli11-dev libeigen3-dev
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
-    libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev
+    libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev libxxhash-dev
     libtiff-dev                                         # TIFF images
     libexpat1-dev                                       # Excel workbooks
     libcurl4-openssl-dev ca-certificates                # downloading the pretrained backbone

@@ -9,12 +9,12 @@ gossip_add_module(gossip_datasets_builtin builtin HOT
     MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_tables tables tables/formats
     MODULES gossip_datasets_io
-    LIBRARIES gossip::utf8proc)
+    LIBRARIES gossip::utf8proc gossip::xxhash)
 gossip_add_module(gossip_datasets_folders folders
     MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_images images images/lists HOT
     MODULES gossip_datasets_tables gossip_datasets_folders
-    LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB)
+    LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB gossip::xxhash)
 gossip_add_module(gossip_datasets_import import HOT
     MODULES gossip_datasets_images)
 gossip_add_module(gossip_datasets_catalog catalog inference

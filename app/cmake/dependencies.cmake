@@ -43,6 +43,7 @@ target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
 # Debian's libzip-config.cmake fails unless libzip's command-line tools are installed too.
 gossip_import_library(zip zip.h zip)
 
+gossip_import_library(xxhash xxhash.h xxhash)
 gossip_import_library(gsl gsl/gsl_cdf.h gsl gslcblas)
 gossip_import_library(sodium sodium.h sodium)
 gossip_import_library(utf8proc utf8proc.h utf8proc)

@@ -30,5 +30,6 @@ dependencies:
   - onednn=*=omp*   # The engine sets the number of threads through OpenMP.
   - spdlog>=1.12    # Older builds bring their own copy of fmt.
   - tbb-devel
+  - xxhash
   - zeromq
   - zlib

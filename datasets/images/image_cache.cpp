@@ -32,7 +32,7 @@ constexpr const char* kPartialCacheExtension = ".part";
 
 /// Header of a cache file. It is followed by `textBytes` of JSON, the pixels, and a CRC-32 of all preceding bytes.
 struct CacheHeader {
-    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '7'};
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '8'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
     std::uint64_t textBytes = 0;

@@ -35,7 +35,7 @@ double lumaOf(double red, double green, double blue, PixelType type)
     return green + 0.299 * (red - green) + 0.114 * (blue - green);
 }
 
-/// Hashes values, as 16-bit numbers if they are such, because remembered test sets refer to those hashes.
+/// Hashes values, as 16-bit numbers if they are such, which leaves a quarter of the bytes to hash.
 void hashPixelValues(FastHash& hash, Planes values, PixelType type, std::vector<std::uint16_t>& buffer)
 {
     if (!isRoundedType(type)) {

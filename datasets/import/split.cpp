@@ -259,7 +259,8 @@ void holdOutValidation(std::span<Sample> samples, std::vector<SplitUnit> units, 
 
 std::uint64_t samplingRank(std::string_view name, std::uint64_t seed)
 {
-    // FNV-1a followed by the SplitMix64 finalizer.
+    // This is FNV-1a with the SplitMix64 finalizer. Another hash would move images that existing models were trained on
+    // into the test set.
     std::uint64_t hash = 0xCBF29CE484222325U ^ (seed * 0x9E3779B97F4A7C15U);
     for (const char c : name) {
         hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/checksum.h"
 
+#include <fmt/format.h>
 #include <zlib.h>
-
-#include <array>
-#include <cstdio>
 
 namespace gossip {
 
@@ -18,9 +16,7 @@ std::uint32_t checksum(std::string_view bytes, std::uint32_t previous)
 
 std::string formatChecksum(std::uint32_t sum)
 {
-    std::array<char, 9> digits{};
-    std::snprintf(digits.data(), digits.size(), "%08x", unsigned(sum));
-    return digits.data();
+    return fmt::format("{:08x}", sum);
 }
 
 }  // namespace gossip

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/format.h"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <ctime>
 
 namespace gossip {
 
@@ -129,6 +131,11 @@ std::string formatBytes(double bytes)
 std::string formatBytesIn(double bytes, ByteUnit unit)
 {
     return formatFixed(bytes / unit.bytes, unit.bytes > 1.0 ? 1 : 0) + " " + unit.name;
+}
+
+std::string formatUtcNow(const std::string& pattern)
+{
+    return fmt::format(fmt::runtime("{:" + pattern + "}"), fmt::gmtime(std::time(nullptr)));
 }
 
 }  // namespace gossip

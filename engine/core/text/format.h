@@ -50,4 +50,7 @@ ByteUnit byteUnit(double bytes);
 std::string formatBytes(double bytes);                   ///< "512 B", "47.0 MB"
 std::string formatBytesIn(double bytes, ByteUnit unit);  ///< In a given unit, for comparing amounts: "1250.0 MB".
 
+/// Returns the current UTC time in \p pattern, which has the fields of strftime(), such as "%F %T".
+std::string formatUtcNow(const std::string& pattern);
+
 }  // namespace gossip

@@ -1,34 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/utf8.h"
 
+#include <utf8proc.h>
+
 #include <algorithm>
+#include <array>
 
 namespace gossip {
 
 namespace {
-
-bool isContinuation(char byte)
-{
-    return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
-}
-
-/// Returns the sequence length that a lead byte announces, or 0 if the byte is not a valid lead byte.
-std::size_t sequenceLength(unsigned char first)
-{
-    if (first < 0x80U) {
-        return 1;
-    }
-    if (first < 0xC2U) {
-        return 0;
-    }
-    if (first < 0xE0U) {
-        return 2;
-    }
-    if (first < 0xF0U) {
-        return 3;
-    }
-    return first < 0xF5U ? 4 : 0;
-}
 
 struct DecodedCharacter {
     char32_t character = 0;
@@ -37,43 +17,19 @@ struct DecodedCharacter {
 
 DecodedCharacter decodeFirstCharacter(std::string_view text)
 {
-    const auto byte = static_cast<unsigned char>(text[0]);
-    const std::size_t length = sequenceLength(byte);
-    if (length == 0 || length > text.size()) {
-        return {};
-    }
-    char32_t character = length == 1 ? byte : byte & (0xFFU >> (length + 1));
-    for (std::size_t k = 1; k < length; ++k) {
-        if (!isContinuation(text[k])) {
-            return {};
-        }
-        character = (character << 6U) | (static_cast<unsigned char>(text[k]) & 0x3FU);
-    }
-    const bool overlong = (length == 3 && character < 0x800) || (length == 4 && character < 0x10000);
-    const bool surrogate = character >= 0xD800 && character <= 0xDFFF;
-    return overlong || surrogate || character > 0x10FFFF ? DecodedCharacter{} : DecodedCharacter{character, length};
+    utf8proc_int32_t character = 0;
+    const auto length =
+        utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &character);
+    return length > 0 ? DecodedCharacter{char32_t(character), std::size_t(length)} : DecodedCharacter{};
 }
 
 constexpr char32_t kReplacement = 0xFFFD;
 
 void appendUtf8(std::string& text, char32_t character)
 {
-    const auto tail = [&](unsigned shift) { text += static_cast<char>(0x80U | ((character >> shift) & 0x3FU)); };
-    if (character < 0x80) {
-        text += static_cast<char>(character);
-    } else if (character < 0x800) {
-        text += static_cast<char>(0xC0U | (character >> 6U));
-        tail(0);
-    } else if (character < 0x10000) {
-        text += static_cast<char>(0xE0U | (character >> 12U));
-        tail(6);
-        tail(0);
-    } else {
-        text += static_cast<char>(0xF0U | (character >> 18U));
-        tail(12);
-        tail(6);
-        tail(0);
-    }
+    std::array<utf8proc_uint8_t, 4> bytes{};
+    const auto length = utf8proc_encode_char(utf8proc_int32_t(character), bytes.data());
+    text.append(bytes.begin(), bytes.begin() + length);
 }
 
 }  // namespace

@@ -2,11 +2,11 @@
 #include "engine/remote/node/audit_log.h"
 
 #include "engine/core/system/files.h"
+#include "engine/core/text/format.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <limits>
@@ -14,20 +14,6 @@
 namespace gossip::distributed {
 
 namespace {
-
-/// Returns the current time in the form "2026-01-31T23:59:59Z".
-std::string auditTime()
-{
-    const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
-    const auto day = std::chrono::floor<std::chrono::days>(now);
-    const std::chrono::year_month_day date(day);
-    const std::chrono::hh_mm_ss time(now - day);
-    std::array<char, 80> text{};
-    std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02dZ", int(date.year()), unsigned(date.month()),
-                  unsigned(date.day()), int(time.hours().count()), int(time.minutes().count()),
-                  int(time.seconds().count()));
-    return text.data();
-}
 
 std::string auditLine(const AuditRecord& request, const std::string& time = {})
 {
@@ -135,7 +121,7 @@ Result<void> AuditLog::append(const AuditRecord& request)
 {
     constexpr std::size_t kMaxUnwrittenBytes = 1 << 20;
     if (m_unwritten.size() < kMaxUnwrittenBytes) {
-        m_unwritten += auditLine(request, auditTime());
+        m_unwritten += auditLine(request, formatUtcNow("%FT%TZ"));
     }
     return flush();
 }

@@ -2,12 +2,12 @@
 #include "engine/run/folder/summary_writer.h"
 
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/text/format.h"
 #include "engine/run/metrics/run_state_names.h"
 
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
-#include <cstdio>
 #include <filesystem>
 #include <string_view>
 #include <system_error>
@@ -34,21 +34,6 @@ std::string sanitizedFileName(const std::string& name)
     return result;
 }
 
-/// Returns the current UTC time in the form "20260131T235959Z".
-std::string utcStamp()
-{
-    using namespace std::chrono;
-    const auto now = floor<seconds>(system_clock::now());
-    const auto day = floor<days>(now);
-    const year_month_day date(day);
-    const hh_mm_ss time(now - day);
-    char stamp[40];
-    std::snprintf(stamp, sizeof(stamp), "%04d%02u%02uT%02d%02d%02dZ", int(date.year()), unsigned(date.month()),
-                  unsigned(date.day()), int(time.hours().count()), int(time.minutes().count()),
-                  int(time.seconds().count()));
-    return stamp;
-}
-
 }  // namespace
 
 std::string outcomeName(RunState outcome)
@@ -63,7 +48,7 @@ std::string warningName(RunWarning warning)
 
 std::string defaultRunFolder(const Scenario& scenario)
 {
-    return "runs/" + sanitizedFileName(scenario.name) + "-" + utcStamp();
+    return "runs/" + sanitizedFileName(scenario.name) + "-" + formatUtcNow("%Y%m%dT%H%M%SZ");
 }
 
 std::string FolderReservation::reserve(const std::string& wanted)
