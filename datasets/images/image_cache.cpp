@@ -42,14 +42,13 @@ struct CacheHeader {
     std::int32_t has16BitImages = 0;  ///< It takes four bytes, so that the header has no indeterminate padding.
 };
 
-fs::path cacheFilePath(const std::string& source)
+std::string cacheFileName(const std::string& source)
 {
     std::error_code unknown;
     const std::string place = fs::absolute(source, unknown).lexically_normal().string();
     FastHash hash;
     hash.add(std::as_bytes(std::span(place)));
-    const fs::path folder = cacheFolder();
-    return folder.empty() ? fs::path() : folder / (std::to_string(hash.value()) + kCacheExtension);
+    return std::to_string(hash.value()) + kCacheExtension;
 }
 
 /// Reads or writes a file while maintaining a running CRC-32.
@@ -227,7 +226,11 @@ Error cacheWriteError(const std::string& why)
 
 std::optional<DecodedImages> readImageCache(const std::string& source, std::uint64_t key, std::size_t files)
 {
-    const fs::path path = cacheFilePath(source);
+    const Result<fs::path> folder = cacheFolder();
+    if (!folder) {
+        return std::nullopt;
+    }
+    const fs::path path = *folder / cacheFileName(source);
     std::error_code missing;
     const std::uint64_t bytes = fs::file_size(path, missing);
     std::fstream file(path, std::ios::in | std::ios::binary);
@@ -248,15 +251,15 @@ std::optional<DecodedImages> readImageCache(const std::string& source, std::uint
 Result<void> writeImageCache(const std::string& source, std::uint64_t key, const DecodedImages& images,
                              std::uint64_t maxBytes)
 {
-    const fs::path path = cacheFilePath(source);
-    if (path.empty()) {
-        return cacheWriteError("HOME");
+    const Result<fs::path> folder = cacheFolder();
+    if (!folder) {
+        return cacheWriteError(folder.error().str());
     }
+    const fs::path path = *folder / cacheFileName(source);
     if (images.pixels.size() > maxBytes) {
         return cacheWriteError(std::make_error_code(std::errc::file_too_large).message());
     }
     std::error_code failure;
-    fs::create_directories(path.parent_path(), failure);
     // The name is random because two processes may write at once. No fsync is needed: the checksum detects a power
     // failure.
     const fs::path unfinished = path.string() + "." + std::to_string(std::random_device()()) + kPartialCacheExtension;

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <sstream>
 #include <string>
+#include <system_error>
 
 namespace gossip {
 
@@ -26,7 +27,7 @@ std::vector<fs::path> dataFolders()
     return {variableOrDefault("LOCALAPPDATA"), variableOrDefault("ProgramData")};
 }
 
-fs::path cacheFolder()
+static fs::path cacheLocation()
 {
     const fs::path own = variableOrDefault("LOCALAPPDATA");
     return own.empty() ? own : own / "gossiplab" / "cache";
@@ -47,7 +48,7 @@ std::vector<fs::path> dataFolders()
     return folders;
 }
 
-fs::path cacheFolder()
+static fs::path cacheLocation()
 {
     const fs::path own = variableOrDefault("XDG_CACHE_HOME");
     const fs::path home = variableOrDefault("HOME");
@@ -56,5 +57,16 @@ fs::path cacheFolder()
 }
 
 #endif
+
+Result<fs::path> cacheFolder()
+{
+    const fs::path folder = cacheLocation();
+    std::error_code failure;
+    fs::create_directories(folder, failure);
+    if (!failure) {
+        fs::permissions(folder, fs::perms::owner_all, failure);
+    }
+    return failure ? error(folder.empty() ? "HOME" : failure.message()) : Result<fs::path>(folder);
+}
 
 }  // namespace gossip

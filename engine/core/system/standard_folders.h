@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/result.h"
+
 #include <filesystem>
 #include <vector>
 
@@ -11,7 +13,8 @@ namespace gossip {
 /// See https://specifications.freedesktop.org/basedir-spec/latest/
 std::vector<std::filesystem::path> dataFolders();
 
-/// Returns this program's cache folder, which need not exist yet, or an empty path if there is none.
-std::filesystem::path cacheFolder();
+/// Returns the folder of all caches, after creating it and closing it to other users, because caches reveal the user's
+/// images. If that fails, nothing may be cached, and the error is the system's reason.
+Result<std::filesystem::path> cacheFolder();
 
 }  // namespace gossip

@@ -30,13 +30,14 @@ std::string withChecksum(std::string_view bytes)
 }  // namespace
 
 FeatureCache::FeatureCache(const Backbone& backbone, const ImageShape& images)
-    : m_folder(cacheFolder().empty() ? fs::path() : cacheFolder() / "features"),
-      m_settings(std::string(programVersion()) + " " + backbone.checksum + " " + std::to_string(images.height) + " " +
+    : m_settings(std::string(programVersion()) + " " + backbone.checksum + " " + std::to_string(images.height) + " " +
                  std::to_string(images.width) + "\n")
 {
-    std::error_code ignored;
-    fs::create_directories(m_folder, ignored);
-    fs::permissions(m_folder, fs::perms::owner_all, ignored);  // Features tell much about the images.
+    if (const Result<fs::path> caches = cacheFolder()) {
+        m_folder = *caches / "features";
+        std::error_code ignored;
+        fs::create_directory(m_folder, ignored);
+    }
 }
 
 fs::path FeatureCache::fileOf(std::span<const std::uint8_t> image) const

@@ -57,6 +57,7 @@ private Q_SLOTS:
     void fullDiskOnlyMeansNoCache();
     void leastRecentlyUsedSourcesAreEvicted();
     void severalProgramsMayOpenTheSameSource();
+    void onlyTheOwnerCanReadTheCache();
 
 private:
     [[nodiscard]] QDir cache() const { return QDir(m_folder->filePath(QStringLiteral("gossiplab"))); }
@@ -505,6 +506,18 @@ void TestImageStore::decodingUsesOnlyTheThreadsGrantedAndAskedFor()
         whenGranted = mostDecodesAtOnce(1);
     }).join();
     QCOMPARE(whenGranted, 1);
+}
+
+void TestImageStore::onlyTheOwnerCanReadTheCache()
+{
+    namespace fs = std::filesystem;
+    const fs::path folder = cache().path().toStdString();
+    QVERIFY(datasets::writeImageCache(kSource, 1, {}));
+    QVERIFY(fs::status(folder).permissions() == fs::perms::owner_all);
+
+    fs::permissions(folder, fs::perms::all);  // Version 1.0 left the folder open.
+    QVERIFY(!datasets::readImageCache(kSource, 2, 0));
+    QVERIFY(fs::status(folder).permissions() == fs::perms::owner_all);
 }
 
 QTEST_GUILESS_MAIN(TestImageStore)
