@@ -29,13 +29,16 @@ public:
         return m_data;
     }
 
-    /// Returns the cache key. It omits the partition and the label noise, which each run applies by itself.
+    /// Returns the settings that decide what is loaded for \p scenario.
     static std::string keyOf(const Scenario& scenario)
     {
+        return std::to_string(int(scenario.workload)) + keyOf(scenario.dataset) + scenario.model.backbone;
+    }
+    /// The key omits the partition and the label noise, which each run applies by itself.
+    static std::string keyOf(const DatasetSpec& dataset)
+    {
         Scenario loaded;
-        loaded.workload = scenario.workload;
-        loaded.dataset = scenario.dataset;
-        loaded.model.backbone = scenario.model.backbone;
+        loaded.dataset = dataset;
         loaded.dataset.partition = {};
         loaded.dataset.labelNoise = 0.0;
         loaded.dataset.labelNoiseByWorker.clear();

@@ -15,7 +15,6 @@ namespace gossip::ui {
 
 DataSession::DataSession(DatasetLoader& loader, QObject* parent)
     : QObject(parent),
-      m_loader(loader),
       m_import(kDefaultBackbone),
       m_study(loader)
 {
@@ -79,7 +78,6 @@ bool DataSession::openStudy(const QString& folder)
 
 void DataSession::startStudy()
 {
-    m_loader.store(m_import.found()->report.proposal.dataset, m_import.found()->data);
     addRecentFile(RecentKind::data, m_import.path());
     m_study.start(m_import.scenario());
     setStep(Step::result);

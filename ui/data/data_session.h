@@ -51,7 +51,6 @@ private:
     void onDataChanged();
     void offerToResumeOnPcs();
 
-    DatasetLoader& m_loader;
     ImportSession m_import;
     StudySession m_study;
     ModelChoice m_model{m_study};

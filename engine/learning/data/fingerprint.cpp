@@ -10,9 +10,15 @@ namespace gossip::data {
 
 namespace {
 
-constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, height and width"), GOSSIP_TEXT("classes"),
-                                        GOSSIP_TEXT("training data"), GOSSIP_TEXT("test data"),
-                                        GOSSIP_TEXT("backbone")};
+constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, height and width"),
+                                        GOSSIP_TEXT("classes"),
+                                        GOSSIP_TEXT("training data"),
+                                        GOSSIP_TEXT("test data"),
+                                        GOSSIP_TEXT("backbone"),
+                                        GOSSIP_TEXT("validation data"),
+                                        GOSSIP_TEXT("sites")};
+/// The value of a field that a dataset does not have.
+constexpr const char* kAbsent = "–";
 
 /// Formats a count and a checksum, e.g. "60000 (CRC 0a1b2c3d)".
 std::string formatCountAndChecksum(std::size_t count, std::uint32_t sum)
@@ -20,13 +26,38 @@ std::string formatCountAndChecksum(std::size_t count, std::uint32_t sum)
     return std::to_string(count) + " (CRC " + formatChecksum(sum) + ")";
 }
 
+/// Returns two bytes per number, little-endian on every processor.
+std::string portableBytes(const std::vector<std::uint16_t>& numbers)
+{
+    std::string bytes;
+    for (const std::uint16_t number : numbers) {
+        bytes += char(number & 0xFFU);
+        bytes += char(number >> 8U);
+    }
+    return bytes;
+}
+
+std::uint32_t checksumOfNames(const std::vector<std::string>& names)
+{
+    std::uint32_t sum = 0;
+    for (const std::string& name : names) {
+        sum = checksum(name + '\n', sum);
+    }
+    return sum;
+}
+
+std::string fingerprintOfSites(const Dataset& dataset)
+{
+    std::uint32_t sum = checksumOfNames(dataset.groupNames);
+    for (const LabeledSamples* split : {&dataset.train, &dataset.validation, &dataset.test}) {
+        sum = checksum(portableBytes(split->groups), sum);
+    }
+    return formatCountAndChecksum(dataset.groupNames.size(), sum);
+}
+
 std::string fingerprintOfSplit(const LabeledSamples& images)
 {
-    std::string labels;  // Two bytes per label, little-endian on every processor.
-    for (const std::uint16_t label : images.labels) {
-        labels += char(label & 0xFFU);
-        labels += char(label >> 8U);
-    }
+    const std::string labels = portableBytes(images.labels);
     const std::string_view pixels(reinterpret_cast<const char*>(images.pixels.data()), images.pixels.size());
     const std::string_view values(reinterpret_cast<const char*>(images.values.data()),
                                   images.values.size() * sizeof(float));
@@ -50,17 +81,14 @@ std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images)
 DatasetFingerprint::DatasetFingerprint(const Dataset& dataset)
 {
     const ImageShape& shape = dataset.shape;
-    std::string names;
-    for (const std::string& name : dataset.classNames) {
-        names += name + '\n';
-    }
     m_fields = {std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " +
                     std::to_string(shape.width),
-                formatCountAndChecksum(dataset.classNames.size(), checksum(names)), fingerprintOfSplit(dataset.train),
-                fingerprintOfSplit(dataset.test)};
-    if (dataset.features) {  // The features themselves are rounded differently on other processors.
-        m_fields.push_back(dataset.features->id);
-    }
+                formatCountAndChecksum(dataset.classNames.size(), checksumOfNames(dataset.classNames)),
+                fingerprintOfSplit(dataset.train), fingerprintOfSplit(dataset.test),
+                // The features themselves are rounded differently on other processors.
+                dataset.features ? dataset.features->id : kAbsent,
+                dataset.validation.count() > 0 ? fingerprintOfSplit(dataset.validation) : kAbsent,
+                dataset.groupNames.empty() ? kAbsent : fingerprintOfSites(dataset)};
 }
 
 Result<void> DatasetFingerprint::verifyMatches(const DatasetFingerprint& current, const std::string& folder) const
@@ -79,7 +107,9 @@ std::string DatasetFingerprint::str() const
 {
     std::string all;
     for (const std::string& each : m_fields) {
-        all += (all.empty() ? "" : ", ") + each;
+        if (each != kAbsent) {
+            all += (all.empty() ? "" : ", ") + each;
+        }
     }
     return all;
 }

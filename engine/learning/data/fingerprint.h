@@ -14,8 +14,8 @@ namespace gossip::data {
 /// Returns a 64-bit checksum of the pixels of each image, in the order of \p images. It is the same on every processor.
 std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images);
 
-/// Identifies a dataset by its contents, regardless of its location: sizes, class names and a CRC-32 of all samples and
-/// labels.
+/// Identifies a dataset by its contents, regardless of its location: sizes, class names and a CRC-32 of all samples,
+/// labels and sites. Nothing else decides whether two runs had the same data.
 class DatasetFingerprint {
 public:
     /// Creates the empty fingerprint of a run without data.

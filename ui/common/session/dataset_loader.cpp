@@ -1,32 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/session/dataset_loader.h"
 
-#include "datasets/import/import.h"
-#include "engine/run/scenario/parser.h"
-
-#include <string>
+#include "engine/experiment/dataset_cache.h"
 
 namespace gossip::ui {
 
-namespace {
-
-/// Returns a key for comparison: the JSON of the settings that determine which samples are loaded and how. Partitioning
-/// and label noise are left out because the engine applies them later.
-std::string datasetCacheKey(const gossip::DatasetSpec& spec)
-{
-    gossip::Scenario only;
-    only.dataset = spec;
-    only.dataset.partition = {};
-    only.dataset.labelNoise = 0.0;
-    only.dataset.labelNoiseByWorker.clear();
-    return gossip::toJson(only);
-}
-
-}  // namespace
-
 bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b)
 {
-    return datasetCacheKey(a) == datasetCacheKey(b);
+    return experiment::DatasetCache::keyOf(a) == experiment::DatasetCache::keyOf(b);
 }
 
 gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::DatasetSpec& spec,
@@ -65,7 +46,7 @@ void DatasetLoader::store(const gossip::DatasetSpec& spec, const gossip::Dataset
 {
     const Lock lock(m_mutex);
     m_spec = spec;
-    m_cached = dataset;
+    m_cached = spec.path.empty() ? dataset : nullptr;
 }
 
 }  // namespace gossip::ui

@@ -17,13 +17,11 @@ namespace gossip::ui {
 namespace {
 
 /// Loads the data, leaves it in \p loader for the runs, and plans the study. Blocks.
-Result<ExperimentPlan> loadAndPlanStudy(const Scenario& scenario, DatasetLoader& loader,
-                                        const datasets::LoadProgress& progress)
+Result<ExperimentPlan> loadAndPlanStudy(const Scenario& scenario, const datasets::LoadProgress& progress)
 {
     const auto loaded = datasets::loadWithWarnings(scenario.dataset, progress);
     GOSSIP_TRY(loaded);
-    loader.store(scenario.dataset, loaded->data);
-    const Result<DatasetPtr> withFeatures = loader.load(scenario, progress);
+    const Result<DatasetPtr> withFeatures = datasets::withFeatures(loaded->data, scenario.model, progress);
     GOSSIP_TRY(withFeatures);
     return planStudy(scenario, *withFeatures, datasets::doubtsAbout(loaded->report, scenario.dataset));
 }
@@ -51,9 +49,8 @@ void StudySession::start(const Scenario& scenario)
     if (const auto earlier = m_pricesByDataPath.find(m_dataPath); earlier != m_pricesByDataPath.end()) {
         m_unsavedPrices = earlier->second;
     }
-    m_experiment.planAndStart([studied = studyScenario(scenario), &loader = m_loader](const auto& progress) {
-        return loadAndPlanStudy(studied, loader, progress);
-    });
+    m_experiment.planAndStart(
+        [studied = studyScenario(scenario)](const auto& progress) { return loadAndPlanStudy(studied, progress); });
 }
 
 ProductionAssumptions StudySession::earlierPrices(const Scenario& scenario) const

@@ -410,9 +410,6 @@ void ClusterDialog::prepareStart()
     if (scenario.workload != gossip::Workload::training || scenario.dataset.path.empty()) {
         return confirmStart(nullptr);
     }
-    if (const gossip::DatasetPtr cached = m_lab.datasetLoader().cached(scenario.dataset)) {
-        return confirmStart(cached);
-    }
     const auto load = [this, spec = scenario.dataset](const std::stop_token& stop) mutable {
         const auto isWanted = [&stop](double) { return !stop.stop_requested(); };
         DatasetLoader& loader = m_lab.datasetLoader();
