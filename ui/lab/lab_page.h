@@ -47,7 +47,7 @@ public:
 
 Q_SIGNALS:
     void failed(const QString& message);
-    void exported(const QString& path);
+    void exported(const QString& path, const QStringList& warnings);
 
 protected:
     void showEvent(QShowEvent* event) override;

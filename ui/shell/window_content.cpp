@@ -68,7 +68,7 @@ void WindowContent::makePages()
     });
     connect(&m_sessions.yourData, &DataSession::pcsRequested, this,
             [this](const StudyOffer& offer) { ClusterDialog::showFor(m_sessions.lab, window(), offer); });
-    connect(m_dataPage, &DataPage::exported, this, &WindowContent::confirmSaved);
+    connect(m_dataPage, &DataPage::exported, this, [this](const QString& path) { confirmSaved(path); });
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {
         m_messageBar->hide();
@@ -83,7 +83,7 @@ void WindowContent::makeMenus(MainWindow& mainWindow, Language& language)
     connect(file, &FileMenu::exportsRequested, this, &WindowContent::fillExports);
     connect(file, &FileMenu::clusterRequested, this, &WindowContent::showCluster);
     connect(file, &FileMenu::quitRequested, &mainWindow, &QWidget::close);
-    connect(file, &FileMenu::saved, this, &WindowContent::confirmSaved);
+    connect(file, &FileMenu::saved, this, [this](const QString& path) { confirmSaved(path); });
     connect(file, &FileMenu::failed, m_messageBar, &MessageBar::showError);
     m_topRow->menuBar().addMenu(file);
     m_topRow->menuBar().addMenu(new ViewMenu(language, this));
@@ -149,9 +149,14 @@ void WindowContent::showCluster()
     ClusterDialog::showFor(m_sessions.lab, window());
 }
 
-void WindowContent::confirmSaved(const QString& path)
+void WindowContent::confirmSaved(const QString& path, const QStringList& warnings)
 {
-    m_messageBar->showNotice(tr("Saved to %1.").arg(QDir::toNativeSeparators(path)));
+    const QString saved = tr("Saved to %1.").arg(QDir::toNativeSeparators(path));
+    if (warnings.isEmpty()) {
+        m_messageBar->showNotice(saved);
+    } else {
+        m_messageBar->showError(saved + u' ' + warnings.join(u' '));
+    }
 }
 
 }  // namespace gossip::ui

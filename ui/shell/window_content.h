@@ -32,7 +32,7 @@ private:
     void fillExports(QMenu* menu);
     void showInLab(const Scenario& scenario);
     void showCluster();
-    void confirmSaved(const QString& path);
+    void confirmSaved(const QString& path, const QStringList& warnings = {});
 
     WindowSessions& m_sessions;
     TopRow* m_topRow;

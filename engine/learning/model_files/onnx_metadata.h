@@ -25,7 +25,7 @@ Metadata metadataOf(TrainedModel model);
 std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters = {});
 
 /// Returns a serialized `checksum` metadata entry to append to the ONNX file \p bytes. This works because fields
-/// appended to a Protocol BufferPool message become part of it.
+/// appended to a Protocol Buffers message become part of it.
 std::string checksumTrailer(std::string_view bytes);
 
 }  // namespace gossip::io

@@ -34,7 +34,7 @@ constexpr std::size_t kMaxModelFileBytes = sizeof(float) * nn::kMaxParameters + 
 constexpr std::size_t kMaxDims = 4;
 constexpr std::size_t kProducerSearchBytes = 32;  // The producer name must appear this close to the start of the file.
 
-/// Iterates over the fields of one Protocol BufferPool message without copying. The library's generated classes would
+/// Iterates over the fields of one Protocol Buffers message without copying. The library's generated classes would
 /// allocate an object for everything that a file claims to contain, about forty bytes for every two bytes of input.
 class ProtobufFieldReader {
 public:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Format: tensorflow/core/lib/io/record_writer.h (records) and tensorflow/core/util/event.proto (their contents). The
-// few fields are encoded by hand, because the linked Protocol BufferPool library does not include these message types.
+// few fields are encoded by hand, because the linked Protocol Buffers library does not include these message types.
 #include "engine/report/export/tensorboard_writer.h"
 
 #include "engine/core/system/atomic_file.h"
@@ -64,7 +64,7 @@ std::string tfRecord(const std::string& data)
     return length + masked(length) + data + masked(data);
 }
 
-/// Encodes the fields of one Protocol BufferPool message.
+/// Encodes the fields of one Protocol Buffers message.
 class ProtobufWriter {
 public:
     ProtobufWriter& integer(unsigned number, std::uint64_t value) { return tag(number, 0).varint(value); }

@@ -72,14 +72,11 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
                 Q_EMIT failed(engineText(written.error()));
                 return;
             }
-            Q_EMIT exported(path);
-            QStringList sentences{tr("Saved to %1.").arg(QDir::toNativeSeparators(path))};
+            QStringList warnings;
             for (const LocalizedText& note : *written) {
-                sentences << engineText(note);
+                warnings << engineText(note);
             }
-            if (!written->empty()) {
-                Q_EMIT failed(sentences.join(u' '));
-            }
+            Q_EMIT exported(path, warnings);
         };
     });
 }

@@ -29,8 +29,8 @@ public:
     void exportAs(Kind kind, std::shared_ptr<const LabRun> run);
 
 Q_SIGNALS:
-    void exported(const QString& path);
-    /// Also follows exported() if the file comes with a warning, for example that the model is partial.
+    /// \param warnings  What the user should know about the file, for example that the model is partial.
+    void exported(const QString& path, const QStringList& warnings);
     void failed(const QString& message);
 
 private:
