@@ -5,13 +5,14 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: app/install-packages.sh run|mpi|tarball|test [--list]
+usage: app/install-packages.sh run|mpi|tarball|test|full [--list]
 
   run     what building and running the lab needs
   mpi     the same, and OpenMPI for runs on a compute cluster
   tarball the same as run, and what app/packaging/make-tarball.sh needs
-  test    all that, and what tests and measurements need: Google Benchmark, locales, Python, PyTorch, clang,
-          and the checkers of the Debian package
+  test    the same as run, and what tests/run.sh needs
+  full    all that, and what tests/run.sh --full and the measurements need: PyTorch, clang, Google Benchmark, and the
+          checkers of the Debian package
   --list  only print the packages' names
 HELP
 }
@@ -58,7 +59,7 @@ install_packages() {
 
 what=${1:-}
 case "$what" in
-    run | mpi | tarball | test) ;;
+    run | mpi | tarball | test | full) ;;
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
@@ -66,15 +67,18 @@ esac
 if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
     packages+=(qt6-svg-plugins)
 fi
-if [[ $what == tarball || $what == test ]]; then
+if [[ $what == tarball || $what == full ]]; then
     packages+=(patchelf)
 fi
-if [[ $what == test ]]; then
-    packages+=(xvfb x11-utils)   # The window of the tarball opens on a real X server.
-    packages+=(libbenchmark-dev locales python3-openpyxl python3-venv python3-torch poppler-utils iproute2
-        clang clang-format clang-tidy libclang-rt-dev lld lintian appstream desktop-file-utils shared-mime-info bash-completion)
+if [[ $what == test || $what == full ]]; then
+    packages+=(clang-format lld locales python3-openpyxl python3-venv poppler-utils iproute2)
 fi
-if [[ $what == mpi || $what == test ]]; then
+if [[ $what == full ]]; then
+    packages+=(xvfb x11-utils)   # The window of the tarball opens on a real X server.
+    packages+=(libbenchmark-dev python3-torch clang clang-tidy libclang-rt-dev
+        lintian appstream desktop-file-utils shared-mime-info bash-completion)
+fi
+if [[ $what == mpi || $what == full ]]; then
     packages+=(openmpi-bin libopenmpi-dev)
 fi
 if [[ ${2:-} == --list ]]; then

@@ -115,7 +115,7 @@ verdict() {
 
 # try_package RECIPE...: the column of the package. Afterwards the system at hand is the second one.
 try_package() {
-    if ! { inside cmake --build --preset check --target deb && cp "$bare$source"/build/check/gossiplab_*.deb "$logs/$system.deb"; } >>"$log" 2>&1; then
+    if ! { inside cmake --build --preset release --target deb && cp "$bare$source"/build/release/gossiplab_*.deb "$logs/$system.deb"; } >>"$log" 2>&1; then
         echo "not made"
     elif ! { make_system "$@" && mkdir -p "$bare$source" && cp tests/try_package.sh "$logs/$system.deb" "$bare$source"; } >>"$log" 2>&1; then
         echo "not tried: debootstrap failed"
@@ -126,9 +126,9 @@ try_package() {
 
 # Two columns of the tests: what CTest counted, and the test functions that said why they could not run
 counts() {
-    local check=$bare$source/build/check failed all
-    if read -r failed all < <(sed -nE 's/.* ([0-9]+) tests failed out of ([0-9]+)$/\1 \2/p' "$check/ctest.log"); then
-        echo "$((all - failed)), $failed | $(grep -c '^SKIP' "$check/Testing/Temporary/LastTest.log" || true)"
+    local build=$bare$source/build/release failed all
+    if read -r failed all < <(sed -nE 's/.* ([0-9]+) tests failed out of ([0-9]+)$/\1 \2/p' "$build/ctest.log"); then
+        echo "$((all - failed)), $failed | $(grep -c '^SKIP' "$build/Testing/Temporary/LastTest.log" || true)"
     else
         echo "none ran | –"
     fi
@@ -164,8 +164,8 @@ for system in "${systems[@]}"; do
         continue
     fi
     built=$(verdict bash -ec "app/install-packages.sh run
-        cmake --preset check --log-level=WARNING
-        cmake --build --preset check --target gossiplab gossiplab-cli")
+        cmake --preset release --log-level=WARNING
+        cmake --build --preset release --target gossiplab gossiplab-cli")
     tested=$(verdict tests/run.sh)
     row="| $system | $(version libdnnl-dev) | $(version qt6-base-dev) | $(inside g++ -dumpfullversion) | $built | $tested | $(counts)"
     packed=$(try_package "${recipe[@]}")

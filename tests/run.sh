@@ -7,9 +7,10 @@ usage() {
     cat <<'HELP'
 usage: tests/run.sh [--full] [--stress]
 
-Without options: the format check, one optimized build, and every ordinary test.
+Without options: the format check, the build that app/start.sh makes too, and the quick tests with a few seeds each.
 
-  --full    also a build without unity, AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy, and ThreadSanitizer
+  --full    also all seeds, the packages, the exchange with PyTorch and the other slow tests; then a build without unity,
+            AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy, and ThreadSanitizer
   --stress  also the long tests (labels stress and fuzz) and the libFuzzer targets, which take hours
 HELP
 }
@@ -45,7 +46,7 @@ install_onnxruntime() {
 install_safetensors() {
     heading "safetensors"
     if ! { /usr/bin/python3 -m venv --system-site-packages build/venv-torch &&
-        build/venv-torch/bin/pip install --quiet safetensors==0.5.3; }; then
+        build/venv-torch/bin/pip install --quiet safetensors==0.5.3 && build/venv-torch/bin/python -c 'import safetensors.torch'; }; then
         echo "safetensors could not be installed from PyPI." >&2
         [[ -z ${CI:-} ]]
     fi
@@ -55,7 +56,7 @@ install_safetensors() {
 download_backbone() {
     heading "pretrained backbone"
     if ! XDG_DATA_HOME=$PWD/build/pretrained XDG_DATA_DIRS=$PWD/build/pretrained \
-        build/check/bin/gossiplab-cli models download resnet18 --yes --quiet; then
+        build/release/bin/gossiplab-cli models download resnet18 --yes --quiet; then
         [[ -z ${CI:-} ]]
     fi
 }
@@ -70,10 +71,14 @@ check_format() {
 }
 
 # build PRESET [CMAKE OPTION]...
+# A warning fails here and not through -Werror, so that users with other compilers can share the same build.
 build() {
     heading "build $1"
     cmake --preset "$1" --log-level=WARNING >/dev/null
-    cmake --build --preset "$@"
+    cmake --build --preset "$@" --parallel "$jobs" | tee "build/$1/build.log"
+    if grep ': warning: ' "build/$1/build.log" >&2; then
+        exit 1
+    fi
 }
 
 # run_tests PRESET [CTEST OPTION]...
@@ -89,21 +94,30 @@ run_tests() {
     fi
 }
 
-app/install-packages.sh test
+excluded=none
+if [[ $stress == no ]]; then
+    excluded='stress|fuzz'
+fi
+if [[ $full == yes || $stress == yes ]]; then
+    app/install-packages.sh full
+    install_safetensors
+    targets=(all benchmarks)
+else
+    app/install-packages.sh test
+    excluded+='|slow|package'
+    targets=(all)
+    export GOSSIP_TEST_SEEDS=${GOSSIP_TEST_SEEDS:-3}
+fi
+selection=(-LE "$excluded")
 install_onnxruntime
-install_safetensors
 if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
     export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
 fi
-selection=(-LE 'stress|fuzz')
-if [[ $stress == yes ]]; then
-    selection=()
-fi
 
 check_format
-build check
+build release --target gossiplab "${targets[@]}"   # Naming the window makes a missing Qt an error.
 download_backbone
-run_tests check "${selection[@]}"
+run_tests release "${selection[@]}"
 
 if [[ $stress == yes ]]; then
     build fuzz

@@ -113,8 +113,7 @@ private Q_SLOTS:
         const QString python = QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv-torch/bin/python");
         static const bool hasPyTorch = runProgram(python, {"-c", "import safetensors.torch"}).code == 0;
         if (!hasPyTorch) {
-            QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "PyTorch and safetensors are required in CI");
-            QSKIP("PyTorch or safetensors is not installed (tests/run.sh installs them): nothing was compared");
+            QSKIP("PyTorch or safetensors is not installed (tests/run.sh --full installs them): nothing was compared");
         }
         constexpr std::size_t kImages = 32;
         const LabeledSamples& images = stripes()->test;
