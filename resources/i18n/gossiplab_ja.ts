@@ -2834,22 +2834,6 @@
         <translation>Local SGDの平均にモーメンタムを加えた、通信頻度が低い場合向けの方式です。ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
     </message>
     <message>
-        <source>Partners</source>
-        <translation>交換相手</translation>
-    </message>
-    <message>
-        <source>Who a worker averages with: a new random partner in every round (pairs), or all of its neighbors in the topology (neighbours).</source>
-        <translation>「ランダムなペア」では、ラウンドごとに全PCの中から相手を選び直します。「隣接PC」では、トポロジー上で隣接するすべてのPCと交換します。</translation>
-    </message>
-    <message>
-        <source>GASLoC (variant)</source>
-        <translation>GASLoC型</translation>
-    </message>
-    <message>
-        <source>Uses DiLoCo&apos;s rounds and outer momentum, but each worker averages only with one random partner or with its neighbors. Traffic is low and there is no server, but partners wait for each other.</source>
-        <translation>DiLoCoと同様のラウンドとモーメンタムを使い、ランダムな1台または隣接PCとだけ平均します。通信量が少なくサーバーも不要ですが、相手との待ち合わせが生じます。</translation>
-    </message>
-    <message>
         <source>NoLoCo</source>
         <translation>NoLoCo</translation>
     </message>

@@ -73,38 +73,6 @@ ProtocolEntry diloco()
             }};
 }
 
-ProtocolEntry gasloc()
-{
-    const ParameterInfo partners{.key = "partners",
-                                 .minimum = 0,
-                                 .maximum = 1,
-                                 .defaultValue = 0,
-                                 .integer = true,
-                                 .unit = {},
-                                 .label = GOSSIP_TEXT("Partners"),
-                                 .help = GOSSIP_TEXT("Who a worker averages with: a new random partner in every round "
-                                                     "(pairs), or all of its neighbors in the topology (neighbours)."),
-                                 .choices = {"pairs", "neighbours"}};
-    return {{.id = "gasloc",
-             .label = GOSSIP_TEXT("GASLoC (variant)"),
-             .help = GOSSIP_TEXT(
-                 "Uses DiLoCo's rounds and outer momentum, but each worker averages only with one random partner or "
-                 "with its neighbors. Traffic is low and there is no server, but partners wait for each other."),
-             .source = "arXiv 2606.11081",
-             .parameters = withRobustAggregation(outerParameters(0.3, {partners})),
-             .reliable = true,
-             .needsFixedLinks = true},
-            [](const TrafficInputs& c) {
-                return Gasloc::Partners(int(c.parameters.at("partners"))) == Gasloc::Partners::pairs
-                           ? randomPairsTraffic(c)
-                           : trafficOf(c.neighbors / c.parameters.at("tau"), c.modelBytes);
-            },
-            [](const ProtocolSpec& spec, int workers) {
-                return makeGasloc(spec, workers, Gasloc::Partners(int(spec.parameters.at("partners"))),
-                                  Gasloc::Momentum::nesterov);
-            }};
-}
-
 ProtocolEntry noloco()
 {
     return {{.id = "noloco",
@@ -177,7 +145,7 @@ ProtocolEntry decoupled()
 
 std::vector<ProtocolEntry> outerStepEntries()
 {
-    return {diloco(), gasloc(), noloco(), decoupled()};
+    return {diloco(), noloco(), decoupled()};
 }
 
 }  // namespace gossip::protocol

@@ -74,7 +74,6 @@ class TestRecentProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theMeanFollowsTheOuterOptimiser();
-    void gaslocOnARingIsItsMatrixForm();
     void pairsShrinkTheSpreadAsPredicted();
     void epidemicsShrinkTheSpreadAsPredicted();
     void onlyTheOraclesEpidemicKeepsTheMean();
@@ -95,13 +94,7 @@ private Q_SLOTS:
 void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
 {
     constexpr int kTau = 3;
-    const std::vector<Settings> all = {
-        {"protocol.id=noloco"},
-        {"protocol.id=diloco"},
-        {"protocol.id=gasloc"},
-        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=erdos-renyi"},
-        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=star"},
-        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=one-peer-exponential"}};
+    const std::vector<Settings> all = {{"protocol.id=noloco"}, {"protocol.id=diloco"}};
     for (int seed = 1; seed <= seeds(6); ++seed) {
         for (Settings settings : all) {
             const int workers = 5 + seed;
@@ -119,22 +112,6 @@ void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
                 QVERIFY2(std::abs(mean - theta) < 1e-4, toJson(rig.scenario).c_str());
             }
         }
-    }
-}
-
-/// Compares with the whole matrix form, because the mean would be correct even without any mixing.
-void TestRecentProtocols::gaslocOnARingIsItsMatrixForm()
-{
-    const DriftingRig rig(onUnreliableLinks(
-        {"protocol.id=gasloc", "protocol.partners=neighbours", "topology.id=ring", "protocol.tau=1"}, 1));
-    const auto u = [&](int worker, int round) {
-        return round < 0 ? rig.at(worker, 0) : rig.at(worker % 8, round) + 0.7 * driftOf(worker % 8, round, 0);
-    };
-    for (int k = 0; k < 8 * 30; ++k) {
-        const auto [round, i] = std::div(k, 8);
-        const double expected =
-            (u(i + 7, round) + u(i, round) + u(i + 1, round)) / 3.0 + 0.3 * (u(i, round) - u(i, round - 1));
-        QVERIFY(std::abs(rig.at(i, round + 1) - expected) < 1e-4);
     }
 }
 
@@ -288,7 +265,7 @@ void TestRecentProtocols::relayCountsFreezeDuringAPartition()
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
-    for (const char* id : {"diloco", "gasloc", "noloco", "relay", "decoupled", "epidemic", "divshare"}) {
+    for (const char* id : {"diloco", "noloco", "relay", "decoupled", "epidemic", "divshare"}) {
         for (int seed = 1; seed <= seeds(5); ++seed) {
             const DriftingRig rig(
                 {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",
@@ -307,10 +284,7 @@ void TestRecentProtocols::afterFaultsAllAgreeAgain()
 
 void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
 {
-    const std::vector<Settings> all = {
-        {"protocol.id=relay"},
-        {"protocol.id=noloco", "protocol.tau=2"},
-        {"protocol.id=gasloc", "protocol.tau=1", "protocol.partners=neighbours", "topology.id=ring"}};
+    const std::vector<Settings> all = {{"protocol.id=relay"}, {"protocol.id=noloco", "protocol.tau=2"}};
     for (int seed = 1; seed <= seeds(30); ++seed) {
         for (Settings settings : all) {
             settings.insert(
@@ -336,9 +310,6 @@ void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
 
 void TestRecentProtocols::linksSlowerThanRoundsAndTimeoutsStillMix()
 {
-    const DriftingRig pairs(
-        {"workload=averaging", "protocol.id=gasloc", "protocol.tau=5", "network.latency_ms=1500", "stop.seconds=100"});
-    QVERIFY(squaredDistance(pairs.held[0].back(), pairs.held[1].back()) < 1e-3);
     const DriftingRig server({"protocol.id=decoupled", "protocol.tau=5", "protocol.outer_momentum=0.9",
                               "network.latency_ms=100", "workers.step_jitter=0.1", "stop.seconds=30"});
     QVERIFY(squaredNorm(server.held[0].back()) < 12 * 3000);  // At most a single random walk.

@@ -135,7 +135,7 @@ void TestAllocations::slowLinksHoldFewModels_data()
         QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // Requests and replies.
     }
     for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("divshare", 16), std::pair("relay", 2),
-                                         std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // Messages per round.
+                                         std::pair("decoupled", 8)}) {  // Messages per round.
         QTest::newRow(protocol) << protocol << 0.0 << 3 * each * kWorkers;
     }
     QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
