@@ -2834,14 +2834,6 @@
         <translation>Local SGDの平均にモーメンタムを加えた、通信頻度が低い場合向けの方式です。ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
     </message>
     <message>
-        <source>NoLoCo</source>
-        <translation>NoLoCo</translation>
-    </message>
-    <message>
-        <source>After each round of local steps, random pairs move toward their average with momentum. It sends one message per round and needs no all-reduce, but partners wait for each other.</source>
-        <translation>ラウンドごとにランダムなペアを組み、モーメンタムを付けて両者の平均に近づけます。送信は1ラウンドに1回で全体の平均は不要ですが、相手との待ち合わせが生じます。</translation>
-    </message>
-    <message>
         <source>Fraction of the workers that must send a fragment before the server merges it. If fewer are running, nothing is merged.</source>
         <translation>サーバーが断片を統合するために必要なPCの割合です。稼働中のPCがこれより少ないと統合されません。</translation>
     </message>

@@ -9,8 +9,7 @@
 namespace gossip {
 
 /// DiLoCo (Douillard et al.: "DiLoCo: Distributed Low-Communication Training of Language Models", arXiv 2311.08105):
-/// local SGD whose mean is passed through an OuterStep. It equals Gasloc on the complete graph, but computes the mean
-/// by ring all-reduce, which needs only 2/M of the traffic. Each worker keeps its own inner optimizer state.
+/// local SGD whose mean is passed through an OuterStep. Each worker keeps its own inner optimizer state.
 /// Matrix form: U = Θ + η (11ᵀX/M − Θ), Θ' = U + γ (U − U_before). Messages: as for LocalSgd.
 ///
 /// A worker that adopts another worker's parameters starts without outer momentum; the gap between its θ and the

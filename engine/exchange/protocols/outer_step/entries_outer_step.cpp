@@ -3,7 +3,6 @@
 #include "engine/exchange/protocols/entries.h"
 #include "engine/exchange/protocols/outer_step/decoupled.h"
 #include "engine/exchange/protocols/outer_step/diloco.h"
-#include "engine/exchange/protocols/outer_step/gasloc.h"
 
 #include <algorithm>
 
@@ -40,19 +39,6 @@ OuterStep outerStepOf(const ProtocolSpec& spec)
     return {spec.parameters.at("outer_rate"), spec.parameters.at("outer_momentum")};
 }
 
-std::unique_ptr<Protocol> makeGasloc(const ProtocolSpec& spec, int workers, Gasloc::Partners partners,
-                                     Gasloc::Momentum momentum)
-{
-    return std::make_unique<Gasloc>(
-        Gasloc::Options{int(spec.parameters.at("tau")), partners, momentum, workers, effectiveTimeout(spec)},
-        outerStepOf(spec));
-}
-
-ExpectedTraffic randomPairsTraffic(const TrafficInputs& c)
-{
-    return trafficOf(double(c.workers - c.workers % 2) / c.workers / c.parameters.at("tau"), c.modelBytes);
-}
-
 ProtocolEntry diloco()
 {
     return {{.id = "diloco",
@@ -70,22 +56,6 @@ ProtocolEntry diloco()
             [](const ProtocolSpec& spec, int workers) {
                 return std::make_unique<Diloco>(int(spec.parameters.at("tau")), outerStepOf(spec), workers,
                                                 effectiveTimeout(spec));
-            }};
-}
-
-ProtocolEntry noloco()
-{
-    return {{.id = "noloco",
-             .label = GOSSIP_TEXT("NoLoCo"),
-             .help = GOSSIP_TEXT(
-                 "After each round of local steps, random pairs move toward their average with momentum. It sends one "
-                 "message per round and needs no all-reduce, but partners wait for each other."),
-             .source = "Kolehmainen et al. 2025, arXiv 2506.10911",
-             .parameters = withRobustAggregation(outerParameters(0.5)),
-             .reliable = true},
-            randomPairsTraffic,
-            [](const ProtocolSpec& spec, int workers) {
-                return makeGasloc(spec, workers, Gasloc::Partners::pairs, Gasloc::Momentum::heavyBall);
             }};
 }
 
@@ -145,7 +115,7 @@ ProtocolEntry decoupled()
 
 std::vector<ProtocolEntry> outerStepEntries()
 {
-    return {diloco(), noloco(), decoupled()};
+    return {diloco(), decoupled()};
 }
 
 }  // namespace gossip::protocol

@@ -74,7 +74,6 @@ class TestRecentProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theMeanFollowsTheOuterOptimiser();
-    void pairsShrinkTheSpreadAsPredicted();
     void epidemicsShrinkTheSpreadAsPredicted();
     void onlyTheOraclesEpidemicKeepsTheMean();
     void oneFragmentIsEpidemicLearning();
@@ -94,35 +93,21 @@ private Q_SLOTS:
 void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
 {
     constexpr int kTau = 3;
-    const std::vector<Settings> all = {{"protocol.id=noloco"}, {"protocol.id=diloco"}};
     for (int seed = 1; seed <= seeds(6); ++seed) {
-        for (Settings settings : all) {
-            const int workers = 5 + seed;
-            settings.insert(settings.end(),
-                            {set("workers.count", workers), set("protocol.tau", kTau), "protocol.outer_momentum=0.6"});
-            const DriftingRig rig(onUnreliableLinks(settings, seed));
-            double theta = meanOver(workers, [](int worker) { return driftOf(worker, -1, 0); });
-            double velocity = 0.0;
-            for (int step = 0; step < 10 * kTau; step += kTau) {  // torch.optim.SGD(lr=0.7, momentum=0.6)
-                const double gradient =
-                    -kTau * meanOver(workers * kTau, [&](int k) { return driftOf(k / kTau, step + k % kTau, 0); });
-                velocity = 0.6 * velocity + gradient;
-                theta -= 0.7 * (settings[0] == all[0][0] ? velocity : gradient + 0.6 * velocity);
-                const double mean = meanOver(workers, [&](int worker) { return rig.at(worker, step + kTau); });
-                QVERIFY2(std::abs(mean - theta) < 1e-4, toJson(rig.scenario).c_str());
-            }
+        const int workers = 5 + seed;
+        const Settings settings = {"protocol.id=diloco", set("workers.count", workers), set("protocol.tau", kTau),
+                                   "protocol.outer_momentum=0.6"};
+        const DriftingRig rig(onUnreliableLinks(settings, seed));
+        double theta = meanOver(workers, [](int worker) { return driftOf(worker, -1, 0); });
+        double velocity = 0.0;
+        for (int step = 0; step < 10 * kTau; step += kTau) {  // torch.optim.SGD(lr=0.7, momentum=0.6)
+            const double gradient =
+                -kTau * meanOver(workers * kTau, [&](int k) { return driftOf(k / kTau, step + k % kTau, 0); });
+            velocity = 0.6 * velocity + gradient;
+            theta -= 0.7 * (gradient + 0.6 * velocity);
+            const double mean = meanOver(workers, [&](int worker) { return rig.at(worker, step + kTau); });
+            QVERIFY2(std::abs(mean - theta) < 1e-4, toJson(rig.scenario).c_str());
         }
-    }
-}
-
-void TestRecentProtocols::pairsShrinkTheSpreadAsPredicted()
-{
-    for (const double eta : {0.3, 0.7, 1.0}) {
-        const double measured =
-            contractionOf({"protocol.id=noloco", "protocol.outer_momentum=0", set("protocol.outer_rate", eta)});
-        const double expected = 1.0 - eta * (2.0 - eta) * 8.0 / 14.0;
-        qInfo("η %.1f: %.4f, expected %.4f", eta, measured, expected);
-        QVERIFY(std::abs(measured / expected - 1.0) < 0.03);
     }
 }
 
@@ -265,7 +250,7 @@ void TestRecentProtocols::relayCountsFreezeDuringAPartition()
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
-    for (const char* id : {"diloco", "noloco", "relay", "decoupled", "epidemic", "divshare"}) {
+    for (const char* id : {"diloco", "relay", "decoupled", "epidemic", "divshare"}) {
         for (int seed = 1; seed <= seeds(5); ++seed) {
             const DriftingRig rig(
                 {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",
@@ -284,7 +269,7 @@ void TestRecentProtocols::afterFaultsAllAgreeAgain()
 
 void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
 {
-    const std::vector<Settings> all = {{"protocol.id=relay"}, {"protocol.id=noloco", "protocol.tau=2"}};
+    const std::vector<Settings> all = {{"protocol.id=relay"}};
     for (int seed = 1; seed <= seeds(30); ++seed) {
         for (Settings settings : all) {
             settings.insert(

@@ -82,7 +82,6 @@ void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
              {"diloco", 0.7 / (1 - 0.9)},
              {"easgd", 0.9 / 8},
              {"eamsgd", 0.9 / 8},
-             {"noloco", 0.35 / (1 - 0.5)},
              {"decoupled", 0.7 / (1 - 0.5)}}) {  // Momentum amplifies an update.
         QTest::newRow(id) << weight;
     }
