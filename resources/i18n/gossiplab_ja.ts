@@ -1370,10 +1370,6 @@
         <translation>外側のモーメンタム</translation>
     </message>
     <message>
-        <source>Quorum</source>
-        <translation>クォーラム</translation>
-    </message>
-    <message>
         <source>Optimizer</source>
         <translation>オプティマイザー</translation>
     </message>
@@ -2832,26 +2828,6 @@
     <message>
         <source>Local SGD with an outer momentum step on the averaged update, designed for infrequent communication. Every round waits for the slowest worker, and one crash stalls all workers.</source>
         <translation>Local SGDの平均にモーメンタムを加えた、通信頻度が低い場合向けの方式です。ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
-    </message>
-    <message>
-        <source>Fraction of the workers that must send a fragment before the server merges it. If fewer are running, nothing is merged.</source>
-        <translation>サーバーが断片を統合するために必要なPCの割合です。稼働中のPCがこれより少ないと統合されません。</translation>
-    </message>
-    <message>
-        <source>Grace period</source>
-        <translation>猶予時間</translation>
-    </message>
-    <message>
-        <source>How long the server waits for the remaining workers once the quorum is reached.</source>
-        <translation>クォーラムに達したあと、サーバーが残りのPCを待つ時間です。</translation>
-    </message>
-    <message>
-        <source>Decoupled DiLoCo (variant)</source>
-        <translation>Decoupled DiLoCo型</translation>
-    </message>
-    <message>
-        <source>Workers send fragments to a server without waiting, and the server merges them once a quorum has arrived. It tolerates stragglers and crashed workers, but the server is a single point of failure.</source>
-        <translation>各PCは応答を待たずに断片をサーバーへ送信し、サーバーは必要数がそろった時点で統合します。低速PCやPCの停止には強い一方、サーバーが単一障害点になります。</translation>
     </message>
     <message>
         <source>Moving rate α</source>

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/rounding.h"
 #include "engine/exchange/protocols/entries.h"
-#include "engine/exchange/protocols/outer_step/decoupled.h"
 #include "engine/exchange/protocols/outer_step/diloco.h"
 
 #include <algorithm>
@@ -59,63 +57,11 @@ ProtocolEntry diloco()
             }};
 }
 
-DecoupledOptions decoupledOptions(const ProtocolSpec& spec, int workers)
-{
-    const auto& parameters = spec.parameters;
-    return {.tau = std::uint32_t(parameters.at("tau")),
-            .fragments = std::uint32_t(parameters.at("fragments")),
-            .quorum = std::max<std::size_t>(1, ceilWithTolerance(parameters.at("quorum") * workers)),
-            .graceS = parameters.at("grace_ms") * 1e-3,
-            .workers = workers,
-            .deliveryTimeoutS = effectiveTimeout(spec)};
-}
-
-ProtocolEntry decoupled()
-{
-    const ParameterInfo quorum{.key = "quorum",
-                               .minimum = 0.0,
-                               .maximum = 1.0,
-                               .defaultValue = 0.5,
-                               .unit = {},
-                               .label = GOSSIP_TEXT("Quorum"),
-                               .help = GOSSIP_TEXT("Fraction of the workers that must send a fragment before the "
-                                                   "server merges it. If fewer are running, nothing is merged.")};
-    const ParameterInfo grace{
-        .key = "grace_ms",
-        .minimum = 0,
-        .maximum = 60000,
-        .defaultValue = 50,
-        .unit = "ms",
-        .label = GOSSIP_TEXT("Grace period"),
-        .help = GOSSIP_TEXT("How long the server waits for the remaining workers once the quorum is reached.")};
-    return {{.id = "decoupled",
-             .label = GOSSIP_TEXT("Decoupled DiLoCo (variant)"),
-             .help = GOSSIP_TEXT(
-                 "Workers send fragments to a server without waiting, and the server merges them once a quorum has "
-                 "arrived. It tolerates stragglers and crashed workers, but the server is a single point of failure."),
-             .source = "arXiv 2604.21428",
-             .parameters = withRobustAggregation(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
-             .reliable = true,
-             .hasServer = true,
-             .family = ProtocolFamily::server,
-             .sendsFragments = true},
-            [](const TrafficInputs& c) {
-                return trafficOf(2.0 * c.parameters.at("fragments") / c.parameters.at("tau"),
-                                 c.modelBytes / c.parameters.at("fragments"));
-            },
-            [](const ProtocolSpec& spec, int workers) {
-                return std::make_unique<DecoupledLearner>(decoupledOptions(spec, workers));
-            },
-            [](const ProtocolSpec& spec, int workers) {
-                return std::make_unique<DecoupledServer>(decoupledOptions(spec, workers), outerStepOf(spec));
-            }};
-}
-
 }  // namespace
 
 std::vector<ProtocolEntry> outerStepEntries()
 {
-    return {diloco(), decoupled()};
+    return {diloco()};
 }
 
 }  // namespace gossip::protocol

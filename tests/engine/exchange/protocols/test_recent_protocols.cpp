@@ -17,7 +17,6 @@ using namespace gossip::test;
 namespace {
 
 using Settings = std::vector<std::string>;
-using Start = DriftingRig::Start;
 
 template <class Number>
 std::string set(const std::string& key, Number value)
@@ -79,14 +78,10 @@ private Q_SLOTS:
     void oneFragmentIsEpidemicLearning();
     void fragmentsHoldEveryNumberOnce();
     void fragmentsBeyondASlowLinksCapacityAreDropped();
-    void aFullQuorumIsDilocoBitForBit();
-    void aQuorumWaitsForItsGraceTimeOnly();
-    void learnersNeverWaitAndDriftApartWithoutTheirServer();
     void relayedMeansAreExactButLate();
     void relayCountsFreezeDuringAPartition();
     void afterFaultsAllAgreeAgain();
     void workersWithoutATimeoutDoNotDeadlock();
-    void linksSlowerThanRoundsAndTimeoutsStillMix();
     void aBudgetIsNeverExceeded();
 };
 
@@ -166,41 +161,6 @@ void TestRecentProtocols::fragmentsBeyondASlowLinksCapacityAreDropped()
     }
 }
 
-void TestRecentProtocols::aFullQuorumIsDilocoBitForBit()
-{
-    for (const int workers : {2, 7, 8, 13}) {
-        const DriftingRig ring({"protocol.id=diloco", "protocol.tau=4", set("workers.count", workers)}, Start::alike);
-        const DriftingRig server({"protocol.id=decoupled", "protocol.tau=4", set("workers.count", workers),
-                                  "protocol.quorum=1", "protocol.fragments=1", "protocol.outer_momentum=0.9"},
-                                 Start::alike);
-        QCOMPARE(ring.stepsOf(0), 100);
-        QVERIFY(ring.held == server.held);
-    }
-}
-
-void TestRecentProtocols::aQuorumWaitsForItsGraceTimeOnly()
-{
-    const auto merged = [](const char* grace, int reporters) {  // The last worker reports 25 ms late.
-        const DriftingRig rig({"workload=averaging", "protocol.id=decoupled", "workers.count=4",
-                               "workers.speed=[1,1,1,0.8]", "protocol.tau=10", "protocol.fragments=1",
-                               "protocol.outer_rate=1", "protocol.outer_momentum=0", grace});
-        return std::abs(rig.at(3, 13) - meanOver(reporters, [&](int worker) { return rig.at(worker, 0); })) < 1e-6;
-    };
-    QVERIFY(merged("protocol.grace_ms=20", 3));
-    QVERIFY(merged("protocol.grace_ms=30", 4));
-}
-
-void TestRecentProtocols::learnersNeverWaitAndDriftApartWithoutTheirServer()
-{
-    const DriftingRig rig(
-        {"protocol.id=decoupled", "protocol.tau=8", "network.jitter_ms=5", "network.loss=0.2", "stop.seconds=12",
-         R"(faults=[{"at_s": 1, "kind": "crash", "workers": [5, 6, 7]}, {"at_s": 4, "kind": "crash", "workers": ["server"], "for_s": 6}])"});
-    const auto apart = [&rig](std::size_t step) { return squaredDistance(rig.held[0][step], rig.held[1][step]); };
-    QCOMPARE(rig.stepsOf(0), 1200);
-    QVERIFY(apart(990) > 10.0 * apart(390));
-    QVERIFY(apart(990) > 10.0 * apart(1190));
-}
-
 void TestRecentProtocols::relayedMeansAreExactButLate()
 {
     constexpr int kNodes = 9;
@@ -250,7 +210,7 @@ void TestRecentProtocols::relayCountsFreezeDuringAPartition()
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
-    for (const char* id : {"diloco", "relay", "decoupled", "epidemic", "divshare"}) {
+    for (const char* id : {"diloco", "relay", "epidemic", "divshare"}) {
         for (int seed = 1; seed <= seeds(5); ++seed) {
             const DriftingRig rig(
                 {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",
@@ -291,13 +251,6 @@ void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
             }
         }
     }
-}
-
-void TestRecentProtocols::linksSlowerThanRoundsAndTimeoutsStillMix()
-{
-    const DriftingRig server({"protocol.id=decoupled", "protocol.tau=5", "protocol.outer_momentum=0.9",
-                              "network.latency_ms=100", "workers.step_jitter=0.1", "stop.seconds=30"});
-    QVERIFY(squaredNorm(server.held[0].back()) < 12 * 3000);  // At most a single random walk.
 }
 
 void TestRecentProtocols::aBudgetIsNeverExceeded()

@@ -63,26 +63,25 @@ void TestRobustAggregation::rulesByHand()
 void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
 {
     QTest::addColumn<double>("weight");  // The largest mixing weight of one message.
-    for (const auto& [id, weight] : std::vector<std::pair<const char*, double>>{
-             {"gosgd", 1.0},
-             {"gosgd-rr", 1.0},
-             {"push-sum", 1.0},
-             {"gossip-average", 0.5},
-             {"elastic-gossip", 0.5},
-             {"ad-psgd", 0.5},
-             {"epidemic", 0.5},
-             {"divshare", 0.5},
-             {"d-psgd", 0.5},
-             {"choco", 0.5},
-             {"gossip-pga", 1.0},
-             {"relay", 7.0 / 8},
-             {"allreduce", 1.0},
-             {"local-sgd", 1.0},
+    for (const auto& [id, weight] :
+         std::vector<std::pair<const char*, double>>{{"gosgd", 1.0},
+                                                     {"gosgd-rr", 1.0},
+                                                     {"push-sum", 1.0},
+                                                     {"gossip-average", 0.5},
+                                                     {"elastic-gossip", 0.5},
+                                                     {"ad-psgd", 0.5},
+                                                     {"epidemic", 0.5},
+                                                     {"divshare", 0.5},
+                                                     {"d-psgd", 0.5},
+                                                     {"choco", 0.5},
+                                                     {"gossip-pga", 1.0},
+                                                     {"relay", 7.0 / 8},
+                                                     {"allreduce", 1.0},
+                                                     {"local-sgd", 1.0},
 
-             {"diloco", 0.7 / (1 - 0.9)},
-             {"easgd", 0.9 / 8},
-             {"eamsgd", 0.9 / 8},
-             {"decoupled", 0.7 / (1 - 0.5)}}) {  // Momentum amplifies an update.
+                                                     {"diloco", 0.7 / (1 - 0.9)},
+                                                     {"easgd", 0.9 / 8},
+                                                     {"eamsgd", 0.9 / 8}}) {  // Momentum amplifies an update.
         QTest::newRow(id) << weight;
     }
 }
