@@ -24,8 +24,7 @@ enum class RandomPurpose : std::uint32_t {
     topology,
     speed,
     matching,
-    fragments,
-    search
+    search = 15  ///< The numbers select the streams, so they must not change.
 };
 
 /// Counter-based generator Philox4x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC 2011).

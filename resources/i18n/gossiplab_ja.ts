@@ -1358,10 +1358,6 @@
         <translation>氏名：______________________________&#x3000;&#x3000;日付：________________</translation>
     </message>
     <message>
-        <source>Fragments</source>
-        <translation>断片数</translation>
-    </message>
-    <message>
         <source>Outer learning rate</source>
         <translation>外側の学習率</translation>
     </message>
@@ -2722,8 +2718,8 @@
         <translation>送信先の台数s</translation>
     </message>
     <message>
-        <source>Number of random peers that each model or fragment is sent to.</source>
-        <translation>モデルまたはその断片を送信する、ランダムな相手の台数です。</translation>
+        <source>Number of random peers that each model is sent to.</source>
+        <translation>モデルを送る相手の数です。相手はランダムに選びます。</translation>
     </message>
     <message>
         <source>Epidemic Learning</source>
@@ -2742,18 +2738,6 @@
         <translation>「送信元ごと」では、各PCが隣接PCの中から選びます。「全体で調整」では、トポロジーに関係なく、全PCの受信数が同じになるように選びます。</translation>
     </message>
     <message>
-        <source>DivShare</source>
-        <translation>DivShare</translation>
-    </message>
-    <message>
-        <source>Splits the model into random fragments and sends each to different peers, dropping any that are not sent in time. No worker waits, and even a slow link reaches many peers.</source>
-        <translation>モデルをランダムな断片に分割して別々の相手に送信し、間に合わなかった断片は破棄します。待ち合わせがなく、低速な回線でも多くの相手に更新が届きます。</translation>
-    </message>
-    <message>
-        <source>DivShare (divshare) runs on one PC only: it schedules fragments by link bandwidth, which is unknown on a real network. Try epidemic.</source>
-        <translation>DivShare（divshare）は1台のPCでのみ実行できます。帯域幅に合わせて断片を送信する方式で、実際の回線では帯域幅を把握できないためです。epidemicをお試しください。</translation>
-    </message>
-    <message>
         <source>Gossip probability</source>
         <translation>ゴシップ確率</translation>
     </message>
@@ -2768,10 +2752,6 @@
     <message>
         <source>Local steps between communication rounds. More steps save bandwidth but let the models drift apart.</source>
         <translation>通信と通信の間に各PCが単独で学習するステップ数です。多いほど通信量が減り、モデルのばらつきが大きくなります。</translation>
-    </message>
-    <message>
-        <source>Number of fragments that a model is split into. Each is sent separately.</source>
-        <translation>モデルの分割数です。断片ごとに個別に送信します。</translation>
     </message>
     <message>
         <source>clip limits how far one message can move a model. This may not protect the training, because the other workers&apos; sums pass through the Byzantine worker.</source>

@@ -41,12 +41,6 @@ NetworkSpec Network::linkNow(int from, int to, double nowS) const
                                  : m_activeFaults->link(from, to);
 }
 
-double Network::secondsToSend(int from, int to, std::size_t bytes, double nowS) const
-{
-    const Lock lock(m_mutex);
-    return durationOn(linkNow(from, to, nowS), bytes);
-}
-
 Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isRemote)
 {
     const Lock lock(m_mutex);

@@ -34,8 +34,6 @@ public:
     Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false, NetworkTrace trace = {});
 
     [[nodiscard]] const NetworkTrace& networkTrace() const { return m_trace; }
-    /// Returns how long \p bytes would occupy the link at its current bandwidth [s].
-    [[nodiscard]] double secondsToSend(int from, int to, std::size_t bytes, double nowS) const;
 
     /// The timing and outcome of one transmission.
     struct Departure {

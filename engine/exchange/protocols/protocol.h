@@ -223,8 +223,6 @@ public:
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
     /// Returns the size that a message would have on the wire, including its header [bytes].
     [[nodiscard]] virtual std::size_t wireSize(const OutgoingMessage& outgoing) const = 0;
-    /// Returns how long a message would occupy its link at the current bandwidth [s].
-    [[nodiscard]] virtual double secondsToSend(const OutgoingMessage& outgoing) const = 0;
     /// Copies the message and returns immediately. The copy is handed to the network after the hook returns and is
     /// later delivered, lost or rejected. The scenario's compression and any corruption fault of this node are applied
     /// to the copy.

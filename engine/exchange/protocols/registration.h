@@ -67,8 +67,6 @@ namespace protocol {
 ParameterInfo exchangeProbability();
 /// The parameter `tau`: the number of local steps between two communication rounds.
 ParameterInfo localSteps(double defaultValue);
-/// The parameter `fragments`: the number of slices into which a model is cut.
-ParameterInfo fragmentCount(double defaultValue);
 /// Returns \p own followed by the parameters that configure NodeContext::robustify().
 std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own);
 /// Returns \p own followed by the parameters for clipping with a fixed radius. This is the only defense for protocols

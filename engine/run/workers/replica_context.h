@@ -46,11 +46,6 @@ public:
     {
         return payloadSize(outgoing) + kHeaderBytes;
     }
-    [[nodiscard]] double secondsToSend(const OutgoingMessage& outgoing) const override
-    {
-        requireNode(outgoing.to);
-        return m_nodes.network.secondsToSend(m_replica.id, outgoing.to, wireSize(outgoing), m_nowS);
-    }
     void send(const OutgoingMessage& outgoing) override;
     void applyCorruption(std::span<float> values) override;
     void robustify(const ReceivedModel& received, std::span<const float> own) override;

@@ -73,7 +73,7 @@ private Q_SLOTS:
 
     void aRefusedScenarioSaysWhatToSet()
     {
-        const std::string json = R"({"protocol": {"id": "divshare"}, "clock": "simulated"})";
+        const std::string json = R"({"protocol": {"id": "choco"}, "clock": "simulated"})";
         const std::vector<std::string> pcs = statusWith(std::vector(2, PcState::idle)).connectedNodes();
         const Result<Scenario> refused = makeDistributedScenario(*parseScenario(json), pcs);
         QVERIFY(!refused);

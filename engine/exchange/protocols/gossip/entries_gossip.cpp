@@ -4,7 +4,6 @@
 #include "engine/exchange/protocols/entries.h"
 #include "engine/exchange/protocols/gossip/ad_psgd.h"
 #include "engine/exchange/protocols/gossip/choco.h"
-#include "engine/exchange/protocols/gossip/divshare.h"
 #include "engine/exchange/protocols/gossip/elastic_gossip.h"
 #include "engine/exchange/protocols/gossip/gosgd.h"
 #include "engine/exchange/protocols/gossip/gosgd_round_robin.h"
@@ -317,7 +316,7 @@ ParameterInfo receiverCount()
             .integer = true,
             .unit = {},
             .label = GOSSIP_TEXT("Fan-out s"),
-            .help = GOSSIP_TEXT("Number of random peers that each model or fragment is sent to.")};
+            .help = GOSSIP_TEXT("Number of random peers that each model is sent to.")};
 }
 
 ProtocolEntry epidemic()
@@ -356,29 +355,6 @@ ProtocolEntry epidemic()
         }};
 }
 
-ProtocolEntry divShare()
-{
-    return {
-        {.id = "divshare",
-         .label = GOSSIP_TEXT("DivShare"),
-         .help = GOSSIP_TEXT("Splits the model into random fragments and sends each to different peers, dropping any "
-                             "that are not sent in time. No worker waits, and even a slow link reaches many peers."),
-         .source = "Biswas et al. 2025, arXiv 2410.12918",
-         .parameters = withRobustAggregation({localSteps(10), receiverCount(), fragmentCount(8)}),
-         .singleNodeReason = GOSSIP_TEXT("DivShare (divshare) runs on one PC only: it schedules fragments by link "
-                                         "bandwidth, which is unknown on a real network. Try epidemic.")},
-        [](const TrafficInputs& c) {
-            const double fragments = c.parameters.at("fragments");
-            return trafficOf(c.cappedNeighbors(c.parameters.at("receivers")) * fragments / c.parameters.at("tau"),
-                             c.modelBytes / fragments);
-        },
-        [](const ProtocolSpec& spec, int workers) {
-            const auto& parameters = spec.parameters;
-            return std::make_unique<DivShare>(int(parameters.at("tau")), int(parameters.at("receivers")),
-                                              int(parameters.at("fragments")), workers);
-        }};
-}
-
 }  // namespace
 
 ParameterInfo exchangeProbability()
@@ -404,18 +380,6 @@ ParameterInfo localSteps(double defaultValue)
             .label = GOSSIP_TEXT("Local steps τ"),
             .help = GOSSIP_TEXT(
                 "Local steps between communication rounds. More steps save bandwidth but let the models drift apart.")};
-}
-
-ParameterInfo fragmentCount(double defaultValue)
-{
-    return {.key = "fragments",
-            .minimum = 1,
-            .maximum = 64,
-            .defaultValue = defaultValue,
-            .integer = true,
-            .unit = {},
-            .label = GOSSIP_TEXT("Fragments"),
-            .help = GOSSIP_TEXT("Number of fragments that a model is split into. Each is sent separately.")};
 }
 
 std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
@@ -480,8 +444,7 @@ std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own)
 
 std::vector<ProtocolEntry> gossipEntries()
 {
-    return {gosgd(),   gosgdRoundRobin(), gossipAverage(), elasticGossip(), adPsgd(),
-            pushSum(), choco(),           epidemic(),      divShare()};
+    return {gosgd(), gosgdRoundRobin(), gossipAverage(), elasticGossip(), adPsgd(), pushSum(), choco(), epidemic()};
 }
 
 }  // namespace gossip::protocol

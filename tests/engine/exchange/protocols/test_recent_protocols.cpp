@@ -75,9 +75,6 @@ private Q_SLOTS:
     void theMeanFollowsTheOuterOptimiser();
     void epidemicsShrinkTheSpreadAsPredicted();
     void onlyTheOraclesEpidemicKeepsTheMean();
-    void oneFragmentIsEpidemicLearning();
-    void fragmentsHoldEveryNumberOnce();
-    void fragmentsBeyondASlowLinksCapacityAreDropped();
     void relayedMeansAreExactButLate();
     void relayCountsFreezeDuringAPartition();
     void afterFaultsAllAgreeAgain();
@@ -129,38 +126,6 @@ void TestRecentProtocols::onlyTheOraclesEpidemicKeepsTheMean()
     QVERIFY(left("protocol.draw=local") > 1e-2);
 }
 
-void TestRecentProtocols::oneFragmentIsEpidemicLearning()
-{
-    for (int seed = 1; seed <= seeds(5); ++seed) {
-        const DriftingRig whole(
-            {"protocol.id=epidemic", set("seed", seed), set("protocol.tau", seed), "topology.id=erdos-renyi"});
-        const DriftingRig parts({"protocol.id=divshare", set("seed", seed), set("protocol.tau", seed),
-                                 "topology.id=erdos-renyi", "protocol.fragments=1"});
-        QVERIFY(whole.held == parts.held);
-    }
-}
-
-void TestRecentProtocols::fragmentsHoldEveryNumberOnce()
-{
-    for (const int fragments : {5, 12, 64}) {  // Every worker receives every fragment, so the mean is exact.
-        const DriftingRig rig({"workload=averaging", "protocol.id=divshare", "protocol.tau=1", "protocol.receivers=7",
-                               set("protocol.fragments", fragments), "stop.seconds=0.025"});
-        QVERIFY(spreadAt(rig, 1) < 1e-10);
-    }
-}
-
-void TestRecentProtocols::fragmentsBeyondASlowLinksCapacityAreDropped()
-{
-    // A fragment of 80 bytes takes 20 ms: five of a round's twelve get through.
-    const DriftingRig rig({"protocol.id=divshare", "protocol.fragments=3", "protocol.receivers=4",
-                           "network.bandwidth_mbps=0.032", "stop.seconds=4.1"});
-    QCOMPARE(rig.stepsOf(0), 410);
-    QVERIFY2(std::abs(int(rig.sent().size()) - 8 * 200) < 80, qPrintable(QString::number(rig.sent().size())));
-    for (const MessageTrace& each : rig.sent()) {
-        QVERIFY(each.arrivesS - each.sentS < 0.0301);  // no queue grows at its sender
-    }
-}
-
 void TestRecentProtocols::relayedMeansAreExactButLate()
 {
     constexpr int kNodes = 9;
@@ -210,7 +175,7 @@ void TestRecentProtocols::relayCountsFreezeDuringAPartition()
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
-    for (const char* id : {"diloco", "relay", "epidemic", "divshare"}) {
+    for (const char* id : {"diloco", "relay", "epidemic"}) {
         for (int seed = 1; seed <= seeds(5); ++seed) {
             const DriftingRig rig(
                 {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",

@@ -139,7 +139,6 @@ void TestRegistration::invalidMessagesAndNodesAbort()
     QVERIFY(aborts(sendsOneValue({.content = MessageContent::model})));
     QVERIFY(aborts(sendsOneValue({.content = kPart, .mergePolicy = MergePolicy::bySum})));
     QVERIFY(aborts([](NodeContext& context) { (void)context.canReach(kWorkers); }));
-    QVERIFY(aborts([](NodeContext& context) { (void)context.secondsToSend({.to = kWorkers}); }));
     QVERIFY(aborts([](NodeContext& context) { context.recordMix(kWorkers, 0, 0.5); }));
 }
 

@@ -71,7 +71,6 @@ void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
                                                      {"elastic-gossip", 0.5},
                                                      {"ad-psgd", 0.5},
                                                      {"epidemic", 0.5},
-                                                     {"divshare", 0.5},
                                                      {"d-psgd", 0.5},
                                                      {"choco", 0.5},
                                                      {"gossip-pga", 1.0},
