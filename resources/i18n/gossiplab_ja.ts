@@ -2898,14 +2898,6 @@
         <translation>全PCで平均をとる間隔（ステップ数）です。1で毎ステップになります。</translation>
     </message>
     <message>
-        <source>RelaySGD</source>
-        <translation>RelaySGD</translation>
-    </message>
-    <message>
-        <source>Workers relay sums of models along a spanning tree, so each gets the exact average with a delay of a few steps. It handles non-IID data well, but neighbors wait for each other, and one crash or link failure splits the tree.</source>
-        <translation>モデルの合計を全域木に沿って中継し、各PCが数ステップ遅れで正確な平均を得る方式です。非IIDに強い一方、隣接PCとの待ち合わせがあり、PCの停止や回線の切断が1か所でもあると木が分断されます。</translation>
-    </message>
-    <message>
         <source>Simulated time [s]</source>
         <translation>シミュレーション時間［秒］</translation>
     </message>
@@ -7481,10 +7473,6 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
     <message>
         <source>Run failed</source>
         <translation>実行が異常終了しました</translation>
-    </message>
-    <message>
-        <source>Workers now included in its average: %1</source>
-        <translation>平均に含まれる台数：%1</translation>
     </message>
     <message>
         <source>network</source>

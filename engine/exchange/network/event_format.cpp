@@ -21,7 +21,7 @@ constexpr std::string_view kServerSubject = "server";
 constexpr std::string_view kNetworkSubject = "network";
 constexpr std::string_view kFaultEndSuffix = "-end";
 
-constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames = {
+constexpr std::array<std::pair<EventKind, std::string_view>, 15> kEventKindNames = {
     {{EventKind::started, "started"},
      {EventKind::paused, "paused"},
      {EventKind::resumed, "resumed"},
@@ -32,7 +32,6 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames
      {EventKind::rejoined, "rejoined"},
      {EventKind::diverged, "diverged"},
      {EventKind::rejected, "rejected"},
-     {EventKind::counted, "counted"},
      {EventKind::pcUp, "pc-up"},
      {EventKind::pcSilent, "pc-silent"},
      {EventKind::pcDead, "pc-dead"},
@@ -295,20 +294,11 @@ Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int
     return event;
 }
 
-Event makeCountedEvent(double nowS, int worker, int counted)
-{
-    return parseEvent(nowS, eventKindName(EventKind::counted), nodeText(worker), "workers=" + std::to_string(counted));
-}
-
 Event parseEvent(double timeS, const std::string& kind, std::string subject, std::string detail)
 {
     constexpr std::string_view kFrom = "from=";
     Event event{timeS, parseEventKind(kind), std::move(subject), std::move(detail)};
-    if (event.kind == EventKind::counted) {
-        event.worker = parseEventNode(event.subject);
-        event.counted = parseEventNode(std::string_view(event.detail).substr(event.detail.find('=') + 1));
-    } else if (event.kind == EventKind::rejoined || event.kind == EventKind::diverged ||
-               event.kind == EventKind::rejected) {
+    if (event.kind == EventKind::rejoined || event.kind == EventKind::diverged || event.kind == EventKind::rejected) {
         event.worker = parseEventNode(event.subject);
         event.from = event.detail.starts_with(kFrom)
                          ? parseEventNode(std::string_view(event.detail).substr(kFrom.size()))

@@ -26,8 +26,6 @@ bool isPcEvent(const Event& event);
 Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id);
 /// Creates the event for a fault that has expired or was ended by a command.
 Event makeFaultEndEvent(const FaultInstance& fault);
-/// Creates a `counted` event: from now on, the worker's parameters are the average over \p counted workers (RelaySGD).
-Event makeCountedEvent(double nowS, int worker, int counted);
 
 /// Creates a worker event of kind `rejoined`, `diverged` or `rejected`.
 /// \param from  The peer involved, if any.

@@ -30,7 +30,6 @@ enum class EventKind {
     rejoined,  ///< The detail is from=PEER or alone.
     diverged,
     rejected,  ///< The detail is from=SENDER. Only the first rejection per sender is reported.
-    counted,   ///< The detail is workers=N; see Event::counted.
 
     // Events about another PC have its name as their subject.
     pcUp,
@@ -58,9 +57,7 @@ struct Event {
     std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
     std::optional<int> worker = {};  ///< Worker events: the worker, or kServerNode for the server.
     std::optional<int> from = {};    ///< Worker events: the peer.
-    /// For EventKind::counted (RelaySGD): the number of workers that the worker averages over from now on.
-    std::optional<int> counted = {};
-    std::string unknownKind = {};  ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
+    std::string unknownKind = {};    ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
 };
 
 /// The value of ExchangeRow::to in a row that totals everything a node sent.

@@ -257,8 +257,6 @@ public:
     }
     /// Returns false if robustify() does nothing, so that callers can skip preparing its input.
     [[nodiscard]] virtual bool hasRobustAggregator() const = 0;
-    /// Logs an event stating that this worker's parameters are from now on the mean of \p workers models.
-    virtual void reportContributorCount(std::uint32_t workers) = 0;
     /// Records that a received model is being mixed in, for the staleness metric.
     /// \param senderStep  The message's ModelMessage::senderStep.
     /// \param share  Weight of that model in the result.

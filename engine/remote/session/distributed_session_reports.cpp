@@ -24,7 +24,7 @@ bool isValidMessageTime(double seconds)
 bool isWorkerEvent(const Event& event)
 {
     return event.worker && (event.kind == EventKind::rejoined || event.kind == EventKind::diverged ||
-                            event.kind == EventKind::rejected || (event.kind == EventKind::counted && event.counted));
+                            event.kind == EventKind::rejected);
 }
 
 template <class Item>
@@ -326,8 +326,7 @@ void DistributedSession::forwardToListener(const ObserverDetails& details)
     ClusterListener& listener = m_run->listener;
     const double nowS = m_run->scheduler.now();  // Use the time of arrival, so that events stay in order.
     for (const Event& event : details.events) {
-        listener.onEvent(event.counted ? makeCountedEvent(nowS, *event.worker, *event.counted)
-                                       : makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
+        listener.onEvent(makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
     }
     for (const MessageTrace& trace : details.messages) {
         listener.onMessage(trace);

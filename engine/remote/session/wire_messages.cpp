@@ -20,7 +20,7 @@ static void serialize(Archive& a, EventKind& v) { std::string name = eventKindNa
     if (a.isLoading()) { v = parseEventKind(name); } }
 static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
-static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from, v.counted); }
+static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }

@@ -3,7 +3,6 @@
 
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/network/compression.h"
-#include "engine/exchange/network/event_format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -142,11 +141,6 @@ void ReplicaContext::robustify(const ReceivedModel& received, std::span<const fl
     if (m_replica.aggregator) {
         m_replica.aggregator->apply(received, own);
     }
-}
-
-void ReplicaContext::reportContributorCount(std::uint32_t workers)
-{
-    m_nodes.listener.onEvent(makeCountedEvent(m_nowS, m_replica.id, int(workers)));
 }
 
 void ReplicaContext::suspend()

@@ -50,7 +50,6 @@ public:
     void applyCorruption(std::span<float> values) override;
     void robustify(const ReceivedModel& received, std::span<const float> own) override;
     [[nodiscard]] bool hasRobustAggregator() const override { return m_replica.aggregator != nullptr; }
-    void reportContributorCount(std::uint32_t workers) override;
     [[nodiscard]] int messagesInFlight() const override;
     void recordMix(int from, std::uint64_t senderStep, double share) override;
     void suspend() override;

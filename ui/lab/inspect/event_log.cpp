@@ -82,7 +82,6 @@ QString loggedEventKindText(const Event& event)
         return EventLog::tr("Run failed");
     case EventKind::unknown:
     case EventKind::fault:
-    case EventKind::counted:
         break;  // These have no fixed text.
     }
     return QString::fromStdString(eventKindName(event));
@@ -90,9 +89,6 @@ QString loggedEventKindText(const Event& event)
 
 QString loggedEventText(const Event& event)
 {
-    if (event.counted) {
-        return EventLog::tr("Workers now included in its average: %1").arg(*event.counted);
-    }
     return event.fault ? loggedFaultText(*event.fault, event.phase) : loggedEventKindText(event);
 }
 

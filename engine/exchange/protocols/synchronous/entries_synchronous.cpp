@@ -3,7 +3,6 @@
 #include "engine/exchange/protocols/synchronous/d_psgd.h"
 #include "engine/exchange/protocols/synchronous/gossip_pga.h"
 #include "engine/exchange/protocols/synchronous/local_sgd.h"
-#include "engine/exchange/protocols/synchronous/relay.h"
 #include "engine/exchange/protocols/synchronous/sparse_broadcast.h"
 #include "engine/exchange/protocols/synchronous/sparse_code.h"
 
@@ -109,22 +108,6 @@ ProtocolEntry gossipPga()
         }};
 }
 
-ProtocolEntry relay()
-{
-    return {
-        {.id = "relay",
-         .label = GOSSIP_TEXT("RelaySGD"),
-         .help = GOSSIP_TEXT("Workers relay sums of models along a spanning tree, so each gets the exact average with "
-                             "a delay of a few steps. It handles non-IID data well, but neighbors wait for each other, "
-                             "and one crash or link failure splits the tree."),
-         .source = "Vogels et al. 2021, arXiv 2110.04175",
-         .parameters = withClipping({}),
-         .reliable = true,
-         .needsFixedLinks = true},
-        [](const TrafficInputs& c) { return trafficOf(2.0 * (c.workers - 1) / c.workers, c.modelBytes); },
-        [](const ProtocolSpec& spec, int workers) { return std::make_unique<Relay>(workers, effectiveTimeout(spec)); }};
-}
-
 ProtocolEntry sparseBroadcast()
 {
     return {{.id = "sparse-broadcast",
@@ -163,7 +146,7 @@ ProtocolEntry sparseBroadcast()
 
 std::vector<ProtocolEntry> synchronousEntries()
 {
-    return {allReduce(), localSgd(), dPsgd(), gossipPga(), relay(), sparseBroadcast()};
+    return {allReduce(), localSgd(), dPsgd(), gossipPga(), sparseBroadcast()};
 }
 
 }  // namespace gossip::protocol

@@ -7,8 +7,6 @@
 
 #include <QTest>
 
-#include <array>
-
 namespace test_recent_protocols {
 
 using namespace gossip;
@@ -68,17 +66,14 @@ double contractionOf(Settings settings)
 
 }  // namespace
 
-/// Tests DiLoCo and its variants, Epidemic Learning, DivShare and RelaySGD against their closed-form properties.
+/// Tests DiLoCo, Epidemic Learning and the traffic budget against their closed-form properties.
 class TestRecentProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theMeanFollowsTheOuterOptimiser();
     void epidemicsShrinkTheSpreadAsPredicted();
     void onlyTheOraclesEpidemicKeepsTheMean();
-    void relayedMeansAreExactButLate();
-    void relayCountsFreezeDuringAPartition();
     void afterFaultsAllAgreeAgain();
-    void workersWithoutATimeoutDoNotDeadlock();
     void aBudgetIsNeverExceeded();
 };
 
@@ -126,56 +121,10 @@ void TestRecentProtocols::onlyTheOraclesEpidemicKeepsTheMean()
     QVERIFY(left("protocol.draw=local") > 1e-2);
 }
 
-void TestRecentProtocols::relayedMeansAreExactButLate()
-{
-    constexpr int kNodes = 9;
-    for (int seed = 1; seed <= seeds(6); ++seed) {
-        RandomStream random(std::uint64_t(seed), RandomPurpose::topology, 0);
-        std::array<std::array<int, kNodes>, kNodes> distance{};
-        QStringList edges;
-        for (int node = 1; node < kNodes; ++node) {
-            const int parent = seed == 1 ? (node - 1) / 2 : int(random.below(std::uint32_t(node)));
-            edges << QStringLiteral("[%1,%2],[%2,%1]").arg(node).arg(parent);
-            for (int other = 0; other < node; ++other) {
-                distance[node][other] = distance[other][node] = distance[parent][other] + 1;
-            }
-        }
-        const std::string tree =
-            seed == 1 ? "{}" : R"({"id": "edges", "edges": [)" + edges.join(u',').toStdString() + "]}";
-        const DriftingRig rig(
-            onUnreliableLinks({"protocol.id=relay", set("workers.count", kNodes), "topology=" + tree}, seed));
-        for (int k = kNodes * kNodes; k < 40 * kNodes; ++k) {
-            const double expected = meanOver(kNodes, [&](int other) {
-                const int then = k / kNodes - std::max(distance[k % kNodes][other] - 1, 0);
-                return rig.at(other, then) + driftOf(other, then, 0);
-            });
-            QVERIFY(std::abs(rig.at(k % kNodes, k / kNodes + 1) - expected) < 1e-4);
-        }
-        QVERIFY(rig.listener.events.empty());
-    }
-}
-
-void TestRecentProtocols::relayCountsFreezeDuringAPartition()
-{
-    const DriftingRig rig({"protocol.id=relay", "stop.seconds=6", "workers.step_jitter=0.2",
-                           R"(faults=[{"at_s": 1, "kind": "partition", "groups": [[0, 1, 2, 3, 7]], "for_s": 3}])"});
-    const auto countsAt = [&rig](double timeS) {
-        std::vector<int> counts(8, 8);
-        for (const Event& event : rig.listener.events) {
-            if (event.counted && event.timeS < timeS) {
-                counts[std::size_t(*event.worker)] = *event.counted;
-            }
-        }
-        return counts;
-    };
-    QCOMPARE(countsAt(3.9), (std::vector{5, 5, 5, 5, 1, 1, 1, 5}));  // No tree edge joins 4, 5 and 6.
-    QCOMPARE(countsAt(6.0), std::vector<int>(8, 8));
-}
-
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
-    for (const char* id : {"diloco", "relay", "epidemic"}) {
+    for (const char* id : {"diloco", "epidemic"}) {
         for (int seed = 1; seed <= seeds(5); ++seed) {
             const DriftingRig rig(
                 {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",
@@ -187,32 +136,6 @@ void TestRecentProtocols::afterFaultsAllAgreeAgain()
                          qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
                 QVERIFY2(squaredDistance(course.back(), rig.held[0].back()) < 1e-4,
                          qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
-            }
-        }
-    }
-}
-
-void TestRecentProtocols::workersWithoutATimeoutDoNotDeadlock()
-{
-    const std::vector<Settings> all = {{"protocol.id=relay"}};
-    for (int seed = 1; seed <= seeds(30); ++seed) {
-        for (Settings settings : all) {
-            settings.insert(
-                settings.end(),
-                {set("seed", seed), "workload=averaging", "protocol.timeout_s=0", "network.latency_ms=20",
-                 "network.jitter_ms=15", "workers.step_jitter=0.3", "stop.seconds=12",
-                 R"(faults=[{"at_s": 1.03, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 2}, {"at_s": 4, "kind": "crash", "workers": [1], "for_s": 1}])"});
-            const DriftingRig rig(settings);
-            for (int worker = 0; worker < 8; ++worker) {
-                QVERIFY2(rig.stepsOf(worker) > 140, qPrintable(QStringLiteral("%1, seed %2: %3 steps")
-                                                                   .arg(settings[0].c_str())
-                                                                   .arg(seed)
-                                                                   .arg(rig.stepsOf(worker))));
-                QVERIFY2(rig.simulated.endReason() == ClusterEnd::seconds,
-                         qPrintable(QStringLiteral("%1, seed %2: %3 steps")
-                                        .arg(settings[0].c_str())
-                                        .arg(seed)
-                                        .arg(rig.stepsOf(worker))));
             }
         }
     }

@@ -74,13 +74,12 @@ void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
                                                      {"d-psgd", 0.5},
                                                      {"choco", 0.5},
                                                      {"gossip-pga", 1.0},
-                                                     {"relay", 7.0 / 8},
                                                      {"allreduce", 1.0},
                                                      {"local-sgd", 1.0},
 
-                                                     {"diloco", 0.7 / (1 - 0.9)},
+                                                     {"diloco", 0.7 / (1 - 0.9)},  // Momentum amplifies an update.
                                                      {"easgd", 0.9 / 8},
-                                                     {"eamsgd", 0.9 / 8}}) {  // Momentum amplifies an update.
+                                                     {"eamsgd", 0.9 / 8}}) {
         QTest::newRow(id) << weight;
     }
 }
@@ -147,7 +146,7 @@ void TestRobustAggregation::aRingTakesOverOnlyTheDefenceThatItHas()
 
 void TestRobustAggregation::sumsAreClippedToAGivenRadiusOnly()
 {
-    for (const std::string id : {"allreduce", "gossip-pga", "relay"}) {
+    for (const std::string id : {"allreduce", "gossip-pga"}) {
         DriftingRig rig({"protocol.id=" + id, "protocol.merge=clip", "protocol.timeout_s=0.05",
                          R"(faults=[{"kind": "crash", "workers": [2], "at_s": 0.2, "for_s": 0.3}])"});
         QVERIFY2(rig.simulated.cluster().robustnessTotals().messages == 0, id.c_str());

@@ -134,9 +134,7 @@ void TestAllocations::slowLinksHoldFewModels_data()
     for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {
         QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // Requests and replies.
     }
-    for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("relay", 2)}) {  // Messages per round.
-        QTest::newRow(protocol) << protocol << 0.0 << 3 * each * kWorkers;
-    }
+    QTest::newRow("epidemic") << "epidemic" << 0.0 << 3 * 2 * kWorkers;  // Two messages per round.
     QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
     for (const char* protocol :
          {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd", "sparse-broadcast"}) {  // whole rounds to 7 others

@@ -325,7 +325,7 @@ private Q_SLOTS:
     {
         addRows({"protocol.id=allreduce", "protocol.id=local-sgd protocol.tau=3", "protocol.id=d-psgd topology.id=ring",
                  "protocol.id=gossip-pga topology.id=ring", "protocol.id=push-sum", "protocol.id=diloco protocol.tau=3",
-                 "protocol.id=relay", "protocol.id=sparse-broadcast", "protocol.id=allreduce network.compression=bf16"},
+                 "protocol.id=sparse-broadcast", "protocol.id=allreduce network.compression=bf16"},
                 1);
     }
     void synchronousProtocolsMatchASingleProcess()
