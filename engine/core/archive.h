@@ -22,7 +22,7 @@ namespace gossip {
 
 /// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
 /// changes.
-inline constexpr std::uint32_t kStateVersion = 17;
+inline constexpr std::uint32_t kStateVersion = 18;
 
 /// Upper bound on any time in a run, in seconds.
 inline constexpr double kMaxTimeS = 1e12;
@@ -33,7 +33,7 @@ inline constexpr double kMaxTimeS = 1e12;
 ///     void Example::serialize(Archive& archive)
 ///     {
 ///         archive(m_round, m_waiting);
-///         archive.bounded(m_partner, 0, m_workers - 1);
+///         archive.node(m_partner);
 ///         archive.parameters(m_anchor);
 ///         archive.require(!m_waiting || !m_anchor.empty());
 ///     }
@@ -77,6 +77,8 @@ public:
             value = T{};
         }
     }
+    /// Saves or loads the number of a worker or of the server. Loading fails unless it is below nodeCount().
+    void node(int& number) { bounded(number, 0, m_nodeCount - 1); }
     /// Saves or loads times or durations [s]. Loading fails unless they are in [0, kMaxTimeS].
     void seconds(std::same_as<double> auto&... values) { (bounded(values, 0.0, kMaxTimeS), ...); }
     /// Saves or loads floats or doubles that may be NaN or infinite. Each is stored as a double.
@@ -130,6 +132,9 @@ public:
     void setArrayPool(ArrayPool& pool) { m_arrayPool = &pool; }
     /// Returns the pool, which must have been set. Its arrays have the size of the parameters.
     [[nodiscard]] ArrayPool& arrayPool() const { return *m_arrayPool; }
+    /// Sets the number of workers, including a server. The engine does so before it calls Protocol::serialize().
+    void setNodeCount(int nodes) { m_nodeCount = nodes; }
+    [[nodiscard]] int nodeCount() const { return m_nodeCount; }
 
     /// Ends saving: appends the checksum and hands over the bytes.
     [[nodiscard]] std::string finish();
@@ -198,6 +203,7 @@ private:
     std::string m_section;
     std::optional<Error> m_failure;
     ArrayPool* m_arrayPool = nullptr;
+    int m_nodeCount = 0;
 };
 
 template <class Container, class Function>

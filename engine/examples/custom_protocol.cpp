@@ -15,38 +15,45 @@ using namespace gossip;
 
 /// Every tau steps, a worker pushes its model to the worker 1, 2, 4, ... places ahead, which averages it with its own
 /// (the one-peer exponential graph; Ying et al., arXiv 2110.13363). Unlike with GoSGD's random pushes, each worker
-/// receives one model per round. For brevity, the example omits checkpoints, rejoining and the staleness metric.
+/// receives one model per round.
 class ExponentialPush : public Protocol {
 public:
-    explicit ExponentialPush(int tau) : m_tau(tau) {}
+    struct Options {
+        unsigned tau = 10;  // Scenarios can set it as protocol.tau.
+        void describe(OptionKeys& keys) { keys.add(tau, localStepsKey()); }
+    };
+    explicit ExponentialPush(const Options& options) : m_tau(options.tau) {}
 
-    void afterStep(NodeContext& context) override
+    void beforeStep(Worker& worker) override
     {
-        if (++m_steps % m_tau == 0 && context.workers() > 1 && context.linkIsFree()) {
-            context.send({.to = (context.id() + m_hop) % context.workers(), .values = context.parameters()});
-            m_hop = 2 * m_hop < context.workers() ? 2 * m_hop : 1;
-        }
-    }
-
-    // A message may arrive during a step, when the parameters must not change, so it waits for mix().
-    void receive(NodeContext&, ModelMessage message) override { m_inbox.push_back(std::move(message)); }
-
-    void mix(NodeContext& context) override
-    {
-        const std::span<float> own = context.parameters();
-        for (const ModelMessage& message : m_inbox) {
-            for (std::size_t i = 0; i < own.size(); ++i) {
-                own[i] = 0.5F * (own[i] + message.values()[i]);
-            }
+        for (Message& message : m_inbox) {
+            worker.mix(message, 0.5);
         }
         m_inbox.clear();
     }
 
+    void afterStep(Worker& worker) override
+    {
+        if (++m_steps % m_tau == 0 && worker.workers() > 1 && worker.linkIsFree()) {
+            worker.send({.to = (worker.id() + m_hop) % worker.workers(), .values = worker.parameters()});
+            m_hop = 2 * m_hop < worker.workers() ? 2 * m_hop : 1;
+        }
+    }
+
+    // A message may arrive during a step, when the parameters must not change, so it waits for beforeStep().
+    void receive(Worker&, Message message) override { m_inbox.push_back(std::move(message)); }
+
+    void serialize(Archive& archive) override
+    {
+        archive(m_steps, m_inbox);
+        archive.bounded(m_hop, 1, archive.nodeCount());
+    }
+
 private:
-    int m_tau;
-    int m_steps = 0;
+    unsigned m_tau;
+    unsigned m_steps = 0;
     int m_hop = 1;
-    std::vector<ModelMessage> m_inbox;
+    std::vector<Message> m_inbox;
 };
 
 constexpr const char* kScenario = R"({
@@ -57,14 +64,8 @@ constexpr const char* kScenario = R"({
 
 Result<void> compareWithGoSgd()
 {
-    ProtocolEntry entry;
-    entry.info.id = "exponential-push";
-    entry.info.label = "Exponential push";
-    entry.info.parameters = {protocol::localSteps(10)};  // Scenarios can set it as protocol.tau.
-    entry.make = [](const ProtocolSpec& spec, int /*workers*/) {
-        return std::make_unique<ExponentialPush>(int(spec.parameters.at("tau")));
-    };
-    GOSSIP_TRY(registerProtocol(entry));  // This must precede everything that reads the catalog.
+    // This must precede everything that reads the catalog.
+    GOSSIP_TRY(registerProtocol(makeEntry<ExponentialPush>({.id = "exponential-push", .label = "Exponential push"})));
 
     const Result<Scenario> scenario = parseScenario(kScenario);
     GOSSIP_TRY(scenario);

@@ -5,6 +5,6 @@ gossip_add_module(gossip_topology topology HOT
 gossip_add_module(gossip_network network HOT
     MODULES gossip_core)
 gossip_add_module(gossip_protocols
-    protocols protocols/common protocols/gossip protocols/synchronous protocols/server protocols/outer_step HOT
+    protocols protocols/common protocols/gossip protocols/synchronous protocols/server HOT
     MODULES gossip_topology gossip_network)
 gossip_add_layer(gossip_exchange)

@@ -42,7 +42,7 @@ private:
 class FullLedger : public WeightLedger {
 public:
     explicit FullLedger(std::size_t dimension) : weighted(dimension, 0.0) {}
-    void add(WeightLoss, const SumWeight& w, std::span<const float> x) override { book(w.value(), x); }
+    void add(const SumWeight& w, std::span<const float> x) override { book(w.value(), x); }
     void restore(const SumWeight& w, std::span<const float> x) override { book(-w.value(), x); }
 
     void serialize(Archive& archive) override

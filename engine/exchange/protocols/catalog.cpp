@@ -4,10 +4,11 @@
 #include "engine/core/mutex.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
-#include "engine/exchange/protocols/entries.h"
+#include "engine/exchange/protocols/common/robust_aggregator.h"
 #include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <utility>
 
@@ -15,18 +16,18 @@ namespace gossip {
 
 namespace {
 
-std::vector<ProtocolEntry> builtInEntries()
+void addAggregationKeys(ProtocolEntry& entry)
 {
-    std::vector<ProtocolEntry> all;
-    for (auto& some : {protocol::gossipEntries(), protocol::synchronousEntries(), protocol::serverEntries(),
-                       protocol::outerStepEntries(), protocol::referenceEntries()}) {
-        all.insert(all.end(), some.begin(), some.end());
+    if (ProtocolInfo& info = entry.info; info.exchanges) {
+        std::ranges::move(OptionKeys::list(RobustAggregator::Options{.clipsOnly = info.clipsOnly}),
+                          std::back_inserter(info.parameters));
     }
-    return all;
 }
 
 /// The entries as registerProtocol() collects them.
 struct Registrations {
+    Registrations() { std::ranges::for_each(entries, addAggregationKeys); }
+
     Mutex mutex;
     std::vector<ProtocolEntry> entries GOSSIP_GUARDED_BY(mutex) = builtInEntries();
     bool isClosed GOSSIP_GUARDED_BY(mutex) = false;
@@ -90,6 +91,7 @@ Result<void> checkEntry(const ProtocolEntry& entry)
 
 Result<void> registerProtocol(ProtocolEntry entry)
 {
+    addAggregationKeys(entry);
     GOSSIP_TRY(checkEntry(entry));
     const std::string& id = entry.info.id;
     Registrations& all = registrations();
@@ -165,12 +167,7 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     if (workers < 2 || !topology || !entry.traffic) {
         return {};
     }
-    std::map<std::string, double> given = scenario.protocol.parameters;
-    for (const ParameterInfo& parameter : entry.info.parameters) {
-        given.emplace(parameter.key, parameter.defaultValue);
-    }
     Scenario effective = scenario;
-    effective.protocol.parameters = given;
     applyProtocolOverrides(effective);
     const double allNeighbors = double(topology->linkCount()) / workers;
     const auto cappedNeighbors = [&](double most) {
@@ -180,15 +177,14 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
         }
         return sum / workers;
     };
-    ExpectedTraffic sent =
-        entry.traffic({.parameters = given,
-                       .workers = workers,
-                       .neighbors = allNeighbors / topology->period(),
-                       .allNeighbors = allNeighbors,
-                       .modelParameters = modelParameters,
-                       .modelBytes = double(wireBytes(modelParameters, effective.network.compression)),
-                       .stepS = scenario.workers.stepMs * 1e-3,
-                       .cappedNeighbors = cappedNeighbors});
+    ExpectedTraffic sent = entry.traffic(
+        scenario.protocol, {.workers = workers,
+                            .neighbors = allNeighbors / topology->period(),
+                            .allNeighbors = allNeighbors,
+                            .modelParameters = modelParameters,
+                            .modelBytes = double(wireBytes(modelParameters, effective.network.compression)),
+                            .stepS = scenario.workers.stepMs * 1e-3,
+                            .cappedNeighbors = cappedNeighbors});
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;
 }

@@ -33,10 +33,10 @@ enum class MixingModel {
 /// Describes a communication protocol, its parameters and its defaults.
 struct ProtocolInfo {
     std::string id;
-    std::string label;   ///< Display name, marked with GOSSIP_TEXT.
-    std::string help;    ///< Help text, marked with GOSSIP_TEXT.
-    std::string source;  ///< The paper that defines the protocol.
-    std::vector<ParameterInfo> parameters;
+    std::string label;        ///< Display name, marked with GOSSIP_TEXT.
+    std::string help = {};    ///< Help text, marked with GOSSIP_TEXT.
+    std::string source = {};  ///< The paper that defines the protocol.
+    std::vector<ParameterInfo> parameters = {};
     bool exchanges = true;   ///< False if no worker ever sends (isolated and pooled).
     bool reliable = false;   ///< Lost messages are retransmitted unless the scenario says otherwise.
     bool barrier = false;    ///< Workers wait for each other indefinitely unless the scenario sets a timeout.
@@ -46,6 +46,9 @@ struct ProtocolInfo {
     bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.
     /// Sends slices of the flat parameter array, whose memory layout depends on the processor.
     bool sendsFragments = false;
+    /// The only robust aggregation is clipping to a fixed radius, because a sender represents many workers and must not
+    /// be outvoted, or because all workers must compute the same result.
+    bool clipsOnly = false;
     /// Why the protocol cannot run on several nodes (GOSSIP_TEXT). Empty if it can.
     std::string singleNodeReason = {};
 };

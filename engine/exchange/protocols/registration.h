@@ -8,9 +8,9 @@
 
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <memory>
-#include <string>
+#include <type_traits>
+#include <utility>
 #include <vector>
 
 /// Adds protocols to the catalog, so that scenarios and comparisons can name them like the built-in ones.
@@ -18,10 +18,9 @@ namespace gossip {
 
 /// The inputs from which a protocol's expected traffic is computed.
 struct TrafficInputs {
-    const std::map<std::string, double>& parameters;  ///< All protocol parameters, including defaults.
-    int workers;                                      ///< At least two.
-    double neighbors;                                 ///< Mean number of out-neighbors in one round.
-    double allNeighbors;                              ///< Mean number of out-neighbors over all rounds together.
+    int workers;          ///< At least two.
+    double neighbors;     ///< Mean number of out-neighbors in one round.
+    double allNeighbors;  ///< Mean number of out-neighbors over all rounds together.
     std::size_t modelParameters;
     double modelBytes;  ///< Size of one model on the wire.
     double stepS;       ///< Duration of a step [s]; 0 if unknown.
@@ -29,13 +28,18 @@ struct TrafficInputs {
     std::function<double(double limit)> cappedNeighbors;
 };
 
-/// Everything that the engine needs to know of a protocol. The built-in protocols are described in the same way.
+inline ExpectedTraffic trafficOf(double messages, double bytesPerMessage)
+{
+    return {messages, messages * bytesPerMessage};
+}
+
+/// Everything that the engine needs to know of a protocol. Start with makeEntry().
 /// Threading: the functions may be called on several threads at once.
 struct ProtocolEntry {
     ProtocolInfo info;
     /// Returns the mean traffic of one worker step, without headers. If empty, no traffic is predicted.
-    std::function<ExpectedTraffic(const TrafficInputs&)> traffic;
-    /// Creates one worker's instance, never null. The spec holds a value within range for each of `info.parameters`.
+    std::function<ExpectedTraffic(const ProtocolSpec&, const TrafficInputs&)> traffic;
+    /// Creates one worker's instance, never null.
     std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> make;
     /// Creates the server's instance. Set if and only if `info.hasServer` is.
     std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> makeServer = {};
@@ -43,7 +47,40 @@ struct ProtocolEntry {
     std::function<void(Scenario&)> applyOverrides = {};
 };
 
-/// Appends a protocol to the catalog of this process. Call it at the start of main().
+/// Creates an instance of \p Class, whose constructor takes its options (unless it has none), and may take the number
+/// of workers after them.
+template <class Class>
+std::unique_ptr<Protocol> makeInstance(const ProtocolSpec& spec, [[maybe_unused]] int workers)
+{
+    using Options = typename Class::Options;
+    if constexpr (std::is_constructible_v<Class, Options, int>) {
+        return std::make_unique<Class>(OptionKeys::read<Options>(spec), workers);
+    } else if constexpr (std::is_empty_v<Options>) {
+        return std::make_unique<Class>();
+    } else {
+        return std::make_unique<Class>(OptionKeys::read<Options>(spec));
+    }
+}
+
+/// Returns the entry of the protocol \p Class, with the keys of its options as `info.parameters`.
+/// \param traffic  See ProtocolEntry::traffic.
+template <class Class>
+ProtocolEntry makeEntry(ProtocolInfo info,
+                        ExpectedTraffic (*traffic)(const typename Class::Options&, const TrafficInputs&) = nullptr)
+{
+    using Options = typename Class::Options;
+    info.parameters = OptionKeys::list(Options());
+    const auto trafficOfSpec = [traffic](const ProtocolSpec& spec, const TrafficInputs& inputs) {
+        return traffic ? traffic(OptionKeys::read<Options>(spec), inputs) : ExpectedTraffic();
+    };
+    return {std::move(info), trafficOfSpec, makeInstance<Class>};
+}
+
+/// Returns the entries that built_in.cpp lists.
+std::vector<ProtocolEntry> builtInEntries();
+
+/// Appends a protocol to the catalog of this process. Call it at the start of main(). The catalog adds the keys of
+/// robust aggregation to every protocol that exchanges anything.
 ///
 /// The catalog closes when it is first read, whether by protocols() or findProtocol() or indirectly, for example by
 /// parsing a scenario. It never changes afterwards, so pointers into it stay valid and reading it needs no lock.
@@ -58,21 +95,5 @@ struct ProtocolEntry {
 ///
 /// Threading: thread-safe.
 Result<void> registerProtocol(ProtocolEntry entry);
-
-/// Parameter descriptions that several protocols share. The engine itself reads the keys of exchangeProbability(),
-/// withRobustAggregation() and withClipping(), so do not use those keys for anything else.
-namespace protocol {
-
-/// The parameter `probability`. Faults change it during a run through Protocol::setProbability().
-ParameterInfo exchangeProbability();
-/// The parameter `tau`: the number of local steps between two communication rounds.
-ParameterInfo localSteps(double defaultValue);
-/// Returns \p own followed by the parameters that configure NodeContext::robustify().
-std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own);
-/// Returns \p own followed by the parameters for clipping with a fixed radius. This is the only defense for protocols
-/// that pass sums around a ring or along a tree, where one sender represents many workers and must not be outvoted.
-std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own);
-
-}  // namespace protocol
 
 }  // namespace gossip

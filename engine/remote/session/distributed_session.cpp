@@ -352,7 +352,7 @@ std::optional<RemoteSnapshot> DistributedSession::pollSnapshot()
     RemoteSnapshot snapshot{m_snapshots->finish(), {}};
     const Scenario& scenario = m_commandLog->run.scenario;
     const std::map<ProcessId, WeightBalance> balances = m_balance ? finalBalances() : m_snapshots->balances();
-    if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->sumWeight()) {
+    if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->state().weight) {
         snapshot.weights = computeWeightAccount(balances);
         snapshot.valueMean = scenario.workload == Workload::training ? std::nullopt : computeValueMean(balances);
     }

@@ -4,7 +4,6 @@
 #include "engine/core/archive.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/protocols/catalog.h"
-#include "engine/exchange/protocols/common/checkpoint_helpers.h"
 
 #include <algorithm>
 
@@ -15,15 +14,16 @@ namespace {
 /// Saves or loads the fields of a ModelMessage that its receiver needs.
 void serializeHeader(Archive& archive, ModelMessage& message, int nodes)
 {
-    archive.bounded(message.from, 0, nodes - 1);
-    archive.bounded(message.to, 0, nodes - 1);
+    archive.setNodeCount(nodes);
+    archive.node(message.from);
+    archive.node(message.to);
     archive(message.offset, message.count, message.weight);
     archive.enumeration(message.content, MessageContent::stateRequest);
     archive(message.kind, message.round, message.tag);
     archive.enumeration(message.mergePolicy, MergePolicy::bySum);
     archive.bounded(message.senderStep, 0, kMaxReportedSteps);
     archive(message.id, message.sentS, message.attempts);
-    serializeMembership(archive, message.members, nodes);
+    serializeMembership(archive, message.members);
 }
 
 }  // namespace

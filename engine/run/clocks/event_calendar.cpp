@@ -192,7 +192,7 @@ void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int nodes)
         entry.subject = storeFlight({});
     }
     Flight& flight = m_flights[entry.subject];
-    flight.message.serialize(archive, nodes);
+    flight.message.serialize(archive);
     for (double* value : {&flight.departure.firstBitS, &flight.departure.durationS, &flight.departure.leftS}) {
         archive.bounded(*value, 0.0, kLastTickS);
     }

@@ -40,11 +40,11 @@ std::optional<StepTicket> Cluster::beginStep(int id, double nowS, Outbox& outbox
             return std::nullopt;
         }
         if (!worker.isPrivate()) {
-            worker.protocol->mix(view);
+            worker.protocol->beforeStep(view);
         }
         worker.work->prepareStep(
             {worker.steps.load(), m_nodes.epochsDone(), worker.corruption == CorruptMode::labelFlip});
-        worker.gradientPoint = worker.protocol->gradientPoint(worker.x);
+        worker.gradientPoint = std::exchange(worker.usesSeparatePoint, false) ? worker.separatePoint : worker.x;
         worker.stepping = true;
     }
     view.flush();
@@ -118,7 +118,7 @@ bool Cluster::isValidMessage(const ModelMessage& message) const
     return m_nodes.placement.isLocal(message.to) &&
            (message.content == MessageContent::stateRequest
                 ? !message.parameters
-                : receiver.protocol->isValidMessage(message, m_nodes.work->flatSize()));
+                : receiver.protocol->accepts(message, m_nodes.work->flatSize()));
 }
 
 bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
@@ -173,7 +173,7 @@ void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaCont
     } else if (worker.state == ReplicaState::running) {
         worker.protocol->receive(view, std::move(message));
     } else if (worker.pendingRestore) {  // Only the first reply is used; a second one is lost along with its weight.
-        m_nodes.ledger.add(WeightLoss::lost, message.weight, message.values());
+        m_nodes.ledger.add(message.weight, message.values());
     } else if (worker.stepping) {  // A dropped step is still reading x.
         worker.pendingRestore = std::move(message);
     } else {
@@ -183,14 +183,14 @@ void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaCont
 
 void Cluster::reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view)
 {
-    m_router.recordLoss(WeightLoss::rejected, message);
+    m_router.recordLoss(message);
     ++m_nodes.rejected;
     if (receiver.rejectedFrom.insert(message.from).second) {  // Log only the first rejection per sender.
         m_nodes.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejected, m_nodes.scenarioId(receiver.id),
                                                  m_nodes.scenarioId(message.from)));
     }
     if (receiver.state == ReplicaState::running) {
-        receiver.protocol->onRejected(view, std::move(message));
+        receiver.protocol->handle(view, {Notice::rejected, &message});
     }
 }
 
@@ -201,7 +201,7 @@ void Cluster::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
     {
         const Lock lock(worker.mutex);
         if (worker.state == ReplicaState::running && worker.incarnation == ticket.incarnation) {
-            worker.protocol->onTimer(view, ticket.token);
+            worker.protocol->handle(view, {.kind = Notice::timer, .token = ticket.token});
         }
     }
     view.flush();
@@ -211,6 +211,7 @@ void Cluster::serialize(Archive& archive)
 {
     const auto nodes = int(m_nodes.replicas.size());
     archive.setArrayPool(m_nodes.arrays);
+    archive.setNodeCount(nodes);
     archive.section("cluster");
     for (const std::size_t expected : {m_nodes.replicas.size(), m_nodes.work->flatSize()}) {
         std::size_t stored = expected;
@@ -233,7 +234,7 @@ void Cluster::serialize(Archive& archive)
     for (const auto& replica : m_nodes.replicas) {
         archive.section("worker " + std::to_string(replica->id));
         if (m_nodes.placement.isLocal(replica->id)) {
-            replica->serialize(archive, nodes);
+            replica->serialize(archive);
         } else {
             archive(replica->steps);
         }

@@ -65,7 +65,7 @@ public:
     void fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox);
 
     /// Saves or loads all state that does not follow from the scenario, so that the run can resume exactly. Future
-    /// events are left to the host. It also sets the archive's array pool to arrays().
+    /// events are left to the host. It also sets the archive's array pool and node count.
     /// While saving, no gradient may be in computation: each worker must be between steps or between computeStep() and
     /// finishStep(). Loading must be the first call on a new cluster of the same scenario (stop limits may differ).
     void serialize(Archive& archive);

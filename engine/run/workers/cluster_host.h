@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/protocols/protocol.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/workers/model_message.h"
 
 #include <cstdint>
 

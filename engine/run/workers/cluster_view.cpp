@@ -65,10 +65,11 @@ std::vector<WorkerStatus> ClusterView::statuses() const
         status.steps = worker->steps.load();
         status.trainLoss = m_nodes.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
         status.speed = 1.0 / slow;
-        status.inbox = worker->protocol->pendingModelCount();
-        status.probability = worker->protocol->probability().value_or(status.probability);
-        if (const auto weight = worker->protocol->sumWeight(); weight && !weight->isZero()) {
-            status.log2SumWeight = weight->log2();
+        const ProtocolState shown = worker->protocol->state();
+        status.inbox = shown.inbox;
+        status.probability = shown.probability.value_or(status.probability);
+        if (shown.weight && !shown.weight->isZero()) {
+            status.log2SumWeight = shown.weight->log2();
         }
         all.push_back(status);
     }
@@ -114,10 +115,13 @@ void ClusterView::visitWeights(const WeightVisitor& visit) const
 {
     for (const auto& worker : m_nodes.replicas) {
         const Lock lock(worker->mutex);
-        if (const auto weight = worker->protocol->sumWeight(); weight && m_nodes.placement.isLocal(worker->id)) {
-            visit(*weight, worker->x);
+        const ProtocolState shown = worker->protocol->state();
+        if (shown.weight && m_nodes.placement.isLocal(worker->id)) {
+            visit(*shown.weight, worker->x);
         }
-        worker->protocol->visitPending(visit);
+        for (const Message* kept : shown.conserved) {
+            visit(shown.weight ? kept->weight : SumWeight(1.0), kept->rawValues());
+        }
         for (const auto& [receiver, message] : worker->unsent) {
             visit(message.mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message.weight, message.values());
         }
@@ -147,7 +151,7 @@ std::optional<double> ClusterView::meanDrift() const
     std::uint64_t leftOut = 0;
     for (const auto& worker : m_nodes.workerReplicas()) {
         const Lock lock(worker->mutex);
-        if (const MixingBalance* account = worker->protocol->mixingBalance(); account && !account->change.empty()) {
+        if (const MixingBalance* account = worker->protocol->state().balance; account && !account->change.empty()) {
             addTo(sum, account->change);
             leftOut += account->skippedCount;
         }
@@ -176,7 +180,8 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         row.steps = worker.steps.load();
         row.alive = worker.state == ReplicaState::running;
         row.speed = 1.0 / slow;
-        row.inbox = worker.protocol->pendingModelCount();
+        const ProtocolState shown = worker.protocol->state();
+        row.inbox = shown.inbox;
         row.waitedS = worker.waitedUntil(nowS);
         if (worker.tally.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
             row.trainLoss = worker.tally.lossSum / double(worker.tally.lossCount);
@@ -184,8 +189,8 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         if (worker.tally.stalenessShare > 0.0) {
             row.staleness = worker.tally.stalenessSum / worker.tally.stalenessShare;
         }
-        row.probability = worker.protocol->probability();
-        if (const auto weight = worker.protocol->sumWeight(); weight && row.alive) {
+        row.probability = shown.probability;
+        if (const auto weight = shown.weight; weight && row.alive) {
             row.sumWeight = weight->value();
             row.log2SumWeight = weight->log2();
         }
@@ -285,7 +290,7 @@ void ClusterView::useSynchronizedModels(const std::vector<int>& island, const st
     // No further round can complete while one worker is locked, so the others keep the models of the common round.
     const Replica& first = m_nodes.at(island.front());
     const Lock holdsRound(first.mutex);
-    const std::optional<SynchronizedModels> ofFirst = first.protocol->synchronizedModels();
+    const std::optional<SynchronizedModels> ofFirst = first.protocol->state().synchronized;
     if (!ofFirst || m_nodes.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
         return;
     }
@@ -294,7 +299,7 @@ void ClusterView::useSynchronizedModels(const std::vector<int>& island, const st
         for (const int worker : std::span(island).subspan(1)) {
             const Replica& other = m_nodes.at(worker);
             const Lock lock(other.mutex);
-            visit(worker, *other.protocol->synchronizedModels());
+            visit(worker, *other.protocol->state().synchronized);
         }
     };
     std::uint32_t common = ofFirst->round;

@@ -5,11 +5,15 @@
 #include "engine/run/workers/nodes.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
 
 namespace gossip {
+
+/// Callback that receives a sum-weight and the parameters to which it belongs.
+using WeightVisitor = std::function<void(const SumWeight& weight, std::span<const float> x)>;
 
 /// A copy of the workers' parameters and metrics at one instant.
 struct ClusterSnapshot {
@@ -72,7 +76,7 @@ public:
     /// awaits retransmission.
     [[nodiscard]] std::uint64_t incompleteExchanges() const;
     /// Calls \p visit with every sum-weight that the nodes hold and its parameters: their models, inboxes and pending
-    /// retransmissions (see Protocol::visitPending()). Used to check the weight invariant. \p visit runs under each
+    /// retransmissions (see ProtocolState::conserved). Used to check the weight invariant. \p visit runs under each
     /// node's lock.
     void visitWeights(const WeightVisitor& visit) const;
 
@@ -84,7 +88,7 @@ public:
     /// Copies one node's parameters. For a remote node these are the last ones received, or empty.
     void copyParameters(int node, FlatArray& out) const;
     /// Returns the models of \p workers (in ascending order) as snapshot() does. They are the workers' parameters
-    /// unless the protocol has Protocol::synchronizedModels().
+    /// unless the protocol has ProtocolState::synchronized.
     [[nodiscard]] std::vector<FlatArray> modelsOf(const std::vector<int>& workers) const;
 
 protected:

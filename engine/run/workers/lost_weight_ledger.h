@@ -1,15 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/archive.h"
 #include "engine/core/mutex.h"
-#include "engine/exchange/protocols/protocol.h"
+#include "engine/core/sum_weight.h"
+
+#include <span>
 
 namespace gossip {
+
+/// Accounts for the sum-weight that no live worker holds, so that Σ w + ledger = 1 at all times.
+/// Threading: thread-safe.
+class WeightLedger {
+public:
+    virtual ~WeightLedger() = default;
+    /// Records that \p weight was lost or rejected, or that its holder crashed. \p x holds the parameters to which it
+    /// belonged and is valid only during the call.
+    virtual void add(const SumWeight& weight, std::span<const float> x) = 0;
+    /// Reverses add() for a crashed worker that restarts from its own state because it found no peer.
+    virtual void restore(const SumWeight& weight, std::span<const float> x) = 0;
+    virtual void serialize(Archive& archive) = 0;
+};
 
 /// The WeightLedger of a run. It keeps only the total sum-weight that no live worker holds.
 class LostWeightLedger : public WeightLedger {
 public:
-    void add(WeightLoss, const SumWeight& weight, std::span<const float>) override
+    void add(const SumWeight& weight, std::span<const float>) override
     {
         const Lock lock(m_mutex);
         m_lostWeight += weight.value();

@@ -60,7 +60,7 @@ void MessageRouter::onLost(ModelMessage&& message, double nowS)
     }
     const bool isCutOff =
         !m_nodes.at(message.to).isAlive() || !m_nodes.activeFaults()->canDeliver(message.from, message.to);
-    if (m_reliable && isCutOff && isWeightPerishable(message, nowS) && reclaim(message)) {
+    if (m_reliable && isCutOff && isWeightPerishable(message, nowS) && reclaim(message, nowS)) {
         return;
     }
     if (!m_reliable || !mayRetry(message, atS)) {
@@ -83,7 +83,7 @@ void MessageRouter::onUndeliverable(ModelMessage&& message, double nowS)
     if (message.content == MessageContent::stateRequest) {
         m_nodes.at(message.from).mayGetNoState = true;
     }
-    if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message)) {
+    if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message, nowS)) {
         m_nodes.network.countLost(message.from, message.to);
     } else {
         onLost(std::move(message), nowS);
@@ -92,8 +92,8 @@ void MessageRouter::onUndeliverable(ModelMessage&& message, double nowS)
 
 bool MessageRouter::isWeightPerishable(const ModelMessage& message, double nowS) const
 {
-    const bool isAwaited = message.mergePolicy == MergePolicy::never &&
-                           (nowS <= message.deadlineS || effectiveTimeout(m_nodes.scenario.protocol) == 0.0);
+    const bool isAwaited =
+        message.mergePolicy == MergePolicy::never && (nowS <= message.deadlineS || m_nodes.constants.timeoutS == 0.0);
     return m_isTraining && !message.weight.isZero() && !isAwaited;
 }
 
@@ -104,20 +104,20 @@ bool MessageRouter::isOutdated(const ModelMessage& message) const
 
 /// Gives the weight of a message back to its sender. In training it returns on the sender's current model. Otherwise
 /// nothing is learned meanwhile, and it returns with its own values, which keeps the weighted mean.
-bool MessageRouter::reclaim(ModelMessage& message)
+bool MessageRouter::reclaim(ModelMessage& message, double nowS)
 {
     Replica& sender = m_nodes.at(message.from);
     const Lock lock(sender.mutex);
     if (!m_isTraining || message.weight.isZero()) {
         return sender.isAlive() && sender.incarnation == message.senderIncarnation && !sender.corruption &&
-               sender.protocol->reclaim(message);
+               m_nodes.returnMessage(sender, message, nowS);
     }
     if (sender.keptWeight) {
-        m_nodes.ledger.add(WeightLoss::dead, message.weight, message.values());
+        m_nodes.ledger.add(message.weight, message.values());
         *sender.keptWeight += message.weight.value();
         return true;
     }
-    return sender.isAlive() && m_nodes.returnWeight(sender, message.weight);
+    return sender.isAlive() && m_nodes.returnWeight(sender, message.weight, nowS);
 }
 
 void MessageRouter::onReceiverLost(ModelMessage&& message, double nowS)
@@ -178,13 +178,13 @@ bool MessageRouter::takeParked(ModelMessage& message)
 void MessageRouter::drop(const ModelMessage& message)
 {
     if (message.parameters) {
-        recordLoss(WeightLoss::lost, message);
+        recordLoss(message);
     }
 }
 
-void MessageRouter::recordLoss(WeightLoss reason, const ModelMessage& message)
+void MessageRouter::recordLoss(const ModelMessage& message)
 {
-    m_nodes.ledger.add(reason, message.weight, message.values());
+    m_nodes.ledger.add(message.weight, message.values());
     m_nodes.lostExchangeReplies += message.mergePolicy == MergePolicy::bySum ? 1 : 0;
 }
 

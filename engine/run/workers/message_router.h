@@ -42,13 +42,13 @@ public:
     /// Returns true if a message awaiting retransmission could be delivered under the current conditions.
     [[nodiscard]] bool couldArrive(const ModelMessage& message) const;
     /// Records the sum-weight, or the half of a pairwise exchange, that is lost with the message.
-    void recordLoss(WeightLoss reason, const ModelMessage& message);
+    void recordLoss(const ModelMessage& message);
     void trace(const ModelMessage& message, MessageStatus fate, double arrivesS);
 
     void serialize(Archive& archive) { archive(m_ids); }
 
 private:
-    bool reclaim(ModelMessage& message);
+    bool reclaim(ModelMessage& message, double nowS);
     bool parkAtSender(ModelMessage& message);
     bool takeParked(ModelMessage& message);
     void drop(const ModelMessage& message);

@@ -24,15 +24,16 @@ std::vector<NodeReport> NodeDirectory::localReports(double nowS) const
     for (const auto& replica : m_nodes.replicas) {
         if (m_nodes.placement.isLocal(replica->id)) {
             const Lock lock(replica->mutex);
+            const ProtocolState shown = replica->protocol->state();
             reports.push_back({.node = replica->id,
                                .state = replica->state,
                                .suspended = replica->suspended,
                                .waitedS = replica->waitedUntil(nowS),
                                .newestLoss = replica->newestLoss,
                                .tally = StepStatistics(replica->earlierTally) += replica->tally,
-                               .inbox = replica->protocol->pendingModelCount(),
-                               .weight = replica->protocol->sumWeight(),
-                               .probability = replica->protocol->probability()});
+                               .inbox = shown.inbox,
+                               .weight = shown.weight,
+                               .probability = shown.probability});
         }
     }
     return reports;

@@ -25,9 +25,8 @@ struct NodeReport {
 /// The protocol of a proxy for a remote node. It does nothing and answers queries from the latest NodeReport.
 class ProxyProtocol : public Protocol {
 public:
-    [[nodiscard]] int pendingModelCount() const override { return newest.inbox; }
-    [[nodiscard]] std::optional<SumWeight> sumWeight() const override { return newest.weight; }
-    [[nodiscard]] std::optional<double> probability() const override { return newest.probability; }
+    [[nodiscard]] ProtocolState state() const override { return {newest.inbox, newest.weight, newest.probability}; }
+    void serialize(Archive&) override {}
 
     NodeReport newest;
 };

@@ -86,13 +86,7 @@ void NodeLifecycle::discardModels(std::uint64_t outdatedHosts, double nowS)
         if (!m_nodes.placement.isLocal(node->id) || !node->isAlive()) {
             continue;
         }
-        double held = 0.0;
-        if (const std::optional<SumWeight> own = node->protocol->sumWeight()) {
-            held = own->value();
-            node->protocol->visitPending([&held](const SumWeight& weight, auto) { held += weight.value(); });
-        }
-        takeDown(*node, ReplicaState::crashed, nowS);
-        node->keptWeight = held;
+        node->keptWeight = takeDown(*node, ReplicaState::crashed, nowS);
         node->firstCurrentIncarnation = node->incarnation.load();
     }
 }
@@ -117,7 +111,8 @@ void NodeLifecycle::syncNodesWithFaults(const std::vector<int>& revived, double 
             const Lock lock(worker->mutex);
             worker->corruption = now->corruption(worker->id);
             if (hasProbability) {
-                worker->protocol->setProbability(now->probability(worker->id));
+                m_nodes.inform(*worker, {.kind = Notice::probabilitySet, .probability = now->probability(worker->id)},
+                               nowS);
             }
             if (isDown && worker->state != ReplicaState::crashed) {
                 takeDown(*worker, ReplicaState::crashed, nowS);
@@ -132,23 +127,31 @@ void NodeLifecycle::syncNodesWithFaults(const std::vector<int>& revived, double 
     }
 }
 
-void NodeLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS)
+double NodeLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS)
 {
+    double held = 0.0;
     if (worker.state == ReplicaState::running) {
-        Outbox none;  // A crashed node sends nothing.
-        ReplicaContext view(m_nodes, worker, nowS, none);
-        worker.protocol->onCrash(view);
-        if (worker.suspended) {
-            view.endWait();
+        if (const ProtocolState last = worker.protocol->state(); last.weight) {
+            worker.weightAtCrash = *last.weight;
+            held = last.weight->value();
+            m_nodes.ledger.add(*last.weight, worker.x);
+            for (const Message* kept : last.conserved) {
+                held += kept->weight.value();
+                m_nodes.ledger.add(kept->weight, kept->rawValues());
+            }
         }
+        m_nodes.inform(worker, {Notice::crashed}, nowS);
+        worker.usesSeparatePoint = false;
+        worker.endWait(nowS);
     }
     if (worker.pendingRestore) {
-        m_nodes.ledger.add(WeightLoss::dead, worker.pendingRestore->weight, worker.pendingRestore->values());
+        m_nodes.ledger.add(worker.pendingRestore->weight, worker.pendingRestore->values());
         worker.pendingRestore.reset();
     }
     worker.keptWeight.reset();
     worker.state = newState;
     ++worker.incarnation;
+    return held;
 }
 
 void NodeLifecycle::diverge(Replica& worker, double nowS)
@@ -208,7 +211,7 @@ void NodeLifecycle::repeatStateRequests(std::uint64_t changedHosts, double nowS,
 void NodeLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
 {
     std::optional<int> peer;
-    const double protocolTimeoutS = effectiveTimeout(m_nodes.scenario.protocol);
+    const double protocolTimeoutS = m_nodes.constants.timeoutS;
     const double timeoutS =
         std::max(protocolTimeoutS > 0.0 ? protocolTimeoutS : kRejoinTimeoutS,
                  m_nodes.scenario.clock == Clock::distributed ? kMinDistributedRejoinTimeoutS : 0.0);
@@ -225,7 +228,8 @@ void NodeLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
             view.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
         } else {  // With no peer to ask, the node continues from its own last state.
             rejoiner.state = ReplicaState::running;
-            rejoiner.protocol->onRestart(view);
+            m_nodes.ledger.restore(rejoiner.weightAtCrash, rejoiner.x);
+            rejoiner.protocol->handle(view, {.kind = Notice::rejoined, .weight = rejoiner.weightAtCrash});
             finishRejoin(rejoiner, view, std::nullopt);
         }
     }
@@ -269,10 +273,11 @@ std::optional<int> NodeLifecycle::nextPeerToAsk(Replica& rejoiner)
     return candidates[rejoiner.rejoinRandom.below(std::uint32_t(candidates.size()))];
 }
 
-void NodeLifecycle::restoreState(Replica& worker, const ModelMessage& message, ReplicaContext& view)
+void NodeLifecycle::restoreState(Replica& worker, ModelMessage& message, ReplicaContext& view)
 {
     worker.state = ReplicaState::running;
-    worker.protocol->restoreState(view, message);
+    std::ranges::copy(message.values(), worker.x.begin());
+    worker.protocol->handle(view, {.kind = Notice::rejoined, .message = &message, .weight = message.weight});
     if (!m_nodes.placement.isLocal(message.from)) {  // That PC knows this model, just as it knew the initial one.
         worker.privateStepsLeft = m_nodes.placement.privateSteps;
     }
@@ -286,9 +291,9 @@ void NodeLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::opt
     }
     if (const std::optional<double> kept = std::exchange(worker.keptWeight, std::nullopt)) {
         // A node that found no peer has already got the weight of its own model back.
-        const double regained = helper ? 0.0 : worker.protocol->sumWeight().value_or(SumWeight()).value();
+        const double regained = helper ? 0.0 : worker.weightAtCrash.value();
         if (const SumWeight rest(std::max(0.0, *kept - regained));
-            !rest.isZero() && m_nodes.returnWeight(worker, rest)) {
+            !rest.isZero() && m_nodes.returnWeight(worker, rest, view.nowS())) {
             m_nodes.ledger.restore(rest, worker.x);
         }
     }

@@ -44,15 +44,15 @@ public:
     /// Marks a replica whose parameters are no longer finite as diverged.
     void diverge(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
     /// Completes a rejoin with the model that a peer has sent.
-    void restoreState(Replica& replica, const ModelMessage& message, ReplicaContext& view)
-        GOSSIP_REQUIRES(replica.mutex);
+    void restoreState(Replica& replica, ModelMessage& message, ReplicaContext& view) GOSSIP_REQUIRES(replica.mutex);
 
 private:
     template <class Act>
     ActiveFaults::Change changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS, Outbox& outbox);
     ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
     void syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
-    void takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    /// \return The sum-weight that the node held, with its inbox.
+    double takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
     void rejoin(Replica& replica, double nowS, Outbox& outbox);
     void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
     [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) GOSSIP_REQUIRES(rejoiner.mutex);

@@ -3,9 +3,11 @@
 
 #include "engine/core/rounding.h"
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/network/compression.h"
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/workers/node_directory.h"
+#include "engine/run/workers/replica_context.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,6 +46,8 @@ double maxWorkerSpeed(const WorkersSpec& workers)
 Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
     : scenario(setup.scenario),
       work(setup.work),
+      constants{workers(), effectiveTimeout(scenario.protocol), scenario.seed, work->parameterCount(),
+                wireBytes(work->parameterCount(), scenario.network.compression)},
       host(owner),
       listener(setup.listener),
       ledger(setup.ledger),
@@ -75,7 +79,24 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
     }
 }
 
-bool Nodes::returnWeight(Replica& node, const SumWeight& weight)
+void Nodes::inform(Replica& node, const Notice& notice, double nowS)
+{
+    Outbox discarded;
+    ReplicaContext view(*this, node, nowS, discarded);
+    node.protocol->handle(view, notice);
+}
+
+bool Nodes::returnMessage(Replica& node, ModelMessage& message, double nowS)
+{
+    if (!node.protocol->state().weight || !message.hasValues() || !allFinite(message.values())) {
+        return false;
+    }
+    message.isTrusted = true;
+    inform(node, {Notice::returned, &message}, nowS);
+    return true;
+}
+
+bool Nodes::returnWeight(Replica& node, const SumWeight& weight, double nowS)
 {
     ModelMessage own;
     own.from = own.to = node.id;
@@ -84,7 +105,7 @@ bool Nodes::returnWeight(Replica& node, const SumWeight& weight)
     own.count = node.x.size();
     own.weight = weight;
     own.senderStep = node.steps;
-    return node.protocol->reclaim(own);
+    return returnMessage(node, own, nowS);
 }
 
 FlatArray Nodes::initialParameters(int worker) const

@@ -6,6 +6,7 @@
 #include "engine/exchange/network/network.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/run/workers/cluster_host.h"
+#include "engine/run/workers/lost_weight_ledger.h"
 #include "engine/run/workers/replica.h"
 #include "engine/run/workers/step_counter.h"
 #include "engine/run/workers/transport.h"
@@ -66,8 +67,13 @@ struct Nodes {
     {
         return !rejoiner.keptWeight || (outdatedHosts >> placement.host(peer) & 1U) == 0;
     }
-    /// Adds \p weight to a live node's sum-weight, on its current model. Returns false if its protocol declines.
-    bool returnWeight(Replica& node, const SumWeight& weight) GOSSIP_REQUIRES(node.mutex);
+    /// Passes the node's protocol one of the notices that only inform, and discards what it sends in response.
+    void inform(Replica& node, const Notice& notice, double nowS) GOSSIP_REQUIRES(node.mutex);
+    /// Gives a live node its own message back. Returns false if its protocol has no sum-weights or the values are
+    /// unusable.
+    bool returnMessage(Replica& node, ModelMessage& message, double nowS) GOSSIP_REQUIRES(node.mutex);
+    /// Like returnMessage(), for \p weight on the node's current model.
+    bool returnWeight(Replica& node, const SumWeight& weight, double nowS) GOSSIP_REQUIRES(node.mutex);
 
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
     [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
@@ -78,6 +84,7 @@ struct Nodes {
 
     const Scenario scenario;
     const std::shared_ptr<const WorkFactory> work;
+    const RunConstants constants;
     ClusterHost& host;
     ClusterListener& listener;
     WeightLedger& ledger;

@@ -37,10 +37,10 @@ Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::uni
       corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | 0x80000000U)
 {}
 
-void Replica::serialize(Archive& archive, int nodes)
+void Replica::serialize(Archive& archive)
 {
     const auto serializeMessage = [&](ModelMessage& message) {
-        message.serialize(archive, nodes);
+        message.serialize(archive);
         archive.require(message.parameters != nullptr);
     };
     const Lock lock(mutex);
@@ -53,13 +53,18 @@ void Replica::serialize(Archive& archive, int nodes)
     archive(suspended);
     archive.seconds(suspendedSinceS, waitedS);
     archive.optional(pendingRestore, serializeMessage);
-    archive.boundedSequence(rejectedFrom, 0, nodes - 1);
-    archive.boundedSequence(askedPeers, 0, nodes - 1);
+    archive.boundedSequence(rejectedFrom, 0, archive.nodeCount() - 1);
+    archive.boundedSequence(askedPeers, 0, archive.nodeCount() - 1);
     archive.map(unsent, [&](std::pair<int, std::uint64_t>& key, ModelMessage& message) {
         serializeMessage(message);
         key = unsentKey(message);  // The key is not stored.
     });
     archive.floats(x);
+    archive(weightAtCrash, usesSeparatePoint);
+    if (usesSeparatePoint) {
+        archive.parameters(separatePoint);
+        archive.require(!separatePoint.empty());
+    }
     if (work) {
         work->serialize(archive, stepping);
     }

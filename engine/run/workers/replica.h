@@ -7,6 +7,7 @@
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/common/robust_aggregator.h"
 #include "engine/exchange/protocols/protocol.h"
+#include "engine/run/workers/model_message.h"
 #include "engine/run/workers/work.h"
 
 #include <atomic>
@@ -41,8 +42,7 @@ struct StepStatistics {
 struct alignas(64) Replica {
     Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
             std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
-    /// \param nodes  Number of nodes, including the server.
-    void serialize(Archive& archive, int nodes);
+    void serialize(Archive& archive);
 
     [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
     /// Returns true while the worker neither sends nor receives models; see Placement::privateSteps.
@@ -50,6 +50,12 @@ struct alignas(64) Replica {
     [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)
     {
         return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
+    }
+    /// Ends the node's suspension, for whatever reason, and records how long it waited.
+    void endWait(double nowS) GOSSIP_REQUIRES(mutex)
+    {
+        waitedS = waitedUntil(nowS);
+        suspended = false;
     }
     /// Returns the key in `unsent`; messages with equal keys are merged. Within one incarnation of the sender, all
     /// weighted messages share a key, and other messages share one per receiver.
@@ -77,12 +83,15 @@ struct alignas(64) Replica {
     /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
     /// must not be modified until the step has ended.
     std::span<const float> gradientPoint;
+    bool usesSeparatePoint GOSSIP_GUARDED_BY(mutex) = false;  ///< True if the next step is to use `separatePoint`.
     std::optional<CorruptMode> corruption GOSSIP_GUARDED_BY(mutex);
     float newestLoss GOSSIP_GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
     StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
     RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);
 
     // Rarely used fields follow, so that the fields above share few cache lines.
+    FlatArray separatePoint GOSSIP_GUARDED_BY(mutex);      ///< See Worker::setGradientPoint().
+    SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);      ///< The node gets it back if it restarts without a peer.
     StepStatistics earlierTally GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
     /// One bit for each host from which this node's host receives nothing.
     std::atomic<std::uint64_t> unreachableHosts{0};

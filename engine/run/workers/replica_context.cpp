@@ -58,8 +58,8 @@ std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
 {
     // The padding in the flat array does not count as payload.
     const double share = double(outgoing.values.size()) / double(m_nodes.work->flatSize());
-    const auto parameters = std::size_t(std::llround(share * double(m_nodes.work->parameterCount())));
-    return outgoing.bytes.value_or(wireBytes(parameters, compressionOf(outgoing)) +
+    const auto count = std::size_t(std::llround(share * double(m_nodes.work->parameterCount())));
+    return outgoing.bytes.value_or(wireBytes(count, compressionOf(outgoing)) +
                                    (outgoing.code ? outgoing.code->size() : 0) +
                                    (outgoing.weight.isZero() ? 0 : kWeightBytes));
 }
@@ -70,11 +70,12 @@ bool ReplicaContext::canReach(int node) const
     return m_nodes.at(node).isAlive() && m_nodes.network.connected(m_replica.id, node);
 }
 
-int ReplicaContext::messagesInFlight() const
+bool ReplicaContext::linkIsFree(std::size_t receivers) const
 {
+    constexpr std::size_t kMaxInFlight = 2;  // Per receiver: one message on the link and one queued behind it.
     const Transport* transport = m_nodes.placement.transport;
-    return m_nodes.network.messagesInFlight(m_replica.id, m_nowS) +
-           (transport ? transport->queuedCount(m_replica.id) : 0);
+    const int queued = transport ? transport->queuedCount(id()) : 0;
+    return std::size_t(m_nodes.network.messagesInFlight(id(), nowS()) + queued) < kMaxInFlight * receivers;
 }
 
 void ReplicaContext::send(const OutgoingMessage& outgoing)
@@ -107,7 +108,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.payloadBytes = payloadSize(outgoing);
     message.senderStep = m_replica.steps.load();
     message.senderIncarnation = m_replica.incarnation.load();
-    message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? m_nowS + outgoing.deliveryTimeoutS : 0.0;
+    message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? nowS() + outgoing.deliveryTimeoutS : 0.0;
     if (!outgoing.values.empty()) {
         message.offset = outgoing.offset;
         message.parameters = m_nodes.arrays.acquire();
@@ -135,20 +136,30 @@ void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
     m_replica.tally.stalenessShare += share;
 }
 
-void ReplicaContext::robustify(const ReceivedModel& received, std::span<const float> own)
+void ReplicaContext::setGradientPoint(std::span<const float> point, std::span<const float> shift, float factor)
 {
     m_replica.mutex.assertHeld();
-    if (m_replica.aggregator) {
-        m_replica.aggregator->apply(received, own);
+    require(point.size() == m_replica.x.size() && (shift.empty() || shift.size() == point.size()),
+            "set a gradient point that is not as long as the parameter array");
+    FlatArray& aligned = m_replica.separatePoint;  // The kernels need the alignment of a FlatArray.
+    aligned.resize(point.size());
+    if (shift.empty()) {
+        std::ranges::copy(point, aligned.begin());
+    } else {
+        std::ranges::transform(point, shift, aligned.begin(), [factor](float a, float b) { return a + factor * b; });
     }
+    m_replica.usesSeparatePoint = true;
 }
 
-void ReplicaContext::suspend()
+void ReplicaContext::wait(std::optional<std::uint32_t> timeoutToken)
 {
     m_replica.mutex.assertHeld();
     if (!m_replica.suspended) {
         m_replica.suspended = true;
-        m_replica.suspendedSinceS = m_nowS;
+        m_replica.suspendedSinceS = nowS();
+    }
+    if (timeoutToken && timeoutS() > 0.0) {
+        startTimer(timeoutS(), *timeoutToken);
     }
 }
 
@@ -156,21 +167,14 @@ void ReplicaContext::resume()
 {
     m_replica.mutex.assertHeld();
     if (m_replica.suspended) {
-        endWait();
+        m_replica.endWait(nowS());
         makeRunnable();
     }
 }
 
-void ReplicaContext::endWait()
-{
-    m_replica.mutex.assertHeld();
-    m_replica.suspended = false;
-    m_replica.waitedS += m_nowS - m_replica.suspendedSinceS;
-}
-
 void ReplicaContext::startTimer(double delayS, std::uint32_t token)
 {
-    m_timers.emplace_back(m_nowS + delayS, TimerTicket{m_replica.id, m_replica.incarnation.load(), token});
+    m_timers.emplace_back(nowS() + delayS, TimerTicket{m_replica.id, m_replica.incarnation.load(), token});
 }
 
 void ReplicaContext::notifyHost()

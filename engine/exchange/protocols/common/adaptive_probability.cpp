@@ -2,6 +2,7 @@
 #include "engine/exchange/protocols/common/adaptive_probability.h"
 
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/network/network.h"
 
 #include <algorithm>
 #include <cmath>
@@ -19,6 +20,61 @@ void updateRunningMean(double& mean, double value)
 }
 
 }  // namespace
+
+void AdaptiveProbability::Options::describe(OptionKeys& keys)
+{
+    const std::vector<const char*> adaptive = {"consensus", "network", "schedule", "tokens"};
+    keys.add(probability, probabilityKey());
+    keys.add(kind, {.key = "adapt",
+                    .label = GOSSIP_TEXT("Adaptive p"),
+                    .help = GOSSIP_TEXT(
+                        "How the gossip probability p adapts. none keeps it fixed. consensus raises it when received "
+                        "models are far from the worker's own. network matches it to the link capacity. schedule "
+                        "moves it from its initial to its final value. tokens keeps traffic within a budget."),
+                    .choices = {"none", "consensus", "network", "schedule", "tokens"}});
+    keys.add(minimum, {.key = "p_min",
+                       .label = GOSSIP_TEXT("Minimum p"),
+                       .help = GOSSIP_TEXT("Lower bound of the adaptive gossip probability."),
+                       .onlyFor = adaptive});
+    keys.add(maximum, {.key = "p_max",
+                       .label = GOSSIP_TEXT("Maximum p"),
+                       .help = GOSSIP_TEXT("Upper bound of the adaptive gossip probability."),
+                       .onlyFor = adaptive});
+    keys.add(target, {.key = "target",
+                      .minimum = 0.0001,
+                      .maximum = 10.0,
+                      .label = GOSSIP_TEXT("Target distance"),
+                      .help = GOSSIP_TEXT(
+                          "The distance between models, relative to their norm, that p is adjusted to maintain."),
+                      .onlyFor = {"consensus"}});
+    keys.add(end,
+             {.key = "p_end",
+              .label = GOSSIP_TEXT("Final p"),
+              .help = GOSSIP_TEXT(
+                  "Gossip probability at the end of the schedule. It can be lower or higher than the initial value."),
+              .onlyFor = {"schedule"}});
+    keys.add(steps, {.key = "schedule_steps",
+                     .minimum = 1,
+                     .maximum = 1e9,
+                     .label = GOSSIP_TEXT("Steps to final p"),
+                     .help = GOSSIP_TEXT("Number of local steps after which a worker's p reaches its final value."),
+                     .onlyFor = {"schedule"}});
+    keys.add(budgetMbPerH,
+             {.key = "budget_mb_per_h",
+              .minimum = 0.001,
+              .maximum = 1e9,
+              .unit = "MB/h",
+              .label = GOSSIP_TEXT("Traffic budget per worker"),
+              .help = GOSSIP_TEXT("Upper limit on each worker's outgoing traffic, averaged from the start of the run."),
+              .onlyFor = {"tokens"}});
+    keys.add(capacity,
+             {.key = "tokens",
+              .minimum = 1,
+              .maximum = 1000,
+              .label = GOSSIP_TEXT("Token bucket size"),
+              .help = GOSSIP_TEXT("Maximum number of messages that a worker can send in a burst after an idle period."),
+              .onlyFor = {"tokens"}});
+}
 
 AdaptiveProbability::AdaptiveProbability(const Options& options)
     : m_options(options),
@@ -45,12 +101,12 @@ void AdaptiveProbability::setClamped(double probability)
                         : 0.0;
 }
 
-double AdaptiveProbability::onStep(NodeContext& context)
+double AdaptiveProbability::onStep(Worker& worker)
 {
     if (m_options.kind == Kind::network) {
-        adaptToNetwork(context);
+        adaptToNetwork(worker);
     } else if (m_options.kind == Kind::tokens) {
-        const bool canSend = hasToken(context);
+        const bool canSend = hasToken(worker);
         setClamped(std::exchange(m_hasMixed, false) || m_tokens == m_options.capacity ? m_options.maximum
                                                                                       : m_commanded);
         m_probability = canSend ? m_probability : 0.0;
@@ -61,15 +117,15 @@ double AdaptiveProbability::onStep(NodeContext& context)
     return m_probability;
 }
 
-void AdaptiveProbability::adaptToNetwork(const NodeContext& context)
+void AdaptiveProbability::adaptToNetwork(const Worker& worker)
 {
     constexpr double kLinkUtilization = 0.8;
-    const double nowS = context.nowS();
+    const double nowS = worker.nowS();
     if (m_lastStepS >= 0.0) {
         updateRunningMean(m_stepS, nowS - m_lastStepS);
         if (m_pushed) {  // The push was sent at the end of the last step, behind the backlog at that time.
             const double tookS =
-                context.uplinkBusyS() > 0.0 ? context.uplinkBusyS() + (nowS - m_lastStepS) - m_queueS : 0.0;
+                worker.uplinkBusyS() > 0.0 ? worker.uplinkBusyS() + (nowS - m_lastStepS) - m_queueS : 0.0;
             updateRunningMean(m_messageS, tookS);
         }
     }
@@ -78,24 +134,24 @@ void AdaptiveProbability::adaptToNetwork(const NodeContext& context)
     setClamped(m_messageS > 0.0 ? kLinkUtilization * m_stepS / m_messageS : m_options.maximum);
 }
 
-bool AdaptiveProbability::hasToken(NodeContext& context)
+bool AdaptiveProbability::hasToken(const Worker& worker)
 {
     if (m_options.kind != Kind::tokens) {
         return true;
     }
-    const auto bytes = double(context.wireSize({.values = context.parameters(), .weight = SumWeight(1.0)}));
+    const auto bytes = double(worker.run().modelBytes + kWeightBytes + kHeaderBytes);
     // Can be negative: threads read the live clock before they lock.
-    const double passedS = std::max(0.0, context.nowS() - m_earnedS);
-    m_tokens = std::min(m_options.capacity, m_tokens + passedS * m_options.bytesPerS / bytes);
+    const double passedS = std::max(0.0, worker.nowS() - m_earnedS);
+    m_tokens = std::min(double(m_options.capacity), m_tokens + passedS * m_options.bytesPerS() / bytes);
     m_earnedS += passedS;
     return m_tokens >= 1.0;
 }
 
-void AdaptiveProbability::onPush(const NodeContext& context)
+void AdaptiveProbability::onPush(const Worker& worker)
 {
     if (m_options.kind == Kind::network) {
         m_pushed = true;
-        m_queueS = context.uplinkBusyS();
+        m_queueS = worker.uplinkBusyS();
     }
 }
 

@@ -32,15 +32,18 @@ class AdaptiveProbability {
 public:
     enum class Kind { none, consensus, network, schedule, tokens };
     struct Options {
-        double probability = 0.02;  ///< Initial value of p.
+        double probability = kDefaultGossipProbability;  ///< Initial value of p.
         Kind kind = Kind::none;
-        double minimum = 0.0;
-        double maximum = 1.0;
-        double target = 0.05;    ///< Consensus rule: target relative distance to the mean.
-        double end = 0.02;       ///< Schedule rule: final value of p.
-        double steps = 1000.0;   ///< Schedule rule: duration in local steps.
-        double bytesPerS = 0.0;  ///< Token rule: traffic budget.
-        double capacity = 1.0;   ///< Token rule: account capacity C.
+        double minimum = 0.001;
+        double maximum = 0.5;
+        double target = 0.05;          ///< Consensus rule: target relative distance to the mean.
+        double end = 0.01;             ///< Schedule rule: final value of p.
+        int steps = 1000;              ///< Schedule rule: duration in local steps.
+        double budgetMbPerH = 1000.0;  ///< Token rule: traffic budget.
+        int capacity = 3;              ///< Token rule: account capacity C.
+
+        [[nodiscard]] double bytesPerS() const { return budgetMbPerH * 1e6 / 3600.0; }
+        void describe(OptionKeys& keys);
     };
     explicit AdaptiveProbability(const Options& options);
 
@@ -49,12 +52,12 @@ public:
     void setProbability(double probability);
     /// Updates p at the end of a step.
     /// \return The probability for this step's exchange decision.
-    double onStep(NodeContext& context);
+    double onStep(Worker& worker);
     /// True if the budget allows a message now, or there is no budget.
-    [[nodiscard]] bool hasToken(NodeContext& context);
+    [[nodiscard]] bool hasToken(const Worker& worker);
     void spendToken() { m_tokens = std::max(0.0, m_tokens - 1.0); }
     /// Call after the worker has sent its parameters.
-    void onPush(const NodeContext& context);
+    void onPush(const Worker& worker);
     /// Call just before the received model \p other is mixed into \p x.
     void onMix(std::span<const float> x, std::span<const float> other);
 
@@ -62,7 +65,7 @@ public:
 
 private:
     void setClamped(double probability);
-    void adaptToNetwork(const NodeContext& context);
+    void adaptToNetwork(const Worker& worker);
 
     Options m_options;
     double m_commanded;  ///< The latest commanded value, or the initial one.

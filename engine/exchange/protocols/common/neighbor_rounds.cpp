@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/common/neighbor_rounds.h"
 
-#include "engine/exchange/protocols/common/checkpoint_helpers.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -14,24 +12,24 @@ enum NeighborMessage : std::uint8_t { kParameters = 50, kNeighborGreeting, kNeig
 
 }  // namespace
 
-std::vector<Topology::Weight> neighborWeights(const NodeContext& context, std::uint32_t round)
+std::vector<Topology::Weight> neighborWeights(const Worker& worker, std::uint32_t round)
 {
-    std::vector<Topology::Weight> row = context.topology().mixingRow(context.id(), round);
+    std::vector<Topology::Weight> row = worker.topology().mixingRow(worker.id(), round);
     double sum = 0.0;
     for (const Topology::Weight& column : row) {
         sum += column.weight;
     }
-    std::erase_if(row, [&](const Topology::Weight& column) { return column.worker == context.id(); });
+    std::erase_if(row, [&](const Topology::Weight& column) { return column.worker == worker.id(); });
     for (Topology::Weight& column : row) {
         column.weight /= sum;
     }
     return row;
 }
 
-std::set<int> inAndOutNeighbors(const NodeContext& context)
+std::set<int> inAndOutNeighbors(const Worker& worker)
 {
-    const Neighbors out = context.topology().out(context.id());
-    const Neighbors in = context.topology().in(context.id());
+    const Neighbors out = worker.topology().out(worker.id());
+    const Neighbors in = worker.topology().in(worker.id());
     std::set<int> everyone(out.begin(), out.end());
     everyone.insert(in.begin(), in.end());
     return everyone;
@@ -44,48 +42,48 @@ std::uint32_t maxRoundsAhead(const Topology& topology)
     return topology.isSymmetric() ? 2 : std::uint32_t(topology.workers()) + 1;
 }
 
-bool NeighborRounds::handles(const ModelMessage& message)
+bool NeighborRounds::handles(const Message& message)
 {
     return message.kind >= kParameters && message.kind <= kNeighborAnswer;
 }
 
-void NeighborRounds::begin(NodeContext& context, std::uint32_t round, std::shared_ptr<const Membership> members)
+void NeighborRounds::begin(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members)
 {
-    const std::span<const float> x = context.parameters();
+    const std::span<const float> x = worker.parameters();
     m_sentParameters.assign(x.begin(), x.end());
     m_round = round;
     m_members = std::move(members);
     m_open = true;
-    std::erase_if(m_inbox, [this](const ModelMessage& m) { return m.round < m_round; });
-    const Neighbors receivers = context.topology().out(context.id(), round);
-    if (m_timeoutS > 0.0 && !context.linkIsFree(receivers.size())) {
+    std::erase_if(m_inbox, [this](const Message& m) { return m.round < m_round; });
+    const Neighbors receivers = worker.topology().out(worker.id(), round);
+    if (worker.timeoutS() > 0.0 && !worker.linkIsFree(receivers.size())) {
         return;  // Messages to neighbors that have timed out are still in flight.
     }
     for (const int to : receivers) {
-        send(context, to, kParameters);
+        send(worker, to, kParameters);
     }
 }
 
-void NeighborRounds::send(NodeContext& context, int to, std::uint8_t kind)
+void NeighborRounds::send(Worker& worker, int to, std::uint8_t kind)
 {
-    if (m_timeoutS > 0.0 && !context.canReach(to)) {
+    if (worker.timeoutS() > 0.0 && !worker.canReach(to)) {
         return;  // The neighbor will time out, so the message need not be kept for it.
     }
-    context.send({.to = to,
-                  .values = m_sentParameters,
-                  .content = MessageContent::part,
-                  .kind = kind,
-                  .round = m_round,
-                  .deliveryTimeoutS = m_timeoutS,
-                  .members = m_members});
+    worker.send({.to = to,
+                 .values = m_sentParameters,
+                 .content = MessageContent::part,
+                 .kind = kind,
+                 .round = m_round,
+                 .deliveryTimeoutS = worker.timeoutS(),
+                 .members = m_members});
 }
 
-const ModelMessage* NeighborRounds::messageFrom(const NodeContext& context, int neighbor) const
+Message* NeighborRounds::messageFrom(const Worker& worker, int neighbor)
 {
-    const std::uint32_t maxRound = m_round + maxRoundsAhead(context.topology());
-    const ModelMessage* best = nullptr;
-    const auto isCurrentRound = [this](const ModelMessage& m) { return m.round == m_round && m.kind == kParameters; };
-    for (const ModelMessage& message : m_inbox) {
+    const std::uint32_t maxRound = m_round + maxRoundsAhead(worker.topology());
+    Message* best = nullptr;
+    const auto isCurrentRound = [this](const Message& m) { return m.round == m_round && m.kind == kParameters; };
+    for (Message& message : m_inbox) {
         const bool counts = isCurrentRound(message) || message.kind != kParameters || message.round > maxRound;
         if (message.from == neighbor && counts &&
             (best == nullptr || std::pair(isCurrentRound(message), message.senderStep) >
@@ -96,103 +94,94 @@ const ModelMessage* NeighborRounds::messageFrom(const NodeContext& context, int 
     return best;
 }
 
-bool NeighborRounds::tryMix(NodeContext& context)
+bool NeighborRounds::tryMix(Worker& worker)
 {
-    const std::vector<Topology::Weight> row = neighborWeights(context, m_round);
+    const std::vector<Topology::Weight> row = neighborWeights(worker, m_round);
     const auto isMissing = [&](const Topology::Weight& column) {
-        return m_absent.count(column.worker) == 0 && messageFrom(context, column.worker) == nullptr;
+        return m_absent.count(column.worker) == 0 && messageFrom(worker, column.worker) == nullptr;
     };
     if (std::any_of(row.begin(), row.end(), isMissing)) {
         return false;
     }
-    const std::span<float> x = context.parameters();
-    if (m_timeoutS > 0.0) {
+    const std::span<float> x = worker.parameters();
+    if (worker.timeoutS() > 0.0) {
         m_balance.begin(x);
     }
     for (const Topology::Weight& column : row) {
-        const ModelMessage* message = messageFrom(context, column.worker);
-        if (message == nullptr || !message->parameters) {
+        Message* message = messageFrom(worker, column.worker);
+        if (message == nullptr || !message->hasValues()) {
             ++m_balance.skippedCount;
             continue;
         }
+        const std::span<const float> other = worker.read(*message, column.weight);
         const auto weight = float(column.weight);
         for (std::size_t i = 0; i < x.size(); ++i) {
-            x[i] += weight * ((*message->parameters)[i] - m_sentParameters[i]);
+            x[i] += weight * (other[i] - m_sentParameters[i]);
         }
-        context.recordMix(message->from, message->senderStep, column.weight);
     }
-    if (m_timeoutS > 0.0) {
+    if (worker.timeoutS() > 0.0) {
         m_balance.end(x);
     }
     m_open = false;
     return true;
 }
 
-void NeighborRounds::startWaiting(NodeContext& context)
+void NeighborRounds::startWaiting(Worker& worker)
 {
     ++m_waitCount;
-    if (m_timeoutS > 0.0) {
-        context.startTimer(m_timeoutS, timerToken());
-    }
+    worker.wait(timerToken());
 }
 
-void NeighborRounds::receive(NodeContext& context, ModelMessage message)
+void NeighborRounds::receive(Worker& worker, Message message)
 {
+    worker.robustify(message);
     m_absent.erase(message.from);
     if (message.kind == kNeighborGreeting && !m_sentParameters.empty()) {
-        send(context, message.from, kNeighborAnswer);  // Messages sent to it earlier were lost in its crash.
+        send(worker, message.from, kNeighborAnswer);  // Messages sent to it earlier were lost in its crash.
     }
     if (message.round < m_round) {
         return;
     }
     // Keep only the newest message of a round (a restarted sender may repeat one). From a neighbor that no longer waits
     // for this worker and may keep sending, keep only the newest of its far-ahead messages.
-    const std::uint32_t maxRound = m_round + maxRoundsAhead(context.topology());
-    std::erase_if(m_inbox, [&](const ModelMessage& m) {
+    const std::uint32_t maxRound = m_round + maxRoundsAhead(worker.topology());
+    std::erase_if(m_inbox, [&](const Message& m) {
         const bool same = m.kind == message.kind && m.round == message.round && m.senderStep <= message.senderStep;
         return m.from == message.from && (same || (m.round > maxRound && m.round < message.round));
     });
     m_inbox.push_back(std::move(message));
 }
 
-void NeighborRounds::onRejected(NodeContext& context, ModelMessage message)
-{
-    message.parameters.reset();
-    message.count = 0;
-    receive(context, std::move(message));
-}
-
-std::uint32_t NeighborRounds::catchUpRound(const NodeContext& context, std::uint32_t next) const
+std::uint32_t NeighborRounds::catchUpRound(const Worker& worker, std::uint32_t next) const
 {
     std::uint32_t newest = next;
-    for (const ModelMessage& message : m_inbox) {
+    for (const Message& message : m_inbox) {
         newest = std::max(newest, message.round);
     }
     // Without a timeout no worker is left behind, because the others wait for the rounds in between.
-    return m_timeoutS > 0.0 && newest > next + maxRoundsAhead(context.topology()) ? newest : next;
+    return worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology()) ? newest : next;
 }
 
-void NeighborRounds::onTimer(NodeContext& context, std::uint32_t token)
+void NeighborRounds::onTimer(Worker& worker, std::uint32_t token)
 {
     if (token != timerToken() || !m_open) {
         return;
     }
-    for (const Topology::Weight& column : neighborWeights(context, m_round)) {
-        if (messageFrom(context, column.worker) == nullptr) {
+    for (const Topology::Weight& column : neighborWeights(worker, m_round)) {
+        if (messageFrom(worker, column.worker) == nullptr) {
             m_absent.insert(column.worker);
         }
     }
 }
 
-void NeighborRounds::announceRestart(NodeContext& context, std::uint32_t round,
-                                     std::shared_ptr<const Membership> members)
+void NeighborRounds::announceRestart(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members)
 {
     restart(round);
-    const std::span<const float> x = context.parameters();
+    const std::span<const float> x = worker.parameters();
     m_sentParameters.assign(x.begin(), x.end());
     m_members = std::move(members);
-    for (const int node : inAndOutNeighbors(context)) {
-        send(context, node, kNeighborGreeting);
+    for (const int node : inAndOutNeighbors(worker)) {
+        send(worker, node, kNeighborGreeting);
     }
 }
 
@@ -208,9 +197,9 @@ void NeighborRounds::serialize(Archive& archive)
 {
     archive(m_open, m_round, m_waitCount);
     archive.parameters(m_sentParameters);
-    serializeMembership(archive, m_members, m_workers);
-    serializeMessages(archive, m_inbox, m_workers);
-    archive.boundedSequence(m_absent, 0, m_workers - 1);
+    serializeMembership(archive, m_members);
+    archive(m_inbox);
+    archive.boundedSequence(m_absent, 0, archive.nodeCount() - 1);
     archive(m_balance);
     archive.require(!m_open || !m_sentParameters.empty());
 }

@@ -11,9 +11,9 @@ namespace gossip {
 /// Returns the weight that a worker gives to each neighbor in \p round: its row of the topology's mixing matrix without
 /// the diagonal entry. If the matrix is not doubly stochastic (directed or irregular graphs), the row is normalized by
 /// its sum.
-std::vector<Topology::Weight> neighborWeights(const NodeContext& context, std::uint32_t round);
+std::vector<Topology::Weight> neighborWeights(const Worker& worker, std::uint32_t round);
 /// Returns all nodes that may send to this worker or receive from it in any round.
-std::set<int> inAndOutNeighbors(const NodeContext& context);
+std::set<int> inAndOutNeighbors(const Worker& worker);
 /// Returns the maximum number of rounds by which two connected workers can differ when every worker waits for all of
 /// its neighbors. A worker that is further ahead must have skipped the other one after a timeout.
 std::uint32_t maxRoundsAhead(const Topology& topology);
@@ -26,50 +26,45 @@ std::uint32_t maxRoundsAhead(const Topology& topology);
 /// reply. These substitute for all earlier rounds whose messages will never arrive. If a timeout is set, a neighbor
 /// that did not send in time is skipped until it is heard from again, and its weight goes to the worker itself; a
 /// worker that fell behind this way jumps to the others' round; and a worker whose link is busy
-/// (NodeContext::linkIsFree()) sends nothing in that round. Rejected parameters are replaced by the worker's own.
+/// (Worker::linkIsFree()) sends nothing in that round. Rejected parameters are replaced by the worker's own.
 class NeighborRounds {
 public:
-    NeighborRounds(double timeoutS, int workers) : m_timeoutS(timeoutS), m_workers(workers) {}
-
     /// Starts \p round by sending the current parameters. \p members is attached to every message until the next round.
-    void begin(NodeContext& context, std::uint32_t round, std::shared_ptr<const Membership> members = {});
+    void begin(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members = {});
     /// Mixes the neighbors' parameters into the worker's if all expected messages have arrived.
     /// \return True if it mixed.
-    bool tryMix(NodeContext& context);
-    /// Starts waiting for the neighbors and arms the timeout, if there is one.
-    void startWaiting(NodeContext& context);
-    /// Stores a message. After this call, onRejected() or onTimer(), a waiting worker should call tryMix() again.
-    void receive(NodeContext& context, ModelMessage message);
-    void onRejected(NodeContext& context, ModelMessage message);
-    void onTimer(NodeContext& context, std::uint32_t token);
+    bool tryMix(Worker& worker);
+    /// Makes the worker wait for the neighbors, until the timeout if there is one.
+    void startWaiting(Worker& worker);
+    /// Stores a message, or a rejected one without its values. After this call or onTimer(), a waiting worker should
+    /// call tryMix() again.
+    void receive(Worker& worker, Message message);
+    void onTimer(Worker& worker, std::uint32_t token);
     /// Restarts at \p round with the current parameters and announces this to the neighbors.
-    void announceRestart(NodeContext& context, std::uint32_t round, std::shared_ptr<const Membership> members = {});
+    void announceRestart(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members = {});
     /// Discards all received messages and the open round, and continues at \p round.
     void restart(std::uint32_t round);
     /// Returns the round to start: \p next, or the round of neighbors that have left this worker behind.
-    [[nodiscard]] std::uint32_t catchUpRound(const NodeContext& context, std::uint32_t next) const;
-    [[nodiscard]] static bool handles(const ModelMessage& message);
-    [[nodiscard]] int pendingCount() const { return int(m_inbox.size()); }
-    [[nodiscard]] const MixingBalance& balance() const { return m_balance; }
+    [[nodiscard]] std::uint32_t catchUpRound(const Worker& worker, std::uint32_t next) const;
+    [[nodiscard]] static bool handles(const Message& message);
+    [[nodiscard]] ProtocolState state() const { return {.inbox = int(m_inbox.size()), .balance = &m_balance}; }
 
     void serialize(Archive& archive);
 
 private:
     /// Returns the message that counts as the neighbor's parameters for the current round, or null if none has arrived.
-    [[nodiscard]] const ModelMessage* messageFrom(const NodeContext& context, int neighbor) const;
-    void send(NodeContext& context, int to, std::uint8_t kind);
+    [[nodiscard]] Message* messageFrom(const Worker& worker, int neighbor);
+    void send(Worker& worker, int to, std::uint8_t kind);
     /// Always odd; RingAverage uses the even tokens.
     [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_waitCount + 1); }
 
-    double m_timeoutS;
-    int m_workers;
     bool m_open = false;  ///< True if the parameters were sent but not yet mixed.
     std::uint32_t m_round = 0;
     std::uint64_t m_waitCount = 0;  ///< Distinguishes the current timer from those of earlier waits.
     FlatArray m_sentParameters;
     std::shared_ptr<const Membership> m_members;
-    std::vector<ModelMessage> m_inbox;  ///< Messages of the current and later rounds.
-    std::set<int> m_absent;             ///< Neighbors that are skipped until they are heard from again.
+    std::vector<Message> m_inbox;  ///< Messages of the current and later rounds.
+    std::set<int> m_absent;        ///< Neighbors that are skipped until they are heard from again.
     MixingBalance m_balance;
 };
 

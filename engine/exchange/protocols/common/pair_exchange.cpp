@@ -2,7 +2,6 @@
 #include "engine/exchange/protocols/common/pair_exchange.h"
 
 #include "engine/core/vector_ops.h"
-#include "engine/exchange/protocols/common/checkpoint_helpers.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,207 +10,195 @@ namespace gossip {
 
 namespace {
 
-enum PairMessage : std::uint8_t { kOffer, kPairAnswer, kRefusal, kPairRejoinState };
+/// The first kind is the one that Protocol::sendState() sends.
+enum PairMessage : std::uint8_t { kPairRejoinState, kOffer, kPairAnswer, kRefusal };
 
 constexpr double kMaxOfferLifetimeS = 60.0;  ///< Applies unless the timeout itself is longer.
 
 /// An answer is a move toward the partner's model. Reconstructs that model, robustifies it and converts it back.
-void robustifyAnswer(NodeContext& context, ModelMessage& answer, float rate)
+void robustifyAnswer(Worker& worker, Message& answer, float rate)
 {
-    if (!context.hasRobustAggregator()) {
+    if (!worker.hasRobustAggregator()) {
         return;
     }
-    const std::span<const float> x = context.parameters();
-    FlatArray& values = *answer.parameters;
+    const std::span<const float> x = worker.parameters();
+    const std::span<float> values = answer.rawValues();
     std::transform(values.begin(), values.end(), x.begin(), values.begin(),
                    [rate](float move, float own) { return own + move / rate; });
-    context.robustify(answer, x);
+    worker.robustify(answer);
     std::transform(values.begin(), values.end(), x.begin(), values.begin(),
                    [rate](float other, float own) { return rate * (other - own); });
 }
 
 }  // namespace
 
-void PairExchange::offer(NodeContext& context, int to)
+void PairExchange::offer(Worker& worker, int to)
 {
-    if (mayStillBeAnswered(context) || !context.linkIsFree()) {
+    if (mayStillBeAnswered(worker) || !worker.linkIsFree()) {
         return;
     }
-    if (m_offerOpen && context.canReach(m_partner)) {
-        m_offerLifetimeS = std::max(m_timeoutS, std::min(2.0 * m_offerLifetimeS, kMaxOfferLifetimeS));
+    if (m_offerOpen && worker.canReach(m_partner)) {
+        m_offerLifetimeS = std::min(2.0 * offerLifetimeS(worker), kMaxOfferLifetimeS);
     }
     m_offerOpen = true;
     m_waiting = true;
     m_partner = to;
-    m_offeredS = context.nowS();
+    m_offeredS = worker.nowS();
     ++m_round;
-    context.send({.to = to,
-                  .values = context.parameters(),
-                  .content = MessageContent::part,
-                  .kind = kOffer,
-                  .round = m_round,
-                  .deliveryTimeoutS = m_offerLifetimeS});
-    if (m_timeoutS > 0.0) {
-        context.startTimer(m_timeoutS, m_round);
+    worker.send({.to = to,
+                 .values = worker.parameters(),
+                 .content = MessageContent::part,
+                 .kind = kOffer,
+                 .round = m_round,
+                 .deliveryTimeoutS = offerLifetimeS(worker)});
+    if (worker.timeoutS() > 0.0) {
+        worker.startTimer(worker.timeoutS(), m_round);
     }
 }
 
-bool PairExchange::mayStillBeAnswered(const NodeContext& context) const
+bool PairExchange::mayStillBeAnswered(const Worker& worker) const
 {
-    return m_offerOpen && context.canReach(m_partner) &&
-           (m_timeoutS <= 0.0 || context.nowS() < m_offeredS + m_offerLifetimeS);
+    return m_offerOpen && worker.canReach(m_partner) &&
+           (worker.timeoutS() <= 0.0 || worker.nowS() < m_offeredS + offerLifetimeS(worker));
 }
 
-bool PairExchange::isValidMessage(const ModelMessage& message, std::size_t) const
+bool PairExchange::accepts(const Message& message, std::size_t) const
 {
-    return message.kind == kRefusal ? !message.parameters : message.kind <= kPairRejoinState && message.isWhole();
+    return message.kind == kRefusal ? !message.hasValues() : message.kind < kRefusal && message.isWhole();
 }
 
-void PairExchange::receive(NodeContext& context, ModelMessage message)
+void PairExchange::receive(Worker& worker, Message message)
 {
     if (message.kind == kPairRejoinState) {
         return;  // The state was already restored from another peer's reply.
     }
-    if (message.parameters && context.isStepping() && !changesDuringSteps()) {
+    if (message.hasValues() && worker.isStepping() && !changesDuringSteps()) {
         defer(std::move(message));
     } else {
-        handle(context, message);
+        process(worker, message);
     }
 }
 
 /// A new offer supersedes the sender's earlier one; answers from the same sender are summed.
-void PairExchange::defer(ModelMessage message)
+void PairExchange::defer(Message message)
 {
-    const auto earlier = std::find_if(m_inbox.begin(), m_inbox.end(), [&](const ModelMessage& kept) {
+    const auto earlier = std::find_if(m_inbox.begin(), m_inbox.end(), [&](const Message& kept) {
         return kept.from == message.from && kept.kind == message.kind;
     });
     if (earlier == m_inbox.end()) {
         m_inbox.push_back(std::move(message));
     } else if (message.kind == kPairAnswer) {
-        earlier->merge(message);
+        earlier->merge(message, MergePolicy::bySum);
     } else if (message.round > earlier->round) {
         *earlier = std::move(message);
     }
 }
 
-void PairExchange::processDeferred(NodeContext& context)
+void PairExchange::processDeferred(Worker& worker)
 {
-    for (ModelMessage& message : std::exchange(m_inbox, {})) {
-        handle(context, message);
+    for (Message& message : std::exchange(m_inbox, {})) {
+        process(worker, message);
     }
 }
 
-void PairExchange::handle(NodeContext& context, ModelMessage& message)
+void PairExchange::process(Worker& worker, Message& message)
 {
     if (message.kind == kPairAnswer) {
-        robustifyAnswer(context, message, m_rate);
-        addScaled(context.parameters(), *message.parameters, 1.0F);
-        context.recordMix(message.from, message.senderStep, double(m_rate));
+        robustifyAnswer(worker, message, m_rate);
+        addScaled(worker.parameters(), worker.read(message, double(m_rate)), 1.0F);
     }
     if (message.kind != kOffer) {
-        resolveOffer(context, message);
-    } else if (message.from == m_partner && context.id() < message.from && mayStillBeAnswered(context)) {
-        refuse(context, message);  // It crosses this worker's own offer.
+        resolveOffer(worker, message);
+    } else if (message.from == m_partner && worker.id() < message.from && mayStillBeAnswered(worker)) {
+        refuse(worker, message);  // It crosses this worker's own offer.
     } else {
-        answer(context, message);
+        answer(worker, message);
         if (m_offerOpen && message.from == m_partner) {
-            closeOffer(context);  // The partner will refuse this worker's offer.
+            closeOffer(worker);  // The partner will refuse this worker's offer.
         }
     }
 }
 
-void PairExchange::answer(NodeContext& context, ModelMessage& offered)
+void PairExchange::answer(Worker& worker, Message& offered)
 {
-    if (!context.linkIsFree(std::size_t(context.workers()))) {
+    if (!worker.linkIsFree(std::size_t(worker.workers()))) {
         return;  // The link is saturated with answers to workers that timed out and offered again.
     }
-    const std::span<float> x = context.parameters();
-    context.robustify(offered, x);
-    FlatArray& other = *offered.parameters;
+    const std::span<float> x = worker.parameters();
+    const std::span<float> other = worker.read(offered, double(m_rate));
     for (std::size_t i = 0; i < x.size(); ++i) {
         const float delta = m_rate * (other[i] - x[i]);
         x[i] += delta;
         other[i] = -delta;
     }
-    context.recordMix(offered.from, offered.senderStep, double(m_rate));
-    context.send({.to = offered.from,
-                  .values = other,
-                  .content = MessageContent::part,
-                  .kind = kPairAnswer,
-                  .round = offered.round,
-                  .mergePolicy = MergePolicy::bySum});
+    worker.send({.to = offered.from,
+                 .values = other,
+                 .content = MessageContent::part,
+                 .kind = kPairAnswer,
+                 .round = offered.round,
+                 .mergePolicy = MergePolicy::bySum});
 }
 
-void PairExchange::refuse(NodeContext& context, const ModelMessage& offered)
+void PairExchange::refuse(Worker& worker, const Message& offered)
 {
-    context.send({.to = offered.from,
-                  .content = MessageContent::headerOnly,
-                  .kind = kRefusal,
-                  .round = offered.round,
-                  .deliveryTimeoutS = m_offerLifetimeS});
+    worker.send({.to = offered.from,
+                 .content = MessageContent::headerOnly,
+                 .kind = kRefusal,
+                 .round = offered.round,
+                 .deliveryTimeoutS = offerLifetimeS(worker)});
 }
 
 /// Closes the open offer if \p message is its answer or refusal.
-void PairExchange::resolveOffer(NodeContext& context, const ModelMessage& message)
+void PairExchange::resolveOffer(Worker& worker, const Message& message)
 {
     if (m_offerOpen && message.from == m_partner && message.round == m_round) {
-        m_offerLifetimeS = m_timeoutS > 0.0 ? std::max(m_timeoutS, 2.0 * (context.nowS() - m_offeredS)) : 0.0;
-        closeOffer(context);
+        m_offerLifetimeS =
+            worker.timeoutS() > 0.0 ? std::max(worker.timeoutS(), 2.0 * (worker.nowS() - m_offeredS)) : 0.0;
+        closeOffer(worker);
     }
 }
 
-void PairExchange::closeOffer(NodeContext& context)
+void PairExchange::closeOffer(Worker& worker)
 {
     m_offerOpen = false;
     m_waiting = false;
-    context.resume();
+    worker.resume();
 }
 
-void PairExchange::onRejected(NodeContext& context, ModelMessage message)
+void PairExchange::handle(Worker& worker, const Notice& notice)
 {
-    if (message.kind == kOffer) {
-        refuse(context, message);
-    } else {
-        resolveOffer(context, message);
-    }
-}
-
-void PairExchange::onTimer(NodeContext& context, std::uint32_t token)
-{
-    if (m_waiting && token == m_round) {
+    if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
         m_waiting = false;
-        context.resume();
+        worker.resume();
+    } else if (notice.kind == Notice::rejected && notice.message->kind == kOffer) {
+        refuse(worker, *notice.message);
+    } else if (notice.kind == Notice::rejected) {
+        resolveOffer(worker, *notice.message);
+    } else if (notice.kind == Notice::crashed) {
+        m_offerOpen = false;
+        m_waiting = false;
+        m_inbox.clear();
     }
 }
 
-void PairExchange::sendState(NodeContext& context, int rejoiner)
+ProtocolState PairExchange::state() const
 {
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kPairRejoinState});
-}
-
-void PairExchange::onCrash(NodeContext&)
-{
-    m_offerOpen = false;
-    m_waiting = false;
-    m_inbox.clear();
-}
-
-void PairExchange::visitPending(const WeightVisitor& visit) const
-{
-    for (const ModelMessage& message : m_inbox) {
+    ProtocolState result{.inbox = int(m_inbox.size())};
+    for (const Message& message : m_inbox) {
         if (message.kind == kPairAnswer) {
-            visit(SumWeight(1.0), message.values());
+            result.conserved.push_back(&message);
         }
     }
+    return result;
 }
 
 void PairExchange::serialize(Archive& archive)
 {
     archive(m_offerOpen, m_waiting);
-    archive.bounded(m_partner, 0, m_workers - 1);
+    archive.node(m_partner);
     archive(m_round);
     archive.seconds(m_offeredS, m_offerLifetimeS);
-    serializeMessagesWithValues(archive, m_inbox, m_workers);
+    serializeMessagesWithValues(archive, m_inbox);
 }
 
 }  // namespace gossip

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace gossip {
@@ -20,54 +21,51 @@ namespace gossip {
 /// sender). Cluster::incompleteExchanges() counts these cases.
 class PairExchange : public Protocol {
 public:
-    PairExchange(double rate, int workers, double timeoutS)
-        : m_rate(float(rate)),
-          m_workers(workers),
-          m_timeoutS(timeoutS),
-          m_offerLifetimeS(timeoutS)
-    {}
+    explicit PairExchange(double rate) : m_rate(float(rate)) {}
 
-    [[nodiscard]] bool isValidMessage(const ModelMessage& message, std::size_t size) const override;
-    void receive(NodeContext& context, ModelMessage message) override;
-    void onRejected(NodeContext& context, ModelMessage message) override;
-    void onTimer(NodeContext& context, std::uint32_t token) override;
-    void sendState(NodeContext& context, int rejoiner) override;
-    void onCrash(NodeContext& context) override;
-
-    [[nodiscard]] int pendingModelCount() const override { return int(m_inbox.size()); }
-    void visitPending(const WeightVisitor& visit) const override;
+    [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override;
+    void receive(Worker& worker, Message message) override;
+    void handle(Worker& worker, const Notice& notice) override;
+    [[nodiscard]] ProtocolState state() const override;
     void serialize(Archive& archive) override;
 
 protected:
     /// Offers the parameters to \p to, provided that the link is free and no answer to an earlier offer may still
     /// arrive.
-    void offer(NodeContext& context, int to);
+    void offer(Worker& worker, int to);
     /// Handles the messages that were deferred because a step was in progress.
-    void processDeferred(NodeContext& context);
-    /// Returns true if the latest offer is unanswered and has not timed out.
-    [[nodiscard]] bool isWaiting() const { return m_waiting; }
+    void processDeferred(Worker& worker);
+    /// Makes the worker wait if its latest offer is unanswered and has not timed out.
+    void waitForAnswer(Worker& worker) const
+    {
+        if (m_waiting) {
+            worker.wait();
+        }
+    }
 
 private:
     /// Returns true if the parameters may be modified while a step is in progress.
     [[nodiscard]] virtual bool changesDuringSteps() const = 0;
-    [[nodiscard]] bool mayStillBeAnswered(const NodeContext& context) const;
-    void defer(ModelMessage message);
-    void handle(NodeContext& context, ModelMessage& message);
-    void answer(NodeContext& context, ModelMessage& offered);
-    void refuse(NodeContext& context, const ModelMessage& offered);
-    void resolveOffer(NodeContext& context, const ModelMessage& message);
-    void closeOffer(NodeContext& context);
+    [[nodiscard]] bool mayStillBeAnswered(const Worker& worker) const;
+    [[nodiscard]] double offerLifetimeS(const Worker& worker) const
+    {
+        return std::max(worker.timeoutS(), m_offerLifetimeS);
+    }
+    void defer(Message message);
+    void process(Worker& worker, Message& message);
+    void answer(Worker& worker, Message& offered);
+    void refuse(Worker& worker, const Message& offered);
+    void resolveOffer(Worker& worker, const Message& message);
+    void closeOffer(Worker& worker);
 
     float m_rate;
-    int m_workers;
-    double m_timeoutS;
-    double m_offerLifetimeS;   ///< How long an offer stays open [s].
-    bool m_offerOpen = false;  ///< True if this worker's latest offer is unanswered.
-    bool m_waiting = false;    ///< True if the worker should also wait for the answer.
-    int m_partner = 0;         ///< Partner of the latest offer; the next two fields describe that offer too.
+    double m_offerLifetimeS = 0.0;  ///< How long an offer stays open [s], if that is longer than the timeout.
+    bool m_offerOpen = false;       ///< True if this worker's latest offer is unanswered.
+    bool m_waiting = false;         ///< True if the worker should also wait for the answer.
+    int m_partner = 0;              ///< Partner of the latest offer; the next two fields describe that offer too.
     std::uint32_t m_round = 0;
     double m_offeredS = 0.0;
-    std::vector<ModelMessage> m_inbox;  ///< At most one offer and one answer per sender.
+    std::vector<Message> m_inbox;  ///< At most one offer and one answer per sender.
 };
 
 }  // namespace gossip

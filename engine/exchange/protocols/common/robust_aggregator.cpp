@@ -2,25 +2,63 @@
 #include "engine/exchange/protocols/common/robust_aggregator.h"
 
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/catalog.h"
 
 #include <algorithm>
 #include <cmath>
 
 namespace gossip {
 
+void RobustAggregator::Options::describe(OptionKeys& keys)
+{
+    OptionKey kindKey{
+        .key = "merge",
+        .label = GOSSIP_TEXT("Robust aggregation"),
+        .help = GOSSIP_TEXT(
+            "Defense against Byzantine workers. none merges incoming models as they are. clip limits their distance "
+            "first. trimmed and median compare each parameter across recent senders and discard the extremes."),
+        .choices = {"none", "clip", "trimmed", "median"}};
+    OptionKey radiusKey{
+        .key = "clip_radius",
+        .maximum = 1e9,
+        .label = GOSSIP_TEXT("Clipping radius"),
+        .help = GOSSIP_TEXT(
+            "Incoming models are clipped to this distance. 0 uses the second-largest distance among recent senders."),
+        .onlyFor = {"clip"}};
+    if (clipsOnly) {
+        senders = 1;
+        kindKey.choices.resize(2);
+        kindKey.help = GOSSIP_TEXT("clip limits how far one message can move a model. This may not protect the "
+                                   "training, because the other workers' sums pass through the Byzantine worker.");
+        radiusKey.help = GOSSIP_TEXT("Incoming values are clipped to this distance. With this protocol, 0 disables "
+                                     "clipping, so set a positive value.");
+    }
+    keys.add(kind, kindKey);
+    keys.add(radius, radiusKey);
+    if (!clipsOnly) {
+        keys.add(senders,
+                 {.key = "merge_senders",
+                  .minimum = 2,
+                  .maximum = 32,
+                  .label = GOSSIP_TEXT("Sender window"),
+                  .help = GOSSIP_TEXT("Number of senders whose latest model is kept for comparison. A larger window "
+                                      "tolerates more Byzantine senders but is staler."),
+                  .onlyFor = {"clip", "trimmed", "median"}});
+        keys.add(trim,
+                 {.key = "trim",
+                  .minimum = 1,
+                  .maximum = 16,
+                  .label = GOSSIP_TEXT("Values trimmed per side"),
+                  .help = GOSSIP_TEXT("Number of largest and of smallest values to discard. Set it to the number of "
+                                      "Byzantine senders to tolerate."),
+                  .onlyFor = {"trimmed"}});
+    }
+}
+
 std::unique_ptr<RobustAggregator> RobustAggregator::create(const ProtocolSpec& spec)
 {
-    const auto& given = spec.parameters;
-    const Kind kind = given.contains("merge") ? Kind(int(given.at("merge"))) : Kind::none;
-    if (kind == Kind::none) {
-        return nullptr;
-    }
-    Options options{.kind = kind, .radius = given.at("clip_radius"), .senders = 1};
-    if (given.contains("merge_senders")) {
-        options.senders = std::size_t(given.at("merge_senders"));
-        options.trim = std::size_t(given.at("trim"));
-    }
-    return std::make_unique<RobustAggregator>(options);
+    const Options options = OptionKeys::read(spec, Options{.clipsOnly = findProtocol(spec.id)->clipsOnly});
+    return options.kind == Kind::none ? nullptr : std::make_unique<RobustAggregator>(options);
 }
 
 const RobustAggregator::Senders& RobustAggregator::recordSender(const ReceivedModel& model, std::span<const float> own)
@@ -74,6 +112,8 @@ void RobustAggregator::trim(std::span<float> values, std::span<const float> own,
 
 void RobustAggregator::apply(const ReceivedModel& received, std::span<const float> own)
 {
+    const FlatArray zeros(own.empty() ? received.values.size() : 0);
+    own = own.empty() ? zeros : own;
     if (received.modelCount == 1) {
         alter(received, own);
         return;
@@ -118,29 +158,13 @@ void RobustAggregator::serialize(Archive& archive)
 {
     archive(m_alteredCount);
     archive.parameters(m_weightedShift);
-    const auto serializeEntry = [&](std::size_t& offset, SenderEntry& entry) {
-        archive(offset, entry.from);
-        archive.anyNumber(entry.distance);
-        archive(entry.values);
-    };
-    // The entries are stored as one flat list with a flag before each, so each direction has its own loop.
-    if (archive.isLoading()) {
-        while (archive.flag(false)) {
-            std::size_t offset = 0;
-            SenderEntry entry;
-            serializeEntry(offset, entry);
-            m_recentSenders[offset].push_back(std::move(entry));
-        }
-        return;
-    }
-    for (auto& [key, senders] : m_recentSenders) {
-        for (SenderEntry& entry : senders) {
-            std::size_t offset = key;
-            archive.flag(true);
-            serializeEntry(offset, entry);
-        }
-    }
-    archive.flag(false);
+    archive.map(m_recentSenders, [&](std::size_t& offset, Senders& senders) {
+        archive(offset);
+        archive.sequence(senders, [&](SenderEntry& entry) {
+            archive(entry.from, entry.values);
+            archive.anyNumber(entry.distance);
+        });
+    });
 }
 
 }  // namespace gossip

@@ -8,6 +8,15 @@
 
 namespace gossip {
 
+/// A mutable view of parameters received from another node, as input to robust aggregation (Worker::robustify()).
+struct ReceivedModel {
+    int from = 0;
+    std::span<float> values;
+    std::size_t offset = 0;  ///< Index in the parameter array at which `values` begin.
+    SumWeight weight = {};
+    std::uint32_t modelCount = 1;  ///< Number of models of which `values` is the sum.
+};
+
 /// One node's defense against Byzantine senders. It modifies a received model v before the protocol mixes it into x, by
 /// comparing v with the newest model from each of the last few senders.
 ///
@@ -21,10 +30,13 @@ class RobustAggregator {
 public:
     enum class Kind { none, clip, trimmed, median };
     struct Options {
-        Kind kind = Kind::clip;
+        Kind kind = Kind::none;
         double radius = 0.0;      ///< Clipping radius τ; 0 selects the second largest distance.
         std::size_t senders = 4;  ///< Number of recent senders to compare.
         std::size_t trim = 1;     ///< Values dropped at each end, limited so that at least one remains.
+        bool clipsOnly = false;   ///< See ProtocolInfo::clipsOnly.
+
+        void describe(OptionKeys& keys);
     };
     explicit RobustAggregator(const Options& options) : m_options(options) {}
     /// Returns null if the protocol supports no defense or none is selected.
@@ -32,7 +44,7 @@ public:
 
     /// Modifies the received values in place. Each fragment is treated separately, and a sum of models is treated as
     /// their mean.
-    /// \param own  The node's corresponding values, of the same length.
+    /// \param own  The node's corresponding values, of the same length. Empty means zeros.
     void apply(const ReceivedModel& received, std::span<const float> own);
 
     [[nodiscard]] std::uint64_t alteredCount() const { return m_alteredCount; }  ///< Number of modified messages.

@@ -1,26 +1,51 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/gossip/ad_psgd.h"
+#include "engine/exchange/protocols/common/pair_exchange.h"
+#include "engine/exchange/protocols/registration.h"
 
 namespace gossip {
 
-void AdPsgd::mix(NodeContext& context)
-{
-    if (const auto partner = randomNeighbor(context)) {
-        offer(context, *partner);
-    }
-}
+namespace {
 
-std::span<const float> AdPsgd::gradientPoint(std::span<const float> x)
-{
-    m_gradientPoint.assign(x.begin(), x.end());
-    return m_gradientPoint;
-}
+/// AD-PSGD (Lian, Zhang, Zhang, Liu: "Asynchronous Decentralized Parallel Stochastic Gradient
+/// Descent", ICML 2018, arXiv 1710.06952, algorithm 1). While a worker computes its gradient at x̂ = x, it averages its
+/// parameters with one uniformly random neighbor; then x ← x − η g(x̂) is applied to the averaged parameters. Offers
+/// are answered immediately, even during a step, so no cycle of waits can arise and the paper's bipartite graph is not
+/// needed. A worker waits at the end of its step only if the answer has not arrived yet.
+/// Matrix form of an average: K = I − ½ (e_i − e_j)(e_i − e_j)ᵀ. Messages: 2 per step.
+class AdPsgd : public PairExchange {
+public:
+    AdPsgd() : PairExchange(0.5) {}
 
-void AdPsgd::afterStep(NodeContext& context)
-{
-    if (isWaiting()) {
-        context.suspend();
+    void beforeStep(Worker& worker) override
+    {
+        worker.setGradientPoint(worker.parameters());
+        if (const auto partner = randomNeighbor(worker)) {
+            offer(worker, *partner);
+        }
     }
+
+    void afterStep(Worker& worker) override { waitForAnswer(worker); }
+
+private:
+    [[nodiscard]] bool changesDuringSteps() const override { return true; }
+};
+
+}  // namespace
+
+ProtocolEntry adPsgdEntry()
+{
+    const auto traffic = [](const AdPsgd::Options&, const TrafficInputs& run) {
+        return trafficOf(2.0, run.modelBytes);
+    };
+    return makeEntry<AdPsgd>(
+        {.id = "ad-psgd",
+         .label = GOSSIP_TEXT("AD-PSGD"),
+         .help = GOSSIP_TEXT(
+             "Asynchronous decentralized SGD: at every step, each worker averages with one random peer while it "
+             "computes. It tolerates stragglers and keeps the models close, but sends two models per step."),
+         .source = "Lian, Zhang, Zhang, Liu 2018, arXiv 1710.06952",
+         .reliable = true},
+        traffic);
 }
 
 }  // namespace gossip

@@ -1,24 +1,88 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/gossip/elastic_gossip.h"
+#include "engine/exchange/protocols/common/pair_exchange.h"
+#include "engine/exchange/protocols/registration.h"
 
 namespace gossip {
 
-void ElasticGossip::afterStep(NodeContext& context)
-{
-    processDeferred(context);
-    const bool exchange = context.random().uniform() < m_probability;
-    if (const auto partner = exchange ? randomNeighbor(context) : std::nullopt) {
-        offer(context, *partner);
-        if (isWaiting()) {
-            context.suspend();
+namespace {
+
+/// Elastic Gossip (Pramod: "Elastic Gossip: Distributing Neural Network Training Using Gossip-like Protocols", arXiv
+/// 1812.02407). After a step, with probability p, a worker pairs with one uniformly random neighbor, and both move
+/// toward each other: x_i ← x_i − a Σ_k (x_i − x_k), summed over its partners k. The scenario calls a "rho"; 0.5
+/// averages the two models. The initiating worker waits for the answer.
+/// Matrix form of an exchange: K = I − a (e_i − e_j)(e_i − e_j)ᵀ. Messages: 2p per step.
+class ElasticGossip : public PairExchange {
+public:
+    struct Options {
+        double probability = kDefaultGossipProbability;
+        double rho = 0.5;
+
+        void describe(OptionKeys& keys)
+        {
+            keys.add(probability, probabilityKey());
+            keys.add(rho, {.key = "rho",
+                           .minimum = 0.01,
+                           .label = GOSSIP_TEXT("Moving rate ρ"),
+                           .help = GOSSIP_TEXT(
+                               "How far the two models move toward each other. At 0.5 they meet at their average.")});
+        }
+    };
+    explicit ElasticGossip(const Options& options) : PairExchange(options.rho), m_probability(options.probability) {}
+
+    void beforeStep(Worker& worker) override { processDeferred(worker); }
+
+    void afterStep(Worker& worker) override
+    {
+        processDeferred(worker);
+        if (const auto partner = randomNeighbor(worker, m_probability)) {
+            offer(worker, *partner);
+            waitForAnswer(worker);
         }
     }
-}
 
-void ElasticGossip::serialize(Archive& archive)
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        if (notice.kind == Notice::probabilitySet) {
+            m_probability = notice.probability;
+        }
+        PairExchange::handle(worker, notice);
+    }
+
+    [[nodiscard]] ProtocolState state() const override
+    {
+        ProtocolState result = PairExchange::state();
+        result.probability = m_probability;
+        return result;
+    }
+
+    void serialize(Archive& archive) override
+    {
+        archive.bounded(m_probability, 0.0, 1.0);
+        PairExchange::serialize(archive);
+    }
+
+private:
+    [[nodiscard]] bool changesDuringSteps() const override { return false; }
+
+    double m_probability;
+};
+
+}  // namespace
+
+ProtocolEntry elasticGossipEntry()
 {
-    archive.bounded(m_probability, 0.0, 1.0);
-    PairExchange::serialize(archive);
+    const auto traffic = [](const ElasticGossip::Options& options, const TrafficInputs& run) {
+        return trafficOf(2.0 * options.probability, run.modelBytes);
+    };
+    return makeEntry<ElasticGossip>(
+        {.id = "elastic-gossip",
+         .label = GOSSIP_TEXT("Elastic Gossip"),
+         .help = GOSSIP_TEXT("Pairs of workers move their models toward each other, which preserves the global "
+                             "average. The models stay closer than with push gossip at the same rate, but traffic "
+                             "doubles and the initiator waits for the reply."),
+         .source = "Pramod 2018, arXiv 1812.02407",
+         .reliable = true},
+        traffic);
 }
 
 }  // namespace gossip

@@ -2,7 +2,10 @@
 #pragma once
 
 #include "engine/exchange/protocols/common/adaptive_probability.h"
-#include "engine/exchange/protocols/protocol.h"
+#include "engine/exchange/protocols/common/weighted_inbox.h"
+#include "engine/exchange/protocols/registration.h"
+
+#include <optional>
 
 namespace gossip {
 
@@ -12,51 +15,35 @@ namespace gossip {
 /// observations (see AdaptiveProbability).
 ///
 /// Pending messages are merged by weight on arrival (Σw and Σw·x unchanged), so the inbox holds at most one model.
-/// While the sender's link is busy (NodeContext::linkIsFree()), nothing is pushed and the sender keeps its full weight.
+/// While the sender's link is busy (Worker::linkIsFree()), nothing is pushed and the sender keeps its full weight.
 class GoSgd : public Protocol {
 public:
-    GoSgd(const AdaptiveProbability::Options& probability, int workers);
+    using Options = AdaptiveProbability::Options;
+    GoSgd(const Options& options, int workers) : m_weight(1.0 / workers), m_probability(options) {}
 
-    void mix(NodeContext& context) override;
-    void afterStep(NodeContext& context) override;
-    void receive(NodeContext& context, ModelMessage message) override;
-    void restoreState(NodeContext& context, const ModelMessage& message) override;
-    void sendState(NodeContext& context, int rejoiner) override;
-    bool reclaim(ModelMessage& message) override;
-    void onCrash(NodeContext& context) override;
-    void onRestart(NodeContext& context) override;
-    void setProbability(double probability) override { m_adaptation.setProbability(probability); }
+    void beforeStep(Worker& worker) override;
+    void afterStep(Worker& worker) override;
+    void receive(Worker& worker, Message message) override;
+    void handle(Worker& worker, const Notice& notice) override;
+    void sendState(Worker& worker, int rejoiner) override;
+    [[nodiscard]] ProtocolState state() const override;
+    void serialize(Archive& archive) override { archive(m_weight, m_inbox, m_probability); }
 
-    [[nodiscard]] int pendingModelCount() const override { return m_inbox ? 1 : 0; }
-    [[nodiscard]] std::optional<SumWeight> sumWeight() const override { return m_weight; }
-    void visitPending(const WeightVisitor& visit) const override;
-    [[nodiscard]] std::optional<double> probability() const override { return m_adaptation.probability(); }
-    void serialize(Archive& archive) override;
+    /// Assumes that a token budget is used in full, and that any other p keeps its initial value.
+    static ExpectedTraffic traffic(const Options& options, const TrafficInputs& run);
 
 protected:
     /// Sends the parameters with half of the weight. \p outgoing supplies the receiver and the other fields.
-    void push(NodeContext& context, OutgoingMessage outgoing);
+    void push(Worker& worker, OutgoingMessage outgoing);
     [[nodiscard]] const SumWeight& weight() const { return m_weight; }
 
 private:
-    /// A sender that contributed to the inbox. There is one entry per sender, however many messages it has sent.
-    struct Origin {
-        int from = 0;
-        double senderStep = 0.0;  ///< Weighted mean over that sender's merged messages.
-        SumWeight weight;
-    };
     /// Called once after every step. Returns the worker to push to now, or nullopt if there is to be no push.
-    virtual std::optional<int> nextReceiver(NodeContext& context, double probability);
-    void mergeIntoInbox(ModelMessage& message);
-    void recordOrigin(const ModelMessage& message);
+    virtual std::optional<int> nextReceiver(Worker& worker, double probability);
 
-    int m_workers;
     SumWeight m_weight;
-    ArrayPool::PooledArray m_inbox;
-    SumWeight m_inboxWeight;
-    std::vector<Origin> m_origins;
-    AdaptiveProbability m_adaptation;
-    SumWeight m_weightAtCrash;
+    WeightedInbox m_inbox;
+    AdaptiveProbability m_probability;
 };
 
 }  // namespace gossip

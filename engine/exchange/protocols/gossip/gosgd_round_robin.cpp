@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/gossip/gosgd_round_robin.h"
+#include "engine/exchange/protocols/gossip/gosgd.h"
+#include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
 #include <bit>
-#include <cstddef>
 #include <iterator>
 
 namespace gossip {
@@ -27,46 +27,85 @@ std::size_t positionOfSuccessor(const Topology& topology, int worker)
         std::distance(all.begin(), std::find_if(all.begin(), all.end(), [worker](int to) { return to > worker; })));
 }
 
+/// GoSGD with regular pushes to peers in turn. No paper defines this variant; it is our own. It borrows the merge and
+/// the sum-weights from GoSGD, and the order of receivers from the one-peer exponential graph of Assran et al. (arXiv
+/// 1811.10792), without their synchronous rounds. Every worker receives about as often as it sends, so the sum-weights,
+/// and with them the influence of each worker's data, vary much less than with random pushes.
+///
+/// Time: a credit starts uniform in [0, 1) and grows by p at each step. When it reaches 1, it loses 1 and a push is
+/// due. As in GoSGD, a push that finds the link busy is dropped; its receiver keeps its turn.
+///
+/// Receiver: on the complete graph, push number t of worker i goes to i + 2^(t mod ⌈log₂M⌉) mod M. On other graphs the
+/// out-neighbors take turns in the order i + 1, i + 2, … mod M, and unreachable ones are skipped. The latter order also
+/// supplies a substitute for an unreachable receiver on the complete graph. A worker that has lost one of its regular
+/// receivers therefore pushes to all remaining workers in time, which keeps the survivors connected.
+class GoSgdRoundRobin : public GoSgd {
+public:
+    using GoSgd::GoSgd;
+
+    void serialize(Archive& archive) override
+    {
+        GoSgd::serialize(archive);
+        archive.optional(m_credit, [&](double& credit) { archive.bounded(credit, 0.0, 1.0); });
+        archive(m_hopTurn, m_neighborTurn);
+    }
+
+private:
+    std::optional<int> nextReceiver(Worker& worker, double probability) override
+    {
+        m_credit = (m_credit ? *m_credit : worker.random().uniform()) + probability;
+        if (*m_credit < 1.0) {
+            return std::nullopt;
+        }
+        *m_credit -= 1.0;
+        if (worker.workers() < 2 || !worker.linkIsFree()) {
+            return std::nullopt;
+        }
+        if (worker.topology().isComplete()) {
+            const int hop = 1 << (m_hopTurn++ % exponentialHopCount(worker.workers()));
+            if (const int to = (worker.id() + hop) % worker.workers(); worker.canReach(to)) {
+                return to;
+            }
+        }
+        return nextReachableNeighbor(worker);
+    }
+
+    std::optional<int> nextReachableNeighbor(const Worker& worker)
+    {
+        // Worker::neighbors() would not do: on a graph that changes with every step, regular pushes could always fall
+        // on the same link.
+        const Neighbors all = worker.topology().out(worker.id());
+        const std::size_t first = positionOfSuccessor(worker.topology(), worker.id());
+        for (std::size_t tried = 0; tried < all.size(); ++tried) {
+            if (const int to = all[(first + m_neighborTurn++) % all.size()]; worker.canReach(to)) {
+                return to;
+            }
+        }
+        return std::nullopt;
+    }
+
+    std::optional<double> m_credit;    ///< Drawn at the first step.
+    std::uint64_t m_hopTurn = 0;       ///< Number of turns taken on the complete graph.
+    std::uint64_t m_neighborTurn = 0;  ///< Number of neighbors that were chosen or skipped.
+};
+
 }  // namespace
 
-std::optional<int> GoSgdRoundRobin::nextReceiver(NodeContext& context, double probability)
+ProtocolEntry goSgdRoundRobinEntry()
 {
-    m_credit = (m_credit ? *m_credit : context.random().uniform()) + probability;
-    if (*m_credit < 1.0) {
-        return std::nullopt;
-    }
-    *m_credit -= 1.0;
-    if (context.workers() < 2 || !context.linkIsFree()) {
-        return std::nullopt;
-    }
-    if (context.topology().isComplete()) {
-        const int hop = 1 << (m_hopTurn++ % exponentialHopCount(context.workers()));
-        if (const int to = (context.id() + hop) % context.workers(); context.canReach(to)) {
-            return to;
-        }
-    }
-    return nextReachableNeighbor(context);
-}
-
-std::optional<int> GoSgdRoundRobin::nextReachableNeighbor(const NodeContext& context)
-{
-    // NodeContext::neighbors() would not do: on a graph that changes with every step, regular pushes could always fall
-    // on the same link.
-    const Neighbors all = context.topology().out(context.id());
-    const std::size_t first = positionOfSuccessor(context.topology(), context.id());
-    for (std::size_t tried = 0; tried < all.size(); ++tried) {
-        if (const int to = all[(first + m_neighborTurn++) % all.size()]; context.canReach(to)) {
-            return to;
-        }
-    }
-    return std::nullopt;
-}
-
-void GoSgdRoundRobin::serialize(Archive& archive)
-{
-    GoSgd::serialize(archive);
-    archive.optional(m_credit, [&](double& credit) { archive.bounded(credit, 0.0, 1.0); });
-    archive(m_hopTurn, m_neighborTurn);
+    ProtocolEntry entry = makeEntry<GoSgdRoundRobin>(
+        {.id = "gosgd-rr",
+         .label = GOSSIP_TEXT("Round-robin GoSGD"),
+         .help = GOSSIP_TEXT("Gossip Lab's variant of GoSGD: each worker pushes its model to its peers in turn, at "
+                             "regular intervals. This evens out the workers' influence, which helps on non-IID "
+                             "data. No worker waits and there is no server."),
+         .source = "Gossip Lab, after arXiv 1611.09726 and arXiv 1811.10792",
+         .mixing = MixingModel::pushesInTurn},
+        GoSgd::traffic);
+    entry.info.parameters.front().help =
+        GOSSIP_TEXT("How often a worker sends its model, at regular intervals: 25 % (p = 0.25) means every fourth "
+                    "step. Higher values keep the models closer but use more bandwidth.");
+    return entry;
 }
 
 }  // namespace gossip

@@ -1,77 +1,107 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/gossip/gossip_average.h"
-
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/registration.h"
 
+#include <cmath>
 #include <utility>
+#include <vector>
 
 namespace gossip {
 
-void GossipAverage::mix(NodeContext& context)
-{
-    if (!m_inbox) {
-        return;
+namespace {
+
+/// Unweighted push gossip, the push form of Gossiping SGD (Jin, Yuan, Iandola, Keutzer: "How to scale distributed deep
+/// learning?", arXiv 1611.04581). After a step, with probability p, a worker pushes a copy of its parameters to one
+/// uniformly random neighbor, which averages the two: x_r ← (x_r + x_s)/2. No worker ever waits. Unlike in GoSGD there
+/// are no sum-weights, so each push shifts the global mean, which is preserved only in expectation.
+/// Matrix form: K = I + ½ e_r (e_s − e_r)ᵀ. Messages: p per step.
+///
+/// Pending messages are merged on arrival in such a way that mixing the result equals mixing them in sequence.
+class GossipAverage : public Protocol {
+public:
+    struct Options {
+        double probability = kDefaultGossipProbability;
+        void describe(OptionKeys& keys) { keys.add(probability, probabilityKey()); }
+    };
+    explicit GossipAverage(const Options& options) : m_probability(options.probability) {}
+
+    void beforeStep(Worker& worker) override
+    {
+        if (m_inbox.empty()) {
+            return;
+        }
+        mixInto(worker.parameters(), m_inbox.front().rawValues(), float(inboxShare()));
+        int age = int(m_inbox.size());
+        for (const Message& message : m_inbox) {
+            worker.recordMix(message.from, message.senderStep, std::ldexp(1.0, -age--));
+        }
+        m_inbox.clear();
     }
-    mixInto(context.parameters(), *m_inbox, float(m_share));
-    for (const Origin& origin : m_origins) {
-        context.recordMix(origin.from, origin.senderStep, origin.share);
+
+    void afterStep(Worker& worker) override
+    {
+        if (const auto to = randomNeighbor(worker, m_probability); to && worker.linkIsFree()) {
+            worker.send({.to = *to, .values = worker.parameters()});
+        }
     }
-    clearInbox();
-}
 
-void GossipAverage::afterStep(NodeContext& context)
-{
-    const bool exchange = context.random().uniform() < m_probability;
-    const auto to = exchange ? randomNeighbor(context) : std::nullopt;
-    if (to && context.linkIsFree()) {
-        context.send({.to = *to, .values = context.parameters()});
+    void receive(Worker& worker, Message message) override
+    {
+        Message& newest = m_inbox.emplace_back(std::move(message));
+        worker.robustify(newest);
+        if (m_inbox.size() > 1) {
+            mixInto(m_inbox.front().rawValues(), newest.rawValues(), float(0.5 / inboxShare()));
+            newest.dropValues();
+        }
+        constexpr std::size_t kMaxKept = 64;  // Older messages have no measurable share in the staleness.
+        if (m_inbox.size() > kMaxKept) {
+            m_inbox.erase(m_inbox.begin() + 1);
+        }
     }
-}
 
-void GossipAverage::receive(NodeContext& context, ModelMessage message)
-{
-    context.robustify(message, context.parameters());
-    constexpr double kHalf = 0.5;
-    // x ← ½((1−c) x + c m) + ½ b: the weights of earlier messages are halved, and the new message b gets ½.
-    for (Origin& origin : m_origins) {
-        origin.share *= kHalf;
+    void handle(Worker&, const Notice& notice) override
+    {
+        if (notice.kind == Notice::crashed) {
+            m_inbox.clear();
+        } else if (notice.kind == Notice::probabilitySet) {
+            m_probability = notice.probability;
+        }
     }
-    m_origins.push_back({message.from, message.senderStep, kHalf});
-    m_share = 1.0 - kHalf * (1.0 - m_share);
-    if (!m_inbox) {
-        m_inbox = std::move(message.parameters);
-    } else {
-        mixInto(*m_inbox, *message.parameters, float(kHalf / m_share));
+
+    [[nodiscard]] ProtocolState state() const override
+    {
+        return {.inbox = m_inbox.empty() ? 0 : 1, .probability = m_probability};
     }
-}
 
-void GossipAverage::sendState(NodeContext& context, int rejoiner)
-{
-    context.send({.to = rejoiner, .values = context.parameters()});
-}
+    void serialize(Archive& archive) override
+    {
+        archive.bounded(m_probability, 0.0, 1.0);
+        archive(m_inbox);
+        archive.require(m_inbox.empty() || m_inbox.front().hasValues());
+    }
 
-void GossipAverage::onCrash(NodeContext&)
-{
-    clearInbox();
-}
+private:
+    /// Returns the weight of the inbox after mixing: the newest message has ½, the one before it ¼, and so on.
+    [[nodiscard]] double inboxShare() const { return 1.0 - std::ldexp(1.0, -int(m_inbox.size())); }
 
-void GossipAverage::serialize(Archive& archive)
-{
-    archive.bounded(m_probability, 0.0, 1.0);
-    archive(m_inbox);
-    archive.bounded(m_share, 0.0, 1.0);
-    archive.sequence(m_origins, [&](Origin& origin) {
-        archive.bounded(origin.from, 0, m_workers - 1);
-        archive(origin.senderStep);
-        archive.bounded(origin.share, 0.0, 1.0);
-    });
-}
+    double m_probability;
+    std::vector<Message> m_inbox;  ///< The first message holds the merged values of all.
+};
 
-void GossipAverage::clearInbox()
+}  // namespace
+
+ProtocolEntry gossipAverageEntry()
 {
-    m_inbox.reset();
-    m_share = 0.0;
-    m_origins.clear();
+    const auto traffic = [](const GossipAverage::Options& options, const TrafficInputs& run) {
+        return trafficOf(options.probability, run.modelBytes);
+    };
+    return makeEntry<GossipAverage>(
+        {.id = "gossip-average",
+         .label = GOSSIP_TEXT("Unweighted push gossip"),
+         .help = GOSSIP_TEXT("GoSGD without push-sum weights: the receiver averages the two models equally. No "
+                             "worker waits, but the global average drifts with every push."),
+         .source = "Jin, Yuan, Iandola, Keutzer 2016, arXiv 1611.04581"},
+        traffic);
 }
 
 }  // namespace gossip

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/gossip/push_sum.h"
-
-#include "engine/exchange/protocols/common/checkpoint_helpers.h"
 #include "engine/exchange/protocols/common/neighbor_rounds.h"
+#include "engine/exchange/protocols/gossip/gosgd.h"
+#include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <set>
 #include <utility>
+#include <vector>
 
 namespace gossip {
 
@@ -36,229 +38,278 @@ int pushTarget(const Topology& topology, int node, std::uint32_t round)
     return hops.empty() ? node : (node + hops[round % hops.size()]) % workers;
 }
 
+/// Stochastic Gradient Push (Assran, Loizou, Ballas, Rabbat: "Stochastic Gradient Push for Distributed Deep Learning",
+/// ICML 2019, arXiv 1811.10792, algorithm 1) with one peer per step: u_i ← Σ_j P_ij (u_j − η g_j(z_j)), w_i ← Σ_j P_ij
+/// w_j, z = u/w. The column-stochastic P keeps one half and sends the other to one out-neighbor, cycling through them
+/// in order of distance. On complete, ring and exponential graphs every worker receives exactly one push, so w stays
+/// constant.
+/// Messages: one per step, with parameters and weight.
+///
+/// The worker's parameters are z, and w is normalized (Σ w = 1, initially 1/M each), so receiving is GoSGD's weighted
+/// merge and preserves Σ w and Σ w z. The paper applies the update to u, which scales the update of z by 1/(M w). Here
+/// that factor is capped at 10, so that workers with little weight (the leaves of a star, or after message loss) do not
+/// jump.
+///
+/// With overlap = 0 (SGP), a step waits for the in-neighbors' pushes of the same round, or until the timeout. Late
+/// pushes are mixed when they arrive, so nothing is lost. Without a timeout, messages are retransmitted until they
+/// arrive, and a restarted worker agrees with its neighbors on which rounds will never arrive. With overlap = 1 (OSGP,
+/// section 3 of the paper), no worker waits, and pushes are mixed at the start of the next step. Unless workers wait
+/// indefinitely, nothing is sent to unreachable workers.
+class PushSum : public GoSgd {
+public:
+    struct Options {
+        bool overlap = false;
+
+        void describe(OptionKeys& keys)
+        {
+            keys.add(overlap, {.key = "overlap",
+                               .label = GOSSIP_TEXT("Overlap communication"),
+                               .help = GOSSIP_TEXT(
+                                   "1 (OSGP) mixes incoming models at the next step without waiting. 0 (SGP) waits for "
+                                   "the incoming push at every step.")});
+        }
+    };
+    PushSum(const Options& options, int workers) : GoSgd({.probability = 1.0}, workers), m_overlap(options.overlap) {}
+
+    void beforeStep(Worker& worker) override
+    {
+        GoSgd::beforeStep(worker);
+        m_before.clear();
+        if (std::abs(worker.workers() * weight().value() - 1.0) > 1e-9) {
+            const std::span<const float> z = worker.parameters();
+            m_before.assign(z.begin(), z.end());
+        }
+    }
+
+    void afterStep(Worker& worker) override
+    {
+        rescaleUpdate(worker);
+        const int to = pushTarget(worker.topology(), worker.id(), m_round);
+        if (to != worker.id() && (waitsForever(worker) || (worker.canReach(to) && worker.linkIsFree()))) {
+            push(worker,
+                 {.to = to,
+                  .kind = kPush,
+                  .round = m_round,
+                  .deliveryTimeoutS = m_overlap ? 0.0 : worker.timeoutS(),  // With overlap, pushes never expire.
+                  .mergePolicy = m_overlap ? MergePolicy::byWeight : MergePolicy::never});
+        }
+        if (m_overlap) {
+            advanceToRound(worker, m_round + 1);
+            return;
+        }
+        m_waiting = true;
+        worker.wait(m_round);
+        tryFinishRound(worker);
+    }
+
+    [[nodiscard]] bool accepts(const Message& message, std::size_t) const override
+    {
+        return message.kind == kPushSumGreeting || message.kind == kFirstRound ? !message.hasValues()
+                                                                               : message.isWhole();
+    }
+
+    void receive(Worker& worker, Message message) override
+    {
+        const std::uint32_t round = message.round;
+        if (message.kind == kPushSumGreeting || message.kind == kFirstRound) {
+            m_firstRounds[message.from] = round;
+            if (message.kind == kPushSumGreeting) {
+                sendNextRound(worker, message.from, kFirstRound);
+            }
+            tryFinishRound(worker);
+            return;
+        }
+        markReceived(message);
+        if (m_overlap || round < m_round || message.kind == kPushSumRejoinState) {
+            GoSgd::receive(worker, std::move(message));
+        } else {
+            m_early.push_back(std::move(message));
+        }
+        if (!waitsForever(worker) && round > maxExpectedRound(worker)) {
+            advanceToRound(worker, round);
+        }
+        tryFinishRound(worker);
+    }
+
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        GoSgd::handle(worker, notice);
+        if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
+            advanceToRound(worker, m_round + 1);
+        } else if (notice.kind == Notice::rejected) {
+            markReceived(*notice.message);
+            tryFinishRound(worker);
+        } else if (notice.kind == Notice::rejoined) {
+            m_round = notice.message ? notice.message->round : m_round;
+            announceRestart(worker);
+        } else if (notice.kind == Notice::crashed) {
+            m_waiting = false;
+            m_received.clear();
+            m_firstRounds.clear();
+            m_early.clear();
+        }
+    }
+
+    void sendState(Worker& worker, int rejoiner) override
+    {
+        push(worker, {.to = rejoiner, .kind = kPushSumRejoinState, .round = m_round});
+    }
+
+    [[nodiscard]] ProtocolState state() const override
+    {
+        ProtocolState result = GoSgd::state();
+        result.probability.reset();
+        result.inbox += int(m_early.size());
+        for (const Message& message : m_early) {
+            result.conserved.push_back(&message);
+        }
+        return result;
+    }
+
+    void serialize(Archive& archive) override
+    {
+        GoSgd::serialize(archive);
+        archive(m_round, m_waiting);
+        archive.sequence(m_received, [&](std::pair<std::uint32_t, int>& roundAndSender) {
+            archive(roundAndSender.first);
+            archive.node(roundAndSender.second);
+        });
+        archive.map(m_firstRounds, [&](int& from, std::uint32_t& round) {
+            archive.node(from);
+            archive(round);
+        });
+        archive.parameters(m_before);
+        serializeMessagesWithValues(archive, m_early);
+    }
+
+private:
+    void rescaleUpdate(Worker& worker) const
+    {
+        const std::span<float> z = worker.parameters();
+        const auto scale = float(std::min(kMaxScale, 1.0 / (worker.workers() * weight().value())));
+        for (std::size_t i = 0; i < m_before.size(); ++i) {
+            z[i] = m_before[i] + scale * (z[i] - m_before[i]);
+        }
+    }
+
+    void markReceived(const Message& message)
+    {
+        if (!m_overlap && message.kind == kPush && message.round >= m_round) {
+            m_received.insert({message.round, message.from});
+        }
+    }
+
+    /// Sends the round of this worker's next push.
+    void sendNextRound(Worker& worker, int to, std::uint8_t kind)
+    {
+        worker.send({.to = to,
+                     .content = MessageContent::headerOnly,
+                     .kind = kind,
+                     .round = m_round + (m_waiting ? 1 : 0),
+                     .deliveryTimeoutS = worker.timeoutS()});
+    }
+
+    void announceRestart(Worker& worker)
+    {
+        if (!m_overlap) {
+            for (const int node : inAndOutNeighbors(worker)) {
+                sendNextRound(worker, node, kPushSumGreeting);
+            }
+        }
+    }
+
+    [[nodiscard]] bool waitsForever(const Worker& worker) const { return !m_overlap && worker.timeoutS() <= 0.0; }
+
+    [[nodiscard]] bool isMissing(const Worker& worker, int neighbor) const
+    {
+        const auto beginning = m_firstRounds.find(neighbor);
+        const bool comes = beginning == m_firstRounds.end() || beginning->second <= m_round;
+        return comes && m_received.count({m_round, neighbor}) == 0 &&
+               (waitsForever(worker) || worker.canReach(neighbor));
+    }
+
+    /// A sender beyond this round has continued without this worker after a partition or a crash.
+    [[nodiscard]] std::uint32_t maxExpectedRound(const Worker& worker) const
+    {
+        // An in-neighbor with k links sends to this worker once every k rounds, and the return path may be long.
+        const Topology& topology = worker.topology();
+        return m_round + std::uint32_t(m_overlap || topology.isComplete() ? std::uint64_t(worker.workers())
+                                                                          : topology.linkCount());
+    }
+
+    void tryFinishRound(Worker& worker)
+    {
+        if (!m_waiting) {
+            return;
+        }
+        const std::vector<int> from = sources(worker);
+        if (std::none_of(from.begin(), from.end(), [&](int node) { return isMissing(worker, node); })) {
+            advanceToRound(worker, m_round + 1);
+        }
+    }
+
+    /// Releases the pushes of earlier rounds for mixing and resumes the worker.
+    void advanceToRound(Worker& worker, std::uint32_t round)
+    {
+        m_round = round;
+        m_received.erase(m_received.begin(), m_received.lower_bound({m_round, 0}));
+        std::erase_if(m_firstRounds, [this](const auto& each) { return each.second <= m_round; });
+        // Sort so that the result does not depend on the order of arrival.
+        const auto due = std::partition(m_early.begin(), m_early.end(),
+                                        [this](const Message& message) { return message.round >= m_round; });
+        std::sort(due, m_early.end(), [](const Message& a, const Message& b) {
+            return std::pair(a.round, a.from) < std::pair(b.round, b.from);
+        });
+        for (auto message = due; message != m_early.end(); ++message) {
+            GoSgd::receive(worker, std::move(*message));
+        }
+        m_early.erase(due, m_early.end());
+        m_waiting = false;
+        worker.resume();
+    }
+
+    [[nodiscard]] std::vector<int> sources(const Worker& worker) const
+    {
+        const Topology& topology = worker.topology();
+        if (const int workers = worker.workers(); topology.isComplete() && workers > 1) {
+            return {(worker.id() + workers - 1 - int(m_round % std::uint32_t(workers - 1))) % workers};
+        }
+        std::vector<int> found;
+        for (const int from : topology.in(worker.id(), m_round)) {
+            if (pushTarget(topology, from, m_round) == worker.id()) {
+                found.push_back(from);
+            }
+        }
+        return found;
+    }
+
+    bool m_overlap;
+    std::uint32_t m_round = 0;
+    bool m_waiting = false;
+    std::vector<Message> m_early;  ///< Pushes of the current or later rounds, held until their round ends.
+    /// (round, in-neighbor) of each push received for those rounds.
+    std::set<std::pair<std::uint32_t, int>> m_received;
+    std::map<int, std::uint32_t> m_firstRounds;  ///< Per in-neighbor, the first round for which it will still send.
+    FlatArray m_before;                          ///< z at the start of the step; empty while w = 1/M.
+};
+
 }  // namespace
 
-std::vector<int> PushSum::sources(const NodeContext& context) const
+ProtocolEntry pushSumEntry()
 {
-    const Topology& topology = context.topology();
-    if (topology.isComplete() && m_workers > 1) {
-        return {(context.id() + m_workers - 1 - int(m_round % std::uint32_t(m_workers - 1))) % m_workers};
-    }
-    std::vector<int> found;
-    for (const int from : topology.in(context.id(), m_round)) {
-        if (pushTarget(topology, from, m_round) == context.id()) {
-            found.push_back(from);
-        }
-    }
-    return found;
-}
-
-void PushSum::mix(NodeContext& context)
-{
-    GoSgd::mix(context);
-    m_before.clear();
-    if (std::abs(m_workers * weight().value() - 1.0) > 1e-9) {
-        const std::span<const float> z = context.parameters();
-        m_before.assign(z.begin(), z.end());
-    }
-}
-
-void PushSum::rescaleUpdate(std::span<float> z) const
-{
-    const auto scale = float(std::min(kMaxScale, 1.0 / (m_workers * weight().value())));
-    for (std::size_t i = 0; i < m_before.size(); ++i) {
-        z[i] = m_before[i] + scale * (z[i] - m_before[i]);
-    }
-}
-
-void PushSum::afterStep(NodeContext& context)
-{
-    rescaleUpdate(context.parameters());
-    const int to = pushTarget(context.topology(), context.id(), m_round);
-    if (to != context.id() && (waitsForever() || (context.canReach(to) && context.linkIsFree()))) {
-        push(context, {.to = to,
-                       .kind = kPush,
-                       .round = m_round,
-                       .deliveryTimeoutS = m_overlap ? 0.0 : m_timeoutS,  // With overlap, pushes never expire.
-                       .mergePolicy = m_overlap ? MergePolicy::byWeight : MergePolicy::never});
-    }
-    if (m_overlap) {
-        advanceToRound(context, m_round + 1);
-        return;
-    }
-    m_waiting = true;
-    context.suspend();
-    if (m_timeoutS > 0.0) {
-        context.startTimer(m_timeoutS, m_round);
-    }
-    tryFinishRound(context);
-}
-
-bool PushSum::isMissing(const NodeContext& context, int neighbor) const
-{
-    const auto beginning = m_firstRounds.find(neighbor);
-    const bool comes = beginning == m_firstRounds.end() || beginning->second <= m_round;
-    return comes && m_received.count({m_round, neighbor}) == 0 && (waitsForever() || context.canReach(neighbor));
-}
-
-void PushSum::tryFinishRound(NodeContext& context)
-{
-    if (!m_waiting) {
-        return;
-    }
-    const std::vector<int> from = sources(context);
-    if (std::none_of(from.begin(), from.end(), [&](int node) { return isMissing(context, node); })) {
-        advanceToRound(context, m_round + 1);
-    }
-}
-
-/// Releases the pushes of earlier rounds for mixing and resumes the worker.
-void PushSum::advanceToRound(NodeContext& context, std::uint32_t round)
-{
-    m_round = round;
-    m_received.erase(m_received.begin(), m_received.lower_bound({m_round, 0}));
-    std::erase_if(m_firstRounds, [this](const auto& each) { return each.second <= m_round; });
-    // Sort so that the result does not depend on the order of arrival.
-    const auto due = std::partition(m_early.begin(), m_early.end(),
-                                    [this](const ModelMessage& message) { return message.round >= m_round; });
-    std::sort(due, m_early.end(), [](const ModelMessage& a, const ModelMessage& b) {
-        return std::pair(a.round, a.from) < std::pair(b.round, b.from);
-    });
-    for (auto message = due; message != m_early.end(); ++message) {
-        GoSgd::receive(context, std::move(*message));
-    }
-    m_early.erase(due, m_early.end());
-    m_waiting = false;
-    context.resume();
-}
-
-/// A sender beyond this round has continued without this worker after a partition or a crash.
-std::uint32_t PushSum::maxExpectedRound(const NodeContext& context) const
-{
-    // An in-neighbor with k links sends to this worker once every k rounds, and the return path may be long.
-    const Topology& topology = context.topology();
-    return m_round +
-           std::uint32_t(m_overlap || topology.isComplete() ? std::uint64_t(m_workers) : topology.linkCount());
-}
-
-bool PushSum::isValidMessage(const ModelMessage& message, std::size_t) const
-{
-    return message.kind == kPushSumGreeting || message.kind == kFirstRound ? !message.parameters : message.isWhole();
-}
-
-void PushSum::receive(NodeContext& context, ModelMessage message)
-{
-    const std::uint32_t round = message.round;
-    if (message.kind == kPushSumGreeting || message.kind == kFirstRound) {
-        m_firstRounds[message.from] = round;
-        if (message.kind == kPushSumGreeting) {
-            sendNextRound(context, message.from, kFirstRound);
-        }
-        tryFinishRound(context);
-        return;
-    }
-    markReceived(message);
-    if (m_overlap || round < m_round || message.kind == kPushSumRejoinState) {
-        GoSgd::receive(context, std::move(message));
-    } else {
-        m_early.push_back(std::move(message));
-    }
-    if (!waitsForever() && round > maxExpectedRound(context)) {
-        advanceToRound(context, round);
-    }
-    tryFinishRound(context);
-}
-
-void PushSum::onRejected(NodeContext& context, ModelMessage message)
-{
-    markReceived(message);
-    tryFinishRound(context);
-}
-
-void PushSum::markReceived(const ModelMessage& message)
-{
-    if (!m_overlap && message.kind == kPush && message.round >= m_round) {
-        m_received.insert({message.round, message.from});
-    }
-}
-
-/// Sends the round of this worker's next push.
-void PushSum::sendNextRound(NodeContext& context, int to, std::uint8_t kind)
-{
-    context.send({.to = to,
-                  .content = MessageContent::headerOnly,
-                  .kind = kind,
-                  .round = m_round + (m_waiting ? 1 : 0),
-                  .deliveryTimeoutS = m_timeoutS});
-}
-
-void PushSum::announceRestart(NodeContext& context)
-{
-    if (!m_overlap) {
-        for (const int node : inAndOutNeighbors(context)) {
-            sendNextRound(context, node, kPushSumGreeting);
-        }
-    }
-}
-
-void PushSum::onTimer(NodeContext& context, std::uint32_t token)
-{
-    if (m_waiting && token == m_round) {
-        advanceToRound(context, m_round + 1);
-    }
-}
-
-void PushSum::restoreState(NodeContext& context, const ModelMessage& message)
-{
-    m_round = message.round;
-    GoSgd::restoreState(context, message);
-    announceRestart(context);
-}
-
-void PushSum::onRestart(NodeContext& context)
-{
-    GoSgd::onRestart(context);
-    announceRestart(context);
-}
-
-void PushSum::sendState(NodeContext& context, int rejoiner)
-{
-    push(context, {.to = rejoiner, .kind = kPushSumRejoinState, .round = m_round});
-}
-
-void PushSum::onCrash(NodeContext& context)
-{
-    m_waiting = false;
-    m_received.clear();
-    m_firstRounds.clear();
-    for (const ModelMessage& message : std::exchange(m_early, {})) {
-        context.ledger().add(WeightLoss::dead, message.weight, message.values());
-    }
-    GoSgd::onCrash(context);
-}
-
-void PushSum::visitPending(const WeightVisitor& visit) const
-{
-    GoSgd::visitPending(visit);
-    for (const ModelMessage& message : m_early) {
-        visit(message.weight, message.values());
-    }
-}
-
-void PushSum::serialize(Archive& archive)
-{
-    GoSgd::serialize(archive);
-    archive(m_round, m_waiting);
-    archive.sequence(m_received, [&](std::pair<std::uint32_t, int>& roundAndSender) {
-        archive(roundAndSender.first);
-        archive.bounded(roundAndSender.second, 0, m_workers - 1);
-    });
-    archive.map(m_firstRounds, [&](int& from, std::uint32_t& round) {
-        archive.bounded(from, 0, m_workers - 1);
-        archive(round);
-    });
-    archive.parameters(m_before);
-    serializeMessagesWithValues(archive, m_early, m_workers);
+    const auto traffic = [](const PushSum::Options&, const TrafficInputs& run) {
+        return trafficOf(1.0, run.modelBytes + double(kWeightBytes));
+    };
+    return makeEntry<PushSum>(
+        {.id = "push-sum",
+         .label = GOSSIP_TEXT("SGP (push-sum)"),
+         .help = GOSSIP_TEXT("Stochastic Gradient Push: at every step, each worker pushes half of its push-sum weight "
+                             "to the next peer in turn, which keeps the average unbiased on directed graphs. It sends "
+                             "one model per step and waits briefly unless communication is overlapped."),
+         .source = "Assran, Loizou, Ballas, Rabbat 2019, arXiv 1811.10792",
+         .reliable = true,
+         .needsFixedLinks = true},
+        traffic);
 }
 
 }  // namespace gossip

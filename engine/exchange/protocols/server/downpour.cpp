@@ -1,56 +1,99 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/server/downpour.h"
-
 #include "engine/core/vector_ops.h"
-
-#include <algorithm>
+#include "engine/exchange/protocols/registration.h"
+#include "engine/exchange/protocols/server/server_client.h"
 
 namespace gossip {
 
-void Downpour::mix(NodeContext& context)
-{
-    if (m_base.empty()) {  // First step: all workers start from the server's parameters.
-        onStateRestored(context.parameters());
+namespace {
+
+/// Downpour SGD (Dean et al.: "Large Scale Distributed Deep Networks", NIPS 2012; as formulated in arXiv 1412.6651,
+/// algorithm 3). A worker takes tau local steps, pushes their sum to the server, x̃ ← x̃ + Σ(−η g), and continues from
+/// the server's parameters, x ← x̃.
+/// Matrix form of an exchange: the push adds the worker's sum to x̃, and the pull replaces the worker's row with that
+/// of x̃. Messages: 2/tau per step.
+class Downpour : public ServerClient {
+public:
+    struct Options {
+        int tau = 1;
+        void describe(OptionKeys& keys) { keys.add(tau, localStepsKey()); }
+    };
+    explicit Downpour(const Options& options) : ServerClient(options.tau, MergePolicy::never) {}
+
+    void beforeStep(Worker& worker) override
+    {
+        if (m_base.empty()) {  // First step: all workers start from the server's parameters.
+            onStateRestored(worker.parameters());
+        }
+        ServerClient::beforeStep(worker);
     }
-    ServerClient::mix(context);
-}
 
-std::span<const float> Downpour::valuesToPush(NodeContext& context)
-{
-    const std::span<const float> x = context.parameters();
-    m_sum.assign(x.begin(), x.end());
-    addScaled(m_sum, m_base, -1.0F);
-    onStateRestored(x);
-    return m_sum;
-}
-
-void Downpour::applyReply(NodeContext& context, std::span<const float> answer, bool)
-{
-    // Keep the local progress since the push, which is zero if the worker waited for the reply.
-    const std::span<float> x = context.parameters();
-    for (std::size_t i = 0; i < x.size(); ++i) {
-        x[i] = answer[i] + (x[i] - m_base[i]);
-        m_base[i] = answer[i];
+    void serialize(Archive& archive) override
+    {
+        ServerClient::serialize(archive);
+        archive.parameters(m_base);
     }
-}
 
-void Downpour::serialize(Archive& archive)
-{
-    ServerClient::serialize(archive);
-    archive.parameters(m_base);
-}
-
-void DownpourServer::robustifyPush(NodeContext& context, ModelMessage& pushed) const
-{
-    if (context.hasRobustAggregator()) {
-        context.robustify(pushed, FlatArray(pushed.count));
+private:
+    std::span<const float> valuesToPush(Worker& worker) override
+    {
+        const std::span<const float> x = worker.parameters();
+        m_sum.assign(x.begin(), x.end());
+        addScaled(m_sum, m_base, -1.0F);
+        onStateRestored(x);
+        return m_sum;
     }
-}
 
-void DownpourServer::handlePush(std::span<float> center, std::span<float> message)
+    void applyReply(Worker& worker, std::span<const float> answer, bool) override
+    {
+        // Keep the local progress since the push, which is zero if the worker waited for the reply.
+        const std::span<float> x = worker.parameters();
+        for (std::size_t i = 0; i < x.size(); ++i) {
+            x[i] = answer[i] + (x[i] - m_base[i]);
+            m_base[i] = answer[i];
+        }
+    }
+
+    void onStateRestored(std::span<const float> x) override { m_base.assign(x.begin(), x.end()); }
+
+    FlatArray m_base;  ///< x at the latest pull or push; the next push is x minus this.
+    FlatArray m_sum;
+};
+
+/// The parameter server of Downpour SGD: adds each pushed update to its parameters and replies with the result.
+class DownpourServer : public ParameterServer {
+public:
+    DownpourServer() : ParameterServer(MergePolicy::never) {}
+
+private:
+    std::span<const float> applyPush(Worker& server, Message& push) override
+    {
+        server.robustify(push, std::span<const float>());  // A push is an update, so it is compared with zero.
+        addScaled(server.parameters(), push.rawValues(), 1.0F);
+        return server.parameters();
+    }
+};
+
+}  // namespace
+
+ProtocolEntry downpourEntry()
 {
-    addScaled(center, message, 1.0F);
-    std::copy(center.begin(), center.end(), message.begin());
+    const auto traffic = [](const Downpour::Options& options, const TrafficInputs& run) {
+        return trafficOf(2.0 / options.tau, run.modelBytes);
+    };
+    ProtocolEntry entry = makeEntry<Downpour>(
+        {.id = "downpour",
+         .label = GOSSIP_TEXT("Downpour SGD"),
+         .help = GOSSIP_TEXT("Workers push their accumulated updates to a parameter server and continue from its "
+                             "parameters. It is fast with frequent communication and unstable otherwise; the "
+                             "server is a bottleneck and a single point of failure."),
+         .source = "Dean et al. 2012",
+         .reliable = true,
+         .hasServer = true,
+         .family = ProtocolFamily::server},
+        traffic);
+    entry.makeServer = makeInstance<DownpourServer>;
+    return entry;
 }
 
 }  // namespace gossip

@@ -1,53 +1,161 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/server/easgd.h"
-
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/registration.h"
+#include "engine/exchange/protocols/server/server_client.h"
+
+#include <algorithm>
 
 namespace gossip {
 
-std::span<const float> Easgd::gradientPoint(std::span<const float> x)
-{
-    return m_useBefore ? std::span<const float>(m_before) : x;
-}
+namespace {
 
-void Easgd::afterStep(NodeContext& context)
-{
-    m_useBefore = false;
-    ServerClient::afterStep(context);
-}
+/// Asynchronous EASGD (Zhang, Choromanska, LeCun: "Deep learning with Elastic Averaging SGD", arXiv 1412.6651,
+/// algorithm 1). Every tau local steps, the worker and the server move toward each other: e = α (x − x̃), x̃ ← x̃ + e
+/// and x ← x − η g(x) − e, where the gradient is taken at x before the move and α = η ρ.
+/// Matrix form of an exchange: the row of x̃ is (1 − α, α), the row of x is (α, 1 − α). Messages: 2/tau per step (x to
+/// the server, e back).
+class Easgd : public ServerClient {
+public:
+    struct Options {
+        int tau = 10;
+        double alpha = 0.0;
+        double rho = 0.0;
 
-void Easgd::onCrash(NodeContext& context)
-{
-    m_useBefore = false;
-    ServerClient::onCrash(context);
-}
+        void describe(OptionKeys& keys)
+        {
+            keys.add(tau, localStepsKey());
+            keys.add(alpha, {.key = "alpha",
+                             .label = GOSSIP_TEXT("Moving rate α"),
+                             .help = GOSSIP_TEXT(
+                                 "How far the worker and the server move toward each other at each exchange. 0 uses "
+                                 "0.9 divided by the number of workers.")});
+            keys.add(rho, {.key = "rho",
+                           .maximum = 1000.0,
+                           .label = GOSSIP_TEXT("Elastic penalty ρ"),
+                           .help = GOSSIP_TEXT(
+                               "Sets the moving rate as in the paper: α = ρ × learning rate. 0 turns this off.")});
+        }
 
-void Easgd::applyReply(NodeContext& context, std::span<const float> answer, bool late)
-{
-    const std::span<float> x = context.parameters();
-    if (!late) {
-        m_before.assign(x.begin(), x.end());
-        m_useBefore = true;
+        [[nodiscard]] double movingRate(int workers) const
+        {
+            constexpr double kDefaultBeta = 0.9;  // β = M α in the paper
+            return alpha > 0.0 ? alpha : kDefaultBeta / workers;
+        }
+    };
+    explicit Easgd(const Options& options) : ServerClient(options.tau, MergePolicy::bySum) {}
+
+private:
+    std::span<const float> valuesToPush(Worker& worker) override { return worker.parameters(); }
+
+    void applyReply(Worker& worker, std::span<const float> answer, bool late) override
+    {
+        if (!late) {
+            worker.setGradientPoint(worker.parameters());
+        }
+        addScaled(worker.parameters(), answer, -1.0F);
     }
-    addScaled(x, answer, -1.0F);
+};
+
+/// EAMSGD (algorithm 2) adds Nesterov momentum δ in the worker. Like PyTorch, our SGD stores Nesterov's look-ahead
+/// point x + δ v as its parameters, so the elastic move acts on that point.
+class Eamsgd : public Easgd {
+public:
+    struct Options : Easgd::Options {
+        double delta = 0.99;
+
+        void describe(OptionKeys& keys)
+        {
+            Easgd::Options::describe(keys);
+            keys.add(delta,
+                     {.key = "delta",
+                      .maximum = 0.999,
+                      .label = GOSSIP_TEXT("Momentum δ"),
+                      .help = GOSSIP_TEXT("Nesterov momentum of the workers, which replaces the training momentum. "
+                                          "High values require a small learning rate.")});
+        }
+    };
+    using Easgd::Easgd;
+};
+
+/// The EASGD server, which holds the center variable x̃.
+class EasgdServer : public ParameterServer {
+public:
+    using Options = Easgd::Options;
+    EasgdServer(const Options& options, int workers)
+        : ParameterServer(MergePolicy::bySum),
+          m_alpha(float(options.movingRate(workers)))
+    {}
+
+private:
+    std::span<const float> applyPush(Worker& server, Message& push) override
+    {
+        server.robustify(push);
+        const std::span<float> center = server.parameters();
+        const std::span<float> move = push.rawValues();
+        for (std::size_t i = 0; i < center.size(); ++i) {
+            move[i] = m_alpha * (move[i] - center[i]);
+            center[i] += move[i];
+        }
+        return move;
+    }
+
+    float m_alpha;
+};
+
+/// Sets the α that takes effect, which is η ρ as in the paper if rho is given.
+void deriveAlpha(Scenario& scenario)
+{
+    auto options = OptionKeys::read<Easgd::Options>(scenario.protocol);
+    if (options.rho > 0.0) {
+        options.alpha = std::min(1.0, options.rho * scenario.training.learningRate);
+    }
+    scenario.protocol.parameters["alpha"] = options.movingRate(scenario.workers.count);
 }
 
-void Easgd::serialize(Archive& archive)
+constexpr auto kElasticTraffic = [](const auto& options, const TrafficInputs& run) {
+    return trafficOf(2.0 / options.tau, run.modelBytes);
+};
+
+}  // namespace
+
+ProtocolEntry easgdEntry()
 {
-    ServerClient::serialize(archive);
-    archive.parameters(m_before);
-    archive(m_useBefore);
-    if (archive.isLoading() && m_before.empty()) {
-        m_useBefore = false;
-    }
+    ProtocolEntry entry = makeEntry<Easgd>(
+        {.id = "easgd",
+         .label = GOSSIP_TEXT("EASGD"),
+         .help = GOSSIP_TEXT("Elastic Averaging SGD: each worker and a central model on a server periodically move "
+                             "toward each other. It is stable with infrequent communication, but the server is a "
+                             "bottleneck and a single point of failure."),
+         .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
+         .reliable = true,
+         .hasServer = true,
+         .family = ProtocolFamily::server},
+        kElasticTraffic);
+    entry.makeServer = makeInstance<EasgdServer>;
+    entry.applyOverrides = deriveAlpha;
+    return entry;
 }
 
-void EasgdServer::handlePush(std::span<float> center, std::span<float> message)
+ProtocolEntry eamsgdEntry()
 {
-    for (std::size_t i = 0; i < center.size(); ++i) {
-        message[i] = m_alpha * (message[i] - center[i]);
-        center[i] += message[i];
-    }
+    ProtocolEntry entry = makeEntry<Eamsgd>(
+        {.id = "eamsgd",
+         .label = GOSSIP_TEXT("EAMSGD"),
+         .help = GOSSIP_TEXT(
+             "EASGD with Nesterov momentum on the workers. Of the server-based protocols it copes best with "
+             "infrequent communication, but it needs a smaller learning rate and the server remains a bottleneck."),
+         .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
+         .reliable = true,
+         .hasServer = true,
+         .family = ProtocolFamily::server},
+        kElasticTraffic);
+    entry.makeServer = makeInstance<EasgdServer>;
+    entry.applyOverrides = [](Scenario& scenario) {
+        deriveAlpha(scenario);
+        scenario.training.momentum = OptionKeys::read<Eamsgd::Options>(scenario.protocol).delta;
+        scenario.training.nesterov = scenario.training.momentum > 0.0;
+    };
+    return entry;
 }
 
 }  // namespace gossip

@@ -1,116 +1,94 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/server/server_client.h"
 
-#include "engine/core/vector_ops.h"
-
 #include <utility>
 
 namespace gossip {
 
 namespace {
 
-enum ServerMessage : std::uint8_t { kClientPush, kServerAnswer, kServerRejoinState };
+/// The first kind is the one that Protocol::sendState() sends.
+enum ServerMessage : std::uint8_t { kServerRejoinState, kClientPush, kServerAnswer };
 
 }  // namespace
 
-void ServerClient::mix(NodeContext& context)
+void ServerClient::beforeStep(Worker& worker)
 {
     if (m_lateReply) {
-        applyReply(context, *m_lateReply, true);
+        applyReply(worker, m_lateReply->rawValues(), true);
         m_lateReply.reset();
     }
 }
 
-void ServerClient::afterStep(NodeContext& context)
+void ServerClient::afterStep(Worker& worker)
 {
-    mix(context);
-    if (++m_sinceExchange < m_tau || !context.linkIsFree()) {
+    beforeStep(worker);
+    if (++m_sinceExchange < m_tau || !worker.linkIsFree()) {
         return;
     }
     m_sinceExchange = 0;
     m_waiting = true;
     ++m_round;
-    const int server = context.workers();
-    context.send({.to = server,
-                  .values = valuesToPush(context),
-                  .content = MessageContent::part,
-                  .kind = kClientPush,
-                  .round = m_round,
-                  .deliveryTimeoutS = m_timeoutS});
-    context.suspend();
-    if (m_timeoutS > 0.0) {
-        context.startTimer(m_timeoutS, m_round);
-    }
+    const int server = worker.workers();
+    worker.send({.to = server,
+                 .values = valuesToPush(worker),
+                 .content = MessageContent::part,
+                 .kind = kClientPush,
+                 .round = m_round,
+                 .deliveryTimeoutS = worker.timeoutS()});
+    worker.wait(m_round);
 }
 
-void ServerClient::receive(NodeContext& context, ModelMessage message)
+void ServerClient::receive(Worker& worker, Message message)
 {
     if (message.kind != kServerAnswer) {
         return;  // A late reply to a rejoin that has already completed.
     }
     if (m_waiting && message.round == m_round) {
         m_waiting = false;
-        applyReply(context, *message.parameters, false);
-        context.resume();
-    } else if (!context.isStepping()) {
-        applyReply(context, *message.parameters, true);
-    } else if (m_lateReply && message.mergePolicy == MergePolicy::bySum) {
-        addScaled(*m_lateReply, *message.parameters, 1.0F);
+        applyReply(worker, message.rawValues(), false);
+        worker.resume();
+    } else if (!worker.isStepping()) {
+        applyReply(worker, message.rawValues(), true);
+    } else if (m_lateReply && m_replyMergePolicy == MergePolicy::bySum) {
+        m_lateReply->merge(message, m_replyMergePolicy);
     } else {
-        m_lateReply = std::move(message.parameters);
+        m_lateReply = std::move(message);
     }
 }
 
-void ServerClient::onTimer(NodeContext& context, std::uint32_t token)
+void ServerClient::handle(Worker& worker, const Notice& notice)
 {
-    if (m_waiting && token == m_round) {
+    if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
         m_waiting = false;
-        context.resume();
+        worker.resume();
+    } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
+        onStateRestored(worker.parameters());
+    } else if (notice.kind == Notice::crashed) {
+        m_waiting = false;
+        m_sinceExchange = 0;
+        m_lateReply.reset();
     }
-}
-
-void ServerClient::restoreState(NodeContext& context, const ModelMessage& message)
-{
-    Protocol::restoreState(context, message);
-    onStateRestored(context.parameters());
-}
-
-void ServerClient::sendState(NodeContext& context, int rejoiner)
-{
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kServerRejoinState});
-}
-
-void ServerClient::onCrash(NodeContext&)
-{
-    m_waiting = false;
-    m_sinceExchange = 0;
-    m_lateReply.reset();
 }
 
 void ServerClient::serialize(Archive& archive)
 {
     archive(m_sinceExchange, m_round, m_waiting, m_lateReply);
+    archive.require(!m_lateReply || m_lateReply->hasValues());
 }
 
-void ParameterServer::receive(NodeContext& context, ModelMessage message)
+void ParameterServer::receive(Worker& worker, Message message)
 {
     // A saturated link means that workers keep timing out and pushing again while replies are queued; drop such pushes.
-    if (message.kind == kClientPush && context.linkIsFree(std::size_t(context.workers()))) {
-        robustifyPush(context, message);
-        handlePush(context.parameters(), *message.parameters);
-        context.send({.to = message.from,
-                      .values = *message.parameters,
-                      .content = MessageContent::part,
-                      .kind = kServerAnswer,
-                      .round = message.round,
-                      .deliveryTimeoutS = m_replyMergePolicy == MergePolicy::never ? m_timeoutS : 0.0,
-                      .mergePolicy = m_replyMergePolicy});
+    if (message.kind == kClientPush && worker.linkIsFree(std::size_t(worker.workers()))) {
+        worker.send({.to = message.from,
+                     .values = applyPush(worker, message),
+                     .content = MessageContent::part,
+                     .kind = kServerAnswer,
+                     .round = message.round,
+                     .deliveryTimeoutS = m_replyMergePolicy == MergePolicy::never ? worker.timeoutS() : 0.0,
+                     .mergePolicy = m_replyMergePolicy});
     }
-}
-
-void ParameterServer::sendState(NodeContext& context, int rejoiner)
-{
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kServerRejoinState});
 }
 
 }  // namespace gossip

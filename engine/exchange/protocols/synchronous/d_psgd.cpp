@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/synchronous/d_psgd.h"
-
-#include "engine/exchange/protocols/common/checkpoint_helpers.h"
+#include "engine/exchange/protocols/common/neighbor_rounds.h"
+#include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
 #include <utility>
@@ -10,161 +9,191 @@ namespace gossip {
 
 namespace {
 
-constexpr std::uint8_t kDPsgdRejoinState = 0;
-
 std::shared_ptr<const Membership> groupOf(const WorkerSet& nodes)
 {
     return std::make_shared<const Membership>(Membership{0, Membership::rankOf(nodes), nodes});
 }
 
+/// D-PSGD (Lian, Zhang, Zhang, Hsieh, Zhang, Liu: "Can Decentralized Algorithms Outperform Centralized Algorithms?",
+/// NIPS 2017, arXiv 1705.09056, algorithm 1): x_i ← Σ_j W_ij x_j − η g_i(x_i), where W is the topology's mixing matrix.
+/// Parameters are sent at the start of a step, so they travel while the gradient is computed; at the end of the step
+/// the worker waits for its neighbors' parameters.
+/// Matrix form: X ← W X − η G; on the complete graph W takes the mean. Messages: one per neighbor and step.
+///
+/// With a timeout, partitioned workers continue with the workers that they can reach, and their state then belongs to
+/// that group. A worker that receives a state from a higher-ranked group (see Membership::rankOf()) adopts it along
+/// with its round, and its neighbors in turn adopt it from that worker.
+class DPsgd : public Protocol {
+public:
+    DPsgd(const Options&, int workers) : m_group(groupOf(WorkerSet::allWorkers(workers))), m_reachable(m_group->nodes)
+    {}
+
+    void beforeStep(Worker& worker) override
+    {
+        updateGroup(worker);
+        m_round = m_rounds.catchUpRound(worker, m_round);
+        m_rounds.begin(worker, m_round, m_group);
+    }
+
+    void afterStep(Worker& worker) override
+    {
+        if (!m_pendingState.empty()) {
+            adoptPendingState(worker);
+            return;
+        }
+        m_waiting = true;
+        m_rounds.startWaiting(worker);
+        tryFinishRound(worker);
+    }
+
+    void receive(Worker& worker, Message message) override
+    {
+        if (!NeighborRounds::handles(message) || !message.members || !message.hasValues()) {
+            return;  // A late reply to a rejoin that has already completed.
+        }
+        if (isForeign(worker, message)) {
+            if (!isOutrankedBy(*message.members)) {
+                return;  // The sender will adopt this group's state.
+            }
+            m_group = message.members;
+            m_round = message.round;
+            m_pendingState.assign(message.rawValues().begin(), message.rawValues().end());
+            message.isTrusted = true;  // It becomes this worker's own model.
+            m_rounds.restart(m_round);
+            m_rounds.receive(worker, std::move(message));
+            if (!worker.isStepping()) {
+                adoptPendingState(worker);
+            }
+            return;
+        }
+        m_rounds.receive(worker, std::move(message));
+        tryFinishRound(worker);
+    }
+
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        if (notice.kind == Notice::timer) {
+            m_rounds.onTimer(worker, notice.token);
+            tryFinishRound(worker);
+        } else if (notice.kind == Notice::rejected) {
+            onRejected(worker, std::move(*notice.message));
+        } else if (notice.kind == Notice::rejoined) {
+            rejoin(worker, notice.message);
+        } else if (notice.kind == Notice::crashed) {
+            m_waiting = false;
+            m_pendingState.clear();
+            m_rounds.restart(m_round);
+        }
+    }
+
+    void sendState(Worker& worker, int rejoiner) override
+    {
+        worker.send({.to = rejoiner, .values = worker.parameters(), .round = m_round, .members = m_group});
+    }
+
+    [[nodiscard]] ProtocolState state() const override { return m_rounds.state(); }
+
+    void serialize(Archive& archive) override
+    {
+        archive(m_round, m_waiting);
+        serializeMembership(archive, m_group);
+        archive.require(m_group != nullptr);
+        m_reachable.serialize(archive, archive.nodeCount());
+        archive.parameters(m_pendingState);
+        archive(m_rounds);
+    }
+
+private:
+    void rejoin(Worker& worker, const Message* reply)
+    {
+        if (reply != nullptr) {
+            m_round = reply->round;
+            m_group = reply->members ? reply->members : m_group;
+            m_reachable = reachableWorkers(worker);
+        } else {
+            updateGroup(worker);
+        }
+        m_rounds.announceRestart(worker, m_round, m_group);
+    }
+
+    void onRejected(Worker& worker, Message message)
+    {
+        if (NeighborRounds::handles(message) && message.members && !isForeign(worker, message)) {
+            message.dropValues();
+            m_rounds.receive(worker, std::move(message));
+            tryFinishRound(worker);
+        }
+    }
+
+    /// If a worker has become unreachable, the state from now on belongs to the remaining workers.
+    void updateGroup(Worker& worker)
+    {
+        if (worker.timeoutS() <= 0.0) {
+            return;
+        }
+        WorkerSet reachable = reachableWorkers(worker);
+        if (!reachable.includes(m_reachable)) {
+            m_group = groupOf(reachable);
+        }
+        m_reachable = std::move(reachable);
+    }
+
+    void tryFinishRound(Worker& worker)
+    {
+        if (m_waiting && m_rounds.tryMix(worker)) {
+            m_waiting = false;
+            ++m_round;
+            worker.resume();
+        }
+    }
+
+    void adoptPendingState(Worker& worker)
+    {
+        std::copy(m_pendingState.begin(), m_pendingState.end(), worker.parameters().begin());
+        m_pendingState.clear();
+        m_waiting = false;
+        worker.resume();
+    }
+
+    [[nodiscard]] bool isForeign(const Worker& worker, const Message& message) const
+    {
+        // Two members of one group that detect a crash at different times still list each other.
+        const bool shared = message.members->nodes.contains(worker.id()) && m_group->nodes.contains(message.from);
+        return !shared && message.members->nodes != m_group->nodes;
+    }
+
+    [[nodiscard]] bool isOutrankedBy(const Membership& other) const
+    {
+        return other.rank != m_group->rank ? other.rank > m_group->rank : other.nodes < m_group->nodes;
+    }
+
+    std::uint32_t m_round = 0;
+    bool m_waiting = false;                     ///< True while waiting for neighbors at the end of a step.
+    std::shared_ptr<const Membership> m_group;  ///< The workers with which the state was last shared.
+    WorkerSet m_reachable;     ///< Workers reachable at the start of the last step; tracked only with a timeout.
+    FlatArray m_pendingState;  ///< Another group's state, to be adopted when the step ends; empty if there is none.
+    NeighborRounds m_rounds;
+};
+
 }  // namespace
 
-DPsgd::DPsgd(int workers, double timeoutS)
-    : m_workers(workers),
-      m_timeoutS(timeoutS),
-      m_group(groupOf(WorkerSet::allWorkers(workers))),
-      m_reachable(m_group->nodes),
-      m_rounds(timeoutS, workers)
-{}
-
-void DPsgd::mix(NodeContext& context)
+ProtocolEntry dPsgdEntry()
 {
-    updateGroup(context);
-    m_round = m_rounds.catchUpRound(context, m_round);
-    m_rounds.begin(context, m_round, m_group);
-}
-
-/// If a worker has become unreachable, the state from now on belongs to the remaining workers.
-void DPsgd::updateGroup(NodeContext& context)
-{
-    if (m_timeoutS <= 0.0) {
-        return;
-    }
-    WorkerSet reachable = reachableWorkers(context);
-    if (!reachable.includes(m_reachable)) {
-        m_group = groupOf(reachable);
-    }
-    m_reachable = std::move(reachable);
-}
-
-void DPsgd::afterStep(NodeContext& context)
-{
-    if (!m_pendingState.empty()) {
-        adoptPendingState(context);
-        return;
-    }
-    m_waiting = true;
-    context.suspend();
-    m_rounds.startWaiting(context);
-    tryFinishRound(context);
-}
-
-void DPsgd::tryFinishRound(NodeContext& context)
-{
-    if (m_waiting && m_rounds.tryMix(context)) {
-        m_waiting = false;
-        ++m_round;
-        context.resume();
-    }
-}
-
-bool DPsgd::isForeign(const NodeContext& context, const ModelMessage& message) const
-{
-    // Two members of one group that detect a crash at different times still list each other.
-    const bool shared = message.members->nodes.contains(context.id()) && m_group->nodes.contains(message.from);
-    return !shared && message.members->nodes != m_group->nodes;
-}
-
-bool DPsgd::isOutrankedBy(const Membership& other) const
-{
-    return other.rank != m_group->rank ? other.rank > m_group->rank : other.nodes < m_group->nodes;
-}
-
-void DPsgd::receive(NodeContext& context, ModelMessage message)
-{
-    if (!NeighborRounds::handles(message) || !message.members || !message.parameters) {
-        return;  // A late reply to a rejoin that has already completed.
-    }
-    if (isForeign(context, message)) {
-        if (!isOutrankedBy(*message.members)) {
-            return;  // The sender will adopt this group's state.
-        }
-        m_group = message.members;
-        m_round = message.round;
-        m_pendingState = *message.parameters;
-        m_rounds.restart(m_round);
-        m_rounds.receive(context, std::move(message));
-        if (!context.isStepping()) {
-            adoptPendingState(context);
-        }
-        return;
-    }
-    context.robustify(message, context.parameters());
-    m_rounds.receive(context, std::move(message));
-    tryFinishRound(context);
-}
-
-void DPsgd::adoptPendingState(NodeContext& context)
-{
-    std::copy(m_pendingState.begin(), m_pendingState.end(), context.parameters().begin());
-    m_pendingState.clear();
-    m_waiting = false;
-    context.resume();
-}
-
-void DPsgd::onRejected(NodeContext& context, ModelMessage message)
-{
-    if (NeighborRounds::handles(message) && message.members && !isForeign(context, message)) {
-        m_rounds.onRejected(context, std::move(message));
-        tryFinishRound(context);
-    }
-}
-
-void DPsgd::onTimer(NodeContext& context, std::uint32_t token)
-{
-    m_rounds.onTimer(context, token);
-    tryFinishRound(context);
-}
-
-void DPsgd::restoreState(NodeContext& context, const ModelMessage& message)
-{
-    Protocol::restoreState(context, message);
-    m_round = message.round;
-    m_group = message.members ? message.members : m_group;
-    m_reachable = reachableWorkers(context);
-    m_rounds.announceRestart(context, m_round, m_group);
-}
-
-void DPsgd::sendState(NodeContext& context, int rejoiner)
-{
-    context.send({.to = rejoiner,
-                  .values = context.parameters(),
-                  .kind = kDPsgdRejoinState,
-                  .round = m_round,
-                  .members = m_group});
-}
-
-void DPsgd::onCrash(NodeContext&)
-{
-    m_waiting = false;
-    m_pendingState.clear();
-    m_rounds.restart(m_round);
-}
-
-void DPsgd::onRestart(NodeContext& context)
-{
-    updateGroup(context);
-    m_rounds.announceRestart(context, m_round, m_group);
-}
-
-void DPsgd::serialize(Archive& archive)
-{
-    archive(m_round, m_waiting);
-    serializeMembership(archive, m_group, m_workers);
-    archive.require(m_group != nullptr);
-    m_reachable.serialize(archive, m_workers);
-    archive.parameters(m_pendingState);
-    archive(m_rounds);
+    const auto traffic = [](const DPsgd::Options&, const TrafficInputs& run) {
+        return trafficOf(run.neighbors, run.modelBytes);
+    };
+    return makeEntry<DPsgd>(
+        {.id = "d-psgd",
+         .label = GOSSIP_TEXT("D-PSGD"),
+         .help = GOSSIP_TEXT("Decentralized parallel SGD: at every step, each worker takes a weighted average of its "
+                             "neighbors' models. It preserves the average without a server, but neighbors wait for "
+                             "each other, and one crash soon stalls all workers."),
+         .source = "Lian et al. 2017, arXiv 1705.09056",
+         .reliable = true,
+         .barrier = true,
+         .mixing = MixingModel::neighbors,
+         .needsFixedLinks = true},
+        traffic);
 }
 
 }  // namespace gossip

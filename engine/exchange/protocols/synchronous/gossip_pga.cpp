@@ -1,108 +1,132 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/synchronous/gossip_pga.h"
+#include "engine/exchange/protocols/common/neighbor_rounds.h"
+#include "engine/exchange/protocols/common/ring_average.h"
+#include "engine/exchange/protocols/registration.h"
 
 #include <utility>
 
 namespace gossip {
 
-GossipPga::GossipPga(int period, int workers, double timeoutS)
-    : m_period(std::uint32_t(period)),
-      m_neighbors(timeoutS, workers),
-      m_ring(workers, timeoutS,
-             {.phase = [this] { return m_phase; },
-              .onStateReplaced = [this](NodeContext& context, std::uint32_t phase) { resumeAtPhase(context, phase); },
-              .onAveraged = [this](NodeContext&) { m_phase = 0; }})
-{}
+namespace {
 
-void GossipPga::afterStep(NodeContext& context)
-{
-    m_ring.processDeferred(context);
-    if (m_ring.isActive()) {
-        return;
-    }
-    ++m_phase;
-    if (m_phase >= m_period) {
-        m_ring.begin(context);
-        return;
-    }
-    m_mixing = true;
-    context.suspend();
-    m_neighbors.begin(context, round());
-    m_neighbors.startWaiting(context);
-    tryFinishMixing(context);
-}
+/// Gossip-PGA (Chen, Yuan, Zhang, Pan, Xu, Yin: "Accelerating Gossip SGD with Periodic Global Averaging", ICML 2021,
+/// arXiv 2105.09080, algorithm 1). After each update, neighbors mix: x_i ← Σ_j W_ij (x_j − η g_j). Every H-th step, all
+/// workers compute the exact mean by ring all-reduce instead.
+/// Matrix form: X ← W (X − η G), and X ← 11ᵀ/M (X − η G) when H divides t. Messages: one per neighbor and step, except
+/// that every H-th step costs 2(M − 1) chunks of 1/M of the parameters.
+/// If a timeout let groups continue separately during a partition, the next global average reunites them (see
+/// RingAverage).
+class GossipPga : public RingAverage {
+public:
+    struct Options {
+        int period = 10;
 
-void GossipPga::tryFinishMixing(NodeContext& context)
-{
-    if (m_mixing && m_neighbors.tryMix(context)) {
+        void describe(OptionKeys& keys)
+        {
+            keys.add(period, {.key = "period",
+                              .minimum = 1,
+                              .maximum = 1e6,
+                              .label = GOSSIP_TEXT("Global averaging period H"),
+                              .help = GOSSIP_TEXT(
+                                  "Number of steps between global averages. 1 averages globally at every step.")});
+        }
+    };
+    GossipPga(const Options& options, int workers) : RingAverage(options.period, workers) {}
+
+    [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override
+    {
+        return NeighborRounds::handles(message) ? message.isWhole() && message.content == MessageContent::part
+                                                : RingAverage::accepts(message, size);
+    }
+
+    void receive(Worker& worker, Message message) override
+    {
+        if (!NeighborRounds::handles(message)) {
+            return RingAverage::receive(worker, std::move(message));
+        }
+        m_neighbors.receive(worker, std::move(message));
+        tryFinishMixing(worker);
+    }
+
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        if (notice.kind == Notice::rejected && NeighborRounds::handles(*notice.message)) {
+            notice.message->dropValues();
+            return receive(worker, std::move(*notice.message));
+        }
+        RingAverage::handle(worker, notice);
+        if (notice.kind == Notice::timer) {
+            m_neighbors.onTimer(worker, notice.token);
+            tryFinishMixing(worker);
+        } else if (notice.kind == Notice::crashed) {
+            m_mixing = false;
+            m_neighbors.restart(commonStep());
+        }
+    }
+
+    [[nodiscard]] ProtocolState state() const override { return m_neighbors.state(); }
+
+    void serialize(Archive& archive) override
+    {
+        archive(m_mixing, m_neighbors);
+        RingAverage::serialize(archive);
+    }
+
+private:
+    void afterLocalStep(Worker& worker) override
+    {
+        m_mixing = true;
+        m_neighbors.begin(worker, commonStep());
+        m_neighbors.startWaiting(worker);
+        tryFinishMixing(worker);
+    }
+
+    void tryFinishMixing(Worker& worker)
+    {
+        if (m_mixing && m_neighbors.tryMix(worker)) {
+            m_mixing = false;
+            worker.resume();
+        }
+    }
+
+    /// Neighbors are notified even if this worker goes straight into a global average, so that they do not wait for it.
+    /// Members still waiting in an average that others have finished are notified too, because this worker may have to
+    /// wait for them.
+    void onStateReplaced(Worker& worker) override
+    {
         m_mixing = false;
-        context.resume();
+        m_neighbors.announceRestart(worker, commonStep());
+        announce(worker);
     }
-}
 
-bool GossipPga::isValidMessage(const ModelMessage& message, std::size_t size) const
-{
-    return NeighborRounds::handles(message) ? message.isWhole() && message.content == MessageContent::part
-                                            : RingAverage::isValidMessage(message, size);
-}
+    bool m_mixing = false;  ///< True while waiting for neighbors.
+    NeighborRounds m_neighbors;
+};
 
-void GossipPga::receive(NodeContext& context, ModelMessage message)
-{
-    if (RingAverage::handles(message)) {
-        m_ring.receive(context, std::move(message));
-    } else if (NeighborRounds::handles(message)) {
-        context.robustify(message, context.parameters());
-        m_neighbors.receive(context, std::move(message));
-        tryFinishMixing(context);
-    }
-}
+}  // namespace
 
-void GossipPga::onRejected(NodeContext& context, ModelMessage message)
+ProtocolEntry gossipPgaEntry()
 {
-    if (RingAverage::handles(message)) {
-        m_ring.onRejected(context, std::move(message));
-    } else if (NeighborRounds::handles(message)) {
-        m_neighbors.onRejected(context, std::move(message));
-        tryFinishMixing(context);
-    }
-}
-
-void GossipPga::onTimer(NodeContext& context, std::uint32_t token)
-{
-    m_ring.onTimer(context, token);
-    m_neighbors.onTimer(context, token);
-    tryFinishMixing(context);
-}
-
-/// Continues after the state was replaced. Neighbors are notified even if this worker goes straight into a global
-/// average, so that they do not wait for it. Members still waiting in an average that others have finished are notified
-/// too, because this worker may have to wait for them.
-void GossipPga::resumeAtPhase(NodeContext& context, std::uint32_t phase)
-{
-    m_mixing = false;
-    m_phase = phase;
-    m_neighbors.announceRestart(context, round());
-    m_ring.announce(context);
-    if (m_phase >= m_period) {
-        m_ring.begin(context);
-    }
-}
-
-void GossipPga::sendState(NodeContext& context, int rejoiner)
-{
-    m_ring.answerRejoin(context, rejoiner);
-}
-
-void GossipPga::onCrash(NodeContext&)
-{
-    m_mixing = false;
-    m_neighbors.restart(round());
-    m_ring.onCrash();
-}
-
-void GossipPga::serialize(Archive& archive)
-{
-    archive(m_phase, m_mixing, m_neighbors, m_ring);
+    const auto traffic = [](const GossipPga::Options& options, const TrafficInputs& run) {
+        const double period = options.period;
+        const ExpectedTraffic mixing = trafficOf(run.neighbors * (period - 1.0) / period, run.modelBytes);
+        const ExpectedTraffic average = ringAllReduceTraffic(run, period);
+        return ExpectedTraffic{mixing.messages + average.messages, mixing.bytes + average.bytes};
+    };
+    return makeEntry<GossipPga>(
+        {.id = "gossip-pga",
+         .label = GOSSIP_TEXT("Gossip-PGA"),
+         .help = GOSSIP_TEXT(
+             "Gossip with periodic global averaging: neighbors average at every step, and all workers average every H "
+             "steps. It keeps large, sparse networks close to consensus, but all workers wait for each other."),
+         .source = "Chen et al. 2021, arXiv 2105.09080",
+         .reliable = true,
+         .barrier = true,
+         .mixing = MixingModel::neighborsInPart,
+         .needsFixedLinks = true,
+         .sendsFragments = true,
+         .clipsOnly = true},
+        traffic);
 }
 
 }  // namespace gossip

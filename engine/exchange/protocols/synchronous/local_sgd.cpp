@@ -1,76 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/synchronous/local_sgd.h"
+#include "engine/exchange/protocols/common/ring_average.h"
+#include "engine/exchange/protocols/registration.h"
 
 namespace gossip {
 
-LocalSgd::LocalSgd(int tau, int workers, double timeoutS)
-    : m_ring(workers, timeoutS,
-             {.phase = [this] { return m_phase; },
-              .onStateReplaced = [this](NodeContext& context, std::uint32_t phase) { resumeAtPhase(context, phase); },
-              .onAveraged =
-                  [this](NodeContext& context) {
-                      m_phase = 0;
-                      onAveraged(context);
-                  }}),
-      m_tau(std::uint32_t(tau))
-{}
+namespace {
 
-void LocalSgd::afterStep(NodeContext& context)
-{
-    m_ring.processDeferred(context);
-    if (m_ring.isActive()) {
-        return;
-    }
-    ++m_phase;
-    if (m_phase >= m_tau) {
-        m_ring.begin(context);
-    }
-}
+/// Local SGD (Stich: "Local SGD Converges Fast and Communicates Little", arXiv 1805.09767): every tau local steps, all
+/// workers average their parameters by ring all-reduce.
+/// Matrix form: K = 11ᵀ/M when tau divides t, otherwise I. Messages: 2(M − 1)/tau per step, each 1/M of the parameters.
+class LocalSgd : public RingAverage {
+public:
+    struct Options {
+        int tau = 50;
+        void describe(OptionKeys& keys) { keys.add(tau, localStepsKey()); }
+    };
+    LocalSgd(const Options& options, int workers) : RingAverage(options.tau, workers) {}
+};
 
-void LocalSgd::sendState(NodeContext& context, int rejoiner)
-{
-    m_ring.answerRejoin(context, rejoiner);
-}
+}  // namespace
 
-void LocalSgd::resumeAtPhase(NodeContext& context, std::uint32_t phase)
+ProtocolEntry localSgdEntry()
 {
-    onStateReplaced(context);
-    m_phase = phase;
-    if (m_phase >= m_tau) {
-        m_ring.begin(context);
-    }
-}
-
-void LocalSgd::serialize(Archive& archive)
-{
-    archive(m_phase, m_ring);
-}
-
-void AllReduceSgd::mix(NodeContext& context)
-{
-    LocalSgd::mix(context);
-    if (m_latest.empty()) {  // The worker starts from the initial model or from one that it has adopted.
-        m_latest.assign(context.parameters().begin(), context.parameters().end());
-    }
-}
-
-void AllReduceSgd::onAveraged(NodeContext&)
-{
-    m_previous.swap(m_latest);
-    m_ring.takeMean(m_latest);
-}
-
-void AllReduceSgd::onStateReplaced(NodeContext&)
-{
-    m_latest.clear();
-    m_previous.clear();
-}
-
-void AllReduceSgd::serialize(Archive& archive)
-{
-    archive.parameters(m_latest);
-    archive.parameters(m_previous);
-    LocalSgd::serialize(archive);
+    const auto traffic = [](const LocalSgd::Options& options, const TrafficInputs& run) {
+        return ringAllReduceTraffic(run, options.tau);
+    };
+    return makeEntry<LocalSgd>(
+        {.id = "local-sgd",
+         .label = GOSSIP_TEXT("Local SGD"),
+         .help = GOSSIP_TEXT("Each worker takes τ local steps, and then all workers average their models, as in "
+                             "federated averaging (FedAvg). Traffic is low, but every round waits for the slowest "
+                             "worker, and one crash stalls all workers."),
+         .source = "Stich 2018, arXiv 1805.09767",
+         .reliable = true,
+         .barrier = true,
+         .family = ProtocolFamily::localSgd,
+         .sendsFragments = true,
+         .clipsOnly = true},
+        traffic);
 }
 
 }  // namespace gossip

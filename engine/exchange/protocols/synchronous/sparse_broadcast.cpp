@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/synchronous/sparse_broadcast.h"
-
-#include "engine/exchange/protocols/common/checkpoint_helpers.h"
+#include "engine/exchange/protocols/registration.h"
 #include "engine/exchange/protocols/synchronous/sparse_code.h"
 
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <compare>
+#include <map>
 #include <utility>
+#include <vector>
 
 namespace gossip {
 
@@ -27,248 +28,303 @@ std::uint32_t checksumOfModel(std::span<const float> x)
     return checksum;
 }
 
+/// Sparse broadcast (after Sattler, Wiedemann, Müller, Samek: "Robust and Communication-Efficient Federated Learning
+/// from Non-IID Data", arXiv 1903.02891, without their server and with several levels instead of one). It is
+/// synchronous and not gossip: all workers hold the same model s and wait for each other at every step, whatever the
+/// topology. Worker i adds its update u_i, computed at s + e_i/M, to its residual e_i, sends q_i = Q(e_i) to all others
+/// and keeps e_i ← e_i − q_i (error feedback). Then every worker applies s ← s + mean_j q_j, in the order of j. Q is
+/// quantizeLargest(). Messages: M − 1 per step, each the output of encodeSparse().
+///
+/// Invariants: Σ q_i + e_i = Σ u_i over the steps since the worker started, and workers that have applied the same
+/// updates hold the same bits.
+///
+/// Faults: a worker waits only for the workers that it can reach, and only until the timeout. It then applies the mean
+/// of the updates that it has, so models can come to differ. Every update therefore names the Version of the model to
+/// which it belongs. A worker that gets an update for an older version than its own tells the sender, which then
+/// fetches the newer model. The model that contains the most updates prevails, and the progress of the others is lost.
+/// Workers that start from different models agree on one of them in the same way; they do not average them.
+class SparseBroadcast : public Protocol {
+public:
+    struct Options {
+        double density = 0.049;
+
+        void describe(OptionKeys& keys)
+        {
+            keys.add(density, {.key = "density",
+                               .minimum = 0.0001,
+                               .label = GOSSIP_TEXT("Update density"),
+                               .help = GOSSIP_TEXT(
+                                   "Fraction of the parameters in each update. A lower density saves traffic, but "
+                                   "small changes are sent later.")});
+        }
+
+        /// Returns the number of values in an update.
+        [[nodiscard]] std::size_t valueCount(std::size_t parameters) const
+        {
+            return std::max<std::size_t>(1, std::size_t(std::llround(density * double(parameters))));
+        }
+    };
+    explicit SparseBroadcast(const Options& options) : m_options(options) {}
+
+    void beforeStep(Worker& worker) override
+    {
+        startIfNew(worker);
+        // A separate gradient point also lets a newer model be adopted during the step.
+        worker.setGradientPoint(worker.parameters(), m_residual, 1.0F / float(worker.workers()));
+    }
+
+    void afterStep(Worker& worker) override
+    {
+        startIfNew(worker);
+        const std::span<float> x = worker.parameters();
+        for (std::size_t i = 0; i < x.size(); ++i) {
+            m_residual[i] += x[i] - m_shared[i];
+            x[i] = m_shared[i];
+        }
+        SparseVector update = quantizeLargest(m_residual, m_options.valueCount(worker.run().parameterCount));
+        update.addTo(m_residual, -1.0F);
+        worker.applyCorruption(update.values);
+        m_updates[worker.id()][m_version].code = std::make_shared<const std::string>(encodeSparse(update, x.size()));
+
+        m_sentTo = WorkerSet();
+        m_sentTo.insert(worker.id());
+        if (!hasRoomToSend(worker)) {  // While earlier messages still fill the link, the update is sent to no worker.
+            m_sentTo = WorkerSet::allWorkers(worker.workers());
+        }
+        worker.wait();
+        continueRound(worker);
+        if (currentUpdateOf(worker.id()) != nullptr && worker.timeoutS() > 0.0) {
+            worker.startTimer(worker.timeoutS(), ++m_waitCount);
+        }
+    }
+
+    [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override
+    {
+        switch (message.kind) {
+        case kSparseUpdate:
+            return message.rawCode() && decodeSparse(*message.rawCode(), size);
+        case kOutdatedNotice:
+        case kSharedModelRequest:
+            return message.content == MessageContent::headerOnly && !message.hasValues();
+        default:
+            return message.kind == kSharedModel && message.isWhole();
+        }
+    }
+
+    void receive(Worker& worker, Message message) override
+    {
+        startIfNew(worker);
+        const Version version{message.round, message.tag};
+        if (message.kind == kSparseUpdate && message.rawCode()) {
+            keepUpdate(worker, message);
+        } else if (message.kind == kOutdatedNotice && version > m_version && !m_hasRequested) {
+            m_hasRequested = true;  // Every worker sends a notice, and one model is enough.
+            send(worker, {.to = message.from, .content = MessageContent::headerOnly, .kind = kSharedModelRequest});
+        } else if (message.kind == kSharedModelRequest && version < m_version && hasRoomToSend(worker)) {
+            sendState(worker, message.from);
+        } else if (message.isWhole() && version > m_version &&
+                   checksumOfModel(message.rawValues()) == version.checksum) {
+            std::ranges::copy(message.rawValues(), m_shared.begin());
+            beginVersion(worker, version);
+        }
+        continueRound(worker);
+    }
+
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        if (notice.kind == Notice::timer && notice.token == m_waitCount && currentUpdateOf(worker.id()) != nullptr) {
+            finishRound(worker);
+        } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
+            m_shared.clear();
+            startIfNew(worker);
+            // A corrupt model counts as containing no updates, so that it is replaced instead of spreading.
+            m_version.updates = m_version.checksum == notice.message->tag ? notice.message->round : 0;
+        } else if (notice.kind == Notice::crashed) {
+            std::ranges::fill(m_residual, 0.0F);
+            m_updates.clear();
+            m_hasRequested = false;
+        }
+    }
+
+    void sendState(Worker& worker, int rejoiner) override
+    {
+        startIfNew(worker);
+        send(worker, {.to = rejoiner, .values = m_shared, .kind = kSharedModel});
+    }
+
+    [[nodiscard]] ProtocolState state() const override
+    {
+        return {.inbox = int(std::ranges::count_if(m_updates, [](const auto& from) { return !from.second.empty(); }))};
+    }
+
+    void serialize(Archive& archive) override
+    {
+        archive.parameters(m_shared);
+        archive.parameters(m_residual);
+        archive(m_version.updates, m_version.checksum, m_waitCount, m_hasRequested);
+        archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
+            archive.node(from);
+            archive.map(updates, [&](Version& version, Update& update) {
+                archive(version.updates, version.checksum, update.senderStep);
+                serializeCode(archive, update.code);
+            });
+        });
+        if (archive.flag(m_sentTo.size() > 0)) {
+            m_sentTo.serialize(archive, archive.nodeCount());
+        }
+        archive.require(m_residual.size() == m_shared.size() && (m_updates.empty() || !m_shared.empty()));
+    }
+
+private:
+    /// Identifies a shared model. Of two different models, the one with the greater version is called newer.
+    struct Version {
+        std::uint32_t updates = 0;  ///< Number of updates that the model contains.
+        std::uint32_t checksum = 0;
+        auto operator<=>(const Version&) const = default;
+    };
+    struct Update {
+        std::shared_ptr<const std::string> code;
+        std::uint64_t senderStep = 0;
+    };
+
+    void startIfNew(Worker& worker)
+    {
+        if (m_shared.empty()) {
+            m_shared.assign(worker.parameters().begin(), worker.parameters().end());
+            m_residual.assign(m_shared.size(), 0.0F);
+            m_version = {0, checksumOfModel(m_shared)};
+        }
+    }
+
+    void send(Worker& worker, OutgoingMessage outgoing) const
+    {
+        outgoing.round = m_version.updates;
+        outgoing.tag = m_version.checksum;
+        outgoing.exact = true;
+        outgoing.deliveryTimeoutS = worker.timeoutS();
+        worker.send(outgoing);
+    }
+
+    void keepUpdate(Worker& worker, const Message& message)
+    {
+        const Version version{message.round, message.tag};
+        if (version < m_version) {
+            send(worker, {.to = message.from, .content = MessageContent::headerOnly, .kind = kOutdatedNotice});
+            return;
+        }
+        // A sender that still waits for this worker is at most one round ahead, so two updates are enough.
+        std::map<Version, Update>& updates = m_updates[message.from];
+        updates.try_emplace(version, Update{message.rawCode(), message.senderStep});
+        if (updates.size() > 2) {
+            updates.erase(updates.begin());
+        }
+    }
+
+    [[nodiscard]] const Update* currentUpdateOf(int worker) const
+    {
+        const auto sender = m_updates.find(worker);
+        return sender != m_updates.end() && sender->second.contains(m_version) ? &sender->second.at(m_version)
+                                                                               : nullptr;
+    }
+
+    /// If the worker is waiting, sends its update to the reachable workers that lack it, which includes any that have
+    /// returned during the wait, and finishes the round if it has all of theirs.
+    void continueRound(Worker& worker)
+    {
+        const Update* own = currentUpdateOf(worker.id());
+        if (own == nullptr) {
+            return;
+        }
+        bool isComplete = true;
+        for (int peer = 0; peer < worker.workers(); ++peer) {
+            if (!m_sentTo.contains(peer) && worker.canReach(peer)) {
+                m_sentTo.insert(peer);
+                send(worker,
+                     {.to = peer, .content = MessageContent::encoded, .kind = kSparseUpdate, .code = own->code});
+            }
+            isComplete = isComplete && (currentUpdateOf(peer) != nullptr || !worker.canReach(peer));
+        }
+        if (isComplete) {
+            finishRound(worker);
+        }
+    }
+
+    void finishRound(Worker& worker)
+    {
+        std::vector<std::pair<int, Update>> round;
+        for (auto& [from, updates] : m_updates) {
+            if (auto taken = updates.extract(m_version)) {
+                round.emplace_back(from, std::move(taken.mapped()));
+            }
+        }
+        const float share = 1.0F / float(round.size());
+        for (const auto& [from, update] : round) {
+            // The worker decodes and clips its own update too, so that it computes exactly what the others do.
+            SparseVector sparse = decodeSparse(*update.code, m_shared.size()).value_or(SparseVector());
+            worker.admit(from, update.senderStep, sparse.values, {}, double(share));
+            sparse.addTo(m_shared, share);
+        }
+        beginVersion(worker, {m_version.updates + std::uint32_t(round.size()), checksumOfModel(m_shared)});
+    }
+
+    /// Continues from m_shared, which has just changed.
+    void beginVersion(Worker& worker, Version version)
+    {
+        m_version = version;
+        m_hasRequested = false;
+        std::ranges::copy(m_shared, worker.parameters().begin());
+        m_updates.erase(worker.id());
+        for (auto& [from, updates] : m_updates) {
+            const bool hadUpdates = !updates.empty();
+            updates.erase(updates.begin(), updates.lower_bound(m_version));
+            if (hadUpdates && updates.empty()) {
+                send(worker, {.to = from, .content = MessageContent::headerOnly, .kind = kOutdatedNotice});
+            }
+        }
+        worker.resume();
+    }
+
+    /// Without a timeout no worker runs ahead of its messages, so they cannot pile up.
+    [[nodiscard]] bool hasRoomToSend(const Worker& worker) const
+    {
+        return worker.timeoutS() <= 0.0 || worker.linkIsFree(std::size_t(worker.workers()));
+    }
+
+    Options m_options;
+    FlatArray m_shared;    ///< s; empty until the worker first steps or receives.
+    FlatArray m_residual;  ///< e; as long as m_shared.
+    Version m_version;
+    /// The updates for this and newer versions, by sender. The worker waits while its own is among them.
+    std::map<int, std::map<Version, Update>> m_updates;
+    WorkerSet m_sentTo;             ///< This worker, and those to which it has sent its latest update.
+    std::uint32_t m_waitCount = 0;  ///< Distinguishes the current timer from those of earlier waits.
+    bool m_hasRequested = false;    ///< True if a newer model has been requested since the version last changed.
+};
+
 }  // namespace
 
-SparseBroadcast::SparseBroadcast(double density, int workers, double timeoutS)
-    : m_density(density),
-      m_workers(workers),
-      m_timeoutS(timeoutS)
-{}
-
-std::size_t SparseBroadcast::valueCount(double density, std::size_t parameters)
+ProtocolEntry sparseBroadcastEntry()
 {
-    return std::max<std::size_t>(1, std::size_t(std::llround(density * double(parameters))));
-}
-
-void SparseBroadcast::startIfNew(NodeContext& context)
-{
-    if (m_shared.empty()) {
-        m_shared.assign(context.parameters().begin(), context.parameters().end());
-        m_residual.assign(m_shared.size(), 0.0F);
-        m_version = {0, checksumOfModel(m_shared)};
-    }
-}
-
-void SparseBroadcast::mix(NodeContext& context)
-{
-    startIfNew(context);
-    const std::span<const float> x = context.parameters();
-    const float share = 1.0F / float(m_workers);
-    m_gradientPoint.resize(x.size());
-    std::ranges::transform(x, m_residual, m_gradientPoint.begin(),
-                           [share](float value, float unsent) { return value + share * unsent; });
-}
-
-std::span<const float> SparseBroadcast::gradientPoint(std::span<const float> x)
-{
-    return m_gradientPoint.empty() ? x : m_gradientPoint;  // The private steps of a worker run without mix().
-}
-
-void SparseBroadcast::afterStep(NodeContext& context)
-{
-    startIfNew(context);
-    m_gradientPoint.clear();
-    const std::span<float> x = context.parameters();
-    for (std::size_t i = 0; i < x.size(); ++i) {
-        m_residual[i] += x[i] - m_shared[i];
-        x[i] = m_shared[i];
-    }
-    SparseVector update = quantizeLargest(m_residual, valueCount(m_density, context.parameterCount()));
-    update.addTo(m_residual, -1.0F);
-    context.applyCorruption(update.values);
-    m_updates[context.id()][m_version].code = std::make_shared<const std::string>(encodeSparse(update, x.size()));
-
-    m_sentTo = WorkerSet();
-    m_sentTo.insert(context.id());
-    if (!hasRoomToSend(context)) {  // While earlier messages still fill the link, the update is sent to no worker.
-        m_sentTo = WorkerSet::allWorkers(m_workers);
-    }
-    context.suspend();
-    continueRound(context);
-    if (currentUpdateOf(context.id()) != nullptr && m_timeoutS > 0.0) {
-        context.startTimer(m_timeoutS, ++m_waitCount);
-    }
-}
-
-/// Without a timeout no worker runs ahead of its messages, so they cannot pile up.
-bool SparseBroadcast::hasRoomToSend(const NodeContext& context) const
-{
-    return m_timeoutS <= 0.0 || context.linkIsFree(std::size_t(m_workers));
-}
-
-void SparseBroadcast::send(NodeContext& context, OutgoingMessage outgoing) const
-{
-    outgoing.round = m_version.updates;
-    outgoing.tag = m_version.checksum;
-    outgoing.exact = true;
-    outgoing.deliveryTimeoutS = m_timeoutS;
-    context.send(outgoing);
-}
-
-const SparseBroadcast::Update* SparseBroadcast::currentUpdateOf(int worker) const
-{
-    const auto sender = m_updates.find(worker);
-    return sender != m_updates.end() && sender->second.contains(m_version) ? &sender->second.at(m_version) : nullptr;
-}
-
-/// If the worker is waiting, sends its update to the reachable workers that lack it, which includes any that have
-/// returned during the wait, and finishes the round if it has all of theirs.
-void SparseBroadcast::continueRound(NodeContext& context)
-{
-    const Update* own = currentUpdateOf(context.id());
-    if (own == nullptr) {
-        return;
-    }
-    bool isComplete = true;
-    for (int worker = 0; worker < m_workers; ++worker) {
-        if (!m_sentTo.contains(worker) && context.canReach(worker)) {
-            m_sentTo.insert(worker);
-            send(context, {.to = worker, .content = MessageContent::encoded, .kind = kSparseUpdate, .code = own->code});
-        }
-        isComplete = isComplete && (currentUpdateOf(worker) != nullptr || !context.canReach(worker));
-    }
-    if (isComplete) {
-        finishRound(context);
-    }
-}
-
-void SparseBroadcast::finishRound(NodeContext& context)
-{
-    std::vector<std::pair<int, Update>> round;
-    for (auto& [from, updates] : m_updates) {
-        if (auto taken = updates.extract(m_version)) {
-            round.emplace_back(from, std::move(taken.mapped()));
-        }
-    }
-    const float share = 1.0F / float(round.size());
-    for (const auto& [from, update] : round) {
-        // The worker decodes and clips its own update too, so that it computes exactly what the others do.
-        SparseVector sparse = decodeSparse(*update.code, m_shared.size()).value_or(SparseVector());
-        if (context.hasRobustAggregator()) {
-            context.robustify({from, sparse.values}, std::vector<float>(sparse.values.size()));
-        }
-        sparse.addTo(m_shared, share);
-        if (from != context.id()) {
-            context.recordMix(from, update.senderStep, double(share));
-        }
-    }
-    beginVersion(context, {m_version.updates + std::uint32_t(round.size()), checksumOfModel(m_shared)});
-}
-
-/// Continues from m_shared, which has just changed.
-void SparseBroadcast::beginVersion(NodeContext& context, Version version)
-{
-    m_version = version;
-    m_hasRequested = false;
-    std::ranges::copy(m_shared, context.parameters().begin());
-    m_updates.erase(context.id());
-    for (auto& [from, updates] : m_updates) {
-        const bool hadUpdates = !updates.empty();
-        updates.erase(updates.begin(), updates.lower_bound(m_version));
-        if (hadUpdates && updates.empty()) {
-            send(context, {.to = from, .content = MessageContent::headerOnly, .kind = kOutdatedNotice});
-        }
-    }
-    context.resume();
-}
-
-bool SparseBroadcast::isValidMessage(const ModelMessage& message, std::size_t size) const
-{
-    switch (message.kind) {
-    case kSparseUpdate:
-        return message.code && decodeSparse(*message.code, size);
-    case kOutdatedNotice:
-    case kSharedModelRequest:
-        return message.content == MessageContent::headerOnly && !message.parameters;
-    default:
-        return message.kind == kSharedModel && message.isWhole();
-    }
-}
-
-void SparseBroadcast::receive(NodeContext& context, ModelMessage message)
-{
-    startIfNew(context);
-    const Version version{message.round, message.tag};
-    if (message.kind == kSparseUpdate && message.code) {
-        keepUpdate(context, message);
-    } else if (message.kind == kOutdatedNotice && version > m_version && !m_hasRequested) {
-        m_hasRequested = true;  // Every worker sends a notice, and one model is enough.
-        send(context, {.to = message.from, .content = MessageContent::headerOnly, .kind = kSharedModelRequest});
-    } else if (message.kind == kSharedModelRequest && version < m_version && hasRoomToSend(context)) {
-        sendState(context, message.from);
-    } else if (message.isWhole() && version > m_version && checksumOfModel(message.values()) == version.checksum) {
-        m_shared = *message.parameters;
-        beginVersion(context, version);
-    }
-    continueRound(context);
-}
-
-void SparseBroadcast::keepUpdate(NodeContext& context, const ModelMessage& message)
-{
-    const Version version{message.round, message.tag};
-    if (version < m_version) {
-        send(context, {.to = message.from, .content = MessageContent::headerOnly, .kind = kOutdatedNotice});
-        return;
-    }
-    // A sender that still waits for this worker is at most one round ahead, so two updates are enough.
-    std::map<Version, Update>& updates = m_updates[message.from];
-    updates.try_emplace(version, Update{message.code, message.senderStep});
-    if (updates.size() > 2) {
-        updates.erase(updates.begin());
-    }
-}
-
-void SparseBroadcast::onTimer(NodeContext& context, std::uint32_t token)
-{
-    if (token == m_waitCount && currentUpdateOf(context.id()) != nullptr) {
-        finishRound(context);
-    }
-}
-
-void SparseBroadcast::sendState(NodeContext& context, int rejoiner)
-{
-    startIfNew(context);
-    send(context, {.to = rejoiner, .values = m_shared, .kind = kSharedModel});
-}
-
-void SparseBroadcast::restoreState(NodeContext& context, const ModelMessage& message)
-{
-    Protocol::restoreState(context, message);
-    m_shared.clear();
-    startIfNew(context);
-    // A corrupt model counts as containing no updates, so that it is replaced instead of spreading.
-    m_version.updates = m_version.checksum == message.tag ? message.round : 0;
-}
-
-void SparseBroadcast::onCrash(NodeContext&)
-{
-    std::ranges::fill(m_residual, 0.0F);
-    m_gradientPoint.clear();  // This keeps the memory, which the dropped step may still be reading.
-    m_updates.clear();
-    m_hasRequested = false;
-}
-
-int SparseBroadcast::pendingModelCount() const
-{
-    return int(std::ranges::count_if(m_updates, [](const auto& sender) { return !sender.second.empty(); }));
-}
-
-void SparseBroadcast::serialize(Archive& archive)
-{
-    archive.parameters(m_shared);
-    archive.parameters(m_residual);
-    archive(m_version.updates, m_version.checksum, m_waitCount, m_hasRequested);
-    archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
-        archive.bounded(from, 0, m_workers - 1);
-        archive.map(updates, [&](Version& version, Update& update) {
-            archive(version.updates, version.checksum, update.senderStep);
-            serializeCode(archive, update.code);
-        });
-    });
-    if (archive.flag(m_sentTo.size() > 0)) {
-        m_sentTo.serialize(archive, m_workers);
-    }
-    archive.require(m_residual.size() == m_shared.size() && (m_updates.empty() || !m_shared.empty()));
+    const auto traffic = [](const SparseBroadcast::Options& options, const TrafficInputs& run) {
+        const std::size_t count = options.valueCount(run.modelParameters);
+        return trafficOf(run.workers - 1, expectedSparseBytes(count, run.modelParameters));
+    };
+    ProtocolEntry entry = makeEntry<SparseBroadcast>(
+        {.id = "sparse-broadcast",
+         .label = GOSSIP_TEXT("Sparse broadcast"),
+         .help = GOSSIP_TEXT("Synchronous, and not gossip: at every step, each worker sends the largest values of "
+                             "its update to all others and keeps the rest for later. With few workers it comes "
+                             "close to all-reduce at a fraction of the traffic, but every step waits for the "
+                             "slowest worker."),
+         .source = "after Sattler et al. 2019, arXiv 1903.02891",
+         .reliable = true,
+         .family = ProtocolFamily::allReduce,
+         .sendsFragments = true,
+         .clipsOnly = true},
+        traffic);
+    // The updates have their own code, and a worker that catches up needs the exact model.
+    entry.applyOverrides = [](Scenario& scenario) { scenario.network.compression = Compression::none; };
+    return entry;
 }
 
 }  // namespace gossip

@@ -2,6 +2,7 @@
 #include "engine/exchange/protocols/registration.h"
 #include "engine/run/run.h"
 #include "engine/run/scenario/parser.h"
+#include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 
 #include <QTest>
@@ -20,25 +21,59 @@ using namespace gossip::test;
 
 namespace {
 
-using Hook = std::function<void(NodeContext&)>;
+using Hook = std::function<void(Worker&)>;
 
 /// A protocol that does after each step whatever the test wants.
 struct Scripted : Protocol {
     static inline Hook script;
     static inline std::uint32_t lastToken = 0;
+    static inline int lastTau = 0;
 
-    void afterStep(NodeContext& context) override { script(context); }
-    void onTimer(NodeContext&, std::uint32_t token) override { lastToken = token; }
+    struct Options {
+        int tau = 7;
+        void describe(OptionKeys& keys) { keys.add(tau, localStepsKey()); }
+    };
+    explicit Scripted(const Options& options) { lastTau = options.tau; }
+
+    void afterStep(Worker& worker) override { script(worker); }
+    void handle(Worker&, const Notice& notice) override { lastToken = notice.token; }
+    void serialize(Archive&) override {}
 };
+
+/// Pushes around a ring. Its author has thought of nothing else.
+struct Unfinished : Protocol {
+    std::vector<Message> inbox;
+
+    void beforeStep(Worker& worker) override
+    {
+        for (Message& message : std::exchange(inbox, {})) {
+            worker.mix(message, 0.5);
+        }
+    }
+    void afterStep(Worker& worker) override
+    {
+        worker.send({.to = (worker.id() + 1) % worker.workers(), .values = worker.parameters()});
+    }
+    void receive(Worker&, Message message) override { inbox.push_back(std::move(message)); }
+};
+
+/// The least that compiles.
+struct Minimal : Unfinished {
+    void serialize(Archive& archive) override { archive(inbox); }
+};
+
+template <class T>
+constexpr bool kShowsItsValues = requires(T message)
+{
+    message.parameters;
+};
+
+static_assert(std::is_abstract_v<Unfinished>, "A protocol must not be able to omit serialize().");
+static_assert(kShowsItsValues<ModelMessage> && !kShowsItsValues<Message>, "Protocols read values through the Worker.");
 
 ProtocolEntry entryOf(const std::string& id)
 {
-    ProtocolEntry entry;
-    entry.info.id = id;
-    entry.info.label = "Scripted";
-    entry.info.parameters = {protocol::localSteps(7)};
-    entry.make = [](const ProtocolSpec&, int) { return std::make_unique<Scripted>(); };
-    return entry;
+    return makeEntry<Scripted>({.id = id, .label = "Scripted"});
 }
 
 void runScript(const Hook& script)
@@ -75,11 +110,17 @@ private Q_SLOTS:
     void theCatalogClosesWhenItIsRead();
     void invalidMessagesAndNodesAbort();
     void theLargestTimerTokenComesBack();
+    void mixingRecordsStaleness();
+    void mixingAppliesRobustAggregation();
+    void aRejoiningWorkerIsAnswered();
+    void keptMessagesSurviveACheckpoint();
+    void anyArrayCanBeTheGradientPoint();
 };
 
 /// Tests the refusals too, because here the catalog is still open and cannot be their reason.
 void TestRegistration::initTestCase()
 {
+    QVERIFY(registerProtocol(makeEntry<Minimal>({.id = "minimal", .label = "Minimal"})));
     QVERIFY(registerProtocol(entryOf("scripted")));
     for (const char* id : {"scripted", "gosgd", "", "Upper", "a.b", "a/b", "a,b", "1st", "-a"}) {
         QVERIFY2(!registerProtocol(entryOf(id)), id);
@@ -95,10 +136,11 @@ void TestRegistration::initTestCase()
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.label.clear(); }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.hasServer = true; }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.makeServer = e.make; }));
-    QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters.push_back(protocol::localSteps(1)); }));
+    QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters.push_back(e.info.parameters[0]); }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].key = "timeout_s"; }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].key = "a.b"; }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].defaultValue = 0; }));
+    QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].key = "merge"; }));
     QVERIFY(findProtocol("refused") == nullptr);
 }
 
@@ -111,6 +153,9 @@ void TestRegistration::scenariosCanNameARegisteredProtocol()
     QCOMPARE(scenario->protocol.parameters.at("tau"), 7.0);
     QVERIFY(parseScenario(json, {"protocol_overrides.scripted.tau=3"}));
     QVERIFY(!parseScenario(json, {"protocol.tau=0"}));
+    QVERIFY(!parseScenario(json, {"protocol.tau=2.5"}));
+    QVERIFY(makeProtocol(parseScenario(json, {"protocol.tau=3"})->protocol, 2));
+    QCOMPARE(Scripted::lastTau, 3);
 }
 
 void TestRegistration::theCatalogClosesWhenItIsRead()
@@ -124,9 +169,9 @@ void TestRegistration::theCatalogClosesWhenItIsRead()
 void TestRegistration::invalidMessagesAndNodesAbort()
 {
     const auto sendsOneValue = [](OutgoingMessage message) -> Hook {
-        return [message](NodeContext& context) mutable {
-            message.values = context.parameters().first(1);
-            context.send(message);
+        return [message](Worker& worker) mutable {
+            message.values = worker.parameters().first(1);
+            worker.send(message);
         };
     };
     constexpr MessageContent kPart = MessageContent::part;
@@ -138,14 +183,15 @@ void TestRegistration::invalidMessagesAndNodesAbort()
     QVERIFY(aborts(sendsOneValue({.content = kPart, .offset = std::numeric_limits<std::size_t>::max()})));
     QVERIFY(aborts(sendsOneValue({.content = MessageContent::model})));
     QVERIFY(aborts(sendsOneValue({.content = kPart, .mergePolicy = MergePolicy::bySum})));
-    QVERIFY(aborts([](NodeContext& context) { (void)context.canReach(kWorkers); }));
-    QVERIFY(aborts([](NodeContext& context) { context.recordMix(kWorkers, 0, 0.5); }));
+    QVERIFY(aborts([](Worker& worker) { (void)worker.canReach(kWorkers); }));
+    QVERIFY(aborts([](Worker& worker) { worker.recordMix(kWorkers, 0, 0.5); }));
+    QVERIFY(aborts([](Worker& worker) { worker.setGradientPoint(worker.parameters().first(1)); }));
 }
 
 void TestRegistration::theLargestTimerTokenComesBack()
 {
     constexpr std::uint32_t kToken = std::numeric_limits<std::uint32_t>::max();
-    Scripted::script = [](NodeContext& context) { context.startTimer(0.0, kToken); };
+    Scripted::script = [](Worker& worker) { worker.startTimer(0.0, kToken); };
     const Result<Scenario> scenario = parseScenario(R"({"schema_version": 1, "workload": "averaging",
         "clock": "simulated", "protocol": {"id": "scripted"}, "stop": {"steps": 40}})");
     QVERIFY(scenario);
@@ -153,6 +199,68 @@ void TestRegistration::theLargestTimerTokenComesBack()
     QVERIFY(run);
     (*run)->wait();
     QCOMPARE(Scripted::lastToken, kToken);
+}
+
+void TestRegistration::mixingRecordsStaleness()
+{
+    // A step takes 10 ms, so a model is mixed in three steps after it was sent.
+    DriftingRig rig({"protocol.id=minimal", "network.latency_ms=25"});
+    QCOMPARE(rig.simulated.cluster().snapshot(1.0).metrics.stalenessMean.value_or(0.0), 3.0);
+}
+
+void TestRegistration::mixingAppliesRobustAggregation()
+{
+    const DriftingRig rig(
+        {"workload=averaging", "protocol.id=minimal", "protocol.merge=clip", "protocol.clip_radius=0.01"});
+    QVERIFY(std::abs(std::sqrt(squaredDistance(rig.held[0][1], rig.held[0][0])) - 0.005) < 1e-5);
+}
+
+void TestRegistration::aRejoiningWorkerIsAnswered()
+{
+    Scripted::script = [](Worker&) {};
+    const DriftingRig rig({"workload=averaging", "protocol.id=scripted", "workers.count=2",
+                           R"(faults=[{"kind": "crash", "workers": [1], "at_s": 0.2, "for_s": 0.3}])"});
+    QVERIFY(rig.held[1].front() != rig.held[0].front());
+    QVERIFY(rig.held[1].back() == rig.held[0].front());
+}
+
+void TestRegistration::keptMessagesSurviveACheckpoint()
+{
+    SerialRig rig(scenarioOf("minimal", {}, Workload::randomWalk, 1));
+    rig.serial.round(nullptr);
+    const std::string saved = toBytes(rig.serial);
+    SerialRig again(rig.scenario);
+    Archive archive = Archive::forLoading(saved);
+    archive(again.serial);
+    QVERIFY(archive.end());
+    rig.serial.round(nullptr);
+    again.serial.round(nullptr);
+    QVERIFY(models(again) == models(rig));
+}
+
+/// The kernels of this network need aligned parameters.
+void TestRegistration::anyArrayCanBeTheGradientPoint()
+{
+    const auto lossWith = [](const Hook& script) {
+        Scripted::script = script;
+        const auto run = startRun(scenarioFrom(R"({"clock": "simulated", "dataset": {"id": "digits"},
+            "model": {"id": "compact-cnn"}, "workers": {"count": 1}, "protocol": {"id": "scripted"},
+            "stop": {"steps": 4}})",
+                                               {}));
+        run->wait();
+        return run->evaluate({})->loss;
+    };
+    const auto unalignedCopyTimes = [](float factor) -> Hook {
+        return [factor](Worker& worker) {
+            std::vector<float> memory(worker.parameters().size() + 1);
+            const std::span<float> point = std::span(memory).subspan(1);
+            addScaled(point, worker.parameters(), factor);
+            worker.setGradientPoint(point);
+        };
+    };
+    const double plain = lossWith([](Worker&) {});
+    QCOMPARE(lossWith(unalignedCopyTimes(1.0F)), plain);
+    QVERIFY(lossWith(unalignedCopyTimes(0.5F)) != plain);
 }
 
 QTEST_GUILESS_MAIN(TestRegistration)

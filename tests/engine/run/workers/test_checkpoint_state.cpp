@@ -5,8 +5,8 @@
 #include "engine/core/sum_weight.h"
 #include "engine/exchange/network/fault_state.h"
 #include "engine/exchange/network/network.h"
-#include "engine/exchange/protocols/protocol.h"
 #include "engine/learning/data/batches.h"
+#include "engine/run/workers/model_message.h"
 #include "tests/support/faults.h"
 
 #include <QTest>
@@ -434,13 +434,14 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     std::vector<FaultInstance> instances = faults.all();
     const auto save = [&](Archive& out) {
         serializeFaultInstances(out, instances, 3, false);
-        message.serialize(out, 3);
+        message.serialize(out);
     };
     std::vector<FaultInstance> loaded;
     throughBytes(save, [&](Archive& in) {
         in.setArrayPool(arrays);
         serializeFaultInstances(in, loaded, 3, false);
-        back.serialize(in, 3);
+        in.setNodeCount(3);
+        back.serialize(in);
     });
     again.restore(loaded);
     QVERIFY(again.all() == faults.all());

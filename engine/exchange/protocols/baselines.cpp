@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/registration.h"
+
+namespace gossip {
+
+namespace {
+
+/// Never communicates.
+struct LocalOnly : Protocol {
+    void serialize(Archive&) override {}
+};
+
+/// One worker trains on all the data. The option changes only the scenario.
+struct Centralized : LocalOnly {
+    struct Options {
+        int batchMultiple = 1;
+
+        void describe(OptionKeys& keys)
+        {
+            keys.add(
+                batchMultiple,
+                {.key = "batch_multiple",
+                 .minimum = 1,
+                 .maximum = 1024,
+                 .label = GOSSIP_TEXT("Batch size multiplier"),
+                 .help = GOSSIP_TEXT(
+                     "Multiplies the batch size, to match the global batch size of this many synchronous workers.")});
+        }
+    };
+    explicit Centralized(const Options&) {}
+};
+
+}  // namespace
+
+ProtocolEntry isolatedEntry()
+{
+    return makeEntry<LocalOnly>(
+        {.id = "isolated",
+         .label = GOSSIP_TEXT("Local only"),
+         .help = GOSSIP_TEXT("Baseline without communication: each worker trains only on its own data."),
+         .exchanges = false,
+         .family = ProtocolFamily::isolated});
+}
+
+ProtocolEntry pooledEntry()
+{
+    ProtocolEntry entry = makeEntry<Centralized>(
+        {.id = kPooledId,
+         .label = GOSSIP_TEXT("Centralized"),
+         .help =
+             GOSSIP_TEXT("Baseline in which a single worker trains on all the data. The number of workers is ignored."),
+         .exchanges = false,
+         .family = ProtocolFamily::pooled,
+         .singleNodeReason = GOSSIP_TEXT("Centralized training (pooled) runs on one PC only: it needs all the data in "
+                                         "one place, and data never leaves its PC.")});
+    entry.applyOverrides = [](Scenario& scenario) {
+        scenario.workers.count = 1;
+        scenario.workers.speed.clear();
+        scenario.traces = {};
+        const int multiple = OptionKeys::read<Centralized::Options>(scenario.protocol).batchMultiple;
+        scenario.training.batch *= multiple;
+        scenario.workers.stepMs *= multiple;  // The one machine is no faster than a worker.
+    };
+    return entry;
+}
+
+}  // namespace gossip

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/common/weighted_inbox.h"
+
+#include "engine/core/vector_ops.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip {
+
+void WeightedInbox::add(Worker& worker, Message message)
+{
+    worker.robustify(message);
+    recordOrigin(message);
+    if (m_merged) {
+        m_merged->merge(message, MergePolicy::byWeight);
+    } else {
+        m_merged = std::move(message);
+    }
+}
+
+void WeightedInbox::recordOrigin(const Message& message)
+{
+    const auto known =
+        std::find_if(m_origins.begin(), m_origins.end(), [&](const Origin& o) { return o.from == message.from; });
+    if (known == m_origins.end()) {
+        m_origins.push_back({message.from, double(message.senderStep), message.weight});
+        return;
+    }
+    known->senderStep +=
+        SumWeight::share(message.weight, known->weight) * (double(message.senderStep) - known->senderStep);
+    known->weight += message.weight;
+}
+
+SumWeight WeightedInbox::mixInto(Worker& worker, const SumWeight& own)
+{
+    const SumWeight received = m_merged->weight;
+    gossip::mixInto(worker.parameters(), m_merged->rawValues(), float(SumWeight::share(received, own)));
+    for (const Origin& origin : m_origins) {
+        SumWeight others = own;
+        for (const Origin& other : m_origins) {
+            others += &other == &origin ? SumWeight() : other.weight;
+        }
+        worker.recordMix(origin.from, std::uint64_t(origin.senderStep), SumWeight::share(origin.weight, others));
+    }
+    clear();
+    return received;
+}
+
+void WeightedInbox::clear()
+{
+    m_merged.reset();
+    m_origins.clear();
+}
+
+void WeightedInbox::serialize(Archive& archive)
+{
+    archive(m_merged);
+    archive.require(!m_merged || m_merged->hasValues());
+    archive.sequence(m_origins, [&](Origin& origin) {
+        archive.node(origin.from);
+        archive.bounded(origin.senderStep, 0.0, 1e18);
+        archive(origin.weight);
+    });
+}
+
+}  // namespace gossip

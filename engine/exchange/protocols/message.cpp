@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/message.h"
+
+#include "engine/core/vector_ops.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+
+std::uint32_t Membership::rankOf(const WorkerSet& nodes)
+{
+    return 2 * std::uint32_t(nodes.size()) + (nodes.contains(0) ? 1 : 0);
+}
+
+void Message::dropValues()
+{
+    parameters.reset();
+    offset = count = 0;
+    content = MessageContent::headerOnly;
+}
+
+void Message::merge(const Message& other, MergePolicy policy)
+{
+    const double share = policy == MergePolicy::byWeight ? SumWeight::share(other.weight, weight) : 1.0;
+    if (policy == MergePolicy::byWeight) {
+        mixInto(*parameters, *other.parameters, float(share));
+    } else {
+        addScaled(*parameters, *other.parameters, 1.0F);
+    }
+    weight += other.weight;
+    round = std::max(round, other.round);
+    const double step = double(senderStep);
+    senderStep = std::uint64_t(step + share * (double(other.senderStep) - step));
+}
+
+void Message::serialize(Archive& archive)
+{
+    archive.node(from);
+    archive.node(to);
+    const bool carriesValues = archive.flag(hasValues());
+    if (archive.isLoading()) {
+        parameters = carriesValues ? archive.arrayPool().acquire() : nullptr;
+    }
+    const std::size_t size = parameters ? parameters->size() : 0;
+    archive.bounded(offset, 0, size);
+    archive.bounded(count, 0, size - offset);
+    if (parameters) {
+        archive.floats(std::span(*parameters).subspan(offset, count));  // The rest of the array holds stale data.
+    }
+    archive.enumeration(content, MessageContent::stateRequest);
+    archive.require(content != MessageContent::model || isWhole());  // A rejoining worker copies the whole array.
+    if (content == MessageContent::encoded) {
+        serializeCode(archive, code);
+    }
+    archive(senderStep, weight, kind, isTrusted, round, tag);
+    serializeMembership(archive, members);
+}
+
+void serializeMembership(Archive& archive, std::shared_ptr<const Membership>& members)
+{
+    std::optional<Membership> copy = members ? std::optional(*members) : std::nullopt;
+    archive.optional(copy, [&](Membership& each) {
+        archive(each.version, each.rank);
+        each.nodes.serialize(archive, archive.nodeCount());
+    });
+    if (archive.isLoading()) {
+        members = copy ? std::make_shared<const Membership>(std::move(*copy)) : nullptr;
+    }
+}
+
+void serializeCode(Archive& archive, std::shared_ptr<const std::string>& code)
+{
+    std::string bytes = archive.isLoading() ? std::string() : *code;
+    archive(bytes);
+    if (archive.isLoading()) {
+        code = std::make_shared<const std::string>(std::move(bytes));
+    }
+}
+
+void serializeMessagesWithValues(Archive& archive, std::vector<Message>& messages)
+{
+    archive(messages);
+    archive.require(std::ranges::all_of(messages, &Message::hasValues));
+}
+
+}  // namespace gossip

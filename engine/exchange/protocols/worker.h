@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/philox.h"
+#include "engine/exchange/protocols/message.h"
+#include "engine/exchange/topology/topology.h"
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+
+namespace gossip {
+
+class RobustAggregator;
+
+/// What is the same for all workers throughout a run.
+struct RunConstants {
+    int workers = 1;                 ///< Including crashed ones and excluding the server.
+    double timeoutS = 0.0;           ///< Longest wait for other workers [s]; 0 means no limit.
+    std::uint64_t seed = 0;          ///< For random draws on which all workers must agree.
+    std::size_t parameterCount = 0;  ///< The parameter array also contains padding, which is zero on every worker.
+    std::size_t modelBytes = 0;      ///< Size of one model on the wire, without the header.
+};
+
+/// A protocol's access to its own worker, or to the server, and to the network. Valid only during the call that passes
+/// it; that call holds the worker's lock, so the protocol needs none.
+///
+/// The parameters may be written whenever isStepping() is false, which includes Protocol::beforeStep() and
+/// Protocol::afterStep(). During a step another thread reads them, unless setGradientPoint() has given it a copy.
+///
+/// A node number that does not exist, or breaking the rules of send() or the lengths of setGradientPoint(), is a
+/// programming error: the engine prints what is wrong and aborts the process.
+class Worker {
+public:
+    /// Returns this node's number: 0 … workers() − 1 for a worker, workers() for the server.
+    [[nodiscard]] int id() const { return m_parts.id; }
+    [[nodiscard]] const RunConstants& run() const { return *m_parts.run; }
+    [[nodiscard]] int workers() const { return run().workers; }
+    [[nodiscard]] double timeoutS() const { return run().timeoutS; }
+    /// Returns the time of this call on the run's clock (simulated or live) [s].
+    [[nodiscard]] double nowS() const { return m_parts.nowS; }
+    /// Returns this worker's random stream for exchange decisions, which is saved in checkpoints.
+    [[nodiscard]] RandomStream& random() { return *m_parts.random; }
+
+    // --- The model ---
+
+    /// Returns the flat parameter array x, including padding.
+    [[nodiscard]] std::span<float> parameters() { return *m_parts.x; }
+    /// Returns true after Protocol::beforeStep() and before Protocol::afterStep().
+    [[nodiscard]] bool isStepping() const { return *m_parts.isStepping; }
+    /// Makes the next step take its gradient at point + factor · shift instead of x. The engine keeps the result in an
+    /// array of its own. Call it only between steps, with arrays as long as x; \p shift may also be empty.
+    virtual void setGradientPoint(std::span<const float> point, std::span<const float> shift = {},
+                                  float factor = 1.0F) = 0;
+
+    // --- Sending ---
+
+    /// Returns the current communication graph, which a scenario may change during the run.
+    [[nodiscard]] const Topology& topology() const { return *m_parts.topology; }
+    /// Returns the workers to which the topology lets this one send at its current step, reachable or not.
+    [[nodiscard]] Neighbors neighbors() const { return topology().out(id(), *m_parts.steps); }
+    /// Returns true if \p node is alive and not separated from this worker by a network partition. The model assumes
+    /// that a failed connection is detected immediately.
+    [[nodiscard]] virtual bool canReach(int node) const = 0;
+    /// Returns true if the link has capacity for one more message to each of \p receivers nodes. Check this before
+    /// starting an exchange: every queued message holds a copy of the parameters, so memory would otherwise grow
+    /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check.
+    [[nodiscard]] virtual bool linkIsFree(std::size_t receivers = 1) const = 0;
+    /// Returns how long the uplink remains busy with messages already sent [s].
+    [[nodiscard]] virtual double uplinkBusyS() const = 0;
+    /// Copies the message and returns immediately. The copy is handed to the network after the hook returns and is
+    /// later delivered, lost or rejected. The scenario's compression and any corruption fault of this node are applied
+    /// to the copy.
+    ///
+    /// The values must fit into the parameter array at their offset. A message with MessageContent::model or with a
+    /// merge policy must carry the whole array.
+    virtual void send(const OutgoingMessage& outgoing) = 0;
+    /// Applies this node's corruption fault, if it has one, to values that the protocol is about to encode itself.
+    virtual void applyCorruption(std::span<float> values) = 0;
+
+    // --- Receiving ---
+
+    /// Mixes the message's values v into the parameters, x ← x + share (v − x), by way of read().
+    void mix(Message& message, double share);
+    /// Returns the values of a message, as in Message::rawValues(), for a protocol with its own mixing rule. It applies
+    /// robust aggregation and records staleness.
+    /// \param share  Weight that the values will have in the result.
+    [[nodiscard]] std::span<float> read(Message& message, double share);
+    /// Like read(), for \p values that the protocol has decoded or reconstructed; they are changed in place.
+    /// \param reference  What an honest sender's values would be close to, of the same length. Empty means zeros.
+    void admit(int from, std::uint64_t senderStep, std::span<float> values, std::span<const float> reference,
+               double share);
+    /// The first half of read(): applies the scenario's defense against Byzantine senders, once per message.
+    /// \param reference  As for admit(); by default the corresponding parameters.
+    /// \param modelCount  Number of models of which the values are the sum.
+    void robustify(Message& message, std::optional<std::span<const float>> reference = {},
+                   std::uint32_t modelCount = 1);
+    /// The second half of read(): records the staleness of a model that is being mixed in.
+    virtual void recordMix(int from, std::uint64_t senderStep, double share) = 0;
+    /// Returns false if no received value is ever changed, so that callers can skip preparing for that.
+    [[nodiscard]] bool hasRobustAggregator() const { return m_parts.aggregator != nullptr; }
+
+    // --- Waiting ---
+
+    /// Keeps the worker from starting another step until resume() or a crash. It does not block; messages and timers
+    /// are still delivered.
+    /// \param timeoutToken  If given, and the run has a timeout, a timer with this token expires after timeoutS().
+    virtual void wait(std::optional<std::uint32_t> timeoutToken = {}) = 0;
+    /// Lets a waiting worker step again. Does nothing if it is not waiting.
+    virtual void resume() = 0;
+    /// Schedules a Notice::timer in \p delayS seconds, unless the worker crashes first. Timers cannot be canceled; use
+    /// \p token to recognize obsolete ones.
+    virtual void startTimer(double delayS, std::uint32_t token) = 0;
+
+protected:
+    /// The engine's data behind the accessors above.
+    struct Parts {
+        int id;
+        double nowS;
+        const RunConstants* run;
+        const Topology* topology;
+        FlatArray* x;
+        const bool* isStepping;
+        const std::atomic<std::uint64_t>* steps;
+        RandomStream* random;
+        RobustAggregator* aggregator;  ///< Null if received values are used as they are.
+    };
+    explicit Worker(const Parts& parts) : m_parts(parts) {}
+    ~Worker() = default;
+
+private:
+    Parts m_parts;
+};
+
+/// Returns a uniformly random neighbor, or nullopt if the worker has none.
+std::optional<int> randomNeighbor(Worker& worker);
+/// Returns randomNeighbor() with the given probability, and otherwise nullopt.
+std::optional<int> randomNeighbor(Worker& worker, double probability);
+/// Returns this worker and all other workers that it can currently reach.
+WorkerSet reachableWorkers(const Worker& worker);
+
+}  // namespace gossip
