@@ -22,9 +22,7 @@ public:
 
     void beforeStep(Worker& worker) override
     {
-        if (m_base.empty()) {  // First step: all workers start from the server's parameters.
-            onStateRestored(worker.parameters());
-        }
+        startIfNew(worker);
         ServerClient::beforeStep(worker);
     }
 
@@ -35,6 +33,14 @@ public:
     }
 
 private:
+    /// All workers start from the server's parameters.
+    void startIfNew(Worker& worker)
+    {
+        if (m_base.empty()) {
+            onStateRestored(worker.parameters());
+        }
+    }
+
     std::span<const float> valuesToPush(Worker& worker) override
     {
         const std::span<const float> x = worker.parameters();
@@ -46,6 +52,7 @@ private:
 
     void applyReply(Worker& worker, std::span<const float> answer, bool) override
     {
+        startIfNew(worker);  // Another PC may send a reply that was never asked for.
         // Keep the local progress since the push, which is zero if the worker waited for the reply.
         const std::span<float> x = worker.parameters();
         for (std::size_t i = 0; i < x.size(); ++i) {

@@ -40,6 +40,7 @@ private Q_SLOTS:
     void noMessageMovesAModelByMoreThanTheRadius_data();
     void noMessageMovesAModelByMoreThanTheRadius();
     void noPushMovesDownpoursServerByMoreThanTheRadius();
+    void downpourSurvivesAReplyBeforeItsFirstStep();
     void aHugeClipRadiusIsPlainGossip();
     void aRingTakesOverOnlyTheDefenceThatItHas();
     void sumsAreClippedToAGivenRadiusOnly();
@@ -123,6 +124,20 @@ void TestRobustAggregation::noPushMovesDownpoursServerByMoreThanTheRadius()
     for (std::size_t step = 1; step < rig.held[0].size(); ++step) {
         QVERIFY(std::abs(std::sqrt(squaredDistance(rig.held[0][step], rig.held[0][step - 1])) - 0.1) < 1e-4);
     }
+}
+
+void TestRobustAggregation::downpourSurvivesAReplyBeforeItsFirstStep()
+{
+    SerialRig rig(scenarioOf("downpour", {}, Workload::averaging, 1));
+    ModelMessage reply;
+    reply.from = kWorkers;
+    reply.kind = 2;  // The server's answer.
+    reply.parameters = rig.cluster.arrays().acquire();
+    reply.count = reply.parameters->size();
+    const FlatArray sent = *reply.parameters;
+    Outbox outbox;
+    QVERIFY(rig.cluster.receive(reply, 0.0, outbox));
+    QVERIFY(models(rig).front() == sent);
 }
 
 void TestRobustAggregation::aHugeClipRadiusIsPlainGossip()
