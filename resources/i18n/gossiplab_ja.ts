@@ -1354,20 +1354,12 @@
         <translation>氏名：______________________________&#x3000;&#x3000;日付：________________</translation>
     </message>
     <message>
-        <source>Fragments</source>
-        <translation>断片数</translation>
-    </message>
-    <message>
         <source>Outer learning rate</source>
         <translation>外側の学習率</translation>
     </message>
     <message>
         <source>Outer momentum</source>
         <translation>外側のモーメンタム</translation>
-    </message>
-    <message>
-        <source>Quorum</source>
-        <translation>クォーラム</translation>
     </message>
     <message>
         <source>Optimizer</source>
@@ -2702,8 +2694,8 @@
         <translation>送信先の台数s</translation>
     </message>
     <message>
-        <source>Number of random peers that each model or fragment is sent to.</source>
-        <translation>モデルまたはその断片を送信する、ランダムな相手の台数です。</translation>
+        <source>Number of random peers that each model is sent to.</source>
+        <translation>モデルを送る相手の数です。相手はランダムに選びます。</translation>
     </message>
     <message>
         <source>Epidemic Learning</source>
@@ -2722,18 +2714,6 @@
         <translation>「送信元ごと」では、各PCが隣接PCの中から選びます。「全体で調整」では、トポロジーに関係なく、全PCの受信数が同じになるように選びます。</translation>
     </message>
     <message>
-        <source>DivShare</source>
-        <translation>DivShare</translation>
-    </message>
-    <message>
-        <source>Splits the model into random fragments and sends each to different peers, dropping any that are not sent in time. No worker waits, and even a slow link reaches many peers.</source>
-        <translation>モデルをランダムな断片に分割して別々の相手に送信し、間に合わなかった断片は破棄します。待ち合わせがなく、低速な回線でも多くの相手に更新が届きます。</translation>
-    </message>
-    <message>
-        <source>DivShare (divshare) runs on one PC only: it schedules fragments by link bandwidth, which is unknown on a real network. Try epidemic.</source>
-        <translation>DivShare（divshare）は1台のPCでのみ実行できます。帯域幅に合わせて断片を送信する方式で、実際の回線では帯域幅を把握できないためです。epidemicをお試しください。</translation>
-    </message>
-    <message>
         <source>Gossip probability</source>
         <translation>ゴシップ確率</translation>
     </message>
@@ -2748,10 +2728,6 @@
     <message>
         <source>Local steps between communication rounds. More steps save bandwidth but let the models drift apart.</source>
         <translation>通信と通信の間に各PCが単独で学習するステップ数です。多いほど通信量が減り、モデルのばらつきが大きくなります。</translation>
-    </message>
-    <message>
-        <source>Number of fragments that a model is split into. Each is sent separately.</source>
-        <translation>モデルの分割数です。断片ごとに個別に送信します。</translation>
     </message>
     <message>
         <source>clip limits how far one message can move a model. This may not protect the training, because the other workers&apos; sums pass through the Byzantine worker.</source>
@@ -2808,50 +2784,6 @@
     <message>
         <source>Local SGD with an outer momentum step on the averaged update, designed for infrequent communication. Every round waits for the slowest worker, and one crash stalls all workers.</source>
         <translation>Local SGDの平均にモーメンタムを加えた、通信頻度が低い場合向けの方式です。ラウンドごとに最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
-    </message>
-    <message>
-        <source>Partners</source>
-        <translation>交換相手</translation>
-    </message>
-    <message>
-        <source>Who a worker averages with: a new random partner in every round (pairs), or all of its neighbors in the topology (neighbours).</source>
-        <translation>「ランダムなペア」では、ラウンドごとに全PCの中から相手を選び直します。「隣接PC」では、トポロジー上で隣接するすべてのPCと交換します。</translation>
-    </message>
-    <message>
-        <source>GASLoC (variant)</source>
-        <translation>GASLoC型</translation>
-    </message>
-    <message>
-        <source>Uses DiLoCo&apos;s rounds and outer momentum, but each worker averages only with one random partner or with its neighbors. Traffic is low and there is no server, but partners wait for each other.</source>
-        <translation>DiLoCoと同様のラウンドとモーメンタムを使い、ランダムな1台または隣接PCとだけ平均します。通信量が少なくサーバーも不要ですが、相手との待ち合わせが生じます。</translation>
-    </message>
-    <message>
-        <source>NoLoCo</source>
-        <translation>NoLoCo</translation>
-    </message>
-    <message>
-        <source>After each round of local steps, random pairs move toward their average with momentum. It sends one message per round and needs no all-reduce, but partners wait for each other.</source>
-        <translation>ラウンドごとにランダムなペアを組み、モーメンタムを付けて両者の平均に近づけます。送信は1ラウンドに1回で全体の平均は不要ですが、相手との待ち合わせが生じます。</translation>
-    </message>
-    <message>
-        <source>Fraction of the workers that must send a fragment before the server merges it. If fewer are running, nothing is merged.</source>
-        <translation>サーバーが断片を統合するために必要なPCの割合です。稼働中のPCがこれより少ないと統合されません。</translation>
-    </message>
-    <message>
-        <source>Grace period</source>
-        <translation>猶予時間</translation>
-    </message>
-    <message>
-        <source>How long the server waits for the remaining workers once the quorum is reached.</source>
-        <translation>クォーラムに達したあと、サーバーが残りのPCを待つ時間です。</translation>
-    </message>
-    <message>
-        <source>Decoupled DiLoCo (variant)</source>
-        <translation>Decoupled DiLoCo型</translation>
-    </message>
-    <message>
-        <source>Workers send fragments to a server without waiting, and the server merges them once a quorum has arrived. It tolerates stragglers and crashed workers, but the server is a single point of failure.</source>
-        <translation>各PCは応答を待たずに断片をサーバーへ送信し、サーバーは必要数がそろった時点で統合します。低速PCやPCの停止には強い一方、サーバーが単一障害点になります。</translation>
     </message>
     <message>
         <source>Moving rate α</source>
@@ -2940,14 +2872,6 @@
     <message>
         <source>Number of steps between global averages. 1 averages globally at every step.</source>
         <translation>全PCで平均をとる間隔（ステップ数）です。1で毎ステップになります。</translation>
-    </message>
-    <message>
-        <source>RelaySGD</source>
-        <translation>RelaySGD</translation>
-    </message>
-    <message>
-        <source>Workers relay sums of models along a spanning tree, so each gets the exact average with a delay of a few steps. It handles non-IID data well, but neighbors wait for each other, and one crash or link failure splits the tree.</source>
-        <translation>モデルの合計を全域木に沿って中継し、各PCが数ステップ遅れで正確な平均を得る方式です。非IIDに強い一方、隣接PCとの待ち合わせがあり、PCの停止や回線の切断が1か所でもあると木が分断されます。</translation>
     </message>
     <message>
         <source>Simulated time [s]</source>
@@ -7525,10 +7449,6 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
     <message>
         <source>Run failed</source>
         <translation>実行が異常終了しました</translation>
-    </message>
-    <message>
-        <source>Workers now included in its average: %1</source>
-        <translation>平均に含まれる台数：%1</translation>
     </message>
     <message>
         <source>network</source>

@@ -40,6 +40,7 @@ private Q_SLOTS:
     void noMessageMovesAModelByMoreThanTheRadius_data();
     void noMessageMovesAModelByMoreThanTheRadius();
     void noPushMovesDownpoursServerByMoreThanTheRadius();
+    void downpourSurvivesAReplyBeforeItsFirstStep();
     void aHugeClipRadiusIsPlainGossip();
     void aRingTakesOverOnlyTheDefenceThatItHas();
     void sumsAreClippedToAGivenRadiusOnly();
@@ -63,28 +64,23 @@ void TestRobustAggregation::rulesByHand()
 void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
 {
     QTest::addColumn<double>("weight");  // The largest mixing weight of one message.
-    for (const auto& [id, weight] : std::vector<std::pair<const char*, double>>{
-             {"gosgd", 1.0},
-             {"gosgd-rr", 1.0},
-             {"push-sum", 1.0},
-             {"gossip-average", 0.5},
-             {"elastic-gossip", 0.5},
-             {"ad-psgd", 0.5},
-             {"epidemic", 0.5},
-             {"divshare", 0.5},
-             {"d-psgd", 0.5},
-             {"choco", 0.5},
-             {"gossip-pga", 1.0},
-             {"relay", 7.0 / 8},
-             {"allreduce", 1.0},
-             {"local-sgd", 1.0},
+    for (const auto& [id, weight] :
+         std::vector<std::pair<const char*, double>>{{"gosgd", 1.0},
+                                                     {"gosgd-rr", 1.0},
+                                                     {"push-sum", 1.0},
+                                                     {"gossip-average", 0.5},
+                                                     {"elastic-gossip", 0.5},
+                                                     {"ad-psgd", 0.5},
+                                                     {"epidemic", 0.5},
+                                                     {"d-psgd", 0.5},
+                                                     {"choco", 0.5},
+                                                     {"gossip-pga", 1.0},
+                                                     {"allreduce", 1.0},
+                                                     {"local-sgd", 1.0},
 
-             {"diloco", 0.7 / (1 - 0.9)},
-             {"easgd", 0.9 / 8},
-             {"eamsgd", 0.9 / 8},
-             {"gasloc", 0.5 / (1 - 0.3)},
-             {"noloco", 0.35 / (1 - 0.5)},
-             {"decoupled", 0.7 / (1 - 0.5)}}) {  // Momentum amplifies an update.
+                                                     {"diloco", 0.7 / (1 - 0.9)},  // Momentum amplifies an update.
+                                                     {"easgd", 0.9 / 8},
+                                                     {"eamsgd", 0.9 / 8}}) {
         QTest::newRow(id) << weight;
     }
 }
@@ -130,6 +126,20 @@ void TestRobustAggregation::noPushMovesDownpoursServerByMoreThanTheRadius()
     }
 }
 
+void TestRobustAggregation::downpourSurvivesAReplyBeforeItsFirstStep()
+{
+    SerialRig rig(scenarioOf("downpour", {}, Workload::averaging, 1));
+    ModelMessage reply;
+    reply.from = kWorkers;
+    reply.kind = 2;  // The server's answer.
+    reply.parameters = rig.cluster.arrays().acquire();
+    reply.count = reply.parameters->size();
+    const FlatArray sent = *reply.parameters;
+    Outbox outbox;
+    QVERIFY(rig.cluster.receive(reply, 0.0, outbox));
+    QVERIFY(models(rig).front() == sent);
+}
+
 void TestRobustAggregation::aHugeClipRadiusIsPlainGossip()
 {
     for (const ProtocolInfo& info : protocols()) {
@@ -151,7 +161,7 @@ void TestRobustAggregation::aRingTakesOverOnlyTheDefenceThatItHas()
 
 void TestRobustAggregation::sumsAreClippedToAGivenRadiusOnly()
 {
-    for (const std::string id : {"allreduce", "gossip-pga", "relay"}) {
+    for (const std::string id : {"allreduce", "gossip-pga"}) {
         DriftingRig rig({"protocol.id=" + id, "protocol.merge=clip", "protocol.timeout_s=0.05",
                          R"(faults=[{"kind": "crash", "workers": [2], "at_s": 0.2, "for_s": 0.3}])"});
         QVERIFY2(rig.simulated.cluster().robustnessTotals().messages == 0, id.c_str());
