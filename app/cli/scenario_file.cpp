@@ -129,7 +129,7 @@ Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<s
 {
     const Result<std::string> text = readScenarioText(nameOrPath);
     GOSSIP_TRY(text);
-    Result<Scenario> scenario = parseScenario(*text, settings, scenarioFolder(nameOrPath));
+    Result<Scenario> scenario = parseScenario(*text, settings);
     if (scenario) {
         // A path on the command line is relative to the working directory; a path in a file is relative to that file.
         for (const auto& [key, path] : pathsOf(*scenario)) {

@@ -122,7 +122,7 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
     }
     Scenario& proposal = import->report.proposal;
     if (!ofModel.empty()) {
-        const Result<Scenario> changed = parseScenario(toJson(proposal), ofModel, ".");
+        const Result<Scenario> changed = parseScenario(toJson(proposal), ofModel);
         GOSSIP_TRY(changed);
         proposal = *changed;
     }

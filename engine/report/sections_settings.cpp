@@ -112,10 +112,8 @@ Table settingsTable(const ReproductionInfo& reproduction)
                                verbatim(speedsText(scenario.workers.speed)),
                                verbatim("workers.speed")}});
     }
-    for (const char* path : {"workers.trace", "network.matrix", "network.trace", "topology_changes"}) {
-        if (fieldValue(scenario, path) != fieldValue(defaults, path)) {
-            table.rows.push_back({{keyLabel(path), settingValueOf(reproduction, path), verbatim(path)}});
-        }
+    if (const char* path = "topology_changes"; !scenario.topologyChanges.empty()) {
+        table.rows.push_back({{keyLabel(path), settingValueOf(reproduction, path), verbatim(path)}});
     }
     if (reproduction.isSingleProtocol) {
         addProtocolParameterRows(reproduction, table.rows);

@@ -2430,22 +2430,6 @@
         <translation>このファイルは、このバージョン（%2）より新しいGossip Lab %1で作成されています。</translation>
     </message>
     <message>
-        <source>%1, line %2: the column &quot;%3&quot; is unknown or repeated; the valid columns, separated by commas, are %4</source>
-        <translation>%1、%2行目：列「%3」は不明か、重複しています。使用できる列は%4で、カンマで区切ります</translation>
-    </message>
-    <message>
-        <source>%1, line %2: the line has %3 cells; it must have %4, like the header</source>
-        <translation>%1、%2行目：セルが%3個あります。見出し行と同じ%4個にしてください</translation>
-    </message>
-    <message>
-        <source>%1, line %2: &quot;%3&quot; is unknown; use a worker&apos;s name or index (0 to %4), a site, server, or an empty cell for all</source>
-        <translation>%1、%2行目：「%3」は存在しません。PC名、PC番号（0～%4）、拠点名、server、空欄（全台）のいずれかを指定してください</translation>
-    </message>
-    <message>
-        <source>%1, line %2: %3 is not valid; the valid range is %4</source>
-        <translation>%1、%2行目：%3は指定できません。有効な範囲は%4です</translation>
-    </message>
-    <message>
         <source>%1 of the %2 layer is %3; it must be between %4 and %5.</source>
         <translation>%2層の%1が%3になっています。%4～%5の範囲で指定してください。</translation>
     </message>
@@ -3810,18 +3794,6 @@
         <translation>トポロジーの変更</translation>
     </message>
     <message>
-        <source>Per-link settings</source>
-        <translation>回線ごとの設定</translation>
-    </message>
-    <message>
-        <source>Network trace</source>
-        <translation>回線状態の時系列</translation>
-    </message>
-    <message>
-        <source>Worker speed trace</source>
-        <translation>PC速度の時系列</translation>
-    </message>
-    <message>
         <source>Scheduled faults</source>
         <translation>予定された障害</translation>
     </message>
@@ -4174,10 +4146,6 @@
         <translation>表面検査の合成データで、不良品の画像1枚あたりに生成する良品の画像の枚数です。</translation>
     </message>
     <message>
-        <source>%1: %2 cannot be read as a table; it must be a UTF-8 CSV file of at most %3 kB</source>
-        <translation>%1：%2を表として読み込めません。%3 kB以下のCSVファイル（UTF-8）を指定してください</translation>
-    </message>
-    <message>
         <source>Random vertical flip</source>
         <translation>ランダム上下反転</translation>
     </message>
@@ -4426,8 +4394,8 @@
         <translation>nodes.hosts：PCは%1台まで指定できます。0～%2の各番号を1回ずつ割り当て、サーバーの割り当ては1回までにしてください</translation>
     </message>
     <message>
-        <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0, and remove any traces</source>
-        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にし、時系列の指定を削除してください</translation>
+        <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0</source>
+        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にしてください</translation>
     </message>
     <message>
         <source>nodes.silent_s: %1 is out of range; it must be between two heartbeat intervals and nodes.dead_after_s</source>

@@ -65,7 +65,7 @@ Result<Scenario> scenarioToStudy(const StudyArguments& arguments)
     if (const std::string text = decisionText(data->decision); !text.empty() && !arguments.common.quiet) {
         printDiagnostic(text, kExitDone);
     }
-    return parseScenario(toJson(data->import.report.proposal), arguments.settings, ".");
+    return parseScenario(toJson(data->import.report.proposal), arguments.settings);
 }
 
 Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)

@@ -26,16 +26,6 @@ struct TopologyChange {
     TopologySpec topology;
 };
 
-/// Network and speed measurements from a real site, as the lines of CSV tables including the header line. An empty
-/// vector means that the table is not given.
-struct TraceSpec {
-    std::vector<std::string> matrix;        ///< network.matrix
-    std::vector<std::string> networkTrace;  ///< network.trace
-    std::vector<std::string> workerTrace;   ///< workers.trace
-
-    [[nodiscard]] bool isEmpty() const { return matrix.empty() && networkTrace.empty() && workerTrace.empty(); }
-};
-
 /// The modeled network between the nodes (`network`).
 struct NetworkSpec {
     double latencyMs = 0.0;

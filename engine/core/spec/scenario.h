@@ -91,7 +91,6 @@ struct Scenario {
     TopologySpec topology;
     std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
     NetworkSpec network;
-    TraceSpec traces;
     std::vector<Fault> faults;  ///< The fault schedule.
     Clock clock = Clock::live;
     NodesSpec nodes;  ///< Used only with the distributed clock.

@@ -383,8 +383,11 @@ void ActiveFaults::set(LinkSettings& settings, const Fault& fault) const
     }
 }
 
-NetworkSpec ActiveFaults::link(int from, int to, const NetworkSpec& baseline) const
+NetworkSpec ActiveFaults::link(int from, int to) const
 {
+    if (m_links.empty()) {
+        return m_globalSpec;
+    }
     LinkSettings latest = m_globalOverrides;
     for (const std::uint64_t key :
          {keyOf(nodeOf(from), nodeOf(to)), keyOf(nodeOf(from), kAnyNode), keyOf(nodeOf(to), kAnyNode)}) {
@@ -393,7 +396,7 @@ NetworkSpec ActiveFaults::link(int from, int to, const NetworkSpec& baseline) co
             latest[i] = found->second[i].since > latest[i].since ? found->second[i] : latest[i];
         }
     }
-    return networkWith(baseline, latest);
+    return networkWith(m_network, latest);
 }
 
 NetworkSpec ActiveFaults::networkWith(NetworkSpec spec, const LinkSettings& settings)

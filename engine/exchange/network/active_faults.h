@@ -89,12 +89,7 @@ public:
     /// Returns the settings common to all links, ignoring faults on individual links.
     [[nodiscard]] const NetworkSpec& network() const { return m_globalSpec; }
     /// Returns the current settings of the link from \p from to \p to.
-    [[nodiscard]] NetworkSpec link(int from, int to) const
-    {
-        return m_links.empty() ? m_globalSpec : link(from, to, m_network);
-    }
-    /// Overload for a link whose fault-free settings are \p baseline.
-    [[nodiscard]] NetworkSpec link(int from, int to, const NetworkSpec& baseline) const;
+    [[nodiscard]] NetworkSpec link(int from, int to) const;
     /// Returns each node's side of the network partition, with the server last. All are 0 if there is no partition.
     [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
     [[nodiscard]] bool isPartitioned() const;

@@ -20,9 +20,8 @@ double durationOn(const NetworkSpec& link, std::size_t bytes)
 
 }  // namespace
 
-Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer, NetworkTrace trace)
-    : m_trace(std::move(trace)),
-      m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
+Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
+    : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
       m_serverS(base.serverMs * 1e-3),
       m_server(hasServer ? workers : -1),
       m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMaxNodesForPairCounts)
@@ -35,16 +34,10 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
     }
 }
 
-NetworkSpec Network::linkNow(int from, int to, double nowS) const
-{
-    return m_trace.hasLinkData() ? m_activeFaults->link(from, to, m_trace.link(from, to, nowS))
-                                 : m_activeFaults->link(from, to);
-}
-
 Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isRemote)
 {
     const Lock lock(m_mutex);
-    const NetworkSpec link = linkNow(from, to, nowS);
+    const NetworkSpec link = m_activeFaults->link(from, to);
     // Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's
     // draws.
     Node& sender = m_nodes[std::size_t(from)];

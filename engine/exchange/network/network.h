@@ -5,7 +5,6 @@
 #include "engine/core/mutex.h"
 #include "engine/core/philox.h"
 #include "engine/exchange/network/active_faults.h"
-#include "engine/exchange/network/network_trace.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -31,9 +30,7 @@ inline constexpr std::size_t kHeaderBytes = 64;
 class Network {
 public:
     /// \param hasServer  Adds a node numbered \p workers that handles one message at a time (`server_ms`).
-    Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false, NetworkTrace trace = {});
-
-    [[nodiscard]] const NetworkTrace& networkTrace() const { return m_trace; }
+    Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false);
 
     /// The timing and outcome of one transmission.
     struct Departure {
@@ -87,8 +84,6 @@ public:
     void serialize(Archive& archive);
 
 private:
-    [[nodiscard]] NetworkSpec linkNow(int from, int to, double nowS) const GOSSIP_REQUIRES(m_mutex);
-
     ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const GOSSIP_REQUIRES(m_mutex);
 
@@ -103,7 +98,6 @@ private:
     };
 
     mutable Mutex m_mutex;
-    const NetworkTrace m_trace;
     std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_mutex);
     double m_serverS;                                      ///< The server's handling time per message.
     int m_server;                                          ///< The server's node number, or −1.

@@ -40,7 +40,6 @@ std::vector<ProtocolEntry> referenceEntries()
          [](Scenario& scenario) {
              scenario.workers.count = 1;
              scenario.workers.speed.clear();
-             scenario.traces = {};
              const double multiple = scenario.protocol.parameters.at("batch_multiple");
              scenario.training.batch *= int(multiple);
              scenario.workers.stepMs *= multiple;  // The one machine is no faster than a worker.

@@ -184,7 +184,6 @@ private:
         }
         GOSSIP_TRY(scenario::requireObject(m_scenario, "scenario"));
         changePaths(m_scenario, absolutePath, folder);
-        GOSSIP_TRY(scenario::inlineTraceFiles(m_scenario, folder));
         // The clock of a scenario that is only named was chosen for single runs.
         if (m_file["scenario"].is_string() || !m_scenario.contains("clock")) {
             m_scenario["clock"] = "simulated";
@@ -201,7 +200,6 @@ private:
             }
         }
         changePaths(m_scenario, absolutePath, ".");
-        GOSSIP_TRY(scenario::inlineTraceFiles(m_scenario, "."));
         Result<Scenario> common = scenario::readDocument(m_scenario);
         GOSSIP_TRY(common);
         m_common = std::move(*common);

@@ -35,7 +35,6 @@ void mergeWorkersOfEachSite(Scenario& scenario)
         scenario.dataset.labelNoiseByWorker.clear();
         scenario.topology = {};
         scenario.topologyChanges.clear();
-        scenario.traces = {};
         workers.speed.clear();
         workers.count = int(workers.groups.size());
         for (int site = 0; site < workers.count; ++site) {

@@ -32,7 +32,6 @@ Scenario scenarioForSites(const Scenario& given, const std::vector<std::string>&
     }
     scenario.topology = {};
     scenario.topologyChanges.clear();
-    scenario.traces = {};
     scenario.protocolOverrides.erase("pooled");
     scenario.nodes = given.nodes;
     scenario.nodes.minPeers = 0;

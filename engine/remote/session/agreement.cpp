@@ -59,9 +59,6 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
     drop("network.bandwidth_mbps", scenario.network.bandwidthMbps);
     drop("network.loss", scenario.network.loss);
     drop("network.server_ms", scenario.network.serverMs);
-    drop("network.matrix", scenario.traces.matrix);
-    drop("network.trace", scenario.traces.networkTrace);
-    drop("workers.trace", scenario.traces.workerTrace);
     if (scenario.clock == Clock::simulated) {
         drop("workers.step_jitter", scenario.workers.stepJitter);
         // A duration of a step becomes the pace. At full speed, a small model would send faster than a slow link

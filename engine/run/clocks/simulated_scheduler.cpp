@@ -189,9 +189,6 @@ void SimulatedScheduler::startStep(int worker)
     slot.phase = WorkerPhase::stepping;
     slot.ticket.incarnation = ticket->incarnation;
     m_pool.add(*ticket);
-    if (m_cluster.hasSpeedTrace()) {
-        slot.slowFactor = m_cluster.slowFactor(worker);
-    }
     const Ticks ticks = std::max<Ticks>(1, toTicks(m_stepS * slot.slowFactor * slot.jitterFactor));
     m_calendar.add(m_now.load() + ticks, EventType::stepEnd, std::uint32_t(worker), ++slot.stepNumber);
     drawJitter(slot);

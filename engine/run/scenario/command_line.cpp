@@ -25,7 +25,7 @@ std::optional<Scenario> loadWithSettings(const std::string& path, const std::vec
     std::error_code noPath;
     const std::string folder = std::filesystem::absolute(path, noPath).parent_path().string();
     Result<Scenario> scenario =
-        parseScenario(platform::readFile(path, scenario::kMaxDocumentBytes).value_or(""), settings, folder);
+        parseScenario(platform::readFile(path, scenario::kMaxDocumentBytes).value_or(""), settings);
     if (!scenario) {
         return std::nullopt;
     }

@@ -126,9 +126,6 @@ constexpr auto kCompoundKeyLabels = std::to_array<LabelEntry>({
     {"model.layers", GOSSIP_TEXT("Model layers")},
     {"topology.edges", GOSSIP_TEXT("Links")},
     {"topology_changes", GOSSIP_TEXT("Topology changes")},
-    {"network.matrix", GOSSIP_TEXT("Per-link settings")},
-    {"network.trace", GOSSIP_TEXT("Network trace")},
-    {"workers.trace", GOSSIP_TEXT("Worker speed trace")},
     {"faults", GOSSIP_TEXT("Scheduled faults")},
 });
 

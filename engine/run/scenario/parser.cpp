@@ -71,15 +71,13 @@ Result<Scenario> parseScenario(std::string_view json)
     return parseScenario(json, {});
 }
 
-Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides,
-                               const std::string& folder)
+Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides)
 {
     Result<scenario::Json> document = scenario::parseStrictJson(json);
     GOSSIP_TRY(document);
     if (!document->is_object()) {
         return scenario::readDocument(*document);
     }
-    GOSSIP_TRY(scenario::inlineTraceFiles(*document, folder));
     // A value for one protocol is applied last, because a value for all protocols would remove it.
     std::vector<std::string> ordered = overrides;
     std::stable_partition(ordered.begin(), ordered.end(),
@@ -87,8 +85,7 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
     for (const std::string& each : ordered) {
         GOSSIP_TRY(scenario::applyOverride(*document, each));
     }
-    const Result<void> read = scenario::inlineTraceFiles(*document, folder.empty() ? "" : ".");
-    return read ? scenario::readDocument(*document) : read.error();
+    return scenario::readDocument(*document);
 }
 
 Result<Scenario> scenarioForSingleRun(const Scenario& scenario, const std::vector<std::string>& overrides)

@@ -19,10 +19,8 @@ Result<Scenario> parseScenario(std::string_view json);
 
 /// Like the other overload, but first applies overrides of the form "a.b=value" (`--set`) to the document. A value that
 /// is not JSON is taken as a string. A value for all protocols replaces what the document's `protocol_overrides` say
-/// about its key. \param folder  The directory of the CSV trace files that the document names. Files named in overrides
-/// are relative to the current directory. If \p folder is empty, no file is read.
-Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides,
-                               const std::string& folder = {});
+/// about its key.
+Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides);
 
 /// Returns what `run` trains: \p scenario, which was parsed with \p overrides. If these choose the protocol, its
 /// `protocol_overrides` are applied, as in a comparison.

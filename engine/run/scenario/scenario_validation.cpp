@@ -3,7 +3,6 @@
 
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
-#include "engine/exchange/network/network_trace.h"
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/nn/table_data.h"
@@ -167,8 +166,7 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
         return error(GOSSIP_TEXT(
             "network.delivery: retransmissions would exceed the traffic budget of protocol.adapt; use best-effort"));
     }
-    const Result<NetworkTrace> measured = NetworkTrace::read(s);
-    return measured ? Result<void>() : measured.error();
+    return {};
 }
 
 Result<void> checkHosts(const Scenario& s)
@@ -204,10 +202,9 @@ Result<void> checkDistributed(const Scenario& s)
         return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }
     const NetworkSpec& network = s.network;
-    if (network.latencyMs + network.jitterMs + network.bandwidthMbps + network.loss + network.serverMs > 0.0 ||
-        !s.traces.isEmpty()) {
+    if (network.latencyMs + network.jitterMs + network.bandwidthMbps + network.loss + network.serverMs > 0.0) {
         return error(GOSSIP_TEXT("network: a run on multiple PCs uses the real network; set latency, jitter, "
-                                 "bandwidth, loss and server time to 0, and remove any traces"));
+                                 "bandwidth, loss and server time to 0"));
     }
     if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs || s.nodes.silentS > s.nodes.deadAfterS) {
         return error(GOSSIP_TEXT("nodes.silent_s: %1 is out of range; it must be between two heartbeat intervals and "

@@ -39,8 +39,6 @@ public:
     bool finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox);
     /// False if the worker has crashed since the step started.
     [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;
-    /// Returns true if the scenario has a trace of worker speeds, so that slowFactor() varies over time.
-    [[nodiscard]] bool hasSpeedTrace() const { return !m_nodes.scenario.traces.workerTrace.empty(); }
     /// Returns the worker's step time relative to the fastest worker's, including slowdown faults.
     [[nodiscard]] double slowFactor(int worker) const { return m_nodes.slowFactor(worker); }
 

@@ -49,8 +49,7 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
       ledger(setup.ledger),
       placement(setup.placement),
       topologies(topologiesOf(scenario)),
-      network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer,
-              *NetworkTrace::read(scenario)),
+      network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer),
       arrays(work->flatSize()),
       steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
       exchanges(findProtocol(scenario.protocol.id)->exchanges),
@@ -132,7 +131,7 @@ double Nodes::slowFactor(int worker) const
     const auto& speed = scenario.workers.speed;
     const double own = speed.empty() ? 1.0 : m_maxSpeed / speed[std::size_t(worker)];
     const Lock lock(m_activeFaultsMutex);
-    return own * m_activeFaults->slowFactor(worker) / network.networkTrace().speed(worker, lastProgressS);
+    return own * m_activeFaults->slowFactor(worker);
 }
 
 }  // namespace gossip

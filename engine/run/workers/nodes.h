@@ -72,8 +72,7 @@ struct Nodes {
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
     [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
     void setActiveFaults(std::shared_ptr<const ActiveFaults> now);
-    /// Returns the worker's step time relative to the fastest worker's. A speed trace is evaluated at the time of the
-    /// latest step or message.
+    /// Returns the worker's step time relative to the fastest worker's.
     [[nodiscard]] double slowFactor(int worker) const;
 
     const Scenario scenario;

@@ -122,8 +122,7 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun()
     const auto scenario = [&](const std::string& limit) {
         std::vector<std::string> settings = {"protocol.id=" + protocol, "stop.seconds=8", limit};
         if (protocol == "elastic-gossip") {  // Covers the other optimizer's state, and timers.
-            settings.insert(settings.end(), {"training.optimizer=adamw", "training.learning_rate=0.001",
-                                             R"(workers.trace=["time_s,speed", "0.1,0.8", "0.9,1"])"});
+            settings.insert(settings.end(), {"training.optimizer=adamw", "training.learning_rate=0.001"});
         }
         return scenarioFrom(kTraining, settings);
     };

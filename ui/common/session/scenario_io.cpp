@@ -47,7 +47,7 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
     }
     const QByteArray json = file.read(kMaxScenarioFileBytes + 1);
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
-    auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())}, {}, folder);
+    auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())});
     if (!parsed) {
         *error = ScenarioIoTr::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;

@@ -74,7 +74,6 @@ const Keys& keys()
         addTrainingKeys(all);
         addWorkersKeys(all);
         addCommunicationKeys(all);
-        addTraceKeys(all);
         addTimeKeys(all);
         addNodesKeys(all);
         return all;

@@ -49,13 +49,8 @@ void addModelKeys(Keys& keys);
 void addTrainingKeys(Keys& keys);
 void addWorkersKeys(Keys& keys);
 void addCommunicationKeys(Keys& keys);  ///< protocol, topology, network
-void addTraceKeys(Keys& keys);          ///< network.matrix, network.trace, workers.trace
 void addNodesKeys(Keys& keys);
 void addTimeKeys(Keys& keys);  ///< faults, clock, stop, recording, evaluation
-
-/// Replaces the names of CSV trace files in \p document with the files' lines, so that the scenario is self-contained.
-/// \param folder  The directory that the names are relative to. If it is empty, no files are read.
-Result<void> inlineTraceFiles(Json& document, const std::string& folder);
 
 /// The label, help text and unit that a form shows for a key.
 struct KeyTexts {

@@ -3,11 +3,14 @@
 #include "engine/run/metrics/consensus.h"
 #include "engine/run/metrics/consensus_rate.h"
 #include "engine/run/metrics/predicted_contraction.h"
+#include "engine/run/scenario/parser.h"
+#include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 
 #include <QTest>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
 #include <numeric>
@@ -72,6 +75,7 @@ private Q_SLOTS:
     void messagesFollowTheLinks_data();
     void messagesFollowTheLinks();
     void onePeerTakesTurns();
+    void theTopologyChangesOverTime();
     void islandsFollowTheLinks();
     void oneWayIslands();
     void rejoiningWorkersAskTheirInNeighbors();
@@ -129,6 +133,23 @@ void TestTopologyRuns::onePeerTakesTurns()
         }
         QCOMPARE((std::set<int>(own.begin(), own.begin() + 3)), (std::set<int>{1, 2, 4}));
     }
+}
+
+void TestTopologyRuns::theTopologyChangesOverTime()
+{
+    const std::string changes =
+        R"(topology_changes=[{"at_s": 0.305, "id": "star"}, {"at_s": 0.605, "id": "complete"}])";
+    const DriftingRig rig({"protocol.probability=1", "topology.id=ring", changes});
+    std::array<std::set<std::pair<int, int>>, 3> used;
+    for (const MessageTrace& m : rig.sent()) {
+        used[m.sentS < 0.305 ? 0 : m.sentS < 0.605 ? 1 : 2].insert(std::minmax(m.from, m.to));
+    }
+    QVERIFY(used[0].size() == 8);
+    QVERIFY(used[1].size() == 7);
+    QVERIFY(used[2].size() == 28);
+    QCOMPARE(toJson(*parseScenario(toJson(rig.scenario))), toJson(rig.scenario));
+    QVERIFY(!parseScenario("{}", {changes, "protocol.id=d-psgd"}));
+    QVERIFY(!parseScenario(R"({"topology_changes": [{"at_s": 1, "id": "edges", "edges": [[0, 1]]}]})"));
 }
 
 void TestTopologyRuns::islandsFollowTheLinks()

@@ -27,7 +27,7 @@ row("zero byte", QByteArray("{}\0{", 4), "byte 3: the file contains a null byte;
 row("a list", "[]", "The scenario is []; it must be a JSON object such as {\"schema_version\": 1}");
 row("key given twice", R"({"training": {"batch": 1, "batch": 2}})", "training.batch: this key appears twice");
 row("unknown key with a near one", R"({"workers": {"cuont": 3}})",
-    "workers.cuont: unknown key; did you mean count? Valid keys are count, speed, step_ms, step_jitter, names, groups, trace");
+    "workers.cuont: unknown key; did you mean count? Valid keys are count, speed, step_ms, step_jitter, names, groups");
 row("unknown key", R"({"stop": {"whenever": 3}})",
     "stop.whenever: unknown key; valid keys are epochs, seconds, steps, target_accuracy");
 row("a path as a key", R"({"workload_options": {}, "stop.epochs": 1})",
