@@ -29,24 +29,6 @@ int keyPriority(const std::string& key)
     return key.ends_with(".id") ? 0 : key.starts_with("protocol_overrides.") ? 2 : 1;
 }
 
-/// Changes the protocol of a scenario document. Parameters that both protocols have keep their values.
-Result<void> switchProtocol(Json& document, const Json& id)
-{
-    if (!id.is_string() || findProtocol(id.get<std::string>()) == nullptr) {
-        return scenario::overrideValue(document, "protocol.id", id);  // Reading the document explains the mistake.
-    }
-    Result<Scenario> base = scenario::readDocument(document);
-    GOSSIP_TRY(base);
-    if (base->protocol.id != id.get<std::string>()) {
-        base->protocolOverrides.clear();  // They are applied after the arm's values, which may remove some.
-        const Json switched = scenario::documentOf(scenario::withProtocol(*base, id.get<std::string>()));
-        document["protocol"] = switched.at("protocol");
-        // Each protocol has its own default. With that of gossip, all-reduce would stall at the first lost message.
-        document["network"]["delivery"] = switched.at("network").at("delivery");
-    }
-    return {};
-}
-
 /// Returns the step limit under which a protocol that enlarges the batch, as centralized training may, sees as many
 /// samples as the others.
 std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
@@ -90,14 +72,13 @@ Result<Scenario> experiment::armScenario(Json document, const Json& settings)
     for (const int priority : {0, 1, 2}) {
         for (const auto& [key, value] : settings.items()) {
             if (keyPriority(key) == priority) {
-                GOSSIP_TRY(key == "protocol.id" ? switchProtocol(document, value)
-                                                : scenario::overrideValue(document, key, value));
+                GOSSIP_TRY(scenario::overrideValue(document, key, value));
             }
         }
     }
-    const Result<Scenario> read = scenario::readDocument(document);
+    const Result<Scenario> read = scenario::resolve(std::move(document));
     GOSSIP_TRY(read);
-    Result<Scenario> checked = checkScenario(scenario::withProtocol(*read, read->protocol.id));
+    Result<Scenario> checked = scenario::withOwnOverrides(*read);
     if (!checked) {
         return error(GOSSIP_TEXT("For %1: %2"), {read->protocol.id, checked.error().message});
     }

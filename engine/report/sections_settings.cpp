@@ -9,31 +9,14 @@
 #include "engine/run/scenario/parser.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <optional>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace gossip::report {
 
 namespace {
-
-/// Keys that are listed even at their default value. Other keys are listed only if they differ from the default.
-constexpr auto kAlwaysShown = std::to_array<std::string_view>(
-    {"seed", "dataset.id", "dataset.partition.kind", "model.id", "training.batch", "training.learning_rate",
-     "training.momentum", "workers.count", "workers.step_ms", "topology.id", "network.latency_ms",
-     "network.bandwidth_mbps", "network.loss", "stop.epochs"});
-/// Keys that appear elsewhere in the report or do not affect the results.
-constexpr auto kNeverShown = std::to_array<std::string_view>(
-    {"schema_version", "name", "clock", "dataset.path", "recording.every_s", "checkpoint.every_s"});
-
-template <class List>
-bool contains(const List& list, std::string_view path)
-{
-    return std::find(list.begin(), list.end(), path) != list.end();
-}
 
 LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::string& path)
 {
@@ -100,9 +83,10 @@ Table settingsTable(const ReproductionInfo& reproduction)
         const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
         const bool isOfProtocol = field.path.starts_with("protocol.");
         // The row of dataset.id also names a user's data.
-        const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset" : field.path);
-        if (!isUsed || isOfProtocol || wasVaried(reproduction, field.path) || contains(kNeverShown, field.path) ||
-            isUnusedWithoutTarget(scenario, field.path) || (!isChanged && !contains(kAlwaysShown, field.path))) {
+        const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset.path" : field.path);
+        if (!isUsed || isOfProtocol || wasVaried(reproduction, field.path) ||
+            field.reported == FieldInfo::Reported::never || isUnusedWithoutTarget(scenario, field.path) ||
+            (!isChanged && field.reported != FieldInfo::Reported::always)) {
             continue;
         }
         table.rows.push_back({{{field.label, {}}, settingValueOf(reproduction, field.path), verbatim(field.path)}});

@@ -148,7 +148,8 @@ QWidget* CompareControls::makeSetting(VariedSetting& setting, const QString& nam
     QLabel* unit = makeFormLabel({});
     const auto showSetting = [&setting, values, unit] {
         values->setText(setting.values);
-        unit->setText(isPercent(setting.key) ? QStringLiteral("%") : engineText(describeKey(setting.key).unit));
+        const FieldInfo field = describeKey(setting.key);
+        unit->setText(field.isPercent ? QStringLiteral("%") : engineText(field.unit));
     };
     showSetting();
     connect(keys, &QComboBox::currentIndexChanged, this, [&setting, showSetting](int index) {

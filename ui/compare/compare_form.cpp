@@ -39,8 +39,8 @@ Result<std::vector<double>> readNumberList(const QString& text, const LocalizedT
 
 Result<VariedKey> readVariedSetting(const VariedSetting& setting)
 {
-    const double scale = isPercent(setting.key) ? 100.0 : 1.0;
     const FieldInfo field = describeKey(setting.key);
+    const double scale = field.isPercent ? 100.0 : 1.0;
     const auto numbers =
         readNumberList(setting.values, keyLabel(setting.key), field.minimum * scale, field.maximum * scale);
     GOSSIP_TRY(numbers);

@@ -14,7 +14,7 @@ namespace gossip::ui {
 /// A setting and the values to try for it.
 struct VariedSetting {
     std::string key;
-    QString values;  ///< As the user typed them: separated by commas, and in percent where isPercent() holds.
+    QString values;  ///< As the user typed them: separated by commas, and in percent if the key is shown so.
 };
 
 /// Returns the settings that the form offers, with their default values.

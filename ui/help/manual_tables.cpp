@@ -69,11 +69,10 @@ QString choicesHtml(const gossip::FieldInfo& info)
 QString detailsHtml(const FieldInfo& info, const gossip::Scenario& scenario)
 {
     QStringList details{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(info.path))};
-    const bool isList = info.entry == FieldInfo::Entry::list || info.entry == FieldInfo::Entry::groups;
-    if (!isList && (info.type == Type::number || info.type == Type::integer)) {
+    if (!info.isList() && (info.type == Type::number || info.type == Type::integer)) {
         details << FieldEditor::rangeText(info).toHtmlEscaped();
     }
-    if (const std::string value = fieldValue(scenario, info.path); !isList && value != "\"\"") {
+    if (const std::string value = fieldValue(scenario, info.path); !info.isList() && value != "\"\"") {
         details
             << ManualTablesTr::tr("default: %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
     }

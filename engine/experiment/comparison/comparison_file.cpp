@@ -63,14 +63,8 @@ Result<std::vector<T>> readDistinctList(const Json& file, const char* key, const
 
 Result<std::string> readProtocolId(const Json& id, const std::string& path)
 {
-    if (id.is_string() && findProtocol(id.get<std::string>()) != nullptr) {
-        return id.get<std::string>();
-    }
-    std::vector<std::string> ids;
-    for (const ProtocolInfo& each : protocols()) {
-        ids.push_back(each.id);
-    }
-    return scenario::notAllowed(path, id, ids);
+    GOSSIP_TRY(scenario::readChoice(id, path, scenario::idsOf(protocols())));
+    return id.get<std::string>();
 }
 
 /// Reads a number of bytes, or a text such as "100MB".
@@ -191,16 +185,13 @@ private:
 
         const Json settings = m_file.value("set", Json::array());
         GOSSIP_TRY(scenario::requireList(settings, "set", kMaxListedValues));
-        for (const bool isOverride : {false, true}) {  // A value for all protocols would remove a value for one.
-            for (const Json& each : settings) {
-                const std::string setting = each.is_string() ? each.get<std::string>() : each.dump();
-                if (setting.starts_with("protocol_overrides") == isOverride) {
-                    GOSSIP_TRY(scenario::applyOverride(m_scenario, setting));
-                }
-            }
+        std::vector<std::string> texts;
+        for (const Json& each : settings) {
+            texts.push_back(each.is_string() ? each.get<std::string>() : each.dump());
         }
+        GOSSIP_TRY(scenario::applySettings(m_scenario, texts));
         changePaths(m_scenario, absolutePath, ".");
-        Result<Scenario> common = scenario::readDocument(m_scenario);
+        Result<Scenario> common = scenario::resolve(m_scenario);
         GOSSIP_TRY(common);
         m_common = std::move(*common);
         return {};

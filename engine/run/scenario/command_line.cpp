@@ -5,7 +5,6 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/process.h"
-#include "engine/core/text/format.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
@@ -33,27 +32,16 @@ std::optional<Scenario> loadWithSettings(const std::string& path, const std::vec
     return *scenario;
 }
 
-/// Returns "key=value" for every scalar key, protocol parameter and topology parameter in which \p to differs from
-/// \p from.
+/// Returns "key=value" for every scalar key and parameter in which \p to differs from \p from.
 std::vector<std::string> differingSettings(const Scenario& from, const Scenario& to)
 {
     std::vector<std::string> settings;
-    for (const FieldInfo& field : scenarioFields()) {
+    for (const FieldInfo& field : editableFields(to)) {
         if (const std::string value = fieldValue(to, field.path);
-            hasEffect(to, field.path) && value != fieldValue(from, field.path)) {
+            !field.isList() && hasEffect(to, field.path) && value != fieldValue(from, field.path)) {
             settings.push_back(field.path + "=" + value);
         }
     }
-    const auto parameters = [&](const std::string& section, const auto& before, const auto& after) {
-        for (const auto& [key, value] : after) {
-            if (const auto found = before.find(key);
-                hasEffect(to, section + "." + key) && (found == before.end() || found->second != value)) {
-                settings.push_back(section + "." + key + "=" + formatShortest(value));
-            }
-        }
-    };
-    parameters("protocol", from.protocol.parameters, to.protocol.parameters);
-    parameters("topology", from.topology.parameters, to.topology.parameters);
     return settings;
 }
 

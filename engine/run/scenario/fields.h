@@ -4,7 +4,6 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +17,8 @@ struct FieldInfo {
     /// How a form lets the user enter the value. A list holds texts if `type` is `text`, and groups are named lists of
     /// indices.
     enum class Entry { plain, filePath, list, groups };
+    /// When a report lists the key. It never lists one that it shows elsewhere or that does not affect the results.
+    enum class Reported { ifChanged, always, never };
     std::string path;  ///< For example "training.batch".
     Type type = Type::number;
     double minimum = 0.0;
@@ -27,7 +28,10 @@ struct FieldInfo {
     std::string label;                 ///< Translatable (GOSSIP_TEXT).
     std::string help;                  ///< One or two translatable sentences (GOSSIP_TEXT).
     Entry entry = Entry::plain;
+    bool isPercent = false;  ///< The values are fractions that are shown and entered as percentages.
+    Reported reported = Reported::ifChanged;
 
+    [[nodiscard]] bool isList() const { return entry == Entry::list || entry == Entry::groups; }
     bool operator==(const FieldInfo&) const = default;
 };
 
@@ -35,7 +39,8 @@ struct FieldInfo {
 const std::vector<FieldInfo>& scenarioFields();
 
 /// Returns what a form can offer for the valid \p scenario, in document order: the scalar keys, the lists that fit on a
-/// line, and the parameters of its protocol and topology. Some may have no effect; see hasEffect().
+/// line, and the parameters of its protocol and topology. Ranges are narrowed by the other keys. Some keys may have no
+/// effect; see hasEffect().
 std::vector<FieldInfo> editableFields(const Scenario& scenario);
 
 /// Returns the value of a key as JSON text, such as `0.1`, `"iid"` or `true`.
@@ -44,9 +49,5 @@ std::string fieldValue(const Scenario& scenario, std::string_view path);
 /// Sets a key from JSON text, adjusts the keys that depend on it and validates the result. On error, \p scenario is
 /// unchanged. A new value replaces what `protocol_overrides` says about the key.
 Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue);
-
-/// Returns the description of a scalar key, with its range narrowed by the other keys of \p scenario where that
-/// applies. Returns nullopt if \p path is not a scalar key.
-std::optional<FieldInfo> effectiveFieldInfo(const Scenario& scenario, std::string_view path);
 
 }  // namespace gossip

@@ -22,10 +22,6 @@ LocalizedText keyLabel(const std::string& path);
 /// Like keyLabel(), but a parameter such as "protocol.alpha" gets the label that it has in \p protocol.
 LocalizedText settingLabel(const std::string& protocol, const std::string& path);
 
-/// Returns true if the key's values are fractions that are displayed and entered as percentages. Momentum and factors
-/// are plain numbers.
-bool isPercent(std::string_view path);
-
 /// Returns the label of a choice value, such as the one for "iid" of "dataset.partition.kind", or \p choice itself if
 /// it has no label.
 std::string choiceLabel(std::string_view path, const std::string& choice);

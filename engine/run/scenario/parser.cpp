@@ -14,7 +14,7 @@ namespace gossip {
 
 namespace scenario {
 
-Result<Scenario> readDocument(const Json& document)
+Result<Scenario> resolve(Json document)
 {
     if (!document.is_object()) {
         return error(GOSSIP_TEXT("The scenario is %1; it must be a JSON object such as {\"schema_version\": 1}"),
@@ -24,15 +24,12 @@ Result<Scenario> readDocument(const Json& document)
     if (findValue(document, "model.id") != nullptr && findValue(document, "model.layers") != nullptr) {
         return error(GOSSIP_TEXT("model: both id and layers are set; use only one of them"));
     }
+    document.emplace("protocol", Json::object());  // Reading the section gives the parameters their defaults.
     Scenario scenario;
     for (const Key& key : keys()) {
-        const Json* value = findValue(document, key.info.path);
-        // The protocol section is read even if it is missing, so that the protocol's parameters get their defaults.
-        const Json emptySection = Json::object();
-        if (value == nullptr && key.info.path != "protocol") {
-            continue;
+        if (const Json* value = findValue(document, key.info.path)) {
+            GOSSIP_TRY(key.read(*value, key.info.path, scenario));
         }
-        GOSSIP_TRY(key.read(value == nullptr ? emptySection : *value, scenario));
     }
     if (const Json* stop = findValue(document, "stop"); stop == nullptr || stop->empty()) {
         scenario.stop = defaultStop(scenario.workload);
@@ -66,40 +63,35 @@ Result<void> checkGroupNames(const Groups& groups, const std::string& path)
 
 }  // namespace scenario
 
-Result<Scenario> parseScenario(std::string_view json)
-{
-    return parseScenario(json, {});
-}
-
 Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides)
 {
     Result<scenario::Json> document = scenario::parseStrictJson(json);
     GOSSIP_TRY(document);
-    if (!document->is_object()) {
-        return scenario::readDocument(*document);
+    if (document->is_object()) {
+        GOSSIP_TRY(scenario::applySettings(*document, overrides));
     }
-    // A value for one protocol is applied last, because a value for all protocols would remove it.
-    std::vector<std::string> ordered = overrides;
-    std::stable_partition(ordered.begin(), ordered.end(),
-                          [](const std::string& each) { return !each.starts_with("protocol_overrides"); });
-    for (const std::string& each : ordered) {
-        GOSSIP_TRY(scenario::applyOverride(*document, each));
-    }
-    return scenario::readDocument(*document);
+    return scenario::resolve(std::move(*document));
 }
 
 Result<Scenario> scenarioForSingleRun(const Scenario& scenario, const std::vector<std::string>& overrides)
 {
     const bool choosesProtocol =
         std::ranges::any_of(overrides, [](const std::string& each) { return each.starts_with("protocol.id="); });
-    return choosesProtocol ? checkScenario(scenario::withProtocol(scenario, scenario.protocol.id)) : scenario;
+    return choosesProtocol ? scenario::withOwnOverrides(scenario) : scenario;
+}
+
+Result<Scenario> withProtocol(const Scenario& scenario, const std::string& id, ChosenParameters& chosen)
+{
+    scenario::Json document = scenario::documentOf(scenario);
+    chosen = scenario::switchProtocol(document, id, chosen);
+    return scenario::resolve(std::move(document));
 }
 
 Result<Scenario> checkScenario(const Scenario& scenario)
 {
     GOSSIP_TRY(scenario::checkGroupNames(scenario.workers.groups, "workers.groups"));
     GOSSIP_TRY(scenario::checkGroupNames(scenario.dataset.partition.classes, "dataset.partition.classes"));
-    return scenario::readDocument(scenario::documentOf(scenario));
+    return scenario::resolve(scenario::documentOf(scenario));
 }
 
 std::string toJson(const Scenario& scenario)

@@ -4,8 +4,10 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// Reads, validates and writes the JSON form of a Scenario.
@@ -15,12 +17,16 @@ namespace gossip {
 /// Unknown keys, wrong types and out-of-range values yield an error that states the key path, the value and what is
 /// allowed.
 /// \param json  UTF-8 text of at most 1 MiB.
-Result<Scenario> parseScenario(std::string_view json);
+/// \param overrides  Settings of the form "a.b=value" (`--set`), which are applied to the document first. A value that
+/// is not JSON is taken as a string. A value for all protocols replaces what `protocol_overrides` says about its key.
+Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides = {});
 
-/// Like the other overload, but first applies overrides of the form "a.b=value" (`--set`) to the document. A value that
-/// is not JSON is taken as a string. A value for all protocols replaces what the document's `protocol_overrides` say
-/// about its key.
-Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides);
+/// The values that the user chose for protocol parameters, as JSON texts by path and label. It holds no defaults.
+using ChosenParameters = std::map<std::pair<std::string, std::string>, std::string>;
+
+/// Returns \p scenario with the protocol \p id, as setting `protocol.id` does. An editor passes the same \p chosen
+/// each time, so that a value survives a visit to a protocol that does not have its parameter.
+Result<Scenario> withProtocol(const Scenario& scenario, const std::string& id, ChosenParameters& chosen);
 
 /// Returns what `run` trains: \p scenario, which was parsed with \p overrides. If these choose the protocol, its
 /// `protocol_overrides` are applied, as in a comparison.

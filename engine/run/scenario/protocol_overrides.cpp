@@ -1,74 +1,92 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/protocol_overrides.h"
 
-#include "engine/exchange/protocols/catalog.h"
-#include "engine/run/scenario/keys/compound_values.h"
-#include "engine/run/scenario/keys/keys.h"
+#include "engine/core/json/simple_values.h"
+#include "engine/run/scenario/scenario_document.h"
 
-#include <algorithm>
-#include <array>
+#include <utility>
+#include <vector>
 
 namespace gossip::scenario {
 
 namespace {
 
-constexpr std::array kOverridableTrainingKeys = {"learning_rate", "momentum", "nesterov", "weight_decay"};
-constexpr const char* kTimeoutKeyName = "timeout_s";
-
-bool isOverridableTrainingKey(const std::string& name)
+std::vector<const Key*> overridableKeys(const std::string& protocol)
 {
-    return std::find(kOverridableTrainingKeys.begin(), kOverridableTrainingKeys.end(), name) !=
-           kOverridableTrainingKeys.end();
-}
-
-/// Reads a scalar value within the range of \p field. Booleans are returned as 0 or 1.
-Result<double> readScalarOverride(const Json& value, const std::string& path, const FieldInfo& field)
-{
-    if (field.type != FieldInfo::Type::boolean) {
-        return readNumber(value, path, field.minimum, field.maximum);
-    }
-    const Result<bool> flag = readBoolean(value, path);
-    GOSSIP_TRY(flag);
-    return *flag ? 1.0 : 0.0;
-}
-
-Result<double> readOverride(const Json& value, const std::string& path, const std::string& name,
-                            const ProtocolInfo& protocol)
-{
-    if (isOverridableTrainingKey(name) || name == kTimeoutKeyName) {
-        return readScalarOverride(value, path,
-                                  findKey((name == kTimeoutKeyName ? "protocol." : "training.") + name)->info);
-    }
-    std::vector<std::string> allowed(kOverridableTrainingKeys.begin(), kOverridableTrainingKeys.end());
-    allowed.emplace_back(kTimeoutKeyName);
-    for (const ParameterInfo& parameter : protocol.parameters) {
-        if (parameter.key == name) {
-            return readParameter(value, path, parameter);
+    std::vector<const Key*> found;
+    for (const Keys* table : {&keys(), &parameterKeys()}) {
+        for (const Key& key : *table) {
+            if (key.isPerProtocol || (key.owner == protocol && key.info.path.starts_with("protocol."))) {
+                found.push_back(&key);
+            }
         }
-        allowed.push_back(parameter.key);
     }
-    return unknownKey(path, name, allowed);
+    return found;
 }
 
-void applyProtocolOverride(Scenario& scenario, const std::string& name, double value)
+Json defaultFor(const ProtocolInfo& protocol, const std::string& path)
 {
-    TrainingSpec& training = scenario.training;
-    if (name == "learning_rate") {
-        training.learningRate = value;
-    } else if (name == "momentum") {
-        training.momentum = value;
-    } else if (name == "nesterov") {
-        training.nesterov = value != 0.0;
-    } else if (name == "weight_decay") {
-        training.weightDecay = value;
-    } else if (name == kTimeoutKeyName) {
-        scenario.protocol.timeoutS = value;
-    } else {
-        scenario.protocol.parameters[name] = value;
+    Scenario plain;
+    plain.protocol.id = protocol.id;
+    return findKey(path, plain)->write(plain);
+}
+
+/// Returns the protocols in which the overridable key \p path means what it does in the protocol of \p document.
+std::vector<const ProtocolInfo*> protocolsSharing(const Json& document, std::string_view path)
+{
+    const ProtocolInfo* current = protocolOf(document);
+    const Key* key = current != nullptr ? findKey(path, current->id) : nullptr;
+    if (key == nullptr || findOverridableKey(current->id, key->name()) != key) {
+        return {};
+    }
+    std::vector<const ProtocolInfo*> sharing;
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (const Key* own = findKey(path, protocol.id); own != nullptr && own->info.label == key->info.label) {
+            sharing.push_back(&protocol);
+        }
+    }
+    return sharing;
+}
+
+/// Removes the defaults and parameters of the protocol \p old from \p document, and adds the choices to \p chosen.
+void takeChoices(Json& document, const ProtocolInfo& old, ChosenParameters& chosen)
+{
+    for (const char* path : {"protocol.timeout_s", "network.delivery"}) {
+        if (const Json* value = findValue(document, path); value != nullptr && *value == defaultFor(old, path)) {
+            eraseValue(document, path);
+        }
+    }
+    for (const ParameterInfo& parameter : old.parameters) {
+        const std::string path = "protocol." + parameter.key;
+        const Json* value = findValue(document, path);
+        // An invalid value stays, so that it is reported.
+        if (value == nullptr || !readScalar(*value, path, findKey(path, old.id)->info)) {
+            continue;
+        }
+        if (*value != defaultFor(old, path) || chosen.contains({path, parameter.label})) {
+            chosen[{path, parameter.label}] = value->dump();
+        }
+        eraseValue(document, path);
     }
 }
 
 }  // namespace
+
+const ProtocolInfo* protocolOf(const Json& document)
+{
+    const Json* id = findValue(document, "protocol.id");
+    return findProtocol(id == nullptr ? ProtocolSpec().id : id->is_string() ? id->get<std::string>() : "");
+}
+
+const Key* findOverridableKey(const std::string& protocol, const std::string& name)
+{
+    for (const Key* key : overridableKeys(protocol)) {
+        if (key->name() == name) {
+            return key;
+        }
+    }
+    return nullptr;
+}
 
 Json writeOverrides(const ProtocolOverrides& overrides)
 {
@@ -76,13 +94,8 @@ Json writeOverrides(const ProtocolOverrides& overrides)
     for (const auto& [protocol, values] : overrides) {
         Json& section = json[protocol] = Json::object();
         for (const auto& [name, value] : values) {
-            section[name] = name == "nesterov" ? Json(value != 0.0) : Json(value);
-        }
-        const ProtocolInfo* info = findProtocol(protocol);
-        for (const ParameterInfo& parameter : info != nullptr ? info->parameters : std::vector<ParameterInfo>()) {
-            if (const auto set = values.find(parameter.key); set != values.end()) {
-                section[parameter.key] = writeParameter(set->second, parameter);
-            }
+            const Key* key = findOverridableKey(protocol, name);
+            section[name] = key != nullptr ? writeScalar(value, key->info) : Json(value);
         }
     }
     return json;
@@ -90,63 +103,74 @@ Json writeOverrides(const ProtocolOverrides& overrides)
 
 Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& path)
 {
-    GOSSIP_TRY(requireObject(json, path));
+    GOSSIP_TRY(requireObject(json, path, idsOf(protocols())));
     ProtocolOverrides overrides;
     for (const auto& [id, section] : json.items()) {
-        const std::string where = pathTo(path, id);
-        const ProtocolInfo* protocol = findProtocol(id);
-        if (protocol == nullptr) {
-            return unknownKey(where, id, idsOf(protocols()));
+        std::map<std::string, double>& values = overrides[id];
+        std::vector<std::string> allowed;
+        for (const Key* key : overridableKeys(id)) {
+            if (const std::string& name = allowed.emplace_back(key->name()); section.contains(name)) {
+                const Result<double> value = readScalar(section[name], pathTo(pathTo(path, id), name), key->info);
+                GOSSIP_TRY(value);
+                values[name] = *value;
+            }
         }
-        GOSSIP_TRY(requireObject(section, where));
-        overrides[id];
-        for (const auto& [name, value] : section.items()) {
-            const Result<double> number = readOverride(value, pathTo(where, name), name, *protocol);
-            GOSSIP_TRY(number);
-            overrides[id][name] = *number;
-        }
+        GOSSIP_TRY(requireObject(section, pathTo(path, id), allowed));
     }
     return overrides;
 }
 
-void dropOverrides(Json& overrides, std::string_view path, const Json& value)
+ChosenParameters switchProtocol(Json& document, const Json& id, ChosenParameters earlier)
 {
-    const std::string name(path.substr(path.rfind('.') + 1));
-    if (!overrides.is_object() || path != (isOverridableTrainingKey(name) ? "training." : "protocol.") + name) {
-        return;
+    const ProtocolInfo* old = protocolOf(document);
+    if (old == nullptr) {
+        document.erase("protocol");  // The meaning of its parameters is unknown.
     }
-    for (Json& own : overrides) {
-        if (own.is_object() && own.erase(name) > 0 && name == kTimeoutKeyName) {
-            own[name] = value;  // Unlike the other keys, the timeout does not carry over to another protocol.
+    setValueAtPath(document, "protocol.id", id);
+    const ProtocolInfo* next = protocolOf(document);
+    if (old == nullptr || next == nullptr || next == old) {
+        return earlier;
+    }
+    takeChoices(document, *old, earlier);
+    for (const auto& [meaning, text] : earlier) {
+        const auto& [path, label] = meaning;
+        const Key* key = findKey(path, next->id);
+        if (const Json value = Json::parse(text);
+            key != nullptr && key->info.label == label && readScalar(value, path, key->info)) {
+            setValueAtPath(document, path, value);
+        }
+    }
+    return earlier;
+}
+
+void dropOverrides(Json& document, std::string_view path)
+{
+    for (const ProtocolInfo* protocol : protocolsSharing(document, path)) {
+        eraseValue(document, "protocol_overrides." + protocol->id + "." + splitPath(path).back());
+    }
+}
+
+void shareChosenDefault(Json& document, const std::string& path)
+{
+    const Json value = *findValue(document, path);
+    for (const ProtocolInfo* protocol : protocolsSharing(document, path)) {
+        if (value == defaultFor(*protocolOf(document), path) && value != defaultFor(*protocol, path)) {
+            // This fails only if the overrides are malformed, which resolve() reports.
+            static_cast<void>(
+                overrideValue(document, "protocol_overrides." + protocol->id + "." + splitPath(path).back(), value));
         }
     }
 }
 
-void dropUnsupportedParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& supported)
+Result<Scenario> withOwnOverrides(const Scenario& scenario)
 {
-    std::erase_if(values, [&](const auto& parameter) {
-        return std::none_of(supported.begin(), supported.end(), [&](const ParameterInfo& each) {
-            return each.key == parameter.first &&
-                   (each.choices.empty() || parameter.second < double(each.choices.size()));
-        });
-    });
-}
-
-Scenario withProtocol(const Scenario& scenario, const std::string& protocol)
-{
-    Scenario changed = scenario;
-    if (protocol != scenario.protocol.id) {
-        changed.protocol.id = protocol;
-        changed.protocol.timeoutS.reset();
-        dropUnsupportedParameters(changed.protocol.parameters, findProtocol(protocol)->parameters);
+    Json document = documentOf(scenario);
+    const Json own = document["protocol_overrides"].value(scenario.protocol.id, Json::object());
+    document.erase("protocol_overrides");
+    for (const auto& [name, value] : own.items()) {
+        setValueAtPath(document, findOverridableKey(scenario.protocol.id, name)->info.path, value);
     }
-    if (const auto found = scenario.protocolOverrides.find(protocol); found != scenario.protocolOverrides.end()) {
-        for (const auto& [name, value] : found->second) {
-            applyProtocolOverride(changed, name, value);
-        }
-    }
-    changed.protocolOverrides.clear();
-    return changed;
+    return resolve(std::move(document));
 }
 
 }  // namespace gossip::scenario

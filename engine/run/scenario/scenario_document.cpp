@@ -1,24 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/scenario_document.h"
 
+#include "engine/core/json/simple_values.h"
 #include "engine/core/text/utf8.h"
-#include "engine/exchange/protocols/catalog.h"
-#include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/protocol_overrides.h"
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace gossip::scenario {
 
 namespace {
-
-bool isSection(const std::string& path)
-{
-    return std::any_of(keys().begin(), keys().end(),
-                       [&](const Key& key) { return key.info.path.starts_with(path + "."); });
-}
 
 /// Returns the names allowed directly inside \p section, in table order.
 std::vector<std::string> keyNamesInSection(const std::string& section)
@@ -47,7 +41,7 @@ Result<void> checkSection(const Json& section, const std::string& path)
         if (std::find(known.begin(), known.end(), name) == known.end()) {
             return unknownKey(where, name, known);
         }
-        if (findKey(where) != nullptr || !isSection(where)) {
+        if (findKey(where) != nullptr) {
             continue;
         }
         GOSSIP_TRY(requireObject(value, where));
@@ -56,43 +50,13 @@ Result<void> checkSection(const Json& section, const std::string& path)
     return {};
 }
 
-std::vector<std::string> parameterKeysOf(const std::string& section, const std::string& id)
+/// Removes the parameters of the document's topology, unless that is the topology \p id.
+void dropOtherTopology(Json& document, const Json& id)
 {
-    std::vector<std::string> names;
-    const auto add = [&names](const std::vector<ParameterInfo>& parameters) {
-        for (const ParameterInfo& parameter : parameters) {
-            names.push_back(parameter.key);
-        }
-    };
-    if (const ProtocolInfo* info = findProtocol(id); section == "protocol" && info != nullptr) {
-        add(info->parameters);
-    }
-    if (const TopologyInfo* info = findTopology(id); section == "topology" && info != nullptr) {
-        add(info->parameters);
-        if (info->hasEdgeList) {
-            names.emplace_back("edges");
-        }
-    }
-    return names;
-}
-
-/// Switches the section \p name to another protocol or topology and removes the parameters that only the old one has,
-/// so that an override like `protocol.id=isolated` works on its own.
-void changeSectionId(Json& document, const std::string& name, const std::string& defaultId, const Json& id)
-{
-    if (!document.contains(name)) {
-        document[name] = Json::object();
-    }
-    Json& section = document[name];
-    const Json old = section.value("id", Json(defaultId));
-    section["id"] = id;
-    if (!old.is_string() || !id.is_string()) {
-        return;
-    }
-    const std::vector<std::string> after = parameterKeysOf(name, id.get<std::string>());
-    for (const std::string& key : parameterKeysOf(name, old.get<std::string>())) {
-        if (std::find(after.begin(), after.end(), key) == after.end()) {
-            section.erase(key);
+    const Json old = document.value("topology", Json::object()).value("id", Json(TopologySpec().id));
+    for (const Key& key : parameterKeys()) {
+        if (old != id && old == key.owner && key.info.path.starts_with("topology.")) {
+            eraseValue(document, key.info.path);
         }
     }
 }
@@ -125,7 +89,7 @@ Result<Json> parseOverrideValue(const std::string& text, const Key* key)
     if (*whole && (!isName || (*whole)->is_string())) {
         return **whole;
     }
-    if (isName && !key->isScalar) {
+    if (isName && key->info.entry == FieldInfo::Entry::list) {
         if (const std::vector<std::string> entries = splitUnquotedList(text); !entries.empty()) {
             return Json(entries);
         }
@@ -144,6 +108,20 @@ Error invalidKeyPathError(const std::string& path)
 {
     return error(GOSSIP_TEXT("%1: not a valid key path; use key=value, such as training.batch=64"),
                  {truncateForDisplay(path, 200)});
+}
+
+Result<void> applySetting(Json& document, const std::string& assignment)
+{
+    const std::size_t equals = assignment.find('=');
+    const std::string path = assignment.substr(0, equals);
+    if (equals == std::string::npos || !isValidKeyPath(path)) {
+        return invalidKeyPathError(assignment);
+    }
+    const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
+    if (!value) {
+        return error(GOSSIP_TEXT("%1: invalid value: %2"), {truncateForDisplay(path, 200), value.error().message});
+    }
+    return overrideValue(document, path, *value);
 }
 
 }  // namespace
@@ -184,6 +162,20 @@ void setValueAtPath(Json& document, std::string_view path, Json value)
     *at = std::move(value);
 }
 
+void eraseValue(Json& document, std::string_view path)
+{
+    const std::size_t dot = path.find('.');
+    const std::string name(path.substr(0, dot));
+    if (!document.contains(name)) {
+        return;
+    }
+    if (dot == std::string_view::npos) {
+        document.erase(name);
+    } else {
+        eraseValue(document[name], path.substr(dot + 1));
+    }
+}
+
 Result<void> checkKeys(const Json& document)
 {
     return checkSection(document, "");
@@ -204,34 +196,47 @@ Result<void> overrideValue(Json& document, const std::string& path, const Json& 
                          {truncateForDisplay(path, 200), truncateForDisplay(section, 200)});
         }
     }
-    if (path == "protocol.id" || path == "topology.id") {
-        changeSectionId(document, section, section == "protocol" ? ProtocolSpec().id : TopologySpec().id, value);
-        return {};
+    if (path == "protocol.id") {
+        switchProtocol(document, value);
+    } else if (path == "topology.id") {
+        dropOtherTopology(document, value);
+    } else if (path == "model.id" || path == "model.layers") {
+        eraseValue(document, path == "model.id" ? "model.layers" : "model.id");
     }
-    // A model is given by id or by layers, never both, so the new key replaces the old one.
-    if (const auto model = document.find("model");
-        model != document.end() && model->is_object() && (path == "model.id" || path == "model.layers")) {
-        model->erase(path == "model.id" ? "layers" : "id");
-    }
-    if (const auto overrides = document.find("protocol_overrides"); overrides != document.end()) {
-        dropOverrides(*overrides, path, value);
-    }
+    dropOverrides(document, path);
     setValueAtPath(document, path, value);
     return {};
 }
 
-Result<void> applyOverride(Json& document, const std::string& assignment)
+Result<void> applySettings(Json& document, const std::vector<std::string>& settings)
 {
-    const std::size_t equals = assignment.find('=');
-    const std::string path = assignment.substr(0, equals);
-    if (equals == std::string::npos || !isValidKeyPath(path)) {
-        return invalidKeyPathError(assignment);
+    std::map<std::string, std::string> forAllProtocols;  // By path.
+    std::vector<std::string> forOneProtocol;
+    for (const std::string& setting : settings) {
+        const std::string path = setting.substr(0, setting.find('='));
+        if (path.starts_with("protocol_overrides")) {
+            forOneProtocol.push_back(setting);
+            continue;
+        }
+        GOSSIP_TRY(applySetting(document, setting));
+        std::erase_if(forAllProtocols, [&](const auto& earlier) { return earlier.first.starts_with(path + "."); });
+        if (path == "network.delivery" || (path.starts_with("protocol.") && path != "protocol.id")) {
+            forAllProtocols[path] = setting;
+        }
     }
-    const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
-    if (!value) {
-        return error(GOSSIP_TEXT("%1: invalid value: %2"), {truncateForDisplay(path, 200), value.error().message});
+    // A value that came before `protocol.id` is meant for the new protocol too, if that has the key.
+    const ProtocolInfo* protocol = protocolOf(document);
+    for (const auto& [path, setting] : forAllProtocols) {
+        if (protocol != nullptr && findKey(path, protocol->id) != nullptr) {
+            GOSSIP_TRY(applySetting(document, setting));
+            shareChosenDefault(document, path);
+        }
     }
-    return overrideValue(document, path, *value);
+    // These come last, because a value for all protocols would remove them.
+    for (const std::string& setting : forOneProtocol) {
+        GOSSIP_TRY(applySetting(document, setting));
+    }
+    return {};
 }
 
 void normalizeWholeNumbers(Json& json)
@@ -248,15 +253,15 @@ void normalizeWholeNumbers(Json& json)
     }
 }
 
-Json documentOf(const Scenario& scenario)
+Json documentOf(const Scenario& scenario, const std::function<bool(const Key&)>& isWanted)
 {
     Json document = Json::object();
     for (const Key& key : keys()) {
         Json value = key.write(scenario);
-        if (value.is_discarded()) {
+        if (value.is_discarded() || (isWanted && !isWanted(key))) {
             continue;
         }
-        if (isSection(key.info.path)) {  // Parameters are merged with the section's other keys.
+        if (document.contains(key.info.path)) {  // Parameters are merged with the section's other keys.
             document[key.info.path].update(value);
         } else {
             setValueAtPath(document, key.info.path, std::move(value));

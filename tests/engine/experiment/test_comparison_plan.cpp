@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
 
@@ -17,6 +18,8 @@ private Q_SLOTS:
     void armsAreAllCombinationsThatDiffer();
     void listedArmsKeepTheirNames();
     void everyProtocolGetsItsOwnDelivery();
+    void easgdCanBeComparedWithAllProtocols();
+    void aSetValueHoldsForAllArmsEvenIfItIsADefault();
     void randomArmsStayInTheirRange();
     void aValueForAllProtocolsReplacesTheirOverrides();
     void pathsAreRelativeToTheFile();
@@ -56,6 +59,26 @@ void TestComparisonPlan::everyProtocolGetsItsOwnDelivery()
     };
     QVERIFY(deliveries("") == std::pair(Delivery::protocolDefault, Delivery::protocolDefault));
     QVERIFY(deliveries(R"(, "vary": {"network.delivery": ["best-effort"]})").second == Delivery::bestEffort);
+}
+
+void TestComparisonPlan::easgdCanBeComparedWithAllProtocols()
+{
+    ComparisonRequest request;
+    request.scenario = scenarioFrom(
+        contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/healthy-cluster.json").toStdString(), {"protocol.id=easgd"});
+    for (const ProtocolInfo& protocol : protocols()) {
+        request.protocols.push_back(protocol.id);
+    }
+    const Result<ExperimentPlan> plan = planComparison(request);
+    QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
+    QCOMPARE(plan->arms.size(), protocols().size());
+}
+
+void TestComparisonPlan::aSetValueHoldsForAllArmsEvenIfItIsADefault()
+{
+    const ExperimentPlan plan =
+        planOf(smallComparison(R"("set": ["protocol.id=downpour", "protocol.tau=1"], "protocols": ["local-sgd"])"));
+    QCOMPARE(plan.firstScenario.protocol.parameters.at("tau"), 1.0);
 }
 
 void TestComparisonPlan::randomArmsStayInTheirRange()

@@ -86,9 +86,9 @@ private Q_SLOTS:
 
     void noMessageIsDroppedThatIsAwaitedForever()
     {
-        const auto isResent = [](const std::vector<std::string>& settings) {
-            const std::string json = R"({"schema_version": 1, "network": {"delivery": "best-effort"}})";
-            const Scenario sent = *makeDistributedScenario(*parseScenario(json, settings), {"A", "B"});
+        const auto isResent = [](std::vector<std::string> settings) {
+            settings.emplace_back("network.delivery=best-effort");
+            const Scenario sent = *makeDistributedScenario(*parseScenario("{}", settings), {"A", "B"});
             return isReliable(sent.network.delivery, sent.protocol);
         };
         for (const std::string id : {"allreduce", "local-sgd", "d-psgd", "gossip-pga", "diloco"}) {

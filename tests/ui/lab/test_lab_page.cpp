@@ -297,6 +297,22 @@ private Q_SLOTS:
         QCOMPARE(m_lab->nextScenario().protocol.parameters.at("probability"), 0.37);
     }
 
+    void easgdCanBeFollowedByElasticGossip()
+    {
+        m_lab->load(*parseScenario(R"({"workload": "averaging", "protocol": {"id": "easgd"}})"));
+        QCOMPARE(m_lab->setField("protocol.id", "\"elastic-gossip\""), QString());
+        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("rho"), 0.5);
+    }
+
+    void aVisitToDownpourLeavesLocalSgdAsItWas()
+    {
+        m_lab->load(*parseScenario(R"({"workload": "averaging"})"));
+        QCOMPARE(m_lab->setField("protocol.id", "\"downpour\""), QString());
+        user::choose(*m_page, "Protocol", "Local SGD");
+        QCOMPARE(toJson(m_lab->nextScenario()),
+                 toJson(*parseScenario(R"({"workload": "averaging", "protocol": {"id": "local-sgd"}})")));
+    }
+
     void aTunedSettingCanBeSetToAnyValue()
     {
         m_lab->restoreSettings();

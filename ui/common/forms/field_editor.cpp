@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/field_editor.h"
 
-#include "engine/run/scenario/key_labels.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/forms/backbone_dialog.h"
@@ -45,12 +44,12 @@ bool isNumberField(const FieldInfo& field)
 /// Returns the factor from the value in the scenario to the one that the user sees.
 double displayScaleOf(const FieldInfo& field)
 {
-    return isPercent(field.path) ? 100.0 : 1.0;
+    return field.isPercent ? 100.0 : 1.0;
 }
 
 QString displayUnitOf(const FieldInfo& field)
 {
-    return isPercent(field.path) ? QStringLiteral("%") : engineText(field.unit);
+    return field.isPercent ? QStringLiteral("%") : engineText(field.unit);
 }
 
 QString editableTextOf(const FieldInfo& field, const std::string& json)

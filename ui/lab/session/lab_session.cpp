@@ -4,6 +4,8 @@
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/forms/scenario_form.h"
+#include "ui/common/forms/value_text.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
@@ -79,7 +81,7 @@ void LabSession::load(const Scenario& scenario)
     m_runs.clear();
     m_lessonStep = 0;
     m_experiment = scenario;
-    m_earlierParameters = scenario.protocol.parameters;
+    m_chosenParameters.clear();
     setSettings(scenario);
 }
 
@@ -151,25 +153,23 @@ void LabSession::setSettings(const Scenario& scenario)
 QString LabSession::setField(const std::string& path, const std::string& json)
 {
     Scenario changed = path == kWorkerCountKey ? beforeResizing(m_settings, m_experiment) : m_settings;
-    if (path == "protocol.id") {
-        // A visit to a protocol without, say, a gossip probability must not lose its value.
-        changed.protocol.parameters.merge(m_earlierParameters);
-        m_earlierParameters = changed.protocol.parameters;
-    }
     // The user sees the value that is tuned for the chosen protocol, so the change starts from that value.
     if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(m_settings, path)) {
         static_cast<void>(setFieldValue(changed, path, shown));
     }
-    if (const Result<void> set = setFieldValue(changed, path, json); !set) {
-        return engineText(set.error());
+    const Result<Scenario> edited =
+        path == "protocol.id" ? withProtocol(changed, parseJsonValue(json).toString().toStdString(), m_chosenParameters)
+                              : withField(changed, path, json);
+    if (!edited) {
+        return engineText(edited.error());
     }
-    const std::optional<Fault> command = settingCommand(changed, path);
+    const std::optional<Fault> command = settingCommand(*edited, path);
     if (!command) {
-        setSettings(changed);
+        setSettings(*edited);
         return {};
     }
     // The map does not depend on these settings, so the selected run stays on it.
-    m_settings = changed;
+    m_settings = *edited;
     m_control.post(*command);
     Q_EMIT settingsChanged();
     return {};
@@ -199,7 +199,7 @@ void LabSession::onStarted()
         m_runs.clear();
         m_lessonStep = 0;
         m_experiment = m_settings = m_control.scenario();
-        m_earlierParameters = m_settings.protocol.parameters;
+        m_chosenParameters.clear();
         Q_EMIT settingsChanged();
     }
     m_active = std::make_shared<LabRun>();

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/scenario/parser.h"
 #include "ui/common/background_job.h"
 #include "ui/lab/session/lab_run.h"
 #include "ui/lab/session/run_session.h"
 
 #include <QObject>
 
-#include <map>
 #include <string>
 #include <vector>
 
@@ -51,7 +51,7 @@ public:
     [[nodiscard]] Scenario nextScenario() const;
     /// Replaces the settings of the next run, which must be valid. The active run is not affected.
     void setSettings(const Scenario& scenario);
-    /// Changes one key; see setFieldValue(). The gossip probability and the network's loss, latency and bandwidth also
+    /// Changes one key; see withField(). The gossip probability and the network's loss, latency and bandwidth also
     /// act on the run in progress.
     /// \return A translated error, or an empty string on success.
     QString setField(const std::string& path, const std::string& json);
@@ -90,7 +90,7 @@ private:
     DatasetLoader& m_loader;
     RunSession m_control;
     Scenario m_experiment;
-    std::map<std::string, double> m_earlierParameters;  ///< Of the protocols that were chosen before this one.
+    ChosenParameters m_chosenParameters;
     Scenario m_settings;
     std::vector<LabRunPtr> m_runs;
     int m_lessonStep = 0;  ///< 0 outside a lesson.

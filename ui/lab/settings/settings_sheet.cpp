@@ -84,7 +84,7 @@ SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
     connect(resetButton, &QPushButton::clicked, this, &SettingsSheet::reset);
     connect(closeButton, &QPushButton::clicked, this, &QDialog::accept);
     connect(m_faults, &FaultTable::edited, this,
-            [this](const std::string& json) { m_faults->showError(applyEdit(kScheduledFaultsPath, json)); });
+            [this](const std::string& json) { m_faults->showError(m_lab.setField(kScheduledFaultsPath, json)); });
     showNote();
     showSettings();
     resize(kSettingsSheetWidth.rounded(), kSettingsSheetHeight.rounded());
@@ -198,7 +198,7 @@ FieldEditor* SettingsSheet::makeEditor(const FieldInfo& field)
 {
     auto* editor = new FieldEditor(field, FieldLayout::wide, m_faults->parentWidget());
     connect(editor, &FieldEditor::edited, this, [this, editor](const std::string& path, const std::string& json) {
-        if (const QString message = applyEdit(path, json); message.isEmpty()) {
+        if (const QString message = m_lab.setField(path, json); message.isEmpty()) {
             editor->setValue(fieldValue(m_lab.nextScenario(), path));
         } else {
             editor->showError(message);
@@ -246,20 +246,6 @@ void SettingsSheet::filter()
         hasAnyMatch = hasAnyMatch || hasMatch;
     }
     m_noMatch->setVisible(!hasAnyMatch);
-}
-
-/// Returns a translated error, or an empty string on success.
-QString SettingsSheet::applyEdit(const std::string& path, const std::string& json)
-{
-    if (settingCommand(m_lab.settings(), path)) {
-        return m_lab.setField(path, json);  // This also reaches the run in progress.
-    }
-    const Result<Scenario> changed = withField(m_lab.settings(), path, json);
-    if (!changed) {
-        return engineText(changed.error());
-    }
-    m_lab.setSettings(*changed);
-    return {};
 }
 
 void SettingsSheet::reset()

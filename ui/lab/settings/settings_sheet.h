@@ -42,7 +42,6 @@ private:
     FieldEditor* makeEditor(const FieldInfo& field);
     void updateTabOrder();
     void filter();
-    [[nodiscard]] QString applyEdit(const std::string& path, const std::string& json);
     void reset();
 
     LabSession& m_lab;

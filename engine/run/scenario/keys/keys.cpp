@@ -1,81 +1,157 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/keys/keys.h"
 
+#include "engine/run/scenario/keys/rows.h"
+
 #include <algorithm>
 
 namespace gossip::scenario {
 
-Key asScalarKey(Key key, FieldInfo::Type type, Range range, KeyTexts texts)
+Key& Key::texts(const char* label, const char* help, const char* unit)
 {
-    key.isScalar = true;
-    key.info.type = type;
-    key.info.minimum = range.minimum;
-    key.info.maximum = range.maximum;
-    key.info.unit = std::move(texts.unit);
-    key.info.label = std::move(texts.label);
-    key.info.help = std::move(texts.help);
-    return key;
+    info.label = label;
+    info.help = help;
+    info.unit = unit;
+    return *this;
 }
 
-Key stringChoiceKey(const std::string& path, std::vector<std::string> choices, KeyTexts texts,
-                    std::function<std::string(const Scenario&)> get,
-                    std::function<void(Scenario&, const std::string&)> set)
+Key& Key::labels(ValueLabels byValue)
 {
-    const auto write = [get = std::move(get)](const Scenario& scenario) { return Json(get(scenario)); };
-    const auto read = [path, choices, set = std::move(set)](const Json& json, Scenario& scenario) -> Result<void> {
-        GOSSIP_TRY(readChoice(json, path, choices));
-        set(scenario, json.get<std::string>());
-        return {};
+    labelOf = [all = std::move(byValue)](const std::string& value) {
+        return all.contains(value) ? std::optional<std::string>(all.at(value)) : std::nullopt;
     };
-    Key key = asScalarKey(compoundKey(path, write, read), FieldInfo::Type::choice, {0.0, 0.0}, std::move(texts));
-    key.info.choices = std::move(choices);
-    return key;
+    return *this;
 }
 
-Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> write,
-                std::function<Result<void>(const Json&, Scenario&)> read)
+Key& Key::takes(Type type, double minimum, double maximum)
 {
-    Key key;
+    info.type = type;
+    info.minimum = minimum;
+    info.maximum = maximum;
+    return *this;
+}
+
+Key& Key::takes(std::vector<std::string> choices)
+{
+    info.type = Type::choice;
+    info.choices = std::move(choices);
+    return *this;
+}
+
+Key& Key::enteredAs(Entry entry)
+{
+    info.entry = entry;
+    return *this;
+}
+
+Key& Key::percent()
+{
+    info.isPercent = true;
+    return *this;
+}
+
+Key& Key::reported(Reported when)
+{
+    info.reported = when;
+    return *this;
+}
+
+Key& Key::onlyIf(Condition condition)
+{
+    conditions.push_back(std::move(condition));
+    return *this;
+}
+
+Key& Key::omittedIf(Condition condition)
+{
+    write = [inner = write, omits = std::move(condition)](const Scenario& s) {
+        return omits(s) ? omitted() : inner(s);
+    };
+    return *this;
+}
+
+Key& Key::perProtocol()
+{
+    isPerProtocol = true;
+    return *this;
+}
+
+Key& Key::afterEdit(Adapter adapter)
+{
+    adaptOthers = adapter;
+    return *this;
+}
+
+std::string Key::name() const
+{
+    return info.path.substr(info.path.rfind('.') + 1);
+}
+
+bool Key::hasEffect(const Scenario& scenario) const
+{
+    return std::ranges::all_of(conditions, [&](const Condition& holds) { return holds(scenario); });
+}
+
+Rows Rows::onlyIf(Condition condition) const
+{
+    Rows narrower = *this;
+    narrower.m_conditions.push_back(std::move(condition));
+    return narrower;
+}
+
+Key& Rows::custom(const std::string& path, Key::Reader read, Key::Writer write) const
+{
+    Key& key = m_table.emplace_back();
     key.info.path = path;
-    key.isScalar = false;
-    key.write = std::move(write);
     key.read = std::move(read);
+    key.write = std::move(write);
+    key.conditions = m_conditions;
     return key;
 }
 
-Key asOneLineKey(Key key, FieldInfo::Entry entry, KeyTexts texts)
+Key& Rows::choice(const char* path, Member<std::string> member, const std::vector<std::string>& choices) const
 {
-    key.info.entry = entry;
-    key.info.label = std::move(texts.label);
-    key.info.help = std::move(texts.help);
-    return key;
+    const auto read = [choices](const Json& json, const std::string& where) -> Result<std::string> {
+        GOSSIP_TRY(readChoice(json, where, choices));
+        return json.get<std::string>();
+    };
+    return value(path, member, {read}).takes(choices);
 }
 
-Key asFilePathKey(Key key)
+Key& Rows::flag(const char* path, Member<bool> member) const
 {
-    key.info.entry = FieldInfo::Entry::filePath;
-    return key;
+    return value(path, member, {readBoolean})
+        .takes(Type::boolean, 0, 1)
+        .labels({{"true", GOSSIP_TEXT("yes")}, {"false", GOSSIP_TEXT("no")}});
 }
 
-Key asNameList(Key list)
+Key& Rows::text(const char* path, Member<std::string> member, std::size_t minimum, std::size_t maximum) const
 {
-    list.info.type = FieldInfo::Type::text;
-    return list;
+    return value(path, member, textOf(minimum, maximum)).takes(Type::text, double(minimum), double(maximum));
+}
+
+bool trainsModel(const Scenario& scenario)
+{
+    return scenario.workload == Workload::training;
+}
+
+bool hasUserData(const Scenario& scenario)
+{
+    return !scenario.dataset.path.empty();
 }
 
 const Keys& keys()
 {
     static const Keys table = [] {
         Keys all;
-        addRunKeys(all);
-        addDatasetKeys(all);
-        addSurfaceKeys(all);
-        addModelKeys(all);
-        addTrainingKeys(all);
-        addWorkersKeys(all);
-        addCommunicationKeys(all);
-        addTimeKeys(all);
-        addNodesKeys(all);
+        const Rows rows(all);
+        addGeneralKeys(rows);
+        addDatasetKeys(rows.onlyIf(trainsModel));
+        addModelKeys(rows.onlyIf(trainsModel));
+        addTrainingKeys(rows.onlyIf(trainsModel));
+        addWorkersKeys(rows);
+        addExchangeKeys(rows);
+        addRunKeys(rows);
         return all;
     }();
     return table;
@@ -83,9 +159,46 @@ const Keys& keys()
 
 const Key* findKey(std::string_view path)
 {
-    const auto found =
-        std::find_if(keys().begin(), keys().end(), [path](const Key& key) { return key.info.path == path; });
+    const auto found = std::ranges::find_if(keys(), [path](const Key& key) { return key.info.path == path; });
     return found == keys().end() ? nullptr : &*found;
+}
+
+const Key* findKey(std::string_view path, const std::string& owner)
+{
+    for (const Key& key : parameterKeys()) {
+        if (key.info.path == path && (owner.empty() || key.owner == owner)) {
+            return &key;
+        }
+    }
+    return findKey(path);
+}
+
+const Key* findKey(std::string_view path, const Scenario& scenario)
+{
+    return findKey(path, path.starts_with("topology.") ? scenario.topology.id : scenario.protocol.id);
+}
+
+Result<double> readScalar(const Json& json, const std::string& path, const FieldInfo& field)
+{
+    const auto asNumber = [](const auto& value) { return value ? Result<double>(double(*value)) : value.error(); };
+    switch (field.type) {
+    case Type::choice:
+        return asNumber(readChoice(json, path, field.choices));
+    case Type::boolean:
+        return asNumber(readBoolean(json, path));
+    case Type::integer:
+        return asNumber(readInteger(json, path, field.minimum, field.maximum));
+    default:
+        return readNumber(json, path, field.minimum, field.maximum);
+    }
+}
+
+Json writeScalar(double value, const FieldInfo& field)
+{
+    if (value >= 0.0 && value < double(field.choices.size())) {
+        return field.choices[std::size_t(value)];
+    }
+    return field.type == Type::boolean ? Json(value != 0.0) : Json(value);
 }
 
 }  // namespace gossip::scenario

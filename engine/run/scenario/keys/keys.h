@@ -1,114 +1,79 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/json/value_format.h"
+#include "engine/core/json/json_document.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/run/scenario/fields.h"
 
 #include <functional>
+#include <map>
+#include <optional>
 #include <string>
-#include <type_traits>
-#include <utility>
+#include <string_view>
 #include <vector>
 
-/// The table of all scenario keys. It is the single source for parsing, defaults, validation, serialization and the
-/// forms of the UI.
+/// The table of all scenario keys. Parsing, validation, writing, forms, reports and the manual take what they know
+/// about a key from its row. A new key needs a member of Scenario, whose initializer is its default, and a row in one
+/// of the files keys_*.cpp. Threading: the table is immutable once it is built.
 namespace gossip::scenario {
 
-/// An inclusive range of values. For a text key it limits the length in characters.
-struct Range {
-    double minimum;
-    double maximum;
-};
+using Condition = std::function<bool(const Scenario&)>;
+using ValueLabels = std::map<std::string, const char*>;  ///< Translatable labels by the spelling of a value in JSON.
 
-/// One entry of the key table: the description of a scenario key and the functions that read and write it.
+/// One row of the table. Rows (rows.h) creates it, and the functions that return `Key&` add to it.
 struct Key {
+    using Reader = std::function<Result<void>(const Json& json, const std::string& path, Scenario& scenario)>;
+    using Writer = std::function<Json(const Scenario&)>;
+    using Adapter = void (*)(Scenario& edited, const Scenario& before);
+
+    /// Sets the translatable texts. Forms and the manual offer only the keys that have a help text.
+    Key& texts(const char* label, const char* help = "", const char* unit = "");
+    Key& labels(ValueLabels byValue);
+    /// Tells forms which values a key with its own format takes. For a text, the range limits the length.
+    Key& takes(FieldInfo::Type type, double minimum = 0.0, double maximum = 0.0);
+    Key& takes(std::vector<std::string> choices);
+    Key& enteredAs(FieldInfo::Entry entry);
+    Key& percent();
+    Key& reported(FieldInfo::Reported when);
+    /// Adds a condition without which the key cannot change a run. The condition of a training key must not depend on
+    /// the protocol, because the protocols of a comparison share one scenario.
+    Key& onlyIf(Condition condition);
+    Key& omittedIf(Condition condition);  ///< Leaves the key out of documents.
+    Key& perProtocol();                   ///< Allows the key in `protocol_overrides`.
+    /// Sets the function that adapts other keys when a form has changed this one.
+    Key& afterEdit(Adapter adapter);
+
+    [[nodiscard]] std::string name() const;  ///< Returns the last part of the path.
+    [[nodiscard]] bool hasEffect(const Scenario& scenario) const;
+
     FieldInfo info;
-    bool isScalar = true;  ///< False for a list or object, which has its own reader.
-    /// Returns the valid range given the scenario's other keys. Set only if that range can be narrower than the one in
-    /// `info`.
-    std::function<Range(const Scenario&)> effectiveRange = {};
-    /// Returns the key's value. A discarded value means that the key is omitted from the document.
-    std::function<Json(const Scenario&)> write;
-    /// Validates a value and stores it in the scenario. The keys that it depends on must come earlier in the table.
-    std::function<Result<void>(const Json&, Scenario&)> read;
+    Reader read;   ///< Validates and stores a value. The keys that it depends on must come earlier in the table.
+    Writer write;  ///< Returns omitted() to leave the key out of the document.
+    std::function<std::optional<std::string>(const std::string& value)> labelOf;  ///< May be empty.
+    double (*maximumIn)(const Scenario&) = nullptr;  ///< Set if other keys can lower the maximum.
+    std::vector<Condition> conditions;
+    Adapter adaptOthers = nullptr;
+    bool isPerProtocol = false;
+    std::string owner;  ///< For a parameter: the id of its protocol or topology.
 };
 
 using Keys = std::vector<Key>;
 
-/// Returns all keys in document order.
+/// Returns all keys in document order. The keys `protocol` and `topology` stand for the parameters in these sections.
 const Keys& keys();
+/// Returns a row for each parameter of each protocol and topology, made from their catalogs.
+const Keys& parameterKeys();
+
+/// Returns the row of keys() with this path, or null.
 const Key* findKey(std::string_view path);
+/// Also finds the parameters of the protocol or topology \p owner. If that is empty, the first owner is taken.
+const Key* findKey(std::string_view path, const std::string& owner);
+/// Also finds the parameters of the scenario's protocol and topology.
+const Key* findKey(std::string_view path, const Scenario& scenario);
 
-// Each of these functions appends the keys of one part of the document to the table.
-void addRunKeys(Keys& keys);  ///< From schema_version to workload_options.
-void addDatasetKeys(Keys& keys);
-void addImportKeys(Keys& keys);   ///< dataset.import, split, classes, scaling
-void addSurfaceKeys(Keys& keys);  ///< dataset.surface
-void addModelKeys(Keys& keys);
-void addTrainingKeys(Keys& keys);
-void addWorkersKeys(Keys& keys);
-void addCommunicationKeys(Keys& keys);  ///< protocol, topology, network
-void addNodesKeys(Keys& keys);
-void addTimeKeys(Keys& keys);  ///< faults, clock, stop, recording, evaluation
-
-/// The label, help text and unit that a form shows for a key.
-struct KeyTexts {
-    std::string label;
-    std::string help;
-    std::string unit = {};
-};
-
-/// Creates a key for a list or object that has its own writer and reader.
-Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> write,
-                std::function<Result<void>(const Json&, Scenario&)> read);
-
-/// Creates a key whose format depends on earlier keys. \p formatFor returns the ValueFormat for a scenario, and
-/// \p member a reference to the key's field in it.
-template <class FormatFor, class Member>
-Key dependentKey(const std::string& path, FormatFor formatFor, Member member)
-{
-    const auto write = [=](const Scenario& scenario) { return formatFor(scenario).write(member(scenario)); };
-    const auto read = [=](const Json& json, Scenario& scenario) -> Result<void> {
-        auto value = formatFor(scenario).read(json, path);
-        GOSSIP_TRY(value);
-        member(scenario) = std::move(*value);
-        return {};
-    };
-    return compoundKey(path, write, read);
-}
-
-/// Creates a key that forms do not offer. \p member returns a reference to the key's field in a scenario.
-template <class T, class Member>
-Key formatKey(const std::string& path, const ValueFormat<T>& format, Member member)
-{
-    const auto formatFor = [format](const Scenario&) -> const ValueFormat<T>& { return format; };
-    return dependentKey(path, formatFor, member);
-}
-
-/// Makes \p key one that forms offer.
-Key asScalarKey(Key key, FieldInfo::Type type, Range range, KeyTexts texts);
-
-/// Creates a key for a numeric or boolean field.
-template <class Member>
-Key valueKey(const std::string& path, Range range, KeyTexts texts, Member member)
-{
-    using Value = std::remove_cvref_t<decltype(member(std::declval<Scenario&>()))>;
-    using Type = FieldInfo::Type;
-    constexpr Type kType = std::is_same_v<Value, bool> ? Type::boolean
-                           : std::is_integral_v<Value> ? Type::integer
-                                                       : Type::number;
-    return asScalarKey(formatKey(path, numberIn<Value>(range.minimum, range.maximum), member), kType, range,
-                       std::move(texts));
-}
-
-/// Creates a key for a string field whose length in characters must lie within \p length.
-template <class Member>
-Key textKey(const std::string& path, Range length, KeyTexts texts, Member member)
-{
-    const ValueFormat<std::string> format = textOf(std::size_t(length.minimum), std::size_t(length.maximum));
-    return asScalarKey(formatKey(path, format, member), FieldInfo::Type::text, length, std::move(texts));
-}
+/// Reads a value of \p field, which must not be a text. A choice yields its index, and a boolean 0 or 1.
+Result<double> readScalar(const Json& json, const std::string& path, const FieldInfo& field);
+Json writeScalar(double value, const FieldInfo& field);
 
 /// Returns the ids of a catalog's entries.
 template <class Info>
@@ -120,30 +85,5 @@ std::vector<std::string> idsOf(const std::vector<Info>& catalog)
     }
     return ids;
 }
-
-/// Creates a key whose value is one of the strings in \p choices. \p get returns the current string and \p set stores a
-/// validated one.
-Key stringChoiceKey(const std::string& path, std::vector<std::string> choices, KeyTexts texts,
-                    std::function<std::string(const Scenario&)> get,
-                    std::function<void(Scenario&, const std::string&)> set);
-
-/// Creates a key for an enum field. Its choices are the names of the enumerators.
-template <class Member>
-Key enumKey(const std::string& path, KeyTexts texts, Member member)
-{
-    using Value = std::remove_cvref_t<decltype(member(std::declval<Scenario&>()))>;
-    return stringChoiceKey(
-        path, allEnumNames<Value>(), std::move(texts),
-        [member](const Scenario& scenario) { return nameOf(member(scenario)); },
-        [member](Scenario& scenario, const std::string& name) { member(scenario) = *enumFromName<Value>(name); });
-}
-
-/// Lets forms offer the compound key \p key as one line of text.
-Key asOneLineKey(Key key, FieldInfo::Entry entry, KeyTexts texts);
-/// Marks a text key as the path of a file or folder.
-Key asFilePathKey(Key key);
-
-/// Marks a compound key as a list of names, so that the names need no quotation marks in an override.
-Key asNameList(Key list);
 
 }  // namespace gossip::scenario

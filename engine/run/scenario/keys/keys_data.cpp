@@ -1,14 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/utf8.h"
 #include "engine/learning/model_files/layers_format.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/run/scenario/keys/compound_values.h"
-#include "engine/run/scenario/keys/keys.h"
+#include "engine/run/scenario/keys/rows.h"
+#include "engine/run/scenario/model_label.h"
+#include "engine/run/scenario/scenario_validation.h"
+
+#include <algorithm>
+#include <charconv>
 
 namespace gossip::scenario {
 
 namespace {
 
 constexpr int kSchemaVersion = 1;
+constexpr int kMaxLabel = 65534;  // Labels are stored in 16 bits.
+constexpr const char* kOtherWorkersKey = "others";
+
+using TextsByLanguage = std::map<std::string, std::string>;
+
+Result<void> readSchemaVersion(const Json& json, const std::string& path, Scenario&)
+{
+    GOSSIP_TRY(readInteger(json, path, kSchemaVersion, kSchemaVersion));
+    return {};
+}
 
 /// The scenario's name is used for the run directory.
 Result<void> requireFolderName(const std::string& name, const std::string&)
@@ -21,189 +37,276 @@ Result<void> requireFolderName(const std::string& name, const std::string&)
     return {};
 }
 
-Key labelNoiseKey()
+Result<void> requireLanguageCodes(const TextsByLanguage& texts, const std::string& path)
 {
-    const std::string path = "dataset.label_noise";
-    Key key = valueKey(
-        path, {0, 1},
-        {GOSSIP_TEXT("Label noise"),
-         GOSSIP_TEXT("Fraction of training samples whose label is replaced with a random wrong class. To set it per "
-                     "worker, use indices starting from 0: {\"3\": 0.4}.")},
-        [](auto& s) -> auto& { return s.dataset.labelNoise; });
-    key.write = [](const Scenario& s) { return writeLabelNoise(s.dataset); };
-    key.read = [path](const Json& json, Scenario& s) { return readLabelNoise(json, path, s.dataset); };
-    return key;
-}
-
-void addPartitionKeys(Keys& keys)
-{
-    keys.push_back(enumKey(
-        "dataset.partition.kind",
-        {GOSSIP_TEXT("Data distribution"),
-         GOSSIP_TEXT(
-             "How the training data is distributed across workers. IID gives every worker the same mix of classes; "
-             "non-IID gives each worker mostly or only some classes. With sites, each site keeps its own data.")},
-        [](auto& s) -> auto& { return s.dataset.partition.kind; }));
-    keys.push_back(valueKey(
-        "dataset.partition.alpha", {0.001, 1e6},
-        {GOSSIP_TEXT("Skew (Dirichlet α)"),
-         GOSSIP_TEXT("Concentration of the Dirichlet distribution. Smaller values are more "
-                     "skewed: 10 is nearly IID and 0.1 is strongly non-IID.")},
-        [](auto& s) -> auto& { return s.dataset.partition.alpha; }));
-    keys.push_back(valueKey(
-        "dataset.partition.shards_per_worker", {1, 1000},
-        {GOSSIP_TEXT("Shards per worker"),
-         GOSSIP_TEXT("The samples are sorted by class and cut into shards, and each worker gets this many shards.")},
-        [](auto& s) -> auto& { return s.dataset.partition.shardsPerWorker; }));
-    keys.push_back(valueKey(
-        "dataset.partition.labels_per_worker", {1, 1000},
-        {GOSSIP_TEXT("Classes per worker"), GOSSIP_TEXT("Number of classes in each worker's training data.")},
-        [](auto& s) -> auto& { return s.dataset.partition.labelsPerWorker; }));
-    keys.push_back(valueKey(
-        "dataset.partition.exponent", {0, 10},
-        {GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to 1 / "
-                                                   "(k + 1) raised to this power. 0 gives equal shares.")},
-        [](auto& s) -> auto& { return s.dataset.partition.exponent; }));
-    const Key classes = formatKey(
-        "dataset.partition.classes", groupsFormat(indicesFormat(kMaxLabel)),
-        [](auto& s) -> auto& { return s.dataset.partition.classes; });
-    keys.push_back(asOneLineKey(classes, FieldInfo::Entry::groups,
-                                {GOSSIP_TEXT("Classes per site"),
-                                 GOSSIP_TEXT("The classes at each site, numbered from 0. Example: A: 0-4; B: 5-9.")}));
-}
-
-/// Creates the key `workload_options.start`, whose value is a named pattern or a list with one number per worker.
-Key startValuesKey()
-{
-    const std::string path = "workload_options.start";
-    Key key = enumKey(
-        path,
-        {GOSSIP_TEXT("Initial values"),
-         GOSSIP_TEXT("Initial values for averaging: random, spike (the first worker has 100 and all others 0), camps "
-                     "(two clusters, at 0 and 100) or ramp (evenly spaced from 0 to 100). A scenario file can also "
-                     "list one value per worker.")},
-        [](auto& s) -> auto& { return s.start; });
-    key.write = [pattern = key.write](const Scenario& s) {
-        return s.startValues.empty() ? pattern(s) : Json(s.startValues);
-    };
-    key.read = [path, pattern = key.read](const Json& json, Scenario& s) -> Result<void> {
-        s.startValues.clear();
-        if (!json.is_array() || json.empty()) {
-            return pattern(json, s);
+    const auto isCodeCharacter = [](char c) { return (c >= 'a' && c <= 'z') || c == '-'; };
+    for (const auto& [language, text] : texts) {
+        if (language.size() < 2 || language.size() > 8 || !std::ranges::all_of(language, isCodeCharacter)) {
+            return unknownKey(pathTo(path, language), language, {"en", "ja"});
         }
-        const auto values = listOf(numberIn<double>(-kMaxStartValue, kMaxStartValue), kMaxWorkers).read(json, path);
-        GOSSIP_TRY(values);
-        s.startValues = *values;
-        return {};
-    };
-    return key;
+    }
+    return {};
+}
+
+/// Translations of one text are written as {"en": "…", "ja": "…"}.
+ValueFormat<TextsByLanguage> textsFormat(std::size_t maxLength, LineMode lines)
+{
+    return mapOf<TextsByLanguage>(textOf(1, maxLength, lines), kMaxNameLength)
+        .checkedBy(requireLanguageCodes)
+        .omittedIfEmpty();
+}
+
+/// The initial values are a named pattern, or a list with one number per worker.
+Result<void> readStartValues(const Json& json, const std::string& path, Scenario& s)
+{
+    constexpr double kMaxMagnitude = 1000.0;
+    s.startValues.clear();
+    if (!json.is_array() || json.empty()) {
+        return store(enumOf<StartPattern>().read(json, path), s.start);
+    }
+    return store(listOf(numberIn<double>(-kMaxMagnitude, kMaxMagnitude), kMaxWorkers).read(json, path), s.startValues);
+}
+
+Json writeStartValues(const Scenario& s)
+{
+    return s.startValues.empty() ? Json(nameOf(s.start)) : Json(s.startValues);
+}
+
+/// Parses a JSON key as a worker or class index. Only canonical decimal notation is accepted (no sign, no leading
+/// zeros).
+std::optional<int> parseIndexKey(const std::string& key)
+{
+    int number = -1;
+    const auto [end, code] = std::from_chars(key.data(), key.data() + key.size(), number);
+    const bool isNumber = code == std::errc() && number >= 0 && std::to_string(number) == key;
+    return isNumber ? std::optional(number) : std::nullopt;
+}
+
+/// Label noise is one fraction for all samples, or an object with fractions per worker: {"3": 0.4, "others": 0.1}.
+Result<void> readLabelNoise(const Json& json, const std::string& path, Scenario& s)
+{
+    DatasetSpec& dataset = s.dataset;
+    dataset.labelNoise = 0.0;
+    dataset.labelNoiseByWorker.clear();
+    const bool hasWorkers = json.is_object() && !json.empty();
+    const Json shares = hasWorkers ? json : Json{{kOtherWorkersKey, json}};
+    for (const auto& [key, value] : shares.items()) {
+        const std::optional<int> worker = parseIndexKey(key);
+        if (!worker && key != kOtherWorkersKey) {
+            return error(GOSSIP_TEXT("%1: %2 is not a worker index; use a number starting from 0, or \"others\""),
+                         {path, formatForError(Json(truncateForDisplay(key, 100)))});
+        }
+        const Result<double> share = readNumber(value, hasWorkers ? pathTo(path, key) : path, 0.0, 1.0);
+        GOSSIP_TRY(share);
+        (worker ? dataset.labelNoiseByWorker[*worker] : dataset.labelNoise) = *share;
+    }
+    return {};
+}
+
+Json writeLabelNoise(const Scenario& s)
+{
+    const DatasetSpec& dataset = s.dataset;
+    if (dataset.labelNoiseByWorker.empty()) {
+        return Json(dataset.labelNoise);
+    }
+    Json json = Json::object();
+    for (const auto& [worker, share] : dataset.labelNoiseByWorker) {
+        json[std::to_string(worker)] = share;
+    }
+    if (dataset.labelNoise > 0.0) {
+        json[kOtherWorkersKey] = dataset.labelNoise;
+    }
+    return json;
+}
+
+Result<void> readModelLayers(const Json& json, const std::string& path, Scenario& s)
+{
+    s.model.id.clear();
+    return store(layersFormat().read(json, path), s.model.layers);
+}
+
+void adaptStopToWorkload(Scenario& s, const Scenario& before)
+{
+    if (s.workload != before.workload) {
+        s.stop = defaultStop(s.workload);
+    }
+}
+
+std::string backboneChoiceLabel(const std::string& backbone)
+{
+    return backbone.empty() ? GOSSIP_TEXT("none (from scratch)") : backboneLabel(backbone);
+}
+
+Condition hasPartition(PartitionKind kind)
+{
+    return [kind](const Scenario& s) { return s.dataset.partition.kind == kind; };
+}
+
+void addPartitionKeys(const Rows& rows)
+{
+    rows.choice("dataset.partition.kind", GOSSIP_MEMBER(dataset.partition.kind))
+        .texts(
+            GOSSIP_TEXT("Data distribution"),
+            GOSSIP_TEXT(
+                "How the training data is distributed across workers. IID gives every worker the same mix of classes; "
+                "non-IID gives each worker mostly or only some classes. With sites, each site keeps its own data."))
+        .labels({{"iid", GOSSIP_TEXT("IID (uniform)")},
+                 {"dirichlet", GOSSIP_TEXT("non-IID (Dirichlet)")},
+                 {"shards", GOSSIP_TEXT("non-IID (shards)")},
+                 {"labels", GOSSIP_TEXT("non-IID (few classes each)")},
+                 {"quantity", GOSSIP_TEXT("quantity skew")},
+                 {"groups", GOSSIP_TEXT("classes by site")},
+                 {"sites", GOSSIP_TEXT("by site of origin")}})
+        .reported(Reported::always);
+    rows.number("dataset.partition.alpha", GOSSIP_MEMBER(dataset.partition.alpha), 0.001, 1e6)
+        .texts(GOSSIP_TEXT("Skew (Dirichlet α)"),
+               GOSSIP_TEXT("Concentration of the Dirichlet distribution. Smaller values are more skewed: 10 is nearly "
+                           "IID and 0.1 is strongly non-IID."))
+        .onlyIf(hasPartition(PartitionKind::dirichlet));
+    rows.number("dataset.partition.shards_per_worker", GOSSIP_MEMBER(dataset.partition.shardsPerWorker), 1, 1000)
+        .texts(
+            GOSSIP_TEXT("Shards per worker"),
+            GOSSIP_TEXT("The samples are sorted by class and cut into shards, and each worker gets this many shards."))
+        .onlyIf(hasPartition(PartitionKind::shards));
+    rows.number("dataset.partition.labels_per_worker", GOSSIP_MEMBER(dataset.partition.labelsPerWorker), 1, 1000)
+        .texts(GOSSIP_TEXT("Classes per worker"), GOSSIP_TEXT("Number of classes in each worker's training data."))
+        .onlyIf(hasPartition(PartitionKind::labels));
+    rows.number("dataset.partition.exponent", GOSSIP_MEMBER(dataset.partition.exponent), 0, 10)
+        .texts(GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to "
+                                                         "1 / (k + 1) raised to this power. 0 gives equal shares."))
+        .onlyIf(hasPartition(PartitionKind::quantity));
+    rows.value("dataset.partition.classes", GOSSIP_MEMBER(dataset.partition.classes),
+               groupsFormat(indicesFormat(kMaxLabel)))
+        .texts(GOSSIP_TEXT("Classes per site"),
+               GOSSIP_TEXT("The classes at each site, numbered from 0. Example: A: 0-4; B: 5-9."))
+        .enteredAs(Entry::groups)
+        .onlyIf(hasPartition(PartitionKind::groups));
+}
+
+void addSurfaceKeys(const Rows& rows)
+{
+    rows.number("dataset.surface.count", GOSSIP_MEMBER(dataset.surface.count), 100, 100000)
+        .texts(GOSSIP_TEXT("Surface: images"),
+               GOSSIP_TEXT(
+                   "Number of images generated for the synthetic surface dataset. One fifth is used for testing."));
+    rows.number("dataset.surface.plants", GOSSIP_MEMBER(dataset.surface.sites), 1, 3)
+        .texts(
+            GOSSIP_TEXT("Surface: sites"),
+            GOSSIP_TEXT(
+                "Number of sites in the surface dataset. Each has its own lighting and mostly its own defect types."));
+    rows.number("dataset.surface.noise", GOSSIP_MEMBER(dataset.surface.noise), 0, 0.5)
+        .texts(GOSSIP_TEXT("Surface: camera noise"),
+               GOSSIP_TEXT(
+                   "Standard deviation of the camera noise in the surface dataset, as a fraction of full brightness."));
+    rows.number("dataset.surface.imbalance", GOSSIP_MEMBER(dataset.surface.imbalance), 0.1, 1000)
+        .texts(GOSSIP_TEXT("Surface: good parts per defect"),
+               GOSSIP_TEXT("Number of good images per defective image in the surface dataset."));
 }
 
 }  // namespace
 
-void addRunKeys(Keys& keys)
+void addGeneralKeys(const Rows& rows)
 {
-    const Key version = compoundKey(
-        "schema_version", [](const Scenario&) { return Json(kSchemaVersion); },
-        [](const Json& json, Scenario&) -> Result<void> {
-            GOSSIP_TRY(readInteger(json, "schema_version", kSchemaVersion, kSchemaVersion));
-            return {};
-        });
-    keys.push_back(asScalarKey(
-        version, FieldInfo::Type::integer, {kSchemaVersion, kSchemaVersion},
-        {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format. This program reads version 1.")}));
-
-    const Key name = formatKey(
-        "name", textOf(1, 100).checkedBy(requireFolderName), [](auto& s) -> auto& { return s.name; });
-    keys.push_back(asScalarKey(
-        name, FieldInfo::Type::text, {1, 100},
-        {GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario, also used to name the run folder.")}));
-    keys.push_back(formatKey(
-        "title", textsFormat(200, LineMode::singleLine).omittedIfEmpty(), [](auto& s) -> auto& { return s.title; }));
-    keys.push_back(formatKey(
-        "description", textsFormat(2000, LineMode::multiLine).omittedIfEmpty(),
-        [](auto& s) -> auto& { return s.description; }));
-    keys.push_back(valueKey(
-        "seed", {0, kMaxSafeInteger},
-        {GOSSIP_TEXT("Seed"),
-         GOSSIP_TEXT("Random seed. The same seed gives the same initial model, data distribution and mini-batches.")},
-        [](auto& s) -> auto& { return s.seed; }));
-    keys.push_back(enumKey(
-        "workload",
-        {GOSSIP_TEXT("Workload"),
-         GOSSIP_TEXT("What the workers compute: model training, averaging (each worker holds a vector and only "
-                     "exchanges it) or a random walk (averaging with random noise added at every step).")},
-        [](auto& s) -> auto& { return s.workload; }));
-    keys.push_back(valueKey(
-        "workload_options.dimension", {1, 1e6},
-        {GOSSIP_TEXT("Vector dimension"),
-         GOSSIP_TEXT("Length of each worker's vector in the averaging and random-walk workloads.")},
-        [](auto& s) -> auto& { return s.dimension; }));
-    keys.push_back(startValuesKey());
+    rows.custom("schema_version", readSchemaVersion, [](const Scenario&) { return Json(kSchemaVersion); })
+        .takes(Type::integer, kSchemaVersion, kSchemaVersion)
+        .texts(GOSSIP_TEXT("Format version"),
+               GOSSIP_TEXT("Version of the scenario format. This program reads version 1."))
+        .reported(Reported::never);
+    rows.value("name", GOSSIP_MEMBER(name), textOf(1, kMaxNameLength).checkedBy(requireFolderName))
+        .takes(Type::text, 1, kMaxNameLength)
+        .texts(GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario, also used to name the run folder."))
+        .reported(Reported::never);
+    rows.value("title", GOSSIP_MEMBER(title), textsFormat(200, LineMode::singleLine));
+    rows.value("description", GOSSIP_MEMBER(description), textsFormat(2000, LineMode::multiLine));
+    rows.number("seed", GOSSIP_MEMBER(seed), 0, kMaxSafeInteger)
+        .texts(
+            GOSSIP_TEXT("Seed"),
+            GOSSIP_TEXT("Random seed. The same seed gives the same initial model, data distribution and mini-batches."))
+        .reported(Reported::always);
+    rows.choice("workload", GOSSIP_MEMBER(workload))
+        .texts(GOSSIP_TEXT("Workload"),
+               GOSSIP_TEXT("What the workers compute: model training, averaging (each worker holds a vector and only "
+                           "exchanges it) or a random walk (averaging with random noise added at every step)."))
+        .labels({{"training", GOSSIP_TEXT("model training")},
+                 {"averaging", GOSSIP_TEXT("averaging (no data)")},
+                 {"random-walk", GOSSIP_TEXT("random walk (no data)")}})
+        .afterEdit(adaptStopToWorkload);
+    rows.number("workload_options.dimension", GOSSIP_MEMBER(dimension), 1, 1e6)
+        .texts(GOSSIP_TEXT("Vector dimension"),
+               GOSSIP_TEXT("Length of each worker's vector in the averaging and random-walk workloads."))
+        .onlyIf([](const Scenario& s) { return !trainsModel(s); });
+    rows.custom("workload_options.start", readStartValues, writeStartValues)
+        .takes(allEnumNames<StartPattern>())
+        .texts(GOSSIP_TEXT("Initial values"),
+               GOSSIP_TEXT("Initial values for averaging: random, spike (the first worker has 100 and all others 0), "
+                           "camps (two clusters, at 0 and 100) or ramp (evenly spaced from 0 to 100). A scenario file "
+                           "can also list one value per worker."))
+        .labels({{"random", GOSSIP_TEXT("random")},
+                 {"spike", GOSSIP_TEXT("spike")},
+                 {"camps", GOSSIP_TEXT("two clusters")},
+                 {"ramp", GOSSIP_TEXT("ramp")}})
+        .onlyIf([](const Scenario& s) { return s.workload == Workload::averaging; });
 }
 
-void addDatasetKeys(Keys& keys)
+void addDatasetKeys(const Rows& rows)
 {
-    keys.push_back(textKey(
-        "dataset.id", {1, 100}, {GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on.")},
-        [](auto& s) -> auto& { return s.dataset.id; }));
-    keys.push_back(asFilePathKey(textKey(
-        "dataset.path", {0, 4096},
-        {GOSSIP_TEXT("Your data"),
-         GOSSIP_TEXT("Path to your data, relative to the scenario file: a folder or archive (zip, tar) with one "
-                     "subfolder of images per class, an image list or table (CSV, .xlsx), or dataset files (IDX, "
-                     "CIFAR-10). Leave it empty to use the built-in dataset.")},
-        [](auto& s) -> auto& { return s.dataset.path; })));
-    keys.push_back(valueKey(
-        "dataset.train_limit", {0, 1e8},
-        {GOSSIP_TEXT("Training sample limit"), GOSSIP_TEXT("Maximum number of training samples to use. 0 uses all.")},
-        [](auto& s) -> auto& { return s.dataset.trainLimit; }));
-    keys.push_back(valueKey(
-        "dataset.test_limit", {0, 1e8},
-        {GOSSIP_TEXT("Test sample limit"), GOSSIP_TEXT("Maximum number of test samples to use. 0 uses all.")},
-        [](auto& s) -> auto& { return s.dataset.testLimit; }));
-    addPartitionKeys(keys);
-    keys.push_back(labelNoiseKey());
-    addImportKeys(keys);
+    rows.text("dataset.id", GOSSIP_MEMBER(dataset.id), 1, 100)
+        .texts(GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on."))
+        .onlyIf([](const Scenario& s) { return !hasUserData(s); })
+        .reported(Reported::always);
+    rows.text("dataset.path", GOSSIP_MEMBER(dataset.path), 0, 4096)
+        .texts(GOSSIP_TEXT("Your data"),
+               GOSSIP_TEXT("Path to your data, relative to the scenario file: a folder or archive (zip, tar) with one "
+                           "subfolder of images per class, an image list or table (CSV, .xlsx), or dataset files (IDX, "
+                           "CIFAR-10). Leave it empty to use the built-in dataset."))
+        .enteredAs(Entry::filePath)
+        .reported(Reported::never);
+    rows.number("dataset.train_limit", GOSSIP_MEMBER(dataset.trainLimit), 0, 1e8)
+        .texts(GOSSIP_TEXT("Training sample limit"),
+               GOSSIP_TEXT("Maximum number of training samples to use. 0 uses all."));
+    rows.number("dataset.test_limit", GOSSIP_MEMBER(dataset.testLimit), 0, 1e8)
+        .texts(GOSSIP_TEXT("Test sample limit"), GOSSIP_TEXT("Maximum number of test samples to use. 0 uses all."));
+    addPartitionKeys(rows);
+    rows.custom("dataset.label_noise", readLabelNoise, writeLabelNoise)
+        .takes(Type::number, 0, 1)
+        .texts(GOSSIP_TEXT("Label noise"),
+               GOSSIP_TEXT("Fraction of training samples whose label is replaced with a random wrong class. To set it "
+                           "per worker, use indices starting from 0: {\"3\": 0.4}."))
+        .percent();
+    addImportKeys(rows);
+    addSurfaceKeys(
+        rows.onlyIf([](const Scenario& s) { return !hasUserData(s) && s.dataset.id.starts_with("surface"); }));
 }
 
-void addModelKeys(Keys& keys)
+void addModelKeys(const Rows& rows)
 {
-    Key id = stringChoiceKey(
-        "model.id", idsOf(models()), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The neural network that each worker trains.")},
-        [](const Scenario& s) { return s.model.id; },
-        [](Scenario& s, const std::string& choice) {
-            s.model.id = choice;
-            s.model.layers.clear();
-        });
-    id.write = [](const Scenario& s) { return s.model.layers.empty() ? Json(s.model.id) : omitted(); };
-    keys.push_back(id);
-    keys.push_back(compoundKey(
-        "model.layers", [](const Scenario& s) { return layersFormat().write(s.model.layers); },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            const Result<std::vector<LayerSpec>> layers = layersFormat().read(json, "model.layers");
-            GOSSIP_TRY(layers);
-            s.model.id.clear();
-            s.model.layers = *layers;
-            return {};
-        }));
-    Key backbone = textKey(
-        "model.backbone", {0, 4096},
-        {GOSSIP_TEXT("Pretrained backbone"),
-         GOSSIP_TEXT(
-             "A frozen network that turns each image into features: resnet18, or the path of a safetensors file "
-             "with a ResNet-18. The workers then train and exchange only the model on top of it, the head.")},
-        [](auto& s) -> auto& { return s.model.backbone; });
-    backbone.write = [](const Scenario& s) { return s.model.backbone.empty() ? omitted() : Json(s.model.backbone); };
-    keys.push_back(backbone);
-    keys.push_back(asFilePathKey(textKey(
-        "model.init", {0, 4096},
-        {GOSSIP_TEXT("Initial weights"),
-         GOSSIP_TEXT(
-             "The weights that all workers start with: a run folder, an exported model (.onnx) or a safetensors "
-             "file, relative to the scenario file. The layers must be the same. Leave it empty to start with "
-             "random weights.")},
-        [](auto& s) -> auto& { return s.model.init; })));
+    rows.choice("model.id", GOSSIP_MEMBER(model.id), idsOf(models()))
+        .texts(GOSSIP_TEXT("Model"), GOSSIP_TEXT("The neural network that each worker trains."))
+        .labels({{"softmax", GOSSIP_TEXT("softmax regression")},
+                 {"mlp", GOSSIP_TEXT("MLP (256, 128)")},
+                 {"lenet5", GOSSIP_TEXT("LeNet-5")},
+                 {"easgd-cnn", GOSSIP_TEXT("EASGD-CNN (7 layers, slower)")},
+                 {"small-cnn", GOSSIP_TEXT("small CNN (any image size)")},
+                 {"compact-cnn", GOSSIP_TEXT("compact CNN (for your images)")},
+                 {"resnet20", GOSSIP_TEXT("ResNet-20 (slow)")}})
+        .omittedIf([](const Scenario& s) { return !s.model.layers.empty(); })
+        .afterEdit([](Scenario& s, const Scenario&) { s.model.layers.clear(); })
+        .reported(Reported::always);
+    rows.custom("model.layers", readModelLayers, [](const Scenario& s) { return layersFormat().write(s.model.layers); })
+        .texts(GOSSIP_TEXT("Model layers"));
+    rows.text("model.backbone", GOSSIP_MEMBER(model.backbone), 0, 4096)
+        .texts(GOSSIP_TEXT("Pretrained backbone"),
+               GOSSIP_TEXT(
+                   "A frozen network that turns each image into features: resnet18, or the path of a safetensors file "
+                   "with a ResNet-18. The workers then train and exchange only the model on top of it, the head."))
+        .omittedIf([](const Scenario& s) { return s.model.backbone.empty(); })
+        .labelOf = backboneChoiceLabel;
+    rows.text("model.init", GOSSIP_MEMBER(model.init), 0, 4096)
+        .texts(GOSSIP_TEXT("Initial weights"),
+               GOSSIP_TEXT("The weights that all workers start with: a run folder, an exported model (.onnx) or a "
+                           "safetensors file, relative to the scenario file. The layers must be the same. Leave it "
+                           "empty to start with random weights."))
+        .enteredAs(Entry::filePath);
 }
 
 }  // namespace gossip::scenario

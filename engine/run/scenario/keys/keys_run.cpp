@@ -1,230 +1,248 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/catalog.h"
-#include "engine/exchange/topology/topology_catalog.h"
+#include "engine/core/philox.h"
 #include "engine/run/scenario/keys/compound_values.h"
-#include "engine/run/scenario/keys/keys.h"
-#include "engine/run/scenario/protocol_overrides.h"
+#include "engine/run/scenario/keys/rows.h"
+#include "engine/run/scenario/scenario_validation.h"
+#include "engine/run/scenario/worker_count.h"
+
+#include <algorithm>
+#include <cmath>
 
 namespace gossip::scenario {
 
 namespace {
 
-/// Creates the key for the `protocol` section itself. Everything in it other than `id` and `timeout_s` is a parameter
-/// of the protocol.
-Key protocolParametersKey()
+constexpr double kMinSpeed = 0.01;
+constexpr double kMaxSpeed = 100.0;
+constexpr double kMaxStepMs = 60000;
+
+double maxWorkerCount(const Scenario& s)
 {
-    return compoundKey(
-        "protocol",
-        [](const Scenario& s) {
-            Json json(s.protocol.parameters);  // Keeps unknown parameters, so that the reader rejects them.
-            for (const ParameterInfo& info : findProtocol(s.protocol.id)->parameters) {
-                if (const auto set = s.protocol.parameters.find(info.key); set != s.protocol.parameters.end()) {
-                    json[info.key] = writeParameter(set->second, info);
-                }
-            }
-            return json;
-        },
-        [](const Json& json, Scenario& s) -> Result<void> {
-            GOSSIP_TRY(requireObject(json, "protocol"));
-            const Result<std::map<std::string, double>> parameters =
-                readParameters(json, "protocol", {"id", "timeout_s"}, findProtocol(s.protocol.id)->parameters);
-            GOSSIP_TRY(parameters);
-            s.protocol.parameters = *parameters;
-            return {};
-        });
+    return trainsModel(s) ? kMaxTrainingWorkers : kMaxWorkers;
 }
 
-/// Creates the key for the rest of the `topology` section besides `id`: the topology's parameters and its list of
-/// edges.
-Key topologyParametersKey()
+Result<void> readWorkerCount(const Json& json, const std::string& path, Scenario& s)
 {
-    const auto formatFor = [](const Scenario& s) {
-        const auto read = [id = s.topology.id](const Json& json, const std::string&) { return readTopology(json, id); };
-        return ValueFormat<TopologySpec>{read, writeTopology};
+    return store(numberIn<int>(1, maxWorkerCount(s)).read(json, path), s.workers.count);
+}
+
+Result<void> drawLognormalSpeeds(const Json& json, const std::string& path, Scenario& s)
+{
+    GOSSIP_TRY(requireObject(json, path, {"kind", "sigma"}));
+    if (json.value("kind", Json()) != Json("lognormal")) {
+        return notAllowed(pathTo(path, "kind"), json.value("kind", Json()), {"lognormal"});
+    }
+    const Result<double> sigma = readNumber(json.value("sigma", Json()), pathTo(path, "sigma"), 0.0, 2.0);
+    GOSSIP_TRY(sigma);
+    for (int worker = 0; worker < s.workers.count; ++worker) {
+        RandomStream random(s.seed, RandomPurpose::speed, static_cast<std::uint32_t>(worker));
+        s.workers.speed.push_back(std::clamp(std::exp(*sigma * random.normal()), kMinSpeed, kMaxSpeed));
+    }
+    return {};
+}
+
+/// Speeds are one number for all workers, a list with one number per worker, or {"kind": "lognormal", "sigma": …},
+/// which draws them from the seed with median 1.
+Result<void> readSpeeds(const Json& json, const std::string& path, Scenario& s)
+{
+    const auto workers = std::size_t(s.workers.count);
+    s.workers.speed.clear();
+    if (json.is_object()) {
+        return drawLognormalSpeeds(json, path, s);
+    }
+    if (!json.is_array()) {
+        const Result<double> all = readNumber(json, path, kMinSpeed, kMaxSpeed);
+        GOSSIP_TRY(all);
+        s.workers.speed.assign(*all == 1.0 ? 0 : workers, *all);
+        return {};
+    }
+    if (json.size() != workers) {
+        return error(
+            GOSSIP_TEXT(
+                "%1: the list has %2 entries for %3 workers; specify one per worker, or a single number for all"),
+            {path, std::to_string(json.size()), std::to_string(workers)});
+    }
+    return store(listOf(numberIn<double>(kMinSpeed, kMaxSpeed), kMaxWorkers).read(json, path), s.workers.speed);
+}
+
+Result<void> readStepTime(const Json& json, const std::string& path, Scenario& s)
+{
+    s.workers.measureStep = json == "measure";
+    return s.workers.measureStep ? Result<void>() : store(readNumber(json, path, 0, kMaxStepMs), s.workers.stepMs);
+}
+
+Result<void> readSites(const Json& json, const std::string& path, Scenario& s)
+{
+    return store(groupsFormat(indicesFormat(s.workers.count - 1)).read(json, path), s.workers.groups);
+}
+
+Result<void> readFaultSchedule(const Json& json, const std::string& path, Scenario& s)
+{
+    return store(faultsFormat(s.workers).read(json, path), s.faults);
+}
+
+/// Switches the step time to the default of the new clock, unless it was set to a custom value.
+void adaptStepTimeToClock(Scenario& s, const Scenario& before)
+{
+    if (s.clock == before.clock) {
+        return;
+    }
+    WorkersSpec& workers = s.workers;
+    if (workers.measureStep || workers.stepMs == defaultStepMs(before.clock)) {
+        workers.stepMs = defaultStepMs(s.clock);
+    }
+    workers.measureStep = false;
+}
+
+/// Gives each site the classes that it had, or else those that its first worker had. Without this, the sites and their
+/// classes could only be changed together.
+void adaptClassesToSites(Scenario& scenario, const Scenario& before)
+{
+    const Groups& earlier = before.dataset.partition.classes;
+    const auto classesOf = [&](const std::string& site) {
+        return std::ranges::find(earlier, site, &Groups::value_type::first);
     };
-    return dependentKey(
-        "topology", formatFor, [](auto& s) -> auto& { return s.topology; });
-}
-
-Key bandwidthKey()
-{
-    const Key key = formatKey<double>(
-        "network.bandwidth_mbps", {readBandwidth}, [](auto& s) -> auto& { return s.network.bandwidthMbps; });
-    return asScalarKey(key, FieldInfo::Type::number, {0, 1e6},
-                       {GOSSIP_TEXT("Bandwidth"),
-                        GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."),
-                        GOSSIP_TEXT("Mbit/s")});
-}
-
-/// Creates the key `network.delivery`. A value that equals the protocol's default is stored as
-/// Delivery::protocolDefault, so that switching to another protocol selects that protocol's default.
-Key deliveryKey()
-{
-    return stringChoiceKey(
-        "network.delivery", {"best-effort", "reliable"},
-        {GOSSIP_TEXT("Delivery"),
-         GOSSIP_TEXT(
-             "What happens to a lost message: best-effort drops it, and reliable retransmits it until it arrives.")},
-        [](const Scenario& s) { return isReliable(s.network.delivery, s.protocol) ? "reliable" : "best-effort"; },
-        [](Scenario& s, const std::string& choice) {
-            const Delivery wanted = choice == "reliable" ? Delivery::reliable : Delivery::bestEffort;
-            const bool isDefault = isReliable(wanted, s.protocol) == isReliable(Delivery::protocolDefault, s.protocol);
-            s.network.delivery = isDefault ? Delivery::protocolDefault : wanted;
-        });
-}
-
-Key timeoutKey()
-{
-    const std::string path = "protocol.timeout_s";
-    Key key = compoundKey(
-        path, [](const Scenario& s) { return Json(effectiveTimeout(s.protocol)); },
-        [path](const Json& json, Scenario& s) -> Result<void> {
-            const Result<double> seconds = readNumber(json, path, 0, 3600);
-            GOSSIP_TRY(seconds);
-            s.protocol.timeoutS.reset();
-            if (*seconds != effectiveTimeout(s.protocol)) {
-                s.protocol.timeoutS = *seconds;
+    Groups& classes = scenario.dataset.partition.classes;
+    classes.clear();
+    for (const auto& [site, members] : scenario.workers.groups) {
+        auto held = classesOf(site);
+        for (const auto& [earlierSite, earlierMembers] : before.workers.groups) {
+            if (held == earlier.end() && std::ranges::count(earlierMembers, members.front()) > 0) {
+                held = classesOf(earlierSite);
             }
-            return {};
-        });
-    return asScalarKey(
-        key, FieldInfo::Type::number, {0, 3600},
-        {GOSSIP_TEXT("Timeout"),
-         GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely."), "s"});
+        }
+        if (held != earlier.end()) {
+            classes.emplace_back(site, held->second);
+        }
+    }
 }
 
-void addStopKeys(Keys& keys)
+void addStopKeys(const Rows& rows)
 {
-    keys.push_back(valueKey(
-        "stop.epochs", {0, 1e6},
-        {GOSSIP_TEXT("Epoch limit"),
-         GOSSIP_TEXT("Stops the run after this many passes over the training set, counted across all workers. 0 means "
-                     "no limit."),
-         GOSSIP_TEXT("epochs")},
-        [](auto& s) -> auto& { return s.stop.epochs; }));
-    keys.push_back(valueKey(
-        "stop.seconds", {0, 1e7},
-        {GOSSIP_TEXT("Duration"),
-         GOSSIP_TEXT("Stops the run after this many seconds, not counting pauses. 0 means no limit."), "s"},
-        [](auto& s) -> auto& { return s.stop.seconds; }));
-    keys.push_back(valueKey(
-        "stop.steps", {0, 1e12},
-        {GOSSIP_TEXT("Training steps"),
-         GOSSIP_TEXT("Stops the run after this many steps, counted across all workers. 0 means no limit."),
-         GOSSIP_TEXT("steps")},
-        [](auto& s) -> auto& { return s.stop.steps; }));
-    keys.push_back(valueKey(
-        "stop.target_accuracy", {0, 1},
-        {GOSSIP_TEXT("Stop at accuracy"),
-         GOSSIP_TEXT("Stops the run when two consecutive evaluations reach this accuracy. 0 turns this off.")},
-        [](auto& s) -> auto& { return s.stop.targetAccuracy; }));
+    rows.number("stop.epochs", GOSSIP_MEMBER(stop.epochs), 0, 1e6)
+        .texts(GOSSIP_TEXT("Epoch limit"),
+               GOSSIP_TEXT("Stops the run after this many passes over the training set, counted across all workers. 0 "
+                           "means no limit."),
+               GOSSIP_TEXT("epochs"))
+        .onlyIf(trainsModel)
+        .reported(Reported::always);
+    rows.number("stop.seconds", GOSSIP_MEMBER(stop.seconds), 0, 1e7)
+        .texts(GOSSIP_TEXT("Duration"),
+               GOSSIP_TEXT("Stops the run after this many seconds, not counting pauses. 0 means no limit."), "s");
+    rows.number("stop.steps", GOSSIP_MEMBER(stop.steps), 0, 1e12)
+        .texts(GOSSIP_TEXT("Training steps"),
+               GOSSIP_TEXT("Stops the run after this many steps, counted across all workers. 0 means no limit."),
+               GOSSIP_TEXT("steps"));
+    rows.number("stop.target_accuracy", GOSSIP_MEMBER(stop.targetAccuracy), 0, 1)
+        .texts(GOSSIP_TEXT("Stop at accuracy"),
+               GOSSIP_TEXT("Stops the run when two consecutive evaluations reach this accuracy. 0 turns this off."))
+        .percent()
+        .onlyIf(trainsModel);
 }
 
-void addEvaluationKeys(Keys& keys)
+void addEvaluationKeys(const Rows& rows)
 {
-    keys.push_back(valueKey(
-        "recording.every_s", {0.05, 3600},
-        {GOSSIP_TEXT("Recording interval"), GOSSIP_TEXT("Time between two recorded rows of metrics."), "s"},
-        [](auto& s) -> auto& { return s.recordingEveryS; }));
-    keys.push_back(valueKey(
-        "evaluation.every_s", {0, 3600},
-        {GOSSIP_TEXT("Evaluation interval"),
-         GOSSIP_TEXT("Time between two evaluations of the models on the test set. 0 fits it to the length of the run."),
-         "s"},
-        [](auto& s) -> auto& { return s.evaluation.everyS; }));
-    keys.push_back(valueKey(
-        "evaluation.samples", {0, 1e8},
-        {GOSSIP_TEXT("Test samples"), GOSSIP_TEXT("Number of test samples on which the models are evaluated during the "
-                                                  "run. 0 uses all, as the final evaluation does.")},
-        [](auto& s) -> auto& { return s.evaluation.samples; }));
-    keys.push_back(valueKey(
-        "evaluation.goal", {0, 1},
-        {GOSSIP_TEXT("Target accuracy"),
-         GOSSIP_TEXT("The accuracy that time to target is measured against. It counts as reached once two consecutive "
-                     "evaluations meet it, and does not stop the run.")},
-        [](auto& s) -> auto& { return s.evaluation.goal; }));
-    keys.push_back(enumKey(
-        "evaluation.metric",
-        {GOSSIP_TEXT("Evaluation metric"),
-         GOSSIP_TEXT("Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the mean "
-                     "recall over the classes, so rare classes count as much as frequent ones.")},
-        [](auto& s) -> auto& { return s.evaluation.metric; }));
-    keys.push_back(valueKey(
-        "checkpoint.every_s", {0, 86400},
-        {GOSSIP_TEXT("Checkpoint interval"),
-         GOSSIP_TEXT("Wall-clock time between checkpoints, from which an interrupted run can be resumed. 0 saves one "
-                     "only at the end."),
-         "s"},
-        [](auto& s) -> auto& { return s.checkpointEveryS; }));
+    rows.number("recording.every_s", GOSSIP_MEMBER(recordingEveryS), 0.05, 3600)
+        .texts(GOSSIP_TEXT("Recording interval"), GOSSIP_TEXT("Time between two recorded rows of metrics."), "s")
+        .reported(Reported::never);
+    rows.number("evaluation.every_s", GOSSIP_MEMBER(evaluation.everyS), 0, 3600)
+        .texts(GOSSIP_TEXT("Evaluation interval"),
+               GOSSIP_TEXT(
+                   "Time between two evaluations of the models on the test set. 0 fits it to the length of the run."),
+               "s");
+    rows.number("evaluation.samples", GOSSIP_MEMBER(evaluation.samples), 0, 1e8)
+        .texts(GOSSIP_TEXT("Test samples"), GOSSIP_TEXT("Number of test samples on which the models are evaluated "
+                                                        "during the run. 0 uses all, as the final evaluation does."))
+        .onlyIf(trainsModel);
+    rows.number("evaluation.goal", GOSSIP_MEMBER(evaluation.goal), 0, 1)
+        .texts(GOSSIP_TEXT("Target accuracy"),
+               GOSSIP_TEXT("The accuracy that time to target is measured against. It counts as reached once two "
+                           "consecutive evaluations meet it, and does not stop the run."))
+        .percent()
+        .onlyIf(trainsModel);
+    rows.choice("evaluation.metric", GOSSIP_MEMBER(evaluation.metric))
+        .texts(GOSSIP_TEXT("Evaluation metric"),
+               GOSSIP_TEXT("Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the "
+                           "mean recall over the classes, so rare classes count as much as frequent ones."))
+        .labels({{"accuracy", GOSSIP_TEXT("accuracy")}, {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")}})
+        .onlyIf(trainsModel);
+    rows.number("checkpoint.every_s", GOSSIP_MEMBER(checkpointEveryS), 0, 86400)
+        .texts(GOSSIP_TEXT("Checkpoint interval"),
+               GOSSIP_TEXT("Wall-clock time between checkpoints, from which an interrupted run can be resumed. 0 saves "
+                           "one only at the end."),
+               "s")
+        .reported(Reported::never);
+}
+
+void addNodesKeys(const Rows& rows)
+{
+    const Condition isUnused = [](const Scenario& s) {
+        return s.clock != Clock::distributed && s.nodes == NodesSpec();
+    };
+    rows.value("nodes.hosts", GOSSIP_MEMBER(nodes.hosts), groupsFormat(nodesFormat(kMaxWorkers - 1)))
+        .omittedIf(isUnused);
+    rows.number("nodes.min_peers", GOSSIP_MEMBER(nodes.minPeers), 0, kMaxMembers).omittedIf(isUnused);
+    rows.number("nodes.heartbeat_ms", GOSSIP_MEMBER(nodes.heartbeatMs), 20, 10000).omittedIf(isUnused);
+    rows.number("nodes.silent_s", GOSSIP_MEMBER(nodes.silentS), 2, 600).omittedIf(isUnused);
+    rows.number("nodes.dead_after_s", GOSSIP_MEMBER(nodes.deadAfterS), 2, 86400).omittedIf(isUnused);
+    rows.number("nodes.inbox_models", GOSSIP_MEMBER(nodes.inboxModels), 1, kMaxMembers).omittedIf(isUnused);
+    rows.choice("nodes.evaluation", GOSSIP_MEMBER(nodes.evaluation)).omittedIf(isUnused);
 }
 
 }  // namespace
 
-void addCommunicationKeys(Keys& keys)
+void addWorkersKeys(const Rows& rows)
 {
-    keys.push_back(stringChoiceKey(
-        "protocol.id", idsOf(protocols()),
-        {GOSSIP_TEXT("Protocol"), GOSSIP_TEXT("The algorithm by which workers exchange and combine their models.")},
-        [](const Scenario& s) { return s.protocol.id; },
-        [](Scenario& s, const std::string& id) { s.protocol.id = id; }));
-    keys.push_back(timeoutKey());
-    keys.push_back(protocolParametersKey());
-    keys.push_back(formatKey(
-        "protocol_overrides", ValueFormat<ProtocolOverrides>{readOverrides, writeOverrides},
-        [](auto& s) -> auto& { return s.protocolOverrides; }));
-    keys.push_back(stringChoiceKey(
-        "topology.id", idsOf(topologies()),
-        {GOSSIP_TEXT("Topology"), GOSSIP_TEXT("The communication graph: which workers can send to which.")},
-        [](const Scenario& s) { return s.topology.id; },
-        [](Scenario& s, const std::string& id) { s.topology.id = id; }));
-    keys.push_back(topologyParametersKey());
-    keys.push_back(formatKey(
-        "topology_changes", topologyChangesFormat(), [](auto& s) -> auto& { return s.topologyChanges; }));
-    keys.push_back(valueKey(
-        "network.latency_ms", {0, 60000},
-        {GOSSIP_TEXT("Latency"), GOSSIP_TEXT("Minimum one-way delay of each message."), "ms"},
-        [](auto& s) -> auto& { return s.network.latencyMs; }));
-    keys.push_back(valueKey(
-        "network.jitter_ms", {0, 60000},
-        {GOSSIP_TEXT("Jitter"),
-         GOSSIP_TEXT("Random extra delay of each message. It is half-normal, with a mean of 0.8 and a standard "
-                     "deviation of 0.6 times this value."),
-         "ms"},
-        [](auto& s) -> auto& { return s.network.jitterMs; }));
-    keys.push_back(bandwidthKey());
-    keys.push_back(valueKey(
-        "network.loss", {0, 1},
-        {GOSSIP_TEXT("Message loss"), GOSSIP_TEXT("Fraction of messages that are lost in transit.")},
-        [](auto& s) -> auto& { return s.network.loss; }));
-    keys.push_back(deliveryKey());
-    keys.push_back(enumKey(
-        "network.compression",
-        {GOSSIP_TEXT("Compression"),
-         GOSSIP_TEXT("Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 about "
-                     "8. Training with All-reduce SGD is never compressed.")},
-        [](auto& s) -> auto& { return s.network.compression; }));
-    keys.push_back(valueKey(
-        "network.server_ms", {0, 60000},
-        {GOSSIP_TEXT("Server processing time"),
-         GOSSIP_TEXT("Time that the server of a server-based protocol spends on each message. It handles one message "
-                     "at a time."),
-         "ms"},
-        [](auto& s) -> auto& { return s.network.serverMs; }));
+    rows.custom("workers.count", readWorkerCount, [](const Scenario& s) { return Json(s.workers.count); })
+        .takes(Type::integer, 1, kMaxWorkers)
+        .texts(GOSSIP_TEXT("Workers"),
+               GOSSIP_TEXT("Number of workers. Each trains its own copy of the model on its own share of the data."))
+        .afterEdit([](Scenario& s, const Scenario& before) { adaptToWorkerCount(s, before.workers.count); })
+        .reported(Reported::always)
+        .maximumIn = maxWorkerCount;
+    rows.custom("workers.speed", readSpeeds,
+                [](const Scenario& s) { return s.workers.speed.empty() ? Json(1.0) : Json(s.workers.speed); })
+        .texts(GOSSIP_TEXT("Worker speeds"));
+    rows.custom("workers.step_ms", readStepTime,
+                [](const Scenario& s) { return s.workers.measureStep ? Json("measure") : Json(s.workers.stepMs); })
+        .takes(Type::number, 0, kMaxStepMs)
+        .texts(GOSSIP_TEXT("Step time"),
+               GOSSIP_TEXT("In simulated time, the duration of one training step. In real time, the minimum time "
+                           "between a worker's steps; 0 runs at full speed."),
+               "ms")
+        .reported(Reported::always);
+    rows.number("workers.step_jitter", GOSSIP_MEMBER(workers.stepJitter), 0, 2)
+        .texts(GOSSIP_TEXT("Step time jitter"), GOSSIP_TEXT("In simulated time, the random variation of the step time "
+                                                            "(standard deviation of its logarithm). 0 turns this off."))
+        .onlyIf([](const Scenario& s) { return s.clock == Clock::simulated; });
+    rows.names("workers.names", GOSSIP_MEMBER(workers.names), namesFormat(kMaxWorkers, kMaxNameLength))
+        .texts(GOSSIP_TEXT("Worker names"),
+               GOSSIP_TEXT("One name per worker, separated by commas. Empty: workers are numbered."));
+    rows.custom("workers.groups", readSites,
+                [](const Scenario& s) { return groupsFormat(indicesFormat(kMaxWorkers)).write(s.workers.groups); })
+        .texts(GOSSIP_TEXT("Workers per site"),
+               GOSSIP_TEXT("The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7."))
+        .enteredAs(Entry::groups)
+        .afterEdit(adaptClassesToSites);
 }
 
-void addTimeKeys(Keys& keys)
+void addRunKeys(const Rows& rows)
 {
-    keys.push_back(dependentKey(
-        "faults", [](const Scenario& s) { return faultsFormat(s.workers); },
-        [](auto& s) -> auto& { return s.faults; }));
-    keys.push_back(enumKey(
-        "clock",
-        {GOSSIP_TEXT("Clock"), GOSSIP_TEXT("live uses this PC's real time, and distributed that of several PCs. "
-                                           "simulated uses a computed time, which is "
-                                           "exactly reproducible and can model more workers than this PC has cores.")},
-        [](auto& s) -> auto& { return s.clock; }));
-    addStopKeys(keys);
-    addEvaluationKeys(keys);
+    rows.custom("faults", readFaultSchedule, [](const Scenario& s) { return faultsFormat(s.workers).write(s.faults); })
+        .texts(GOSSIP_TEXT("Scheduled faults"));
+    rows.choice("clock", GOSSIP_MEMBER(clock))
+        .texts(
+            GOSSIP_TEXT("Clock"),
+            GOSSIP_TEXT("live uses this PC's real time, and distributed that of several PCs. simulated uses a computed "
+                        "time, which is exactly reproducible and can model more workers than this PC has cores."))
+        .labels({{"live", GOSSIP_TEXT("real time (this PC)")},
+                 {"simulated", GOSSIP_TEXT("simulated time")},
+                 {"distributed", GOSSIP_TEXT("real time (multiple PCs)")}})
+        .afterEdit(adaptStepTimeToClock)
+        .reported(Reported::never);
+    addStopKeys(rows);
+    addEvaluationKeys(rows);
+    addNodesKeys(rows);
 }
 
 }  // namespace gossip::scenario

@@ -133,13 +133,15 @@ void TestFindings::aDisabledTargetIsNeverReached()
 void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
 {
     Scenario scenario = *checkScenario(Scenario());
-    const double most = effectiveFieldInfo(scenario, "workers.count")->maximum;
+    const auto maxWorkers = [&scenario] {
+        const std::vector<FieldInfo> fields = editableFields(scenario);
+        return std::ranges::find(fields, std::string("workers.count"), &FieldInfo::path)->maximum;
+    };
+    const double most = maxWorkers();
     QVERIFY(setFieldValue(scenario, "workers.count", std::to_string(int(most))));
     QVERIFY(!setFieldValue(scenario, "workers.count", std::to_string(int(most) + 1)));
     scenario.workload = Workload::averaging;
-    QVERIFY(effectiveFieldInfo(scenario, "workers.count")->maximum > most);
-    QVERIFY(!effectiveFieldInfo(scenario, "workers.groups"));
-    QVERIFY(!effectiveFieldInfo(scenario, "nothing"));
+    QVERIFY(maxWorkers() > most);
 }
 
 QTEST_GUILESS_MAIN(TestFindings)

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/topology/topology_catalog.h"
+#include "engine/run/scenario/keys/compound_values.h"
+#include "engine/run/scenario/keys/rows.h"
+#include "engine/run/scenario/protocol_overrides.h"
+
+#include <algorithm>
+
+namespace gossip::scenario {
+
+namespace {
+
+constexpr std::size_t kMaxEdges = 200'000;  // More than fit into a document of the maximum size.
+constexpr std::size_t kMaxTopologyChanges = 100;
+constexpr double kMaxTimeoutS = 3600;
+
+using ParameterValues = std::map<std::string, double>;
+
+/// Reads the parameters of the protocol or topology \p owner from its section. Missing ones get their defaults.
+/// \param allowed  The other keys that the section may contain.
+template <class Info>
+Result<ParameterValues> readParameters(const Json& json, const std::string& section, const Info& owner,
+                                       std::vector<std::string> allowed)
+{
+    ParameterValues values;
+    for (const ParameterInfo& parameter : owner.parameters) {
+        allowed.push_back(parameter.key);
+        double& value = values[parameter.key] = parameter.defaultValue;
+        if (const std::string path = pathTo(section, parameter.key); json.contains(parameter.key)) {
+            GOSSIP_TRY(store(readScalar(json[parameter.key], path, findKey(path, owner.id)->info), value));
+        }
+    }
+    GOSSIP_TRY(requireObject(json, section, allowed));
+    return values;
+}
+
+Result<void> readProtocolSection(const Json& json, const std::string& path, Scenario& s)
+{
+    return store(readParameters(json, path, *findProtocol(s.protocol.id), {"id", "timeout_s"}), s.protocol.parameters);
+}
+
+Json writeProtocolSection(const Scenario& s)
+{
+    Json json = Json::object();
+    for (const auto& [name, value] : s.protocol.parameters) {
+        const Key* key = findKey("protocol." + name, s);
+        json[name] = key != nullptr ? key->write(s) : Json(value);  // The reader rejects an unknown parameter.
+    }
+    return json;
+}
+
+/// The protocol's default is stored as no choice.
+Result<void> readTimeout(const Json& json, const std::string& path, Scenario& s)
+{
+    const Result<double> seconds = readNumber(json, path, 0, kMaxTimeoutS);
+    GOSSIP_TRY(seconds);
+    s.protocol.timeoutS.reset();
+    if (*seconds != effectiveTimeout(s.protocol)) {
+        s.protocol.timeoutS = *seconds;
+    }
+    return {};
+}
+
+std::vector<std::string> deliveryNames()
+{
+    return {"best-effort", "reliable"};
+}
+
+/// The protocol's default is stored as no choice.
+Result<void> readDelivery(const Json& json, const std::string& path, Scenario& s)
+{
+    GOSSIP_TRY(readChoice(json, path, deliveryNames()));
+    const Delivery wanted = json == "reliable" ? Delivery::reliable : Delivery::bestEffort;
+    const bool isDefault = isReliable(wanted, s.protocol) == isReliable(Delivery::protocolDefault, s.protocol);
+    s.network.delivery = isDefault ? Delivery::protocolDefault : wanted;
+    return {};
+}
+
+Json writeDelivery(const Scenario& s)
+{
+    return isReliable(s.network.delivery, s.protocol) ? "reliable" : "best-effort";
+}
+
+Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
+{
+    if (!json.is_array() || json.size() != 2) {
+        return error(GOSSIP_TEXT("%1: %2 is not a link; use [from, to] with two worker indices starting from 0"),
+                     {path, formatForError(json)});
+    }
+    const Result<std::int64_t> from = readInteger(json[0], pathTo(path, 0), 0, kMaxWorkers - 1);
+    GOSSIP_TRY(from);
+    const Result<std::int64_t> to = readInteger(json[1], pathTo(path, 1), 0, kMaxWorkers - 1);
+    GOSSIP_TRY(to);
+    return std::pair(static_cast<int>(*from), static_cast<int>(*to));
+}
+
+ValueFormat<std::vector<std::pair<int, int>>> edgesFormat()
+{
+    return listOf<std::pair<int, int>>({readEdge}, kMaxEdges);
+}
+
+Result<TopologySpec> readTopology(const Json& json, const std::string& path)
+{
+    GOSSIP_TRY(requireObject(json, path));
+    TopologySpec topology;
+    const Result<std::size_t> index =
+        readChoice(json.value("id", Json(topology.id)), pathTo(path, "id"), idsOf(topologies()));
+    GOSSIP_TRY(index);
+    const TopologyInfo& info = topologies()[*index];
+    topology.id = info.id;
+    std::vector<std::string> allowed{"id"};
+    if (info.hasEdgeList) {
+        allowed.emplace_back("edges");
+    }
+    GOSSIP_TRY(store(readParameters(json, path, info, allowed), topology.parameters));
+    GOSSIP_TRY(store(edgesFormat().read(json.value("edges", Json::array()), pathTo(path, "edges")), topology.edges));
+    return topology;
+}
+
+Json writeTopology(const TopologySpec& topology)
+{
+    Json json{{"id", topology.id}};
+    json.update(Json(topology.parameters));
+    if (findTopology(topology.id)->hasEdgeList) {
+        json["edges"] = topology.edges;
+    }
+    return json;
+}
+
+/// A change is a topology with `at_s` in addition to its own keys.
+Result<TopologyChange> readTopologyChange(Json json, const std::string& path)
+{
+    GOSSIP_TRY(requireObject(json, path));
+    const Result<double> atS = readNumber(json["at_s"], pathTo(path, "at_s"), 0.0, kMaxSeconds);
+    GOSSIP_TRY(atS);
+    json.erase("at_s");
+    GOSSIP_TRY(readChoice(json["id"], pathTo(path, "id"), idsOf(topologies())));
+    const Result<TopologySpec> topology = readTopology(json, "topology");
+    if (!topology) {
+        return error(GOSSIP_TEXT("%1: %2"), {path, topology.error().message});
+    }
+    return TopologyChange{*atS, *topology};
+}
+
+Json writeTopologyChange(const TopologyChange& change)
+{
+    Json json{{"at_s", change.atS}};
+    json.update(writeTopology(change.topology));
+    return json;
+}
+
+Result<void> requireChangesInOrder(const std::vector<TopologyChange>& changes, const std::string& path)
+{
+    for (std::size_t i = 1; i < changes.size(); ++i) {
+        GOSSIP_TRY(readNumber(changes[i].atS, pathTo(pathTo(path, i), "at_s"), changes[i - 1].atS, kMaxSeconds));
+    }
+    return {};
+}
+
+void adaptToTopology(Scenario& s, const Scenario& before)
+{
+    if (s.topology.id != before.topology.id) {
+        s.topology.parameters.clear();
+    }
+    const int workers = s.workers.count;
+    if (findTopology(s.topology.id)->hasEdgeList && s.topology.edges.empty() && workers > 1) {
+        for (int worker = 0; worker < workers; ++worker) {
+            s.topology.edges.emplace_back(worker, (worker + 1) % workers);  // An edge list starts as a directed ring.
+        }
+    }
+}
+
+/// Adds a row for each parameter of \p owner, whose values are in the member \p spec.
+template <class Info, class Spec>
+void addParameterKeys(const Rows& rows, const std::string& section, const Info& owner, Spec Scenario::*spec)
+{
+    const ValueLabels variantLabels = {{"none", GOSSIP_TEXT("none")},
+                                       {"int8", GOSSIP_TEXT("8-bit (int8)")},
+                                       {"top-k", GOSSIP_TEXT("top-k sparsification")},
+                                       {"consensus", GOSSIP_TEXT("by consensus distance")},
+                                       {"network", GOSSIP_TEXT("by network capacity")},
+                                       {"schedule", GOSSIP_TEXT("by schedule")},
+                                       {"tokens", GOSSIP_TEXT("by traffic budget (tokens)")},
+                                       {"clip", GOSSIP_TEXT("clipping")},
+                                       {"trimmed", GOSSIP_TEXT("trimmed mean")},
+                                       {"median", GOSSIP_TEXT("median")},
+                                       {"local", GOSSIP_TEXT("per sender (EL-Local)")},
+                                       {"oracle", GOSSIP_TEXT("coordinated (EL-Oracle)")}};
+    Key::Writer variant;
+    for (const ParameterInfo& parameter : owner.parameters) {
+        Key& key = rows.custom(pathTo(section, parameter.key), {}, {})
+                       .takes(parameter.integer ? Type::integer : Type::number, parameter.minimum, parameter.maximum)
+                       .texts(parameter.label.c_str(), parameter.help.c_str(), parameter.unit.c_str());
+        key.owner = owner.id;
+        key.info.isPercent = key.info.path == "protocol.probability";
+        if (!parameter.choices.empty()) {
+            key.takes(parameter.choices).labels(variantLabels);
+        }
+        key.read = [&parameter, spec, field = key.info](const Json& json, const std::string& path, Scenario& s) {
+            return store(readScalar(json, path, field), (s.*spec).parameters[parameter.key]);
+        };
+        key.write = [&parameter, spec, field = key.info](const Scenario& s) {
+            const ParameterValues& values = (s.*spec).parameters;
+            return writeScalar(values.contains(parameter.key) ? values.at(parameter.key) : parameter.defaultValue,
+                               field);
+        };
+        if (variant && !parameter.onlyFor.empty()) {
+            key.onlyIf([variant, wanted = Json(parameter.onlyFor)](const Scenario& s) {
+                return std::count(wanted.begin(), wanted.end(), variant(s)) > 0;
+            });
+        }
+        variant = parameter.choices.empty() ? variant : key.write;
+    }
+}
+
+void addNetworkKeys(const Rows& rows)
+{
+    rows.number("network.latency_ms", GOSSIP_MEMBER(network.latencyMs), 0, 60000)
+        .texts(GOSSIP_TEXT("Latency"), GOSSIP_TEXT("Minimum one-way delay of each message."), "ms")
+        .reported(Reported::always);
+    rows.number("network.jitter_ms", GOSSIP_MEMBER(network.jitterMs), 0, 60000)
+        .texts(GOSSIP_TEXT("Jitter"),
+               GOSSIP_TEXT("Random extra delay of each message. It is half-normal, with a mean of 0.8 and a standard "
+                           "deviation of 0.6 times this value."),
+               "ms");
+    rows.value("network.bandwidth_mbps", GOSSIP_MEMBER(network.bandwidthMbps), {readBandwidth})
+        .takes(Type::number, 0, 1e6)
+        .texts(GOSSIP_TEXT("Bandwidth"),
+               GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."), GOSSIP_TEXT("Mbit/s"))
+        .labels({{"0", GOSSIP_TEXT("unlimited")}})
+        .reported(Reported::always);
+    rows.number("network.loss", GOSSIP_MEMBER(network.loss), 0, 1)
+        .texts(GOSSIP_TEXT("Message loss"), GOSSIP_TEXT("Fraction of messages that are lost in transit."))
+        .percent()
+        .reported(Reported::always);
+    rows.custom("network.delivery", readDelivery, writeDelivery)
+        .takes(deliveryNames())
+        .texts(
+            GOSSIP_TEXT("Delivery"),
+            GOSSIP_TEXT(
+                "What happens to a lost message: best-effort drops it, and reliable retransmits it until it arrives."))
+        .labels({{"best-effort", GOSSIP_TEXT("best-effort")}, {"reliable", GOSSIP_TEXT("reliable (retransmit)")}});
+    rows.choice("network.compression", GOSSIP_MEMBER(network.compression))
+        .texts(GOSSIP_TEXT("Compression"),
+               GOSSIP_TEXT("Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 "
+                           "about 8. Training with All-reduce SGD is never compressed."))
+        .labels({{"none", GOSSIP_TEXT("none")},
+                 {"bf16", GOSSIP_TEXT("16-bit (bf16)")},
+                 {"int8", GOSSIP_TEXT("8-bit (int8)")}});
+    rows.number("network.server_ms", GOSSIP_MEMBER(network.serverMs), 0, 60000)
+        .texts(GOSSIP_TEXT("Server processing time"),
+               GOSSIP_TEXT("Time that the server of a server-based protocol spends on each message. It handles one "
+                           "message at a time."),
+               "ms");
+}
+
+}  // namespace
+
+void addExchangeKeys(const Rows& rows)
+{
+    ValueLabels protocolLabels;
+    for (const ProtocolInfo& protocol : protocols()) {
+        protocolLabels[protocol.id] = protocol.label.c_str();
+    }
+    rows.choice("protocol.id", GOSSIP_MEMBER(protocol.id), idsOf(protocols()))
+        .texts(GOSSIP_TEXT("Protocol"),
+               GOSSIP_TEXT("The algorithm by which workers exchange and combine their models."))
+        .labels(protocolLabels);
+    rows.custom("protocol.timeout_s", readTimeout, [](const Scenario& s) { return Json(effectiveTimeout(s.protocol)); })
+        .takes(Type::number, 0, kMaxTimeoutS)
+        .texts(GOSSIP_TEXT("Timeout"),
+               GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely."),
+               "s")
+        .perProtocol();
+    rows.custom("protocol", readProtocolSection, writeProtocolSection);
+    rows.value("protocol_overrides", GOSSIP_MEMBER(protocolOverrides), {readOverrides, writeOverrides})
+        .onlyIf([](const Scenario& s) { return !s.protocolOverrides.empty(); });
+    rows.choice("topology.id", GOSSIP_MEMBER(topology.id), idsOf(topologies()))
+        .texts(GOSSIP_TEXT("Topology"), GOSSIP_TEXT("The communication graph: which workers can send to which."))
+        .labels({{"complete", GOSSIP_TEXT("fully connected")},
+                 {"ring", GOSSIP_TEXT("ring")},
+                 {"torus", GOSSIP_TEXT("torus")},
+                 {"exponential", GOSSIP_TEXT("exponential graph")},
+                 {"one-peer-exponential", GOSSIP_TEXT("one-peer exponential graph")},
+                 {"star", GOSSIP_TEXT("star")},
+                 {"erdos-renyi", GOSSIP_TEXT("random (Erdős–Rényi)")},
+                 {"small-world", GOSSIP_TEXT("small world")},
+                 {"edges", GOSSIP_TEXT("custom edge list")}})
+        .afterEdit(adaptToTopology)
+        .reported(Reported::always);
+    rows.value("topology", GOSSIP_MEMBER(topology), {readTopology, writeTopology});
+    const auto changes = listOf<TopologyChange>({readTopologyChange, writeTopologyChange}, kMaxTopologyChanges);
+    rows.value("topology_changes", GOSSIP_MEMBER(topologyChanges),
+               changes.checkedBy(requireChangesInOrder).omittedIfEmpty())
+        .texts(GOSSIP_TEXT("Topology changes"));
+    addNetworkKeys(rows);
+}
+
+const Keys& parameterKeys()
+{
+    static const Keys table = [] {
+        Keys all;
+        const Rows rows(all);
+        for (const ProtocolInfo& protocol : protocols()) {
+            addParameterKeys(rows, "protocol", protocol, &Scenario::protocol);
+        }
+        for (const TopologyInfo& topology : topologies()) {
+            addParameterKeys(rows, "topology", topology, &Scenario::topology);
+            if (topology.hasEdgeList) {
+                rows.value("topology.edges", GOSSIP_MEMBER(topology.edges), edgesFormat())
+                    .texts(GOSSIP_TEXT("Links"), GOSSIP_TEXT("Directed links between workers, numbered from 0. "
+                                                             "Example: [0, 1], [1, 0] links two workers both ways."))
+                    .enteredAs(Entry::list)
+                    .owner = topology.id;
+            }
+        }
+        return all;
+    }();
+    return table;
+}
+
+}  // namespace gossip::scenario
