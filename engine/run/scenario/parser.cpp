@@ -4,6 +4,7 @@
 #include "engine/learning/nn/table_data.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/protocol_overrides.h"
+#include "engine/run/scenario/removed_features.h"
 #include "engine/run/scenario/scenario_document.h"
 #include "engine/run/scenario/scenario_validation.h"
 
@@ -20,6 +21,7 @@ Result<Scenario> resolve(Json document)
         return error(GOSSIP_TEXT("The scenario is %1; it must be a JSON object such as {\"schema_version\": 1}"),
                      {formatForError(document)});
     }
+    GOSSIP_TRY(dropRemovedFeatures(document));
     GOSSIP_TRY(checkKeys(document));
     if (findValue(document, "model.id") != nullptr && findValue(document, "model.layers") != nullptr) {
         return error(GOSSIP_TEXT("model: both id and layers are set; use only one of them"));

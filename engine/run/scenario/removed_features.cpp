@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/scenario/removed_features.h"
+
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/scenario/scenario_document.h"
+
+#include <array>
+
+namespace gossip::scenario {
+
+namespace {
+
+constexpr std::array kRemovedLists{"network.matrix", "network.trace", "workers.trace"};  // They were empty by default.
+constexpr std::array kRemovedProtocols{"decoupled", "divshare", "gasloc", "noloco", "relay"};
+
+}  // namespace
+
+Result<void> dropRemovedFeatures(Json& document)
+{
+    for (const char* path : kRemovedLists) {
+        if (const Json* value = findValue(document, path); value != nullptr && *value != Json::array()) {
+            return error(GOSSIP_TEXT("%1: this key was removed after version 1.0; use link or slow faults instead"),
+                         {path});
+        }
+        eraseValue(document, path);
+    }
+    for (const char* id : kRemovedProtocols) {
+        if (findProtocol(id) != nullptr) {
+            continue;  // A program has registered its own protocol under this id.
+        }
+        if (const Json* value = findValue(document, "protocol.id"); value != nullptr && *value == id) {
+            return error(GOSSIP_TEXT("protocol.id: %1 was removed after version 1.0; choose another protocol"), {id});
+        }
+        eraseValue(document, pathTo("protocol_overrides", id));
+    }
+    return {};
+}
+
+}  // namespace gossip::scenario

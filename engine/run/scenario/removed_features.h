@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/json/json_document.h"
+
+namespace gossip::scenario {
+
+/// Erases from \p document the keys and protocols of version 1.0 that no longer exist, where they have no effect.
+/// Returns an error that names the first one that the scenario really uses.
+Result<void> dropRemovedFeatures(Json& document);
+
+}  // namespace gossip::scenario

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/json/json_document.h"
+#include "engine/run/scenario/parser.h"
+#include "tests/support/run_files.h"
+
+#include <QTest>
+
+namespace test_old_scenarios {
+
+using namespace gossip;
+using namespace gossip::test;
+
+/// Tests files that version 1.0 shipped or wrote.
+class TestOldScenarios : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void filesLoadWithAllTheirValues();
+    void aRemovedKeyIsRefusedOnlyIfItIsUsed();
+    void aRemovedProtocolIsRefusedOnlyIfItIsUsed();
+};
+
+void TestOldScenarios::filesLoadWithAllTheirValues()
+{
+    const std::string folder = GOSSIP_SOURCE_DIR "/tests/engine/run/scenario/version_1_0/";
+    for (const char* name : {"bundled.json", "run-folder.json", "spelled-out.json"}) {
+        const std::string text = contentOf(folder + name).toStdString();
+        const Result<Scenario> read = parseScenario(text);
+        QVERIFY2(read, read ? "" : read.error().str().c_str());
+        const nlohmann::json loaded = nlohmann::json::parse(toJson(*read));
+        nlohmann::json both = loaded;
+        both.merge_patch(nlohmann::json::parse(text));
+        for (const char* removed : {"decoupled", "gasloc", "noloco", "relay"}) {
+            both["protocol_overrides"].erase(removed);
+        }
+        QCOMPARE(both.dump(), loaded.dump());
+    }
+}
+
+void TestOldScenarios::aRemovedKeyIsRefusedOnlyIfItIsUsed()
+{
+    for (const std::string key : {"network.matrix", "network.trace", "workers.trace"}) {
+        QVERIFY(parseScenario("{}", {key + "=[]"}));
+        for (const char* value : {"=lines.csv", R"(=["time_s,speed", "1,0.5"])"}) {
+            QVERIFY(parseScenario("{}", {key + value}).error().str().starts_with(key + ": this key was removed"));
+        }
+    }
+}
+
+void TestOldScenarios::aRemovedProtocolIsRefusedOnlyIfItIsUsed()
+{
+    for (const std::string id : {"decoupled", "divshare", "gasloc", "noloco", "relay"}) {
+        QVERIFY(scenarioFrom("{}", {"protocol_overrides." + id + ".tau=3"}).protocolOverrides.empty());
+        const std::string json = R"({"protocol": {"tau": 3, "id": ")" + id + R"("}})";
+        QVERIFY(parseScenario(json).error().str().starts_with("protocol.id: " + id + " was removed"));
+        QVERIFY(parseScenario(json, {"protocol.id=gosgd"}));
+    }
+}
+
+QTEST_GUILESS_MAIN(TestOldScenarios)
+
+}  // namespace test_old_scenarios
+
+#include "test_old_scenarios.moc"
