@@ -50,7 +50,7 @@ void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& recor
 
 void RunProgressPrinter::printEvent(const Event& event)
 {
-    const std::string detail = event.detail.empty() ? "" : " (" + event.detail + ")";
+    const std::string detail = event.detail.empty() ? "" : " " + event.detail;
     m_status.printLine(formatFixed(event.timeS, 1) + " s: " + eventKindName(event) + " " + event.subject + detail);
 }
 

@@ -173,8 +173,8 @@ void Run::Impl::controlLoop(bool resumed)
         m_coordinator->join();
     }
     if (!resumed) {
-        logRun(EventKind::started,
-               "protocol=" + m_setup.scenario.protocol.id + ";seed=" + std::to_string(m_setup.scenario.seed));
+        logRun(EventKind::started, R"({"protocol":")" + m_setup.scenario.protocol.id + R"(","seed":)" +
+                                       std::to_string(m_setup.scenario.seed) + "}");
         m_recorder.recordStart();
     }
     m_scheduler->start();

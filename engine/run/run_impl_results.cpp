@@ -116,7 +116,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
            : m_summary.outcome == RunState::stalled ? EventKind::stalled
            : m_summary.outcome == RunState::failed  ? EventKind::failed
                                                     : EventKind::stopped,
-           "by=" + m_summary.stoppedBy);
+           R"({"by":")" + m_summary.stoppedBy + R"("})");
     if (outcome) {
         outcome = writeResults(inspected);
         if (!outcome) {

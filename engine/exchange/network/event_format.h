@@ -31,7 +31,7 @@ Event makeFaultEndEvent(const FaultInstance& fault);
 /// \param from  The peer involved, if any.
 Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int> from = {});
 
-/// Parses the fields of a row of events.csv. An unknown kind, or a fault with a malformed subject or detail, yields
+/// Parses the fields of a row of events.csv. An unknown kind, or a fault with a malformed detail, yields
 /// EventKind::unknown. The texts are kept in any case.
 Event parseEvent(double timeS, const std::string& kind, std::string subject, std::string detail);
 

@@ -27,9 +27,9 @@ enum class EventKind {
     failed,
 
     // Worker events have the worker as their subject.
-    rejoined,  ///< The detail is from=PEER or alone.
+    rejoined,  ///< The detail names the peer that sent the state as "from". Without one, it is empty.
     diverged,
-    rejected,  ///< The detail is from=SENDER. Only the first rejection per sender is reported.
+    rejected,  ///< The detail names the sender as "from". Only the first rejection per sender is reported.
 
     // Events about another PC have its name as their subject.
     pcUp,
@@ -49,14 +49,14 @@ struct Event {
     double timeS = 0.0;
     EventKind kind = EventKind::unknown;
     std::string subject;  ///< Worker indices separated by spaces, FROM>TO, "network" or "run".
-    std::string detail;   ///< Machine-readable key=value pairs separated by semicolons.
+    std::string detail;   ///< A JSON object, or empty.
 
-    /// Fault events: the targets and settings. An end that was read from a file has no settings.
+    /// Fault events: the targets and settings.
     std::optional<Fault> fault = {};
     Phase phase = Phase::begins;     ///< Fault events only.
     std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
     std::optional<int> worker = {};  ///< Worker events: the worker, or kServerNode for the server.
-    std::optional<int> from = {};    ///< Worker events: the peer.
+    std::optional<int> from = {};    ///< Worker events: the peer. It is not read back from files.
     std::string unknownKind = {};    ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
 };
 

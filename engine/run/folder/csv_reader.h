@@ -15,7 +15,7 @@ namespace gossip::io {
 /// spreadsheets and editors may add, are accepted.
 class CsvReader {
 public:
-    static constexpr std::size_t kMaxLineBytes = 1 << 18;  ///< Large enough for a group that lists every worker.
+    static constexpr std::size_t kMaxLineBytes = 1 << 19;  ///< Large enough for a fault, which lists its workers twice.
 
     /// Opens the file. If that fails, isOpen() and next() return false.
     explicit CsvReader(const std::string& path);

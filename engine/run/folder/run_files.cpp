@@ -2,6 +2,7 @@
 #include "engine/run/folder/run_files.h"
 
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/fault_kinds.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/folder_lock.h"
 #include "engine/exchange/network/event_format.h"
@@ -296,6 +297,13 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
+    const auto isUnreadFault = [](const Event& event) { return findFaultKind(event.unknownKind).has_value(); };
+    if (std::ranges::any_of(files.events, isUnreadFault)) {
+        files.readWarnings.push_back(
+            {GOSSIP_TEXT(
+                 "%1 has faults that are damaged or in the format of version 1.0. They took place, but are not shown."),
+             {"events.csv"}});
+    }
     if (const auto summary = io::readSummaryText(folder)) {
         addSummary(*summary, files);
     }

@@ -28,30 +28,6 @@ using spdlog::level::level_enum;
 
 constexpr std::array kLevels{level_enum::debug, level_enum::info, level_enum::warn, level_enum::err, level_enum::off};
 
-/// Returns \p text as a JSON number if it is numeric, and otherwise as a string.
-Json numberOrString(std::string_view text)
-{
-    const Json value = Json::parse(text, nullptr, false);
-    return value.is_number() ? value : Json(text);
-}
-
-/// Adds each pair of an event's "key=value;key=value" detail to \p line as a separate field.
-void addDetail(Json& line, std::string_view detail)
-{
-    while (!detail.empty()) {
-        const std::string_view part = detail.substr(0, detail.find(';'));
-        detail.remove_prefix(std::min(part.size() + 1, detail.size()));
-        const std::size_t equals = part.find('=');
-        const std::string key(equals == std::string_view::npos ? "detail" : part.substr(0, equals));
-        const std::string_view value = part.substr(equals == std::string_view::npos ? 0 : equals + 1);
-        if (line.contains(key)) {  // A partition has one "group" entry per group.
-            line[key] = line[key].get<std::string>() + " | " + std::string(value);
-        } else {
-            line[key] = key == "group" ? Json(value) : numberOrString(value);
-        }
-    }
-}
-
 bool endsRun(EventKind kind)
 {
     return kind == EventKind::finished || kind == EventKind::stopped || kind == EventKind::stalled ||
@@ -123,7 +99,9 @@ void RunLog::add(const Event& event)
     if (!isOfRun) {
         line["subject"] = event.subject;
     }
-    addDetail(line, event.detail);
+    if (const Json detail = Json::parse(event.detail, nullptr, false); detail.is_object()) {
+        line.update(detail);
+    }
     m_impl->write(levelOf(event), line);
 }
 

@@ -47,7 +47,7 @@ void TestRunFaults::othersSurviveACrashAndARejoinerTakesAPeersParameters()
     const auto rejoined = std::find_if(watcher.events.begin(), watcher.events.end(),
                                        [](const Event& e) { return e.kind == EventKind::rejoined; });
     QVERIFY(rejoined != watcher.events.end());
-    QVERIFY2(rejoined->detail.starts_with("from="), rejoined->detail.c_str());
+    QVERIFY2(rejoined->detail.starts_with("{\"from\":"), rejoined->detail.c_str());
 }
 
 void TestRunFaults::aWorkerWithoutPeersRejoinsWithItsOwnState()
@@ -59,7 +59,7 @@ void TestRunFaults::aWorkerWithoutPeersRejoinsWithItsOwnState()
     QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
     run->post(faultOf(FaultKind::rejoin, {0}));
     QVERIFY(watcher.until([&] { return watcher.saw("rejoined"); }));
-    QCOMPARE(watcher.events.back().detail, std::string("alone"));
+    QCOMPARE(watcher.events.back().detail, std::string());
 }
 
 void TestRunFaults::slowingOneWorkerSlowsOnlyThatOne()

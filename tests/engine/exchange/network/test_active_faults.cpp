@@ -331,12 +331,12 @@ private Q_SLOTS:
     {
         ActiveFaults read(eightWorkers(), false);
         for (const auto& [kind, subject, detail] :
-             std::vector<std::array<const char*, 3>>{{"crash", "999999", ""},
-                                                     {"crash-end", "3", "id=7"},
-                                                     {"link", "0>99", "loss=1"},
-                                                     {"link", "server>2", "loss=1"},
-                                                     {"partition", "network", "group=77"},
-                                                     {"slow", "3", "factor=nan"}}) {
+             std::vector<std::array<const char*, 3>>{{"crash", "99999", R"({"workers":[99999]})"},
+                                                     {"crash-end", "3", R"({"workers":[3],"id":7})"},
+                                                     {"link", "0>99", R"({"from":0,"to":99,"loss":1})"},
+                                                     {"link", "server>2", R"({"from":"server","to":2,"loss":1})"},
+                                                     {"partition", "network", R"({"groups":[[77]]})"},
+                                                     {"slow", "3", R"({"workers":[3],"factor":NaN})"}}) {
             read.replay(parseEvent(1.0, kind, subject, detail));
         }
         QVERIFY(!read.isPartitioned());

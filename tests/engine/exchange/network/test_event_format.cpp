@@ -33,7 +33,7 @@ private Q_SLOTS:
         for (const FaultKindInfo& info : faultKinds()) {
             for (const char* suffix : {"", "-end"}) {
                 const std::string name = info.name + std::string(suffix);
-                const Event event = parseEvent(0.0, name, "1", "id=3");
+                const Event event = parseEvent(0.0, name, "1", R"({"id":3})");
                 QCOMPARE(event.kind, EventKind::fault);
                 QCOMPARE(event.fault->kind, info.kind);
                 QCOMPARE(eventKindName(event), name);

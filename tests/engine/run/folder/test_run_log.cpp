@@ -51,8 +51,8 @@ private:
 void TestRunLog::everyLineHasTimeKindAndValues()
 {
     const auto log = open(LogLevel::debug);
-    log->add(Event{0.0, EventKind::started, "run", "protocol=gosgd;seed=7"});
-    log->add(parseEvent(1.5, "partition", "", "group=0 1;group=2 3;id=4"));
+    log->add(Event{0.0, EventKind::started, "run", R"({"protocol":"gosgd","seed":7})"});
+    log->add(parseEvent(1.5, "partition", "", R"({"groups":[[0,1],[2,3]],"id":4})"));
     log->add(Event{2.0, EventKind::diverged, "3", ""});
     MetricsRow row;
     row.timeS = 2.5;
@@ -60,7 +60,7 @@ void TestRunLog::everyLineHasTimeKindAndValues()
     row.testAccuracy = 0.75;
     row.testLoss = std::numeric_limits<double>::quiet_NaN();
     log->add(row);
-    log->add(Event{3.0, EventKind::failed, "run", "by=divergence"});  // Only the summary logs the end.
+    log->add(Event{3.0, EventKind::failed, "run", R"({"by":"divergence"})"});  // Only the summary logs the end.
     Summary summary;
     summary.outcome = RunState::failed;
     summary.failure = FailureKind::diverged;
@@ -80,7 +80,7 @@ void TestRunLog::everyLineHasTimeKindAndValues()
     QCOMPARE(logEntries[1].at("seed"), Json(7));
     QCOMPARE(logEntries[2].at("what"), Json("fault.partition"));
     QCOMPARE(logEntries[2].at("time_s"), Json(1.5));
-    QCOMPARE(logEntries[2].at("group"), Json("0 1 | 2 3"));
+    QCOMPARE(logEntries[2].at("groups"), Json::parse("[[0, 1], [2, 3]]"));
     QCOMPARE(logEntries[3].at("what"), Json("worker.diverged"));
     QCOMPARE(logEntries[3].at("subject"), Json("3"));
     QCOMPARE(logEntries[3].at("level"), Json("warning"));
@@ -95,9 +95,9 @@ void TestRunLog::everyLineHasTimeKindAndValues()
 void TestRunLog::anyTextIsOneLineOfJson()
 {
     const std::string odd = "{} %v \"quoted\"\n\\ \xff 工場";
-    open()->add(parseEvent(0.0, odd, "run", "key=" + odd));
+    open()->add(parseEvent(0.0, odd, odd, odd));
     QCOMPARE(lines().size(), std::size_t(2));
-    QVERIFY(lines()[1].at("key").get<std::string>().starts_with("{} %v \"quoted\"\n\\ "));
+    QVERIFY(lines()[1].at("subject").get<std::string>().starts_with("{} %v \"quoted\"\n\\ "));
 }
 
 void TestRunLog::theLevelDecidesWhatIsLogged_data()
@@ -120,7 +120,7 @@ void TestRunLog::theLevelDecidesWhatIsLogged()
     row.testAccuracy = 0.5;
     log->add(row);
     log->add(Event{0.0, EventKind::paused, "run", ""});
-    log->add(Event{0.0, EventKind::rejected, "1", "from=2"});
+    log->add(Event{0.0, EventKind::rejected, "1", R"({"from":2})"});
     Summary summary;
     summary.outcome = RunState::failed;
     log->addSummary(summary);
@@ -143,7 +143,7 @@ void TestRunLog::reopeningAppends()
 void TestRunLog::itsFilesAreBoundedAndTheNewestStays()
 {
     constexpr int kLines = 600;
-    const std::string detail = "text=" + std::string(10'000, 'x');
+    const std::string detail = Json{{"text", std::string(10'000, 'x')}}.dump();
     const auto log = open();
     for (int i = 0; i < kLines; ++i) {
         log->add(Event{double(i), EventKind::paused, "run", detail});

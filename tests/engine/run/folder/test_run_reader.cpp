@@ -91,6 +91,7 @@ private Q_SLOTS:
     void anInterruptedRunHasNoSummary();
     void ofVeryLongRunsEvaluationsAreKept();
     void malformedEventsAreNotParsedAsFaults();
+    void faultsOfVersion1GiveAWarning();
 };
 
 void TestRunReader::whatAWatcherGotIsReadBack()
@@ -195,7 +196,7 @@ void TestRunReader::faultsAreParsedBackFromEvents()
         ++faults;
         QVERIFY(b.phase == a.phase);
         QVERIFY(b.id == a.id);
-        if (a.phase == Event::Phase::ends) {  // Only the start event holds the fault's settings.
+        if (a.phase == Event::Phase::ends) {  // Only the start event holds the fault's time.
             QCOMPARE(b.fault->kind, a.fault->kind);
             QCOMPARE(b.fault->workers, a.fault->workers);
         } else {
@@ -283,20 +284,29 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 
 void TestRunReader::malformedEventsAreNotParsedAsFaults()
 {
-    const auto fault = [](const char* kind, const char* subject, const char* detail) {
-        return parseEvent(1.0, kind, subject, detail).fault;
-    };
-    QVERIFY(fault("crash", "3", "").has_value());
-    QVERIFY(fault("link", "server>2", "latency_ms=5").has_value());
-    QCOMPARE(fault("link", "server>2", "latency_ms=5")->from, kServerNode);
-    QVERIFY(!fault("crashed", "3", "").has_value());
-    QVERIFY(!fault("crash", "three", "").has_value());
-    QVERIFY(!fault("crash", "-3", "").has_value());
-    QVERIFY(!fault("crash", "99999999999", "").has_value());
-    QVERIFY(!fault("slow", "3", "factor=nan").has_value());
-    QVERIFY(!fault("slow", "3", "factor").has_value());
-    QVERIFY(!fault("slow", "3", "speed=2").has_value());
-    QVERIFY(!fault("finished", "run", "by=epochs").has_value());
+    const auto fault = [](const char* kind, const char* detail) { return parseEvent(1.0, kind, "", detail).fault; };
+    QVERIFY(fault("crash", R"({"workers":[3]})").has_value());
+    QCOMPARE(fault("link", R"({"from":"server","to":2,"latency_ms":5})").value().from, kServerNode);
+    QVERIFY(!fault("crashed", R"({"workers":[3]})").has_value());
+    QVERIFY(!fault("crash", R"({"workers":["three"]})").has_value());
+    QVERIFY(!fault("crash", R"({"workers":[-3]})").has_value());
+    QVERIFY(!fault("crash", R"({"workers":[99999999999]})").has_value());
+    QVERIFY(!fault("crash", R"({"workers":[3],"id":-1})").has_value());
+    QVERIFY(!fault("crash", R"([3])").has_value());
+    QVERIFY(!fault("slow", R"({"workers":[3],"factor":NaN})").has_value());
+    QVERIFY(!fault("slow", R"({"workers":[3],"factor"})").has_value());
+    QVERIFY(!fault("slow", R"({"workers":[3],"speed":2})").has_value());
+    QVERIFY(!fault("finished", R"({"by":"epochs"})").has_value());
+}
+
+void TestRunReader::faultsOfVersion1GiveAWarning()
+{
+    const ObservedRun observedRun(scenarioWithFaults());
+    observedRun.write("events.csv",
+                      "time_s,kind,subject,detail\n0,started,run,protocol=gosgd;seed=1\n1,crash,3,for_s=5;id=1\n");
+    const auto read = readRunFolder(observedRun.folder);
+    QCOMPARE(read->readWarnings.size(), std::size_t(1));
+    QVERIFY(read->readWarnings.front().str().find("version 1.0") != std::string::npos);
 }
 
 QTEST_GUILESS_MAIN(TestRunReader)

@@ -31,7 +31,7 @@ void TestClusterFaults::aPartitionMayNameTheServer()
     QVERIFY(network.connected(kServer, 3));
     QVERIFY(!network.connected(0, kServer));
     QVERIFY(!network.connected(1, kServer));
-    QCOMPARE(rig.listener.events.back().detail, std::string("group=0 1;group=2 3 server;id=1"));
+    QCOMPARE(rig.listener.events.back().detail, std::string(R"({"groups":[[0,1],[2,3,"server"]],"id":1})"));
 }
 
 QTEST_GUILESS_MAIN(TestClusterFaults)

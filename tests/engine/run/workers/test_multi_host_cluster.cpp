@@ -468,8 +468,9 @@ private Q_SLOTS:
         rig.rounds(10 + int(seed));
         rig.restart(0);
         QVERIFY(allStep(rig));
-        QVERIFY(std::ranges::none_of(rig.parts[0]->listener.events,
-                                     [](const Event& event) { return event.detail == "alone"; }));
+        QVERIFY(std::ranges::none_of(rig.parts[0]->listener.events, [](const Event& event) {
+            return event.kind == EventKind::rejoined && !event.from;
+        }));
     }
 
     void hostsResumeFromStatesOfDifferentAge_data() { addRows(multiHostProtocols(), 2); }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/json/fault_format.h"
+
+#include "engine/core/json/fault_detail.h"
 #include "engine/core/spec/fault_kinds.h"
-#include "engine/run/scenario/keys/compound_values.h"
 
 #include <algorithm>
 #include <set>
@@ -11,6 +13,21 @@ namespace {
 
 constexpr std::size_t kMaxFaults = 10000;
 constexpr double kMaxDelayMs = 60000;
+constexpr const char* kNoNumbersMessage = GOSSIP_TEXT("%1: the list is empty; it must contain at least one number");
+
+/// The nodes that a fault may name.
+struct FaultScope {
+    int lastWorker;
+    ValueFormat<std::vector<std::vector<int>>> sides;
+};
+
+ValueFormat<int> nodeFormat(int lastWorker)
+{
+    return {[index = numberIn<int>(0, lastWorker)](const Json& json, const std::string& path) {
+                return json == "server" || json == kServerNode ? Result<int>(kServerNode) : index.read(json, path);
+            },
+            [](int node) { return node == kServerNode ? Json("server") : Json(node); }};
+}
 
 /// Reads one side of a partition: a list of workers or the name of a site.
 Result<std::vector<int>> readPartitionSide(const Json& json, const std::string& path, const WorkersSpec& workers)
@@ -59,9 +76,9 @@ ValueFormat<std::vector<std::vector<int>>> partitionFormat(const WorkersSpec& wo
 }
 
 /// Returns the keys that stand for \p field in a fault of the kind \p info.
-ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, const WorkersSpec& workers)
+ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, const FaultScope& scope)
 {
-    const int last = workers.count - 1;
+    const int last = scope.lastWorker;
     switch (field) {
     case FaultField::workers:
         // A required list is written even if it is empty, so that the reader reports the error.
@@ -71,7 +88,7 @@ ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, con
         return {{"from", &Fault::from, nodeFormat(last).omittedAt(kNoNode)},
                 {"to", &Fault::to, nodeFormat(last).omittedAt(kNoNode)}};
     case FaultField::groups:
-        return {{"groups", &Fault::groups, partitionFormat(workers)}};
+        return {{"groups", &Fault::groups, scope.sides}};
     case FaultField::factor:
         return {{"factor", &Fault::factor, numberIn<double>(1, 1000)}};
     case FaultField::linkSettings:
@@ -89,14 +106,14 @@ ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, con
     return {};
 }
 
-ObjectFields<Fault> faultFields(const FaultKindInfo& info, const WorkersSpec& workers)
+ObjectFields<Fault> faultFields(const FaultKindInfo& info, const FaultScope& scope)
 {
     ObjectFields<Fault> fields{{"at_s", &Fault::atS, numberIn<double>(0, kMaxSeconds)},
                                {"kind", &Fault::kind, kindFrom(faultKinds())}};
     std::set<FaultField> taken(info.required.begin(), info.required.end());
     taken.insert(info.optional.begin(), info.optional.end());
     for (const FaultField field : taken) {
-        const ObjectFields<Fault> keys = faultKeysOf(field, info, workers);
+        const ObjectFields<Fault> keys = faultKeysOf(field, info, scope);
         fields.insert(fields.end(), keys.begin(), keys.end());
     }
     return fields;
@@ -118,16 +135,16 @@ Result<void> requireFaultyLink(const Fault& fault, const std::string& path)
     return {};
 }
 
-Result<Fault> readFault(const Json& json, const std::string& path, const WorkersSpec& workers)
+Result<Fault> readFault(const Json& json, const std::string& path, const FaultScope& scope)
 {
     GOSSIP_TRY(requireObject(json, path));
     const Result<FaultKind> kind = kindFrom(faultKinds()).read(json.value("kind", Json()), pathTo(path, "kind"));
     GOSSIP_TRY(kind);
     const FaultKindInfo& info = faultKindInfo(*kind);
     Fault fault;
-    GOSSIP_TRY(readFields(faultFields(info, workers), json, path, fault));
+    GOSSIP_TRY(readFields(faultFields(info, scope), json, path, fault));
     for (const FaultField field : info.required) {
-        if (const std::string key = faultKeysOf(field, info, workers).front().key; !json.contains(key)) {
+        if (const std::string key = faultKeysOf(field, info, scope).front().key; !json.contains(key)) {
             return error(GOSSIP_TEXT("%1: this key is required for a %2 fault"), {pathTo(path, key), info.name});
         }
     }
@@ -144,15 +161,76 @@ Result<Fault> readFault(const Json& json, const std::string& path, const Workers
     return fault;
 }
 
+ObjectFields<Fault> eventFaultFields(FaultKind kind)
+{
+    // Unlike a scheduled fault, a command may put the server on one side of a partition.
+    const auto sides = listOf(listOf(nodeFormat(kMaxWorkers - 1), kMaxWorkers), kMaxWorkers);
+    ObjectFields<Fault> fields = faultFields(faultKindInfo(kind), {kMaxWorkers - 1, sides});
+    std::erase_if(fields, [](const auto& field) { return field.key == "at_s" || field.key == "kind"; });
+    return fields;
+}
+
 }  // namespace
+
+ValueFormat<std::vector<int>> indicesFormat(int maximum)
+{
+    return distinctListOf(numberIn<int>(0, maximum), kMaxWorkers).nonEmpty(kNoNumbersMessage);
+}
+
+ValueFormat<std::vector<int>> nodesFormat(int lastWorker)
+{
+    return distinctListOf(nodeFormat(lastWorker), kMaxWorkers).nonEmpty(kNoNumbersMessage);
+}
+
+Result<double> readBandwidth(const Json& json, const std::string& path)
+{
+    constexpr double kMin = 0.001;
+    constexpr double kMax = 1e6;
+    const Result<double> bandwidth = readNumber(json, path, 0.0, kMax);
+    if (bandwidth && *bandwidth > 0.0 && *bandwidth < kMin) {
+        return error(GOSSIP_TEXT("%1: %2 is out of range; it must be 0 (unlimited) or between %3 and %4"),
+                     {path, formatForError(json), formatForError(kMin), formatForError(kMax)});
+    }
+    return bandwidth;
+}
 
 ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers)
 {
-    const auto read = [&workers](const Json& json, const std::string& path) { return readFault(json, path, workers); };
-    const auto write = [&workers](const Fault& fault) {
-        return writeFields(faultFields(faultKindInfo(fault.kind), workers), fault);
+    const FaultScope scope{workers.count - 1, partitionFormat(workers)};
+    const auto read = [scope](const Json& json, const std::string& path) { return readFault(json, path, scope); };
+    const auto write = [scope](const Fault& fault) {
+        return writeFields(faultFields(faultKindInfo(fault.kind), scope), fault);
     };
     return listOf<Fault>({read, write}, kMaxFaults);
 }
 
 }  // namespace gossip::scenario
+
+namespace gossip {
+
+std::string formatFaultDetail(const FaultDetail& detail)
+{
+    scenario::Json json = writeFields(scenario::eventFaultFields(detail.fault.kind), detail.fault);
+    if (detail.id > 0) {
+        json["id"] = detail.id;
+    }
+    return json.dump();
+}
+
+std::optional<FaultDetail> parseFaultDetail(FaultKind kind, std::string_view json)
+{
+    Result<scenario::Json> object = scenario::parseStrictJson(json);
+    if (!object || !object->is_object()) {
+        return std::nullopt;
+    }
+    const scenario::Json id = object->value("id", scenario::Json(0U));
+    object->erase("id");
+    Fault fault;
+    fault.kind = kind;
+    if (!id.is_number_unsigned() || !readFields(scenario::eventFaultFields(kind), *object, "", fault)) {
+        return std::nullopt;
+    }
+    return FaultDetail{fault, id.get<std::uint64_t>()};
+}
+
+}  // namespace gossip

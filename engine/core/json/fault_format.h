@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/json/value_format.h"
+#include "engine/core/spec/scenario.h"
+
+#include <string>
+#include <vector>
+
+/// The JSON form of a fault, and of the values that it shares with other scenario keys.
+namespace gossip::scenario {
+
+inline constexpr int kMaxWorkers = 100000;
+inline constexpr double kMaxSeconds = 1e7;  ///< Latest time and longest duration of a scheduled event.
+
+/// A non-empty list of distinct integers from 0 to \p maximum.
+ValueFormat<std::vector<int>> indicesFormat(int maximum);
+/// A non-empty list of distinct nodes: worker indices from 0 to \p lastWorker, or "server" for kServerNode.
+ValueFormat<std::vector<int>> nodesFormat(int lastWorker);
+
+/// The fault schedule. An entry may refer to \p workers by index and to their groups by name. \p workers must outlive
+/// the result.
+ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers);
+
+/// Reads a bandwidth in Mbit/s: either 0 (unlimited) or a value large enough for every transfer to finish in finite
+/// time.
+Result<double> readBandwidth(const Json& json, const std::string& path);
+
+}  // namespace gossip::scenario
