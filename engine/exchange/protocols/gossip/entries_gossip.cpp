@@ -5,6 +5,7 @@
 #include "engine/exchange/protocols/gossip/ad_psgd.h"
 #include "engine/exchange/protocols/gossip/choco.h"
 #include "engine/exchange/protocols/gossip/elastic_gossip.h"
+#include "engine/exchange/protocols/gossip/epidemic.h"
 #include "engine/exchange/protocols/gossip/gosgd.h"
 #include "engine/exchange/protocols/gossip/gosgd_round_robin.h"
 #include "engine/exchange/protocols/gossip/gossip_average.h"
