@@ -1378,10 +1378,6 @@
         <translation>中央値</translation>
     </message>
     <message>
-        <source>random pairs</source>
-        <translation>ランダムなペア</translation>
-    </message>
-    <message>
         <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole models by adding:%3</source>
         <translation>%1と%2のCPUではモデルのメモリ配置が異なるため、この方式やint8による分割送信はできません。すべてのnodeをONEDNN_MAX_CPU_ISA=AVX2を付けて起動するか、次の指定を加えてモデル全体を送ってください：%3</translation>
     </message>
@@ -3610,10 +3606,6 @@
         <translation>終盤のみ減衰（WSD）</translation>
     </message>
     <message>
-        <source>protocol default</source>
-        <translation>方式の既定値</translation>
-    </message>
-    <message>
         <source>best-effort</source>
         <translation>再送なし</translation>
     </message>
@@ -3720,10 +3712,6 @@
     <message>
         <source>coordinated (EL-Oracle)</source>
         <translation>全体で調整（EL-Oracle）</translation>
-    </message>
-    <message>
-        <source>neighbors</source>
-        <translation>隣接PC</translation>
     </message>
     <message>
         <source>SGD</source>
@@ -6624,6 +6612,18 @@
     <message>
         <source>%1: a step without an explanation is an open question and has no limits</source>
         <translation>%1：解説のないステップは自由課題のため、limitsは指定できません</translation>
+    </message>
+    <message>
+        <source>%1 has faults that are damaged or in the format of version 1.0. They took place, but are not shown.</source>
+        <translation>%1に、破損しているかバージョン1.0の形式で記録された障害があります。これらの障害は発生していますが、表示されません。</translation>
+    </message>
+    <message>
+        <source>%1: this key was removed after version 1.0; use link or slow faults instead</source>
+        <translation>%1：このキーはバージョン1.0を最後に廃止されました。代わりにlinkまたはslowの障害を指定してください</translation>
+    </message>
+    <message>
+        <source>protocol.id: %1 was removed after version 1.0; choose another protocol</source>
+        <translation>protocol.id：%1はバージョン1.0を最後に廃止されました。別のプロトコルを選択してください</translation>
     </message>
 </context>
 <context>
