@@ -56,7 +56,6 @@ ProtocolEntry pooledEntry()
     entry.applyOverrides = [](Scenario& scenario) {
         scenario.workers.count = 1;
         scenario.workers.speed.clear();
-        scenario.traces = {};
         const int multiple = OptionKeys::read<Centralized::Options>(scenario.protocol).batchMultiple;
         scenario.training.batch *= multiple;
         scenario.workers.stepMs *= multiple;  // The one machine is no faster than a worker.
