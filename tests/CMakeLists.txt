@@ -206,7 +206,7 @@ set(threaded_tests ${command_tests}
     test_allreduce_pooled test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
-    test_simulated_clock test_experiment_runs test_failed_training test_relay test_transport_limits test_site_policy
+    test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_site_policy
     test_industrial_images test_model_decision test_backbone)
 
 if(GOSSIP_GUI)

@@ -1398,10 +1398,6 @@
         <translation>準備完了</translation>
     </message>
     <message>
-        <source>via %1</source>
-        <translation>%1経由</translation>
-    </message>
-    <message>
         <source>cannot take part</source>
         <translation>参加できません</translation>
     </message>

@@ -39,8 +39,8 @@ std::string pcTable(const ClusterStatus& status)
     std::string problems;
     for (const PcStatus& pc : status.pcs) {
         const PcMetrics& metrics = pc.metrics;
-        TableRow& row = rows.emplace_back(TableRow{elided(pc.name), pcStateLabel(metrics.state).str(),
-                                                   pcAddressLabel(pc).str(), formatCount(pc.workers.size())});
+        TableRow& row = rows.emplace_back(
+            TableRow{elided(pc.name), pcStateLabel(metrics.state).str(), pc.host, formatCount(pc.workers.size())});
         for (const std::uint64_t amount : {metrics.residentBytes, metrics.exchangeBytes, metrics.measuringBytes}) {
             row.push_back(pc.heardAgoS ? formatBytes(double(amount)) : "-");
         }

@@ -41,8 +41,7 @@ std::string formatRejections(const PcMetrics& metrics);
 /// The status of a member that may host workers.
 struct PcStatus {
     std::string name;
-    std::string host;   ///< The address from which the PC was last heard, or empty if that was through a relay.
-    std::string relay;  ///< The name of the node through which it was last heard, or empty.
+    std::string host;  ///< The address from which the PC was last heard.
     PcMetrics metrics;
     std::optional<double> heardAgoS;
     std::vector<int> workers;  ///< Its workers in the newest run; may include kServerNode.
@@ -51,8 +50,6 @@ struct PcStatus {
     std::optional<double> clockOffsetMs;         ///< How far the PC's run clock is ahead of the local one.
     std::optional<double> clockErrorMs;  ///< Error bound of the offset: half the shortest of the last 16 round trips.
 };
-/// Returns the PC's address, or "via NAME" if it is reached through a relay.
-LocalizedText pcAddressLabel(const PcStatus& pc);
 
 /// The description of a run that all participating PCs share.
 struct SharedRun {

@@ -315,7 +315,6 @@ std::vector<PcStatus> NodeAgent::Impl::pcs() const
         pc.name = member.name;
         if (const auto found = m_nodes.find(member.name); found != m_nodes.end()) {
             pc.host = found->second.peer.host;
-            pc.relay = found->second.peer.relay;
             pc.metrics = found->second.heartbeat.metrics;
             pc.heardAgoS = steadyS() - found->second.atS;
             if (!isConnected(found->second)) {

@@ -33,11 +33,6 @@ LocalizedText pcStateLabel(PcState state)
     return {kPcStates[std::size_t(state)].second, {}};
 }
 
-LocalizedText pcAddressLabel(const PcStatus& pc)
-{
-    return pc.relay.empty() ? LocalizedText{"%1", {pc.host}} : LocalizedText{GOSSIP_TEXT("via %1"), {pc.relay}};
-}
-
 std::string formatRejections(const PcMetrics& metrics)
 {
     std::string text;
@@ -69,7 +64,6 @@ std::string toJson(const std::vector<PcStatus>& pcs)
         all[pc.name] = {{"state", nameOf(pc.metrics.state)},
                         {"problem", pc.metrics.problem.str()},
                         {"host", pc.host},
-                        {"relay", pc.relay},
                         {"workers", workers},
                         {"heard_ago_s", orNull(pc.heardAgoS)},
                         {"clock_offset_ms", orNull(pc.clockOffsetMs)},

@@ -54,11 +54,7 @@ ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
     return process | 1U;
 }
 
-Connection::Connection(Socket& socket, std::string route)
-    : m_sink([&socket, route = std::move(route)](std::string_view frame, const auto& owner) {
-          return socket.send(route, frame, owner);
-      })
-{}
+Connection::Connection(Socket& socket, std::string route) : m_socket(socket), m_route(std::move(route)) {}
 
 void Connection::send(const ControlFrame& signal)
 {
@@ -69,18 +65,8 @@ void Connection::send(const ControlFrame& signal)
     if (!isBroken) {
         const auto frame =
             sendBudget.chargeFrame(std::make_shared<const std::string>(versionPrefix() + toBytes(signal)));
-        isBroken = !m_sink(*frame, frame);
+        isBroken = !m_socket.send(m_route, *frame, frame);
     }
-}
-
-void Connection::send(const ControlFrame& signal, std::function<void()> onReleased)
-{
-    const std::shared_ptr<const std::string> frame(new std::string(versionPrefix().append(toBytes(signal))),
-                                                   [onReleased = std::move(onReleased)](const std::string* bytes) {
-                                                       delete bytes;
-                                                       onReleased();
-                                                   });
-    isBroken = isBroken || !m_sink(*frame, frame);
 }
 
 void Connection::send(WireMessage message)
@@ -89,7 +75,7 @@ void Connection::send(WireMessage message)
     send(MessageStart{std::move(message.header), body.size()});
     message.body = message.body ? sendBudget.chargeBody(message.body) : nullptr;
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
-        isBroken = !m_sink(body.substr(first, kFrameBytes), message.body);
+        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
     }
 }
 

@@ -2,13 +2,11 @@
 #pragma once
 
 #include "engine/remote/transport/buffer_pool.h"
-#include "engine/remote/transport/relay_frames.h"
 #include "engine/remote/transport/send_budget.h"
 #include "engine/remote/transport/socket.h"
 #include "engine/remote/transport/tcp_connection.h"
 #include "engine/remote/transport/wire.h"
 
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -17,7 +15,7 @@
 namespace gossip::transport {
 
 /// Version of the wire format. Increment it whenever the serialized form of any message changes.
-inline constexpr std::uint32_t kWireVersion = 6;
+inline constexpr std::uint32_t kWireVersion = 7;
 /// Returns kWireVersion and kStateVersion as one string, such as "2.17".
 std::string wireVersion();
 /// Returns the id of the process that greets with \p nonce and holds the member key \p key.
@@ -48,20 +46,15 @@ struct MessageStart {
     std::uint64_t bodyBytes = 0;
 };
 /// Any frame that is not a piece of a message body.
-using ControlFrame = std::variant<KeepAlive, MemberListUpdate, AddressBook, MessageStart, RelayFrame>;
+using ControlFrame = std::variant<KeepAlive, MemberListUpdate, AddressBook, MessageStart>;
 
 /// One authenticated connection to another process. Splits outgoing messages into frames and reassembles incoming ones.
 class Connection {
 public:
     /// \param route  Routing id of the connection; see Socket::send().
     Connection(Socket& socket, std::string route);
-    /// Takes an outgoing frame and its owner, as Socket::send() does.
-    using FrameSink = std::function<bool(std::string_view, const std::shared_ptr<const std::string>&)>;
-    explicit Connection(FrameSink sink) : m_sink(std::move(sink)) {}
 
     void send(const ControlFrame& signal);
-    /// \param onReleased  Called once, on any thread, when the frame no longer takes memory.
-    void send(const ControlFrame& signal, std::function<void()> onReleased);
     void send(WireMessage message);
 
     /// Describes why a frame was rejected.
@@ -91,9 +84,6 @@ public:
     int descriptor = -1;  ///< File descriptor of an accepted connection; -1 for an outgoing one.
     /// The peer's first KeepAlive. Before it arrives, only the lane is known, and only on the connecting side.
     KeepAlive peer;
-    std::uint64_t nonce = 0;                     ///< The nonce from which `peer.process` was derived.
-    std::map<ProcessId, std::string> neighbors;  ///< The nodes to which the peer offers to forward, with their keys.
-    std::uint64_t advertisedNeighbors = 0;  ///< Version of this process's own Neighbors that the peer was last sent.
     double openedS = steadyS();
     double lastReceivedS = openedS;
     bool isBroken = false;             ///< If true, nothing more is sent on this connection.
@@ -101,7 +91,8 @@ public:
     int framesAsNonMember = 0;         ///< Frames received while the key was not that of an active member.
 
 private:
-    FrameSink m_sink;
+    Socket& m_socket;
+    std::string m_route;
     MessageStart m_incoming;              ///< The message being received; bodyBytes counts the bytes still missing.
     std::shared_ptr<std::string> m_body;  ///< Body received so far, or null if the body is being discarded.
 };

@@ -69,7 +69,6 @@ Result<void> EncryptedMesh::listen(int port)
     const Result<int> opened = m_listeningPort.open(port, !m_interface.empty());
     GOSSIP_TRY(opened);
     m_port = *opened;
-    m_relay.isNode = true;
     return {};
 }
 
@@ -113,15 +112,6 @@ bool EncryptedMesh::isOpen(const Connection& connection) const
 
 void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
 {
-    if (Connection* connection = directConnection(to, lane)) {
-        connection->send(std::move(message));
-    } else {
-        m_relay.send(to, lane, std::move(message));
-    }
-}
-
-Connection* EncryptedMesh::directConnection(ProcessId to, Lane lane)
-{
     Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
     for (auto& [place, connection] : m_connections) {
         if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
@@ -129,7 +119,9 @@ Connection* EncryptedMesh::directConnection(ProcessId to, Lane lane)
             oldest = &connection;
         }
     }
-    return oldest;
+    if (oldest != nullptr) {
+        oldest->send(std::move(message));
+    }
 }
 
 std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) const
@@ -142,7 +134,7 @@ std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) 
                     connection.peer.port != 0 && member->roles.worker, connection.host};
 }
 
-std::map<ProcessId, PeerInfo> EncryptedMesh::directPeers() const
+std::map<ProcessId, PeerInfo> EncryptedMesh::connectedPeers() const
 {
     std::map<ProcessId, PeerInfo> found;
     std::set<ProcessId> inBulk;
@@ -237,9 +229,7 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
             continue;
         }
         auto taken = connection.receiveFrame(frames.back().bytes(), isMember ? maxBodyBytes : 0, m_buffers);
-        if (auto* relayed = std::get_if<RelayFrame>(std::get_if<ControlFrame>(&taken))) {
-            handleRelayFrame(connection, std::move(*relayed), arrivals);
-        } else if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
+        if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
             handleControlFrame(connection, *signal);
         } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
             ++refused[refusal->reason];
@@ -312,7 +302,6 @@ void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keep
     const Lane lane = connection.isAccepted ? keepAlive.lane : connection.peer.lane;
     connection.peer = keepAlive;
     connection.peer.lane = lane;
-    connection.nonce = keepAlive.process;
     connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
     m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
     if (lane == Lane::control && peerInfoOf(connection)) {
@@ -375,7 +364,6 @@ void EncryptedMesh::runMaintenance()
         return;
     }
     m_lastMaintenanceS = nowS;
-    maintainRelay(nowS, nowS - m_lastKeepAliveS >= kHeartbeatS);
     if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
         m_lastKeepAliveS = nowS;
         refused["unreadable"] += m_handshakeFailures.takeCount();

@@ -10,7 +10,6 @@
 #include "engine/remote/transport/member_list.h"
 #include "engine/remote/transport/member_list_keeper.h"
 #include "engine/remote/transport/newcomers.h"
-#include "engine/remote/transport/relay.h"
 
 #include <array>
 #include <atomic>
@@ -33,7 +32,7 @@ struct MeshOptions {
 
 /// The Wire between PCs: ZeroMQ with CURVE encryption over TCP, with every process connected to every node. A node
 /// listens on one ROUTER socket. A process that knows the node's address connects with one DEALER socket per lane, and
-/// each connection carries traffic in both directions. Where neither side can connect, a Relay passes the traffic on.
+/// each connection carries traffic in both directions, so it is enough if one of two nodes can reach the other.
 ///
 /// Threading: one thread at a time, except for wake(). All background work, including keep-alives, happens inside
 /// receive().
@@ -52,7 +51,7 @@ public:
     std::vector<ReceivedMessage> receive(double timeoutS);
     /// Closes all outgoing connections and stops the beacon.
     void close();
-    /// Returns the processes that were heard from recently and are connected on both lanes, directly or by a relay.
+    /// Returns the processes that were heard from recently and are connected on both lanes.
     [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const;
 
     [[nodiscard]] ProcessId process() const { return m_process; }
@@ -116,11 +115,6 @@ private:
     void sendKeepAlives();
     [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
     [[nodiscard]] bool isOpen(const Connection& connection) const;
-    [[nodiscard]] Connection* directConnection(ProcessId to, Lane lane);
-    [[nodiscard]] std::map<ProcessId, PeerInfo> directPeers() const;
-
-    void handleRelayFrame(Connection& connection, RelayFrame frame, std::vector<ReceivedMessage>& arrivals);
-    void maintainRelay(double nowS, bool isHeartbeatDue);
 
     void addAddress(const std::string& address, const std::string& key);
     void updateDialTargets();
@@ -163,7 +157,6 @@ private:
     std::optional<Beacon> m_beacon;
     std::map<std::string, DialTarget> m_dialTargets;  ///< By address.
     std::map<ConnectionKey, Connection> m_connections;
-    Relay m_relay{m_file, m_nonce, [this](ProcessId to, Lane lane) { return directConnection(to, lane); }};
 };
 
 }  // namespace gossip::transport

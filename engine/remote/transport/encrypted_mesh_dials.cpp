@@ -165,7 +165,6 @@ void EncryptedMesh::disconnect(DialTarget& dial)
 
 void EncryptedMesh::close()
 {
-    m_relay.close();
     m_connections.clear();
     m_dialTargets.clear();
     m_beacon.reset();

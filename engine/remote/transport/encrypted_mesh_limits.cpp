@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The limits on what one member can make this process hold. They apply to all its connections together, accepted,
-// outgoing and relayed, because a member can open as many as it likes.
+// The limits on what one member can make this process hold. They apply to all its connections together, accepted
+// and outgoing, because a member can open as many as it likes.
 #include "engine/remote/transport/encrypted_mesh.h"
 
 #include <algorithm>
@@ -66,10 +66,6 @@ void EncryptedMesh::enforceLimits()
     std::map<std::string, std::vector<Connection*>> byMember;
     for (auto& [place, connection] : m_connections) {
         byMember[connection.key].push_back(&connection);
-    }
-    for (const auto& [key, lane] : m_relay.lanes()) {
-        lane->sendBudget = m_sendBudgets[key];
-        byMember[key].push_back(lane);
     }
     for (const auto& [key, connections] : byMember) {
         limitConnectionCount(connections, refused);

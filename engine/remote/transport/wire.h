@@ -28,9 +28,8 @@ struct PeerInfo {
     ProcessId process = 0;
     std::string name = {};
     Roles roles = {};
-    bool isNode = true;      ///< False for a process that only observes or controls.
-    std::string host = {};   ///< Empty if the process is reached through a relay.
-    std::string relay = {};  ///< Name of the node that relays, or empty for a direct connection.
+    bool isNode = true;  ///< False for a process that only observes or controls.
+    std::string host = {};
 };
 
 /// Interface for sending messages to other processes. A message arrives whole or not at all, and the messages of one

@@ -62,7 +62,7 @@ class Switch(threading.Thread):
         super().__init__(daemon=True)
         self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
         self.cuts = set()  # (from, to)
-        self.behind_nat = set()  # These PCs can open TCP connections but receive no requests for one.
+        self.behind_nat = set()  # (from, to): requests for a TCP connection are dropped.
         self.capture = None  # Set this to a list to record every packet.
         self.ports, self.holders, self.is_on = {}, {}, True
 
@@ -104,7 +104,7 @@ class Switch(threading.Thread):
                 left = chance.random() >= self.loss and served((tap, "up"), time.monotonic(), packet)
                 is_syn = packet[12:15] == b"\x08\x00\x45" and packet[23] == 6 and packet[47] & 0x12 == 0x02  # TCP over IPv4
                 for name, to in [ports[packet[5]]] if packet[0] == 2 and packet[5] in ports else ports.values():
-                    if is_syn and name in self.behind_nat:
+                    if is_syn and (names[tap], name) in self.behind_nat:
                         continue
                     if left and to != tap and (names[tap], name) not in self.cuts and (at := served(to, left + self.delay, packet)):
                         heapq.heappush(due, (at, count := count + 1, to, packet))

@@ -33,7 +33,7 @@ QStringList NodeTableModel::cellsOf(const gossip::PcStatus& pc)
     }
     return {QString::fromStdString(pc.name),
             engineText(gossip::pcStateLabel(reported.state)),
-            ifHeard(engineText(gossip::pcAddressLabel(pc))),
+            ifHeard(QString::fromStdString(pc.host)),
             pc.workers.empty() ? none
             : servers > 0      ? tr("%1 + server").arg(workers)
                                : workers,
