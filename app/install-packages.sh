@@ -30,7 +30,7 @@ packages=(
     libtiff-dev                                         # TIFF images
     libexpat1-dev                                       # Excel workbooks
     libcurl4-openssl-dev ca-certificates                # downloading the pretrained backbone
-    libzmq3-dev libsodium-dev                           # several PCs
+    libzmq3-dev cppzmq-dev libsodium-dev                # several PCs
     dataset-fashion-mnist fonts-noto-cjk
 )
 

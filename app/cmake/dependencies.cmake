@@ -46,7 +46,7 @@ gossip_import_library(zip zip.h zip)
 gossip_import_library(gsl gsl/gsl_cdf.h gsl gslcblas)
 gossip_import_library(sodium sodium.h sodium)
 gossip_import_library(utf8proc utf8proc.h utf8proc)
-gossip_import_library(zeromq zmq.h zmq sodium)
+gossip_import_library(zeromq zmq.hpp zmq sodium)   # The header is that of cppzmq.
 if(GOSSIP_EXCEL)
     gossip_import_library(xlsxwriter xlsxwriter.h xlsxwriter)
 endif()

@@ -12,6 +12,7 @@ dependencies:
   - qt6-charts
   - libgl-devel
   - cli11
+  - cppzmq
   - eigen
   - expat
   - fmt

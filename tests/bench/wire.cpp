@@ -7,7 +7,7 @@
 #include "tests/support/cluster_rig.h"
 
 #include <benchmark/benchmark.h>
-#include <zmq.h>
+#include <zmq.hpp>
 
 #include <filesystem>
 #include <thread>
@@ -35,20 +35,22 @@ void middleware(benchmark::State& state)
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
     const auto frameBytes = std::size_t(state.range(2));
     const std::string secret(32, 's');
-    Socket to(makeZmqContext(), ZMQ_DEALER);
-    Socket from(makeZmqContext(), ZMQ_DEALER);
-    to.setOption(ZMQ_CURVE_SERVER, 1);
-    to.setOption(ZMQ_CURVE_SECRETKEY, secret);
+    zmq::context_t ofReceiver = makeZmqContext();
+    zmq::context_t ofSender = makeZmqContext();
+    Socket to(ofReceiver, zmq::socket_type::dealer);
+    Socket from(ofSender, zmq::socket_type::dealer);
+    to.set(zmq::sockopt::curve_server, 1);
+    to.set(zmq::sockopt::curve_secretkey, secret);
     to.bind("tcp://127.0.0.1:*");
-    from.setOption(ZMQ_SNDHWM, 0);
-    from.setOption(ZMQ_CURVE_SERVERKEY, publicKeyOf(secret));
-    from.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
-    from.setOption(ZMQ_CURVE_SECRETKEY, secret);
+    from.set(zmq::sockopt::sndhwm, 0);
+    from.set(zmq::sockopt::curve_serverkey, publicKeyOf(secret));
+    from.set(zmq::sockopt::curve_publickey, publicKeyOf(secret));
+    from.set(zmq::sockopt::curve_secretkey, secret);
     from.connect(to.lastEndpoint());
     const std::jthread receiver([&](const std::stop_token& stop) {
         for (std::string whole; !stop.stop_requested(); Socket::waitFor({&to}, 0.05)) {
             for (auto frames = to.receive(); !frames.empty(); frames = to.receive()) {
-                if (whole.append(frames.front().bytes()).size() == model->size()) {
+                if (whole.append(frames.front().to_string_view()).size() == model->size()) {
                     to.send({}, "!");
                     whole.clear();
                 }

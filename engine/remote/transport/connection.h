@@ -78,7 +78,7 @@ public:
     bool isAccepted = false;  ///< False for an outgoing connection.
     TcpConnection tcp;        ///< Set once the connection is established.
     bool wasEstablished = false;
-    std::uint64_t deliveredBytes = 0;  ///< The sum of Frame::wireBytes() of the frames received.
+    std::uint64_t deliveredBytes = 0;  ///< The sum of wireBytesOf() of the frames received.
     SendBudget sendBudget;             ///< Sending beyond it breaks the connection.
     bool hasExceededSendBudget = false;
     int descriptor = -1;  ///< File descriptor of an accepted connection; -1 for an outgoing one.

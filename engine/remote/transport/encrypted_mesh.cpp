@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/encrypted_mesh.h"
 
-#include <zmq.h>
+#include <zmq.hpp>
 
 #include <algorithm>
 #include <set>
@@ -19,10 +19,10 @@ EncryptedMesh::EncryptedMesh(MemberFile file, std::string path)
       m_listKeeper(m_file, std::move(path)),
       m_self(*m_file.self()),
       m_process(deriveProcessId(m_self.key, m_nonce)),
-      m_authenticator(m_context, ZMQ_REP),
-      m_listener(m_context, ZMQ_ROUTER),
-      m_wakeReceiver(m_context, ZMQ_PAIR),
-      m_wakeSender(m_context, ZMQ_PAIR)
+      m_authenticator(m_context, zmq::socket_type::rep),
+      m_listener(m_context, zmq::socket_type::router),
+      m_wakeReceiver(m_context, zmq::socket_type::pair),
+      m_wakeSender(m_context, zmq::socket_type::pair)
 {
     m_wakeReceiver.bind(kWakeEndpoint);
     m_wakeSender.connect(kWakeEndpoint);
@@ -59,12 +59,12 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
 Result<void> EncryptedMesh::listen(int port)
 {
     m_listener.configureForNetwork();
-    m_listener.setOption(ZMQ_CURVE_SERVER, 1);
-    m_listener.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
-    m_listener.setOption(ZMQ_ZAP_DOMAIN, "gossiplab");
-    m_listener.setOption(ZMQ_ROUTER_MANDATORY, 1);
+    m_listener.set(zmq::sockopt::curve_server, 1);
+    m_listener.set(zmq::sockopt::curve_secretkey, m_file.secret);
+    m_listener.set(zmq::sockopt::zap_domain, "gossiplab");
+    m_listener.set(zmq::sockopt::router_mandatory, 1);
     // Otherwise ZeroMQ would keep a second connection with the same routing id, and its frames, unread forever.
-    m_listener.setOption(ZMQ_ROUTER_HANDOVER, 1);
+    m_listener.set(zmq::sockopt::router_handover, 1);
     m_authenticator.bind("inproc://zeromq.zap.01");
     const Result<int> opened = m_listeningPort.open(port, !m_interface.empty());
     GOSSIP_TRY(opened);
@@ -178,15 +178,15 @@ std::vector<EncryptedMesh::ReceivedMessage> EncryptedMesh::receive(double timeou
 void EncryptedMesh::answerHandshakes()
 {
     for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
-        const std::string key(asked.back().bytes());
+        const std::string key(asked.back().to_string_view());
         const std::vector<std::string> admitted = memberList().admittedKeys();
         const bool wasMember = memberList().findMember(key) != nullptr;
         const bool isAdmitted = std::ranges::count(admitted, key) > 0 ||
-                                (!wasMember && m_newcomers.admit(key, std::string(asked.at(3).bytes()), steadyS()));
+                                (!wasMember && m_newcomers.admit(key, asked.at(3).to_string(), steadyS()));
         if (!isAdmitted) {
             ++refused[wasMember ? "revoked" : "not-a-member"];
         }
-        m_authenticator.send({"1.0", std::string(asked.at(1).bytes()), isAdmitted ? "200" : "400", "", toHex(key), ""});
+        m_authenticator.send({"1.0", asked.at(1).to_string(), isAdmitted ? "200" : "400", "", toHex(key), ""});
     }
 }
 
@@ -203,13 +203,13 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
     }
     std::uint64_t bytes = 0;
     for (int left = kMaxFramesPerCall; left > 0 && bytes < kMaxUndeliveredBytes; --left) {
-        const std::vector<Frame> frames = socket.receive();
+        const std::vector<zmq::message_t> frames = socket.receive();
         if (frames.empty()) {
             return;
         }
         Connection& connection = connectionFor(socket, frames);
-        bytes += frames.back().wireBytes();
-        connection.deliveredBytes += frames.back().wireBytes();
+        bytes += wireBytesOf(frames.back());
+        connection.deliveredBytes += wireBytesOf(frames.back());
         if (frames.size() > (connection.isAccepted ? 2U : 1U)) {  // A ROUTER socket puts the routing id first.
             connection.isBroken = true;
             ++refused["malformed"];
@@ -224,11 +224,11 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
         }
         const bool isMember = memberList().findActiveMember(connection.key) != nullptr;
         if (!isMember && (connection.isBroken || ++connection.framesAsNonMember > NewcomerGate::kMaxFrames ||
-                          frames.back().bytes().size() > NewcomerGate::kMaxFrameBytes)) {
+                          frames.back().size() > NewcomerGate::kMaxFrameBytes)) {
             connection.isBroken = true;
             continue;
         }
-        auto taken = connection.receiveFrame(frames.back().bytes(), isMember ? maxBodyBytes : 0, m_buffers);
+        auto taken = connection.receiveFrame(frames.back().to_string_view(), isMember ? maxBodyBytes : 0, m_buffers);
         if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
             handleControlFrame(connection, *signal);
         } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
@@ -243,13 +243,13 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
     }
 }
 
-Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame>& frames)
+Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::message_t>& frames)
 {
     if (&socket != &m_listener) {
         return m_connections.at({&socket, {}});
     }
-    const std::string route(frames.front().bytes());
-    const std::string key = fromHex(frames.back().property("User-Id"));
+    const std::string route(frames.front().to_string_view());
+    const std::string key = fromHex(propertyOf(frames.back(), "User-Id"));
     if (const auto known = m_connections.find({&socket, route});
         known != m_connections.end() && known->second.key == key) {
         return known->second;
@@ -260,12 +260,12 @@ Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<Frame
     }
     Connection& connection = m_connections.try_emplace({&socket, route}, socket, route).first->second;
     connection.key = key;
-    connection.host = canonicalIp(frames.back().property("Peer-Address"));
+    connection.host = canonicalIp(propertyOf(frames.back(), "Peer-Address"));
     connection.isAccepted = true;
     connection.sendBudget = memberList().findMember(key) ? m_sendBudgets[key] : SendBudget();
     sendKeepAlive(connection);
     // The descriptor of a closed connection may have been reused.
-    connection.descriptor = connection.isBroken ? -1 : frames.back().descriptor();
+    connection.descriptor = connection.isBroken ? -1 : descriptorOf(frames.back());
     connection.tcp = m_accepted.identify(connection.descriptor);
     return connection;
 }

@@ -105,7 +105,7 @@ private:
     void followLocalAddresses();
     void answerHandshakes();
     void readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals);
-    Connection& connectionFor(Socket& socket, const std::vector<Frame>& frames);
+    Connection& connectionFor(Socket& socket, const std::vector<zmq::message_t>& frames);
     void handleControlFrame(Connection& connection, const ControlFrame& signal);
     void handleGreeting(Connection& connection, const KeepAlive& keepAlive);
     void handleSocketEvent(Socket& socket, const Socket::Event& event);
@@ -145,7 +145,7 @@ private:
     double m_strictLivenessUntilS = 0.0;
     std::map<std::string, std::string> m_advertisedAddresses;  ///< The addresses last sent to all peers.
 
-    ZmqContext m_context = makeZmqContext();
+    zmq::context_t m_context = makeZmqContext();
     /// Answers ZeroMQ's authentication requests (ZAP). Must outlive m_listener, which would otherwise admit every peer.
     Socket m_authenticator;
     Socket m_listener;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/encrypted_mesh.h"
 
-#include <zmq.h>
+#include <zmq.hpp>
 
 #include <algorithm>
 
@@ -135,12 +135,12 @@ void EncryptedMesh::resolveHost(const std::string& address, DialTarget& dial)
 
 void EncryptedMesh::connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key)
 {
-    Socket& socket = *(dial.lanes[std::size_t(lane)] = std::make_unique<Socket>(m_context, ZMQ_DEALER));
+    Socket& socket = *(dial.lanes[std::size_t(lane)] = std::make_unique<Socket>(m_context, zmq::socket_type::dealer));
     socket.configureForNetwork();
-    socket.setOption(ZMQ_RECONNECT_IVL, -1);  // One socket is one connection, so a message can never have a gap.
-    socket.setOption(ZMQ_CURVE_SERVERKEY, key);
-    socket.setOption(ZMQ_CURVE_PUBLICKEY, m_self.key);
-    socket.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
+    socket.set(zmq::sockopt::reconnect_ivl, -1);  // One socket is one connection, so a message can never have a gap.
+    socket.set(zmq::sockopt::curve_serverkey, key);
+    socket.set(zmq::sockopt::curve_publickey, m_self.key);
+    socket.set(zmq::sockopt::curve_secretkey, m_file.secret);
     Connection& channel = m_connections.try_emplace({&socket, {}}, socket, std::string()).first->second;
     channel.key = key;
     // The bulk lane goes where the control lane has succeeded.
@@ -148,9 +148,9 @@ void EncryptedMesh::connect(const std::string& address, DialTarget& dial, Lane l
                                       : dial.ipAddresses[dial.failedConnects % dial.ipAddresses.size()];
     channel.sendBudget = m_sendBudgets[key];
     channel.peer.lane = lane;
-    socket.setOption(ZMQ_IPV6, int(isIpv6(channel.host)));
+    socket.set(zmq::sockopt::ipv6, int(isIpv6(channel.host)));
     // A member that guessed the routing id could take over the connection.
-    socket.setOption(ZMQ_ROUTING_ID, std::to_string(randomId()));
+    socket.set(zmq::sockopt::routing_id, std::to_string(randomId()));
     channel.isBroken = !socket.connect("tcp://" + joinAddress(channel.host, portOf(address)));
     sendKeepAlive(channel, dial.failedKeyAttempts);
 }

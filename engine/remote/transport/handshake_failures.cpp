@@ -3,7 +3,7 @@
 
 #include "engine/remote/transport/wire.h"
 
-#include <zmq.h>
+#include <zmq.hpp>
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/listening_port.h"
 
-#include <zmq.h>
+#include <zmq.hpp>
 
 #include <utility>
 
@@ -51,7 +51,7 @@ bool ListeningPort::bind(const std::string& host)
         return true;
     }
     // With this option, the wildcard means both families. ZeroMQ falls back to IPv4 on a PC without IPv6.
-    m_socket.setOption(ZMQ_IPV6, int(host == kAnyHost || isIpv6(host)));
+    m_socket.set(zmq::sockopt::ipv6, int(host == kAnyHost || isIpv6(host)));
     if (!m_socket.bind("tcp://" + joinAddress(host, m_port == 0 ? "*" : std::to_string(m_port)))) {
         return false;
     }

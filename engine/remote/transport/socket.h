@@ -1,59 +1,62 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/network/events.h"
+#include <zmq.hpp>
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-struct zmq_msg_t;
-
-/// RAII wrappers for ZeroMQ objects. Only Socket::waitFor() blocks.
-/// Threading: one thread at a time.
 namespace gossip::transport {
 
-using ZmqContext = std::shared_ptr<void>;
-ZmqContext makeZmqContext();
+zmq::context_t makeZmqContext();
 
-/// One received ZeroMQ frame.
-class Frame {
-public:
-    Frame();
-    [[nodiscard]] std::string_view bytes() const;
-    /// Returns a property of the frame's connection, such as "User-Id" or "Peer-Address", or an empty string if it is
-    /// not set.
-    [[nodiscard]] std::string property(const char* name) const;
-    [[nodiscard]] int descriptor() const;
-    /// Returns the number of bytes that the frame took on a TCP connection with CURVE.
-    [[nodiscard]] std::uint64_t wireBytes() const;
+/// Returns a property of the frame's connection, such as "User-Id" or "Peer-Address", or an empty string if it is
+/// unset.
+std::string propertyOf(const zmq::message_t& frame, const char* name);
+/// Returns the descriptor of the frame's connection, or -1 if it has none.
+int descriptorOf(const zmq::message_t& frame);
+/// Returns the number of bytes that the frame took on a TCP connection with CURVE.
+std::uint64_t wireBytesOf(const zmq::message_t& frame);
 
-private:
-    friend class Socket;
-    std::unique_ptr<zmq_msg_t, void (*)(zmq_msg_t*)> m_message;
-};
-
-/// Owns a ZeroMQ socket. If the system refuses to create the socket, all calls fail.
+/// A zmq::socket_t with its monitor. Its calls never throw, because a peer can make them fail, for example by
+/// disconnecting or by using up this process's descriptors. If the system refuses to create the socket, all calls fail.
+/// Threading: one thread at a time. Only waitFor() blocks.
 class Socket {
 public:
-    Socket(ZmqContext context, int type);
+    /// \param context  Must outlive this object.
+    Socket(zmq::context_t& context, zmq::socket_type type);
     ~Socket();
     Socket(const Socket&) = delete;
     Socket& operator=(const Socket&) = delete;
 
-    void setOption(int option, std::string_view value);
-    void setOption(int option, int value);
+    /// Sets one of the options in zmq::sockopt.
+    void set(auto option, const auto& value)
+    {
+        succeeds([&] { m_socket.set(option, value); });
+    }
     /// Sets the memory limits and timeouts for a socket that talks to other PCs, and starts monitoring it for
     /// nextEvent().
     void configureForNetwork();
-    bool bind(const std::string& endpoint);
-    void unbind(const std::string& endpoint);
-    bool connect(const std::string& endpoint);
-    [[nodiscard]] std::string lastEndpoint() const;  ///< The endpoint that was bound last, with its actual port.
+    bool bind(const std::string& endpoint)
+    {
+        return succeeds([&] { m_socket.bind(endpoint); });
+    }
+    void unbind(const std::string& endpoint)
+    {
+        succeeds([&] { m_socket.unbind(endpoint); });
+    }
+    bool connect(const std::string& endpoint)
+    {
+        return succeeds([&] { m_socket.connect(endpoint); });
+    }
+    /// Returns the endpoint, with its actual port, after bind() has succeeded.
+    [[nodiscard]] std::string lastEndpoint() const { return m_socket.get(zmq::sockopt::last_endpoint); }
 
     /// Sends one frame without blocking. Returns false on failure.
     /// \param route  Routing id of the connection for a ROUTER socket, otherwise empty.
@@ -62,7 +65,7 @@ public:
     void send(const std::vector<std::string>& frames);
     /// Returns the frames of the next message, or an empty list if no message is waiting. Of a message with
     /// more than eight frames, only eight are returned.
-    std::vector<Frame> receive();
+    std::vector<zmq::message_t> receive();
 
     struct Event {
         int kind = 0;  ///< One of the ZMQ_EVENT_* constants.
@@ -78,10 +81,14 @@ public:
     static constexpr std::size_t kMaxFrameBytes = std::size_t{4} << 20U;  ///< A larger frame closes its connection.
 
 private:
+    /// Returns false and sets errno if \p call throws. A call that a signal has interrupted is repeated, so that no
+    /// frame is lost.
+    static bool succeeds(const std::function<void()>& call);
+    bool sendFrame(zmq::message_t frame, bool hasMore);
     bool hasPendingInput();
 
-    ZmqContext m_context;
-    void* m_socket;
+    zmq::context_t& m_context;
+    zmq::socket_t m_socket;
     std::unique_ptr<Socket> m_events;
     /// The socket had no input and was not used since, so its descriptor will signal new input.
     bool m_isQuiet = false;

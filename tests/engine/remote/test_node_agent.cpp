@@ -429,7 +429,8 @@ private Q_SLOTS:
 
     void whatDiffersIsNamed()
     {
-        Socket socket(makeZmqContext(), 0);
+        zmq::context_t context;
+        Socket socket(context, zmq::socket_type::pair);
         QCOMPARE(
             std::get<Connection::Rejection>(Connection(socket, {}).receiveFrame("gossiplab 1.9 \x1b[", 0, {})).version,
             "1.9");

@@ -5,7 +5,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <zmq.h>
+#include <zmq.hpp>
 
 #include <list>
 
@@ -36,15 +36,15 @@ struct Rig {
     /// Opens a connection as B, which never reads.
     Socket& connect(const std::string& routingId = {})
     {
-        Socket& socket = sockets.emplace_back(context, ZMQ_DEALER);
+        Socket& socket = sockets.emplace_back(context, zmq::socket_type::dealer);
         socket.configureForNetwork();
-        socket.setOption(ZMQ_RCVHWM, 2);
-        socket.setOption(ZMQ_SNDHWM, 0);
-        socket.setOption(ZMQ_RECONNECT_IVL, -1);
-        socket.setOption(ZMQ_ROUTING_ID, routingId);
-        socket.setOption(ZMQ_CURVE_SERVERKEY, node->self().key);
-        socket.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
-        socket.setOption(ZMQ_CURVE_SECRETKEY, secret);
+        socket.set(zmq::sockopt::rcvhwm, 2);
+        socket.set(zmq::sockopt::sndhwm, 0);
+        socket.set(zmq::sockopt::reconnect_ivl, -1);
+        socket.set(zmq::sockopt::routing_id, routingId);
+        socket.set(zmq::sockopt::curve_serverkey, node->self().key);
+        socket.set(zmq::sockopt::curve_publickey, publicKeyOf(secret));
+        socket.set(zmq::sockopt::curve_secretkey, secret);
         socket.connect("tcp://" + address());
         return socket;
     }
@@ -91,7 +91,7 @@ struct Rig {
     std::unique_ptr<EncryptedMesh> node;
     std::unique_ptr<EncryptedMesh> honest;
     std::string secret;
-    ZmqContext context = makeZmqContext();
+    zmq::context_t context = makeZmqContext();
     std::list<Socket> sockets;
     std::size_t received = 0;
 };
@@ -133,22 +133,22 @@ private Q_SLOTS:
     void wireBytesAreWhatTheSystemCounts()
     {
         Rig rig;
-        Socket server(rig.context, ZMQ_DEALER);
-        server.setOption(ZMQ_CURVE_SERVER, 1);
-        server.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        Socket server(rig.context, zmq::socket_type::dealer);
+        server.set(zmq::sockopt::curve_server, 1);
+        server.set(zmq::sockopt::curve_secretkey, rig.secret);
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
-        Socket client(rig.context, ZMQ_DEALER);
-        client.setOption(ZMQ_CURVE_SERVERKEY, publicKeyOf(rig.secret));
-        client.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(rig.secret));
-        client.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        Socket client(rig.context, zmq::socket_type::dealer);
+        client.set(zmq::sockopt::curve_serverkey, publicKeyOf(rig.secret));
+        client.set(zmq::sockopt::curve_publickey, publicKeyOf(rig.secret));
+        client.set(zmq::sockopt::curve_secretkey, rig.secret);
         QVERIFY(client.connect(server.lastEndpoint()));
         std::uint64_t before = 0;
         for (const std::size_t size : {1, 0, 1, 221, 222, 223, 255, 256, 65536}) {
             QVERIFY(client.send({}, std::string(size, 'x')));
-            std::vector<Frame> frames;
+            std::vector<zmq::message_t> frames;
             QVERIFY(rig.until([&] { return !(frames = server.receive()).empty(); }));
-            const std::uint64_t read = TcpConnection(frames.back().descriptor()).bytesRead();
-            QVERIFY(before == 0 ? read > 0 : read - before == frames.back().wireBytes());
+            const std::uint64_t read = TcpConnection(descriptorOf(frames.back())).bytesRead();
+            QVERIFY(before == 0 ? read > 0 : read - before == wireBytesOf(frames.back()));
             before = read;
         }
     }
@@ -196,9 +196,9 @@ private Q_SLOTS:
     void aLongMultipartMessageIsCutOffOnAnOutgoingConnectionToo()
     {
         Rig rig;
-        Socket server(rig.context, ZMQ_DEALER);
-        server.setOption(ZMQ_CURVE_SERVER, 1);
-        server.setOption(ZMQ_CURVE_SECRETKEY, rig.secret);
+        Socket server(rig.context, zmq::socket_type::dealer);
+        server.set(zmq::sockopt::curve_server, 1);
+        server.set(zmq::sockopt::curve_secretkey, rig.secret);
         server.configureForNetwork();
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
         rig.node = std::move(*EncryptedMesh::open({rig.path("A"), {}, {"127.0.0.1:" + portOf(server.lastEndpoint())}}));
