@@ -136,7 +136,7 @@ private:
     std::pair<std::string, double> m_declinedIssuer GOSSIP_GUARDED_BY(m_mutex);
     std::map<std::uint64_t, distributed::LogEntry> m_stops GOSSIP_GUARDED_BY(m_mutex);  ///< By run.
     std::map<std::string, std::string> m_incompatibleVersions GOSSIP_GUARDED_BY(m_mutex);
-    transport::EncryptedMesh::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
+    transport::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
     std::string m_unavailableInterface GOSSIP_GUARDED_BY(m_mutex);
     std::map<transport::ProcessId, transport::PeerInfo> m_peers GOSSIP_GUARDED_BY(m_mutex);
     /// By member name: the one process that is accepted as that member's node.

@@ -18,7 +18,6 @@ EncryptedMesh::EncryptedMesh(MemberFile file, std::string path)
     : m_file(std::move(file)),
       m_listKeeper(m_file, std::move(path)),
       m_self(*m_file.self()),
-      m_process(deriveProcessId(m_self.key, m_nonce)),
       m_authenticator(m_context, zmq::socket_type::rep),
       m_listener(m_context, zmq::socket_type::router),
       m_wakeReceiver(m_context, zmq::socket_type::pair),
@@ -40,12 +39,7 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& op
     mesh->m_listKeeper.createsListFile = options.port.has_value();
     mesh->m_listKeeper.reload();
     for (const std::string& peer : options.peers) {
-        const Result<std::string> address = normalizeAddress(peer);
-        GOSSIP_TRY(address);
-        // Stagger the attempts: the first node that answers supplies the others' keys.
-        const double staggerS = kHeartbeatS * double(mesh->m_dialTargets.size());
-        mesh->m_dialTargets[*address].isConfigured = true;
-        mesh->m_dialTargets[*address].nextAttemptS = steadyS() + std::min(staggerS, 2.0);
+        GOSSIP_TRY(mesh->m_dialer.addConfiguredAddress(peer));
     }
     if (options.beacon) {
         mesh->m_beacon.emplace();
@@ -68,7 +62,7 @@ Result<void> EncryptedMesh::listen(int port)
     m_authenticator.bind("inproc://zeromq.zap.01");
     const Result<int> opened = m_listeningPort.open(port, !m_interface.empty());
     GOSSIP_TRY(opened);
-    m_port = *opened;
+    m_connections.port = *opened;
     return {};
 }
 
@@ -77,15 +71,22 @@ void EncryptedMesh::followLocalAddresses()
 {
     const std::vector<LocalAddress> current = localAddresses(m_interface);
     m_unavailableInterface = current.empty() ? m_interface : "";
-    if (m_port != 0) {
+    if (m_connections.port != 0) {
         m_listeningPort.update(current);
     }
     if (m_beacon) {
         m_beacon->addresses = current;
-        if (m_port != 0) {
-            m_beacon->announce(m_file, m_port);
+        if (m_connections.port != 0) {
+            m_beacon->announce(m_file, m_connections.port);
         }
     }
+}
+
+void EncryptedMesh::close()
+{
+    m_connections.entries.clear();
+    m_dialer.close();
+    m_beacon.reset();
 }
 
 void EncryptedMesh::wake()
@@ -96,65 +97,10 @@ void EncryptedMesh::wake()
     }
 }
 
-/// On the bulk lane, keep-alives can be stuck behind a model whose packets were lost. That lane therefore gets a longer
-/// timeout, and only the control lane decides whether a peer is silent.
-bool EncryptedMesh::isOpen(const Connection& connection) const
-{
-    constexpr double kBulkTimeoutFactor = 5.0;
-    constexpr double kHandshakeTimeoutFactor = 2.0;
-    const double nowS = steadyS();
-    const bool usesBulkTimeout = connection.peer.lane == Lane::bulk && nowS >= m_strictLivenessUntilS;
-    const double timeoutFactor = usesBulkTimeout                ? kBulkTimeoutFactor
-                                 : connection.peer.process == 0 ? kHandshakeTimeoutFactor
-                                                                : 1.0;
-    return !connection.isBroken && nowS - connection.lastReceivedS < silentS * timeoutFactor;
-}
-
-void EncryptedMesh::send(ProcessId to, Lane lane, WireMessage message)
-{
-    Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
-    for (auto& [place, connection] : m_connections) {
-        if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
-            peerInfoOf(connection) && (oldest == nullptr || connection.openedS < oldest->openedS)) {
-            oldest = &connection;
-        }
-    }
-    if (oldest != nullptr) {
-        oldest->send(std::move(message));
-    }
-}
-
-std::optional<PeerInfo> EncryptedMesh::peerInfoOf(const Connection& connection) const
-{
-    const Member* member = memberList().findActiveMember(connection.key);
-    if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
-        return std::nullopt;
-    }
-    return PeerInfo{connection.peer.process, member->name, member->roles,
-                    connection.peer.port != 0 && member->roles.worker, connection.host};
-}
-
-std::map<ProcessId, PeerInfo> EncryptedMesh::connectedPeers() const
-{
-    std::map<ProcessId, PeerInfo> found;
-    std::set<ProcessId> inBulk;
-    for (const auto& [place, connection] : m_connections) {
-        if (const std::optional<PeerInfo> contact = isOpen(connection) ? peerInfoOf(connection) : std::nullopt) {
-            if (connection.peer.lane == Lane::bulk) {
-                inBulk.insert(contact->process);
-            } else {
-                found[contact->process] = *contact;
-            }
-        }
-    }
-    std::erase_if(found, [&inBulk](const auto& each) { return !inBulk.contains(each.first); });
-    return found;
-}
-
 std::vector<EncryptedMesh::ReceivedMessage> EncryptedMesh::receive(double timeoutS)
 {
     std::vector<Socket*> sockets{&m_wakeReceiver, &m_authenticator, &m_listener};
-    for (const auto& [place, connection] : m_connections) {
+    for (const auto& [place, connection] : m_connections.entries) {
         if (place.first != &m_listener) {
             sockets.push_back(place.first);
         }
@@ -202,7 +148,7 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
         m_accepted.evictExcess(refused);
     }
     std::uint64_t bytes = 0;
-    for (int left = kMaxFramesPerCall; left > 0 && bytes < kMaxUndeliveredBytes; --left) {
+    for (int left = kMaxFramesPerCall; left > 0 && bytes < ConnectionTable::kMaxUndeliveredBytes; --left) {
         const std::vector<zmq::message_t> frames = socket.receive();
         if (frames.empty()) {
             return;
@@ -216,9 +162,9 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
             continue;
         }
         // On a saturated link keep-alives are delayed, so bulk data also count as a sign of life.
-        for (auto& [place, other] : m_connections) {
+        for (auto& [place, other] : m_connections.entries) {
             if (other.peer.process == connection.peer.process && other.peer.lane < connection.peer.lane &&
-                other.peer.process != 0 && steadyS() >= m_strictLivenessUntilS) {
+                other.peer.process != 0 && steadyS() >= m_connections.strictLivenessUntilS) {
                 other.lastReceivedS = steadyS();
             }
         }
@@ -237,8 +183,8 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
                 member && !refusal->version.empty()) {
                 incompatibleVersions[member->name] = refusal->version;
             }
-        } else if (auto* message = std::get_if<WireMessage>(&taken); message && peerInfoOf(connection)) {
-            arrivals.push_back({*peerInfoOf(connection), std::move(*message)});
+        } else if (auto* message = std::get_if<WireMessage>(&taken); message && m_connections.peerInfoOf(connection)) {
+            arrivals.push_back({*m_connections.peerInfoOf(connection), std::move(*message)});
         }
     }
 }
@@ -246,24 +192,21 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
 Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::message_t>& frames)
 {
     if (&socket != &m_listener) {
-        return m_connections.at({&socket, {}});
+        return m_connections.outgoing(socket);
     }
     const std::string route(frames.front().to_string_view());
     const std::string key = fromHex(propertyOf(frames.back(), "User-Id"));
-    if (const auto known = m_connections.find({&socket, route});
-        known != m_connections.end() && known->second.key == key) {
+    if (const auto known = m_connections.entries.find({&socket, route});
+        known != m_connections.entries.end() && known->second.key == key) {
         return known->second;
     }
     // A connecting peer may choose its routing id, including one that another peer used before.
-    if (const auto replaced = m_connections.extract({&socket, route})) {
+    if (const auto replaced = m_connections.entries.extract({&socket, route})) {
         m_accepted.shutDown(replaced.mapped().descriptor);
     }
-    Connection& connection = m_connections.try_emplace({&socket, route}, socket, route).first->second;
-    connection.key = key;
+    Connection& connection = m_connections.add(socket, route, key);
     connection.host = canonicalIp(propertyOf(frames.back(), "Peer-Address"));
-    connection.isAccepted = true;
-    connection.sendBudget = memberList().findMember(key) ? m_sendBudgets[key] : SendBudget();
-    sendKeepAlive(connection);
+    m_connections.sendKeepAlive(connection);
     // The descriptor of a closed connection may have been reused.
     connection.descriptor = connection.isBroken ? -1 : descriptorOf(frames.back());
     connection.tcp = m_accepted.identify(connection.descriptor);
@@ -286,11 +229,12 @@ void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFram
         } else if (m_listKeeper.adopt(*told)) {
             m_advertisedAddresses.clear();  // A peer that has just become a member has not been sent them.
         }
-    } else if (const auto from = peerInfoOf(connection); from && (from->isNode || from->roles.controller)) {
+    } else if (const auto from = m_connections.peerInfoOf(connection);
+               from && (from->isNode || from->roles.controller)) {
         int left = 4 * kMaxMembers;  // A huge address book must not keep this thread from its other work.
         for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
             if (left-- > 0) {
-                addAddress(translatePassedAddress(address, connection.host), key);
+                m_dialer.addAddress(translatePassedAddress(address, connection.host), key);
             }
         }
     }
@@ -304,9 +248,9 @@ void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keep
     connection.peer.lane = lane;
     connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
     m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
-    if (lane == Lane::control && peerInfoOf(connection)) {
-        incompatibleVersions.erase(peerInfoOf(connection)->name);
-        connection.send(addresses());
+    if (lane == Lane::control && m_connections.peerInfoOf(connection)) {
+        incompatibleVersions.erase(m_connections.peerInfoOf(connection)->name);
+        connection.send(m_connections.addresses());
     }
 }
 
@@ -316,14 +260,14 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     if (isListener) {
         m_accepted.recordEvent(event);
     } else if (event.kind == ZMQ_EVENT_CONNECTED) {
-        Connection& connection = m_connections.at({&socket, {}});
+        Connection& connection = m_connections.outgoing(socket);
         connection.tcp = TcpConnection(event.value);
         connection.wasEstablished = true;
     }
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
     // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
-        m_strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
+        m_connections.strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
     }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE) {
         ++refused["replayed"];
@@ -333,7 +277,7 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     // If a descriptor is accepted again, its previous connection has ended, even if ZeroMQ has not reported that.
     if (event.kind == ZMQ_EVENT_DISCONNECTED || event.kind == ZMQ_EVENT_ACCEPTED ||
         (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
-        for (auto& [place, connection] : m_connections) {
+        for (auto& [place, connection] : m_connections.entries) {
             if (place.first == &socket && (!isListener || connection.descriptor == event.value)) {
                 connection.isBroken = true;
                 connection.descriptor = -1;
@@ -341,19 +285,7 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
             }
         }
     }
-    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH || event.kind == ZMQ_EVENT_DISCONNECTED) {
-        for (auto& [address, dial] : m_dialTargets) {
-            if (dial.lanes.front().get() == &socket && m_connections.at({&socket, {}}).peer.process == 0) {
-                onConnectRejected(dial, event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
-            }
-        }
-    }
-}
-
-void EncryptedMesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
-{
-    connection.send(
-        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().digest, failedKeyAttempts});
+    m_dialer.handleSocketEvent(socket, event);
 }
 
 void EncryptedMesh::runMaintenance()
@@ -373,40 +305,67 @@ void EncryptedMesh::runMaintenance()
         followLocalAddresses();
     }
     enforceLimits();
-    updateDialTargets();
-    std::erase_if(m_connections, [&](const auto& each) {
+    if (m_beacon) {
+        for (const auto& [address, key] : m_beacon->takeDiscovered(m_file)) {
+            m_dialer.addAddress(address, key);
+        }
+    }
+    m_dialer.updateDialTargets();
+    std::erase_if(m_connections.entries, [&](const auto& each) {
         return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
     });
 }
 
+void EncryptedMesh::enforceLimits()
+{
+    m_connections.enforceLimits(maxQueuedBodies, refused);
+    for (auto& [place, connection] : m_connections.entries) {
+        if (connection.isBroken) {  // The dialer closes the outgoing ones.
+            m_accepted.shutDown(std::exchange(connection.descriptor, -1));
+        }
+    }
+    m_accepted.enforceLimits(refused);
+
+    // The only way to make ZeroMQ free a stuck connection is to end all accepted ones. Members connect again at once.
+    constexpr std::size_t kMaxStuckConnections = 3;
+    if (m_accepted.countStuck() > kMaxStuckConnections) {
+        m_listeningPort.reset();
+        m_accepted = {};
+        for (auto& [place, connection] : m_connections.entries) {
+            connection.isBroken = connection.isBroken || connection.isAccepted;
+            connection.descriptor = -1;
+        }
+    }
+}
+
 void EncryptedMesh::sendKeepAlives()
 {
-    const AddressBook known = addresses();
+    const AddressBook known = m_connections.addresses();
     const std::vector<std::string> admitted = memberList().admittedKeys();
     std::set<ProcessId> heard;
-    for (const auto& [place, connection] : m_connections) {
-        if (connection.peer.lane == Lane::control && isOpen(connection)) {
+    for (const auto& [place, connection] : m_connections.entries) {
+        if (connection.peer.lane == Lane::control && m_connections.isOpen(connection)) {
             heard.insert(connection.peer.process);
         }
     }
-    for (auto& [place, connection] : m_connections) {
+    for (auto& [place, connection] : m_connections.entries) {
         const bool isNotAdmitted =
             std::ranges::count(admitted, connection.key) == 0 && !m_newcomers.isWaiting(connection.key);
         // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
-        connection.isBroken = isNotAdmitted || !isOpen(connection) ||
+        connection.isBroken = isNotAdmitted || !m_connections.isOpen(connection) ||
                               (connection.peer.process != 0 && !heard.contains(connection.peer.process));
-        sendKeepAlive(connection);
+        m_connections.sendKeepAlive(connection);
         if (known.keyByAddress != m_advertisedAddresses && connection.peer.lane == Lane::control &&
-            peerInfoOf(connection)) {
+            m_connections.peerInfoOf(connection)) {
             connection.send(known);
         }
     }
     m_advertisedAddresses = known.keyByAddress;
     for (const auto& [address, key] : m_advertisedAddresses) {
-        addAddress(address, key);
+        m_dialer.addAddress(address, key);
     }
     for (const Member& member : memberList().members) {
-        addAddress(member.address, member.key);
+        m_dialer.addAddress(member.address, member.key);
     }
 }
 

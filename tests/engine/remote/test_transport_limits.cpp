@@ -214,7 +214,7 @@ private Q_SLOTS:
     {
         Rig rig;
         constexpr std::size_t kExtra = 8;
-        for (std::size_t i = 0; i < EncryptedMesh::kMaxConnectionsPerMember + kExtra; ++i) {
+        for (std::size_t i = 0; i < ConnectionTable::kMaxConnectionsPerMember + kExtra; ++i) {
             rig.greet();
         }
         QVERIFY(rig.until([&] { return rig.node->refused["too-many"] == kExtra; }));

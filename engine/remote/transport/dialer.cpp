@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/remote/transport/encrypted_mesh.h"
+#include "engine/remote/transport/dialer.h"
+
+#include "engine/remote/transport/address.h"
 
 #include <zmq.hpp>
 
@@ -7,11 +9,24 @@
 
 namespace gossip::transport {
 
-void EncryptedMesh::addAddress(const std::string& address, const std::string& key)
+Result<void> Dialer::addConfiguredAddress(const std::string& peer)
+{
+    constexpr double kStaggerS = 0.5;
+    const Result<std::string> address = normalizeAddress(peer);
+    GOSSIP_TRY(address);
+    // Stagger the attempts: the first node that answers supplies the others' keys.
+    const double staggerS = kStaggerS * double(m_dialTargets.size());
+    m_dialTargets[*address].isConfigured = true;
+    m_dialTargets[*address].nextAttemptS = steadyS() + std::min(staggerS, 2.0);
+    return {};
+}
+
+void Dialer::addAddress(const std::string& address, const std::string& key)
 {
     constexpr std::size_t kMaxAddressesPerKey = 4;
     const Result<std::string> checked = normalizeAddress(address);
-    if (!checked || (m_port != 0 && key == m_self.key) || std::ranges::count(memberList().admittedKeys(), key) == 0) {
+    if (!checked || (m_connections.port != 0 && key == m_ownKey) ||
+        std::ranges::count(m_file.list.admittedKeys(), key) == 0) {
         return;
     }
     m_dialTargets[*checked].key = key;
@@ -31,27 +46,7 @@ void EncryptedMesh::addAddress(const std::string& address, const std::string& ke
     }
 }
 
-/// Returns the addresses of the connected nodes as seen from this PC.
-AddressBook EncryptedMesh::addresses() const
-{
-    AddressBook known;
-    for (const auto& [place, channel] : m_connections) {
-        if (channel.peer.port != 0 && isOpen(channel) && peerInfoOf(channel)) {
-            known.keyByAddress[joinAddress(channel.host, std::to_string(channel.peer.port))] = channel.key;
-        }
-    }
-    return known;
-}
-
-bool EncryptedMesh::isConnectedToNode(const std::string& key) const
-{
-    return std::any_of(m_connections.begin(), m_connections.end(), [&](const auto& each) {
-        const Connection& channel = each.second;
-        return channel.key == key && channel.peer.port != 0 && channel.peer.lane == Lane::control && isOpen(channel);
-    });
-}
-
-EncryptedMesh::RejectingAddresses EncryptedMesh::rejectingAddresses() const
+RejectingAddresses Dialer::rejectingAddresses() const
 {
     RejectingAddresses closed;
     for (const auto& [address, dial] : m_dialTargets) {
@@ -62,14 +57,9 @@ EncryptedMesh::RejectingAddresses EncryptedMesh::rejectingAddresses() const
     return closed;
 }
 
-void EncryptedMesh::updateDialTargets()
+void Dialer::updateDialTargets()
 {
     constexpr double kAddressExpiryS = 60.0;
-    if (m_beacon) {
-        for (const auto& [address, key] : m_beacon->takeDiscovered(m_file)) {
-            addAddress(address, key);
-        }
-    }
     for (auto& [address, dial] : m_dialTargets) {
         updateDialTarget(address, dial);
     }
@@ -77,47 +67,49 @@ void EncryptedMesh::updateDialTargets()
     std::erase_if(m_dialTargets, [this](const auto& each) {
         const DialTarget& dial = each.second;
         const bool isOld = steadyS() - dial.lastAdvertisedS > kAddressExpiryS &&
-                           (!memberList().findActiveMember(dial.key) || isConnectedToNode(dial.key));
+                           (!m_file.list.findActiveMember(dial.key) || m_connections.isConnectedToNode(dial.key));
         return !dial.isConfigured && !dial.lanes.front() && !dial.pendingLookup.valid() && (dial.key.empty() || isOld);
     });
 }
 
-void EncryptedMesh::updateDialTarget(const std::string& address, DialTarget& dial)
+void Dialer::updateDialTarget(const std::string& address, DialTarget& dial)
 {
     constexpr double kRetryIntervalS = 0.5;
-    const auto isOver = [this](const auto& socket) { return socket && !isOpen(m_connections.at({socket.get(), {}})); };
+    const auto isOver = [this](const auto& socket) {
+        return socket && !m_connections.isOpen(m_connections.outgoing(*socket));
+    };
     if (std::any_of(dial.lanes.begin(), dial.lanes.end(), isOver) || dial.isSelf ||
         (dial.key.empty() && !dial.isConfigured)) {
         dial.failedConnects +=
-            dial.lanes.front() && !m_connections.at({dial.lanes.front().get(), {}}).wasEstablished ? 1 : 0;
+            dial.lanes.front() && !m_connections.outgoing(*dial.lanes.front()).wasEstablished ? 1 : 0;
         disconnect(dial);
     }
     resolveHost(address, dial);
     if (!dial.lanes.front() && !dial.isSelf && !dial.ipAddresses.empty() && steadyS() >= dial.nextAttemptS) {
         dial.nextAttemptS = steadyS() + kRetryIntervalS;
-        const std::vector<std::string> keys = memberList().admittedKeys();
+        const std::vector<std::string> keys = m_file.list.admittedKeys();
         const bool canConnect =
             dial.key.empty() ? dial.isConfigured && !keys.empty() : std::ranges::count(keys, dial.key) > 0;
         if (!canConnect && dial.isConfigured) {
             dial.key.clear();  // That PC may be invited again with a new key.
             // After failed key attempts, connect anyway in order to report them.
-        } else if (canConnect && (dial.failedKeyAttempts > 0 || !isConnectedToNode(dial.key))) {
+        } else if (canConnect && (dial.failedKeyAttempts > 0 || !m_connections.isConnectedToNode(dial.key))) {
             connect(address, dial, Lane::control,
                     dial.key.empty() ? keys[dial.failedKeyAttempts % keys.size()] : dial.key);
         }
     } else if (dial.lanes.front() && !dial.lanes.back()) {
-        if (const Connection& control = m_connections.at({dial.lanes.front().get(), {}}); control.peer.process != 0) {
+        if (const Connection& control = m_connections.outgoing(*dial.lanes.front()); control.peer.process != 0) {
             dial.key = control.key;
             dial.failedKeyAttempts = 0;
             dial.isRejecting = false;
-            dial.isSelf = control.peer.process == m_process;
+            dial.isSelf = control.peer.process == m_connections.process();
             connect(address, dial, Lane::bulk, dial.key);
         }
     }
 }
 
 /// Resolves a host name repeatedly while nothing answers, because the PC's address may have changed.
-void EncryptedMesh::resolveHost(const std::string& address, DialTarget& dial)
+void Dialer::resolveHost(const std::string& address, DialTarget& dial)
 {
     constexpr double kLookupIntervalS = 5.0;
     const std::string host = hostOf(address);
@@ -133,53 +125,55 @@ void EncryptedMesh::resolveHost(const std::string& address, DialTarget& dial)
     }
 }
 
-void EncryptedMesh::connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key)
+void Dialer::connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key)
 {
     Socket& socket = *(dial.lanes[std::size_t(lane)] = std::make_unique<Socket>(m_context, zmq::socket_type::dealer));
     socket.configureForNetwork();
     socket.set(zmq::sockopt::reconnect_ivl, -1);  // One socket is one connection, so a message can never have a gap.
     socket.set(zmq::sockopt::curve_serverkey, key);
-    socket.set(zmq::sockopt::curve_publickey, m_self.key);
+    socket.set(zmq::sockopt::curve_publickey, m_ownKey);
     socket.set(zmq::sockopt::curve_secretkey, m_file.secret);
-    Connection& channel = m_connections.try_emplace({&socket, {}}, socket, std::string()).first->second;
-    channel.key = key;
+    Connection& connection = m_connections.add(socket, {}, key);
     // The bulk lane goes where the control lane has succeeded.
-    channel.host = lane == Lane::bulk ? m_connections.at({dial.lanes.front().get(), {}}).host
-                                      : dial.ipAddresses[dial.failedConnects % dial.ipAddresses.size()];
-    channel.sendBudget = m_sendBudgets[key];
-    channel.peer.lane = lane;
-    socket.set(zmq::sockopt::ipv6, int(isIpv6(channel.host)));
+    connection.host = lane == Lane::bulk ? m_connections.outgoing(*dial.lanes.front()).host
+                                         : dial.ipAddresses[dial.failedConnects % dial.ipAddresses.size()];
+    connection.peer.lane = lane;
+    socket.set(zmq::sockopt::ipv6, int(isIpv6(connection.host)));
     // A member that guessed the routing id could take over the connection.
     socket.set(zmq::sockopt::routing_id, std::to_string(randomId()));
-    channel.isBroken = !socket.connect("tcp://" + joinAddress(channel.host, portOf(address)));
-    sendKeepAlive(channel, dial.failedKeyAttempts);
+    connection.isBroken = !socket.connect("tcp://" + joinAddress(connection.host, portOf(address)));
+    m_connections.sendKeepAlive(connection, dial.failedKeyAttempts);
 }
 
-void EncryptedMesh::disconnect(DialTarget& dial)
+void Dialer::disconnect(DialTarget& dial)
 {
     for (std::unique_ptr<Socket>& socket : dial.lanes) {
-        m_connections.erase({socket.get(), {}});
+        m_connections.entries.erase({socket.get(), {}});
         socket.reset();
     }
 }
 
-void EncryptedMesh::close()
+void Dialer::handleSocketEvent(Socket& socket, const Socket::Event& event)
 {
-    m_connections.clear();
-    m_dialTargets.clear();
-    m_beacon.reset();
+    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH || event.kind == ZMQ_EVENT_DISCONNECTED) {
+        for (auto& [address, dial] : m_dialTargets) {
+            if (dial.lanes.front().get() == &socket && m_connections.outgoing(socket).peer.process == 0) {
+                onConnectRejected(dial, event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
+            }
+        }
+    }
 }
 
-void EncryptedMesh::onConnectRejected(DialTarget& dial, bool wasKeyRight)
+void Dialer::onConnectRejected(DialTarget& dial, bool wasKeyRight)
 {
     constexpr double kBackoffS = 3.0;
     if (wasKeyRight) {
-        dial.key = m_connections.at({dial.lanes.front().get(), {}}).key;
+        dial.key = m_connections.outgoing(*dial.lanes.front()).key;
         dial.isRejecting = true;
         dial.nextAttemptS = steadyS() + kBackoffS;
     } else if (dial.isConfigured && dial.key.empty()) {
         const bool wasLast =
-            ++dial.failedKeyAttempts % std::max<std::size_t>(1, memberList().admittedKeys().size()) == 0;
+            ++dial.failedKeyAttempts % std::max<std::size_t>(1, m_file.list.admittedKeys().size()) == 0;
         dial.isRejecting = dial.isRejecting || wasLast;
         dial.nextAttemptS = wasLast ? steadyS() + kBackoffS : 0.0;
     } else if (dial.isConfigured && !dial.isRejecting) {

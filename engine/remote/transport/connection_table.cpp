@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/transport/connection_table.h"
+
+#include "engine/remote/transport/address.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <vector>
+
+namespace gossip::transport {
+
+namespace {
+
+/// Keeps the oldest, so that a copy of a member file cannot push out the running node.
+void limitConnectionCount(std::vector<Connection*> connections, Refusals& refused)
+{
+    // A process at the address of an outgoing connection may be a stranger until it has greeted.
+    std::erase_if(connections, [](const Connection* each) {
+        return each->isBroken || (!each->isAccepted && each->peer.process == 0);
+    });
+    std::ranges::sort(connections, {}, &Connection::openedS);
+    for (std::size_t i = ConnectionTable::kMaxConnectionsPerMember; i < connections.size(); ++i) {
+        connections[i]->isBroken = true;
+        ++refused["too-many"];
+    }
+}
+
+/// ZeroMQ collects all parts of a multipart message before it delivers any, and has no limit for that. What it holds is
+/// the difference between what it has read from the system and what it has delivered.
+void limitUndeliveredBytes(const std::vector<Connection*>& connections, Refusals& refused)
+{
+    std::multimap<std::uint64_t, Connection*> bySize;
+    for (Connection* each : connections) {
+        const std::uint64_t read = each->isBroken ? 0 : each->tcp.bytesRead();
+        bySize.emplace(read - std::min(read, each->deliveredBytes), each);
+    }
+    std::uint64_t total = 0;
+    for (const auto& [bytes, connection] : bySize) {
+        if (total += bytes; total > ConnectionTable::kMaxUndeliveredBytes) {
+            connection->isBroken = true;
+            ++refused["oversized"];
+        }
+    }
+}
+
+/// A node sends one body after another on one connection. A second body may be left on a connection that was lost.
+void limitUnfinishedBodies(std::vector<Connection*> connections, Refusals& refused)
+{
+    constexpr std::size_t kMaxUnfinishedBodies = 2;
+    std::erase_if(connections, [](const Connection* each) { return !each->isReceivingBody(); });
+    std::ranges::sort(connections, std::greater(), &Connection::lastReceivedS);
+    for (std::size_t i = kMaxUnfinishedBodies; i < connections.size(); ++i) {
+        connections[i]->discardMessage();
+        if (!std::exchange(connections[i]->isBroken, true)) {
+            ++refused["too-many"];
+        }
+    }
+}
+
+}  // namespace
+
+Connection& ConnectionTable::add(Socket& socket, const std::string& route, const std::string& key)
+{
+    Connection& connection = entries.try_emplace({&socket, route}, socket, route).first->second;
+    connection.key = key;
+    connection.isAccepted = !route.empty();
+    // Strangers can invent any number of keys, so no budget is kept for theirs.
+    connection.sendBudget = !connection.isAccepted || m_list.findMember(key) ? m_sendBudgets[key] : SendBudget();
+    return connection;
+}
+
+/// On the bulk lane, keep-alives can be stuck behind a model whose packets were lost. That lane therefore gets a longer
+/// timeout, and only the control lane decides whether a peer is silent.
+bool ConnectionTable::isOpen(const Connection& connection) const
+{
+    constexpr double kBulkTimeoutFactor = 5.0;
+    constexpr double kHandshakeTimeoutFactor = 2.0;
+    const double nowS = steadyS();
+    const bool usesBulkTimeout = connection.peer.lane == Lane::bulk && nowS >= strictLivenessUntilS;
+    const double timeoutFactor = usesBulkTimeout                ? kBulkTimeoutFactor
+                                 : connection.peer.process == 0 ? kHandshakeTimeoutFactor
+                                                                : 1.0;
+    return !connection.isBroken && nowS - connection.lastReceivedS < m_silentS * timeoutFactor;
+}
+
+void ConnectionTable::send(ProcessId to, Lane lane, WireMessage message)
+{
+    Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
+    for (auto& [place, connection] : entries) {
+        if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
+            peerInfoOf(connection) && (oldest == nullptr || connection.openedS < oldest->openedS)) {
+            oldest = &connection;
+        }
+    }
+    if (oldest != nullptr) {
+        oldest->send(std::move(message));
+    }
+}
+
+void ConnectionTable::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts) const
+{
+    connection.send(KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(port), m_list.digest, failedKeyAttempts});
+}
+
+std::optional<PeerInfo> ConnectionTable::peerInfoOf(const Connection& connection) const
+{
+    const Member* member = m_list.findActiveMember(connection.key);
+    if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
+        return std::nullopt;
+    }
+    return PeerInfo{connection.peer.process, member->name, member->roles,
+                    connection.peer.port != 0 && member->roles.worker, connection.host};
+}
+
+std::map<ProcessId, PeerInfo> ConnectionTable::connectedPeers() const
+{
+    std::map<ProcessId, PeerInfo> found;
+    std::set<ProcessId> inBulk;
+    for (const auto& [place, connection] : entries) {
+        if (const std::optional<PeerInfo> contact = isOpen(connection) ? peerInfoOf(connection) : std::nullopt) {
+            if (connection.peer.lane == Lane::bulk) {
+                inBulk.insert(contact->process);
+            } else {
+                found[contact->process] = *contact;
+            }
+        }
+    }
+    std::erase_if(found, [&inBulk](const auto& each) { return !inBulk.contains(each.first); });
+    return found;
+}
+
+AddressBook ConnectionTable::addresses() const
+{
+    AddressBook known;
+    for (const auto& [place, connection] : entries) {
+        if (connection.peer.port != 0 && isOpen(connection) && peerInfoOf(connection)) {
+            known.keyByAddress[joinAddress(connection.host, std::to_string(connection.peer.port))] = connection.key;
+        }
+    }
+    return known;
+}
+
+bool ConnectionTable::isConnectedToNode(const std::string& key) const
+{
+    return std::any_of(entries.begin(), entries.end(), [&](const auto& each) {
+        const Connection& connection = each.second;
+        return connection.key == key && connection.peer.port != 0 && connection.peer.lane == Lane::control &&
+               isOpen(connection);
+    });
+}
+
+void ConnectionTable::enforceLimits(std::size_t maxQueuedBodies, Refusals& refused)
+{
+    std::map<std::string, std::vector<Connection*>> byMember;
+    for (auto& [place, connection] : entries) {
+        byMember[connection.key].push_back(&connection);
+    }
+    for (const auto& [key, connections] : byMember) {
+        limitConnectionCount(connections, refused);
+        limitUndeliveredBytes(connections, refused);
+        limitUnfinishedBodies(connections, refused);
+        for (Connection* connection : connections) {
+            connection->sendBudget.maxBodies = maxQueuedBodies;
+            if (std::exchange(connection->hasExceededSendBudget, false)) {
+                ++refused["not-reading"];
+            }
+        }
+    }
+}
+
+}  // namespace gossip::transport

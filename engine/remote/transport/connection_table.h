@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/transport/connection.h"
+#include "engine/remote/transport/member_list.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace gossip::transport {
+
+/// The number of rejected connections and messages, by reason.
+using Refusals = std::map<std::string, std::uint64_t>;
+
+/// All connections of one process, accepted and outgoing: which are alive, which member is at the other end, and how
+/// much each member can make this process hold.
+/// Threading: one thread at a time.
+class ConnectionTable {
+public:
+    /// A member's node, window and commands need two connections each, and more if they connect both ways at once.
+    static constexpr std::size_t kMaxConnectionsPerMember = 32;
+    /// What ZeroMQ may hold of one member's data. A full queue of body frames and one frame of the largest size fit.
+    static constexpr std::uint64_t kMaxUndeliveredBytes = 4 * Socket::kMaxFrameBytes;
+
+    /// \param list, silentS  Must outlive this object, which follows their changes; see EncryptedMesh::silentS.
+    ConnectionTable(const MemberList& list, const std::string& ownKey, const double& silentS)
+        : m_list(list),
+          m_silentS(silentS),
+          m_process(deriveProcessId(ownKey, m_nonce))
+    {}
+
+    /// Adds a connection to the holder of \p key. All connections of a member share one SendBudget.
+    /// \param route  The routing id of an accepted connection, or empty for an outgoing one.
+    Connection& add(Socket& socket, const std::string& route, const std::string& key);
+    [[nodiscard]] Connection& outgoing(Socket& socket) { return entries.at({&socket, {}}); }
+    void send(ProcessId to, Lane lane, WireMessage message);
+    void sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts = 0) const;
+    /// Breaks the connections with which a member exceeds a limit. The limits apply to all its connections together,
+    /// because a member can open as many as it likes.
+    void enforceLimits(std::size_t maxQueuedBodies, Refusals& refused);
+
+    [[nodiscard]] ProcessId process() const { return m_process; }
+    [[nodiscard]] bool isOpen(const Connection& connection) const;
+    /// Returns nullopt unless another process of an active member has greeted on the connection.
+    [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
+    [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const;
+    [[nodiscard]] bool isConnectedToNode(const std::string& key) const;
+    /// Returns the addresses of the connected nodes as seen from this PC.
+    [[nodiscard]] AddressBook addresses() const;
+
+    std::map<std::pair<Socket*, std::string>, Connection> entries;  ///< By socket and routing id.
+    int port = 0;  ///< The port on which this process listens, or 0 if it is not a node.
+    /// Until this time every connection must show its own signs of life, within the short timeout.
+    double strictLivenessUntilS = 0.0;
+
+private:
+    const MemberList& m_list;
+    const double& m_silentS;
+    const std::uint64_t m_nonce = randomId();
+    const ProcessId m_process;
+    std::map<std::string, SendBudget> m_sendBudgets;  ///< By member's key.
+};
+
+}  // namespace gossip::transport
