@@ -10,6 +10,7 @@
 #include "engine/experiment/trial_metrics.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_json.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/parser.h"
 
@@ -72,8 +73,8 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
     RunOptions options{.folder = m_folder,
                        .threads = threads,
                        .writesPredictions = scenario.workload == Workload::training,
-                       .writesLoneModels =
-                           m_plan.experiment == ExperimentKind::study && scenario.seed == m_plan.seeds.front(),
+                       .writesLocalModels = m_plan.experiment == ExperimentKind::study &&
+                                            scenario.seed == m_plan.seeds.front() && trainsAlone(scenario),
                        .writesBackbone = false,
                        .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);

@@ -25,7 +25,7 @@ struct CheckpointHeader {
     std::uint32_t layout = 0;      ///< Checksum of the in-memory parameter layout, or 0 without a network.
     io::RunFolder::Marks marks{};  ///< How much of each record file had been written.
     double wallSeconds = 0.0;
-    io::InitialModel initial = {};  ///< Kept so that resuming and exporting do not need the file `model.init`.
+    io::InitialModel initial = {};  ///< Kept so that resuming does not need the file `model.init`.
 
     void serialize(Archive& archive);
 };

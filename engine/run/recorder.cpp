@@ -385,9 +385,10 @@ void Recorder::complete(PendingRecord& pending)
     }
     const EvaluationJob& job = *pending.job;
     m_evaluationCpuSeconds += job.cpuSeconds();
-    const auto scored = [&job](const PlannedModel& model) {
+    const auto scored = [&](const PlannedModel& model) {
         return ScoredModel{model.worker, job.result(model.test),
-                           model.validation ? job.result(*model.validation) : Evaluation()};
+                           model.validation ? job.result(*model.validation) : Evaluation(),
+                           pending.scope == Scope::whole ? job.parameters(model.test) : FlatArray()};
     };
     Record& record = pending.record;
     FinalModels models;

@@ -131,22 +131,6 @@ Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
     return model ? io::writeModel(*model, path) : Result<void>(model.error());
 }
 
-Result<double> Run::exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
-                                     const std::string& path, ModelChoice choice)
-{
-    if (scenario.clock == Clock::distributed) {
-        return error(GOSSIP_TEXT("The folder of a run on several PCs keeps only model.onnx. Export local models from "
-                                 "the window that is connected to the run."));
-    }
-    Result<std::unique_ptr<Checkpoint>> checkpoint = Checkpoint::open(folder);
-    GOSSIP_TRY(checkpoint);
-    auto saved = Impl::fromCheckpoint(**checkpoint, scenario, std::move(dataset), nullptr, {});
-    GOSSIP_TRY(saved);
-    const double timeS = (*saved)->m_scheduler->now();
-    const Result<void> written = Run(std::move(*saved)).exportModel(path, choice);
-    return written ? Result<double>(timeS) : written.error();
-}
-
 Result<Evaluation> Run::evaluate(ModelChoice choice, const EvaluateOptions& options)
 {
     return m_impl->evaluate(choice, options);

@@ -31,8 +31,8 @@ struct RunOptions {
     bool resume = false;
     bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
     bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
-    /// Whether workers that train alone write their models to the folder at the end, as worker-0.onnx and so on.
-    bool writesLoneModels = false;
+    /// Whether the local models that are scored at the end are written to the folder; see io::localModelFile().
+    bool writesLocalModels = true;
     /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
     bool writesBackbone = true;
     /// Simulated clock only: time stops at this value until runUntil() moves it.
@@ -123,11 +123,6 @@ public:
     /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
     /// partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
-    /// Like exportModel(), but uses the latest checkpoint in a run folder. The run may be in progress or finished.
-    /// \param scenario  the scenario of that run
-    /// \return the time of the checkpoint
-    static Result<double> exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
-                                           const std::string& path, ModelChoice choice);
     /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
     /// workloads without images and if `progress` cancels.
     /// Threading: blocks; may be called from any thread, also after the run has ended.

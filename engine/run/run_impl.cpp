@@ -24,7 +24,7 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const 
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
       m_keepsState(options.writesCheckpoints),
       m_writesPredictions(options.writesPredictions),
-      m_writesLoneModels(options.writesLoneModels),
+      m_writesLocalModels(options.writesLocalModels),
       m_writesBackbone(options.writesBackbone),
       m_horizonS(options.horizonS)
 {

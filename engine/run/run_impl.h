@@ -89,7 +89,7 @@ struct Run::Impl {
     Checkpointer m_checkpointer;
     bool m_keepsState;
     bool m_writesPredictions;
-    bool m_writesLoneModels;
+    bool m_writesLocalModels;
     bool m_writesBackbone;
     std::vector<std::uint64_t> m_savedCommandIds;  // See RunCoordinator::attach().
 

@@ -329,9 +329,10 @@ Result<void> Run::Impl::writeResults(const std::optional<Inspection>& inspected)
             rule.threshold = InspectionRule().threshold;  // The tuned threshold belongs to the final model.
             GOSSIP_TRY(writeModel("best.onnx", {ModelChoice::kBest}, rule));
         }
-        const bool writesEachWorker = m_writesLoneModels && m_cluster.isTrainingAlone() && m_summary.score;
-        for (int worker = 0; writesEachWorker && worker < m_cluster.workers(); ++worker) {
-            GOSSIP_TRY(writeModel("worker-" + std::to_string(worker) + ".onnx", {worker}, {rule.goodClass}));
+        for (const ScoredModel& local : m_recorder.finalModels().local) {
+            if (m_writesLocalModels && !m_coordinator && allFinite(local.parameters)) {
+                GOSSIP_TRY(writeModel(io::localModelFile(local.worker), {local.worker}, {rule.goodClass}));
+            }
         }
     }
     if (const std::optional<ClusterResult> result = clusterResult()) {

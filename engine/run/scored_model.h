@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/aligned.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/run/folder/cluster_result.h"
 #include "engine/run/folder/predictions.h"
@@ -17,6 +18,7 @@ struct ScoredModel {
     int worker = -1;  ///< The worker that holds the model, or -1 for the output model.
     Evaluation test;
     Evaluation validation;  ///< Empty if there is no validation set.
+    FlatArray parameters = {};
 };
 
 /// The models at the end of a run.

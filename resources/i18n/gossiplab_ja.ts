@@ -3422,10 +3422,6 @@
         <translation>メモリが不足しています。PCの台数かバッチサイズを減らすか、小さいモデルを選択してください。</translation>
     </message>
     <message>
-        <source>The folder of a run on several PCs keeps only model.onnx. Export local models from the window that is connected to the run.</source>
-        <translation>複数台のPCでの実行では、フォルダーにmodel.onnxのみ保存されます。各PCのモデルは、実行に接続中のウィンドウから保存してください。</translation>
-    </message>
-    <message>
         <source>The run in %1 is finished; to continue it, raise a stop limit</source>
         <translation>%1の実行は完了しています。続行するには終了条件の値を大きくしてください</translation>
     </message>
@@ -6728,6 +6724,10 @@
     <message>
         <source>%1: a step without an explanation is an open question and has no limits</source>
         <translation>%1：解説のないステップは自由課題のため、limitsは指定できません</translation>
+    </message>
+    <message>
+        <source>There is no worker %1 among the models in %2. Only a single run on one PC saves local models: those that it scores at its end.</source>
+        <translation>%2には、PC %1のモデルがありません。各PCのモデルが保存されるのは、1台のPCで単独に実行し、最後に評価した場合だけです。</translation>
     </message>
 </context>
 <context>

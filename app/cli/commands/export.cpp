@@ -7,12 +7,10 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
-#include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_model.h"
 #include "engine/report/export/run_export.h"
-#include "engine/run/folder/run_files.h"
 #include "engine/run/run.h"
 
 #include <CLI/CLI.hpp>
@@ -91,21 +89,6 @@ Result<std::string> exportFromStudy(const ExportArguments& arguments)
     return paths;
 }
 
-/// Exports a model from the run's newest checkpoint. This needs the dataset that the run was trained on.
-Result<int> exportFromCheckpoint(const ExportArguments& arguments, ModelChoice model)
-{
-    const Result<Scenario> scenario = readFolderScenario(arguments.folder);
-    GOSSIP_TRY(scenario);
-    Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
-    GOSSIP_TRY(data);
-    const Result<double> savedS =
-        Run::exportSavedModel(arguments.folder, *scenario, std::move(*data), arguments.file, model);
-    GOSSIP_TRY(savedS);
-    return arguments.quiet
-               ? kExitDone
-               : printDiagnostic("The model is from the checkpoint saved after " + formatDuration(*savedS), kExitDone);
-}
-
 /// Builds the report of the folder, with the names of the built-in data and, if they are asked for, the images.
 Result<report::Document> reportToExport(const ExportArguments& arguments)
 {
@@ -162,10 +145,6 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     }
     const Result<ModelChoice> model = readModelChoice(arguments.model);
     GOSSIP_TRY(model);
-    if (isModelFormat(arguments.file) && checkModelChoice(arguments.folder, *model) &&
-        modelFileIn(arguments.folder, *model).empty()) {
-        return exportFromCheckpoint(arguments, *model);
-    }
     const Result<TextTranslator> translate = exportTranslator(arguments.language);
     if (!translate) {
         return printDiagnostic(translate.error().str(), kExitFailed);

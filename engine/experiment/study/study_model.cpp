@@ -5,6 +5,7 @@
 #include "engine/core/text/utf8.h"
 #include "engine/experiment/study/site_study.h"
 #include "engine/experiment/study/study_folder.h"
+#include "engine/run/folder/run_folder.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -123,8 +124,7 @@ Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::s
         StudyModel& model = models[i];
         model.arm = arm;
         model.site = study::ownerOf(arm, i);
-        model.path =
-            files->runFolder(sources[i].run) + (model.site ? "/worker-" + std::to_string(i) + ".onnx" : "/model.onnx");
+        model.path = files->runFolder(sources[i].run) + "/" + (model.site ? io::localModelFile(int(i)) : "model.onnx");
         model.errors = scorer.countErrors(test, sources[i].threshold, model.site).errors;
         if (study.data.goodClass) {
             addOperatingPoints(model, scorer.ownScores(test, files->samples.test, model.site), sources[i].threshold,

@@ -10,6 +10,7 @@
 #include "engine/report/export/xlsx_writer.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
+#include "engine/run/folder/run_folder.h"
 #include "engine/run/folder/summary_json.h"
 #include "engine/run/metrics/learning_check.h"
 
@@ -84,6 +85,13 @@ const ExporterEntry* findExporter(const std::string& path)
     return found == exporterTable().end() ? nullptr : &*found;
 }
 
+/// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
+Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
+{
+    const auto file = model.worker == ModelChoice::kBest ? io::readSummaryFile(folder) : std::nullopt;
+    return file && !file->summary.usedValidation ? noBestModelError() : Result<void>();
+}
+
 }  // namespace
 
 const std::vector<ExportFormat>& exportFormats()
@@ -103,20 +111,17 @@ bool isModelFormat(const std::string& path)
     return format != nullptr && format->write == nullptr;
 }
 
-Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
-{
-    const auto file = model.worker == ModelChoice::kBest ? io::readSummaryFile(folder) : std::nullopt;
-    return file && !file->summary.usedValidation ? noBestModelError() : Result<void>();
-}
-
 std::string modelFileIn(const std::string& folder, ModelChoice model)
 {
-    const auto existing = [&folder](const char* name) {
+    const auto existing = [&folder](const std::string& name) {
         const std::filesystem::path path = std::filesystem::path(folder) / name;
         std::error_code unreadable;
         return std::filesystem::exists(path, unreadable) ? path.string() : std::string();
     };
-    if (model.worker >= 0 || !checkModelChoice(folder, model)) {
+    if (model.worker >= 0) {
+        return existing(io::localModelFile(model.worker));
+    }
+    if (!checkModelChoice(folder, model)) {
         return {};
     }
     const std::string best = model.worker == ModelChoice::kBest ? existing("best.onnx") : std::string();
@@ -147,12 +152,20 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     }
     GOSSIP_TRY(checkModelChoice(folder, model));
     const std::string source = modelFileIn(folder, model);
+    if (source.empty() && model.worker >= 0) {
+        return error(GOSSIP_TEXT("There is no worker %1 among the models in %2. Only a single run on one PC saves "
+                                 "local models: those that it scores at its end."),
+                     {std::to_string(model.worker), folder});
+    }
     if (source.empty()) {
         return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one."),
                      {folder});
     }
     GOSSIP_TRY(ModelFile::convert(source, path));
     ExportNotes notes;
+    if (model.worker >= 0) {
+        return notes;  // The warnings are about the output model.
+    }
     const auto file = io::readSummaryFile(folder);
     if (file && file->summary.hasWarning(RunWarning::notLearned)) {
         notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});

@@ -33,7 +33,7 @@ struct StudyExportOptions {
 
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
 /// The directory of a comparison or study can only be exported as .xlsx or .csv. May block for seconds.
-/// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
+/// \param model  For model formats: one of the models that the run saved at its end.
 /// \return ExportNotes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
                                                 ModelChoice model = {}, const StudyExportOptions& study = {});
@@ -41,11 +41,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
 /// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);
 
-/// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
-Result<void> checkModelChoice(const std::string& folder, ModelChoice model);
-
-/// Returns the path of the file in a run directory that holds \p model. Returns an empty string if the model exists
-/// only in the checkpoint or not at all.
+/// Returns the path of the file in a run directory that holds \p model. Returns an empty string if there is none.
 std::string modelFileIn(const std::string& folder, ModelChoice model);
 
 }  // namespace gossip

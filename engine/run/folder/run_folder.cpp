@@ -36,6 +36,11 @@ void removeTemporaryFiles(const fs::path& folder)
 
 }  // namespace
 
+std::string localModelFile(int worker)
+{
+    return "worker-" + std::to_string(worker) + ".onnx";
+}
+
 Result<LockedFolder> createLockedFolder(const std::string& folder)
 {
     std::error_code code;
@@ -248,6 +253,9 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
     for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
                              "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
         fs::remove(m_impl->file(name), ignored);
+    }
+    for (int worker = 0; worker < resolved.workers.count; ++worker) {
+        fs::remove(m_impl->file(localModelFile(worker)), ignored);
     }
     removeTemporaryFiles(path());
     removeTemporaryFiles(m_impl->file("checkpoint"));

@@ -25,6 +25,9 @@ struct LockedFolder {
 /// Creates the directory and its parents, or accepts an existing empty one, and locks it.
 Result<LockedFolder> createLockedFolder(const std::string& folder);
 
+/// Returns the name of the file in a run folder that holds the final local model of \p worker.
+std::string localModelFile(int worker);
+
 /// Writes the directory of one run (the format is described in resources/docs/files.md). CSV lines are
 /// appended whole, with a single write(), so that the files remain readable if the process is killed. All other files
 /// are written atomically (temporary file, fsync, rename).

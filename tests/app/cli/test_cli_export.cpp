@@ -20,7 +20,7 @@ private Q_SLOTS:
     void everyTableIsASheetWithNumbersAndCharts();
     void tensorBoardGetsEveryMetric();
     void tensorsHaveTheirNames();
-    void aWorkersModelComesFromTheSavedState();
+    void eachWorkerHasItsOwnModel();
     void aRunWithAValidationSetHasABestModel();
     void everyFileEmbedsItsScenario_data();
     void everyFileEmbedsItsScenario();
@@ -137,7 +137,7 @@ void TestCliExport::tensorsHaveTheirNames()
     QCOMPARE(test::contentOf(capitals), test::contentOf(at(QStringLiteral("a.safetensors"))));
 }
 
-void TestCliExport::aWorkersModelComesFromTheSavedState()
+void TestCliExport::eachWorkerHasItsOwnModel()
 {
     const auto model = [this](const QString& which) {
         const QString file = at(QStringLiteral("%1.onnx").arg(which));

@@ -3,6 +3,7 @@
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/remote/session/command_log.h"
+#include "engine/report/export/run_export.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/scenario/provenance.h"
 #include "tests/datasets/support/tables.h"
@@ -304,8 +305,7 @@ private Q_SLOTS:
         QVERIFY(csvFiles(path("resumed")) == csvFiles(path("whole")));
         QVERIFY(contentOf(path("resumed/model.onnx")) == contentOf(path("whole/model.onnx")));
 
-        QVERIFY(
-            Run::exportSavedModel(path("whole"), *readFolderScenario(path("whole")), darker(), path("one.onnx"), {1}));
+        QVERIFY(exportFolder(path("whole"), path("one.onnx"), {1}));
         QCOMPARE((*ModelFile::read(path("one.onnx")))->mean(), modelOf("earlier")->mean());
         QVERIFY(contentOf(path("one.onnx")).contains("gone.onnx"));
         QVERIFY(!contentOf(path("one.onnx")).contains(QDir(m_dir.path()).dirName().toUtf8()));

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/model_file.h"
+#include "engine/learning/model_files/onnx_reader.h"
 #include "engine/learning/scores/inspection.h"
+#include "engine/report/export/run_export.h"
 #include "engine/run/folder/predictions.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_json.h"
@@ -97,6 +100,11 @@ double meanAccuracy(const std::vector<ModelPredictions>& models, SplitPrediction
     return right / all;
 }
 
+std::vector<float> parametersIn(const std::string& path)
+{
+    return io::fromOnnx(*io::readModelBytes(path), path)->parameters;
+}
+
 bool isClose(std::optional<double> a, double b)
 {
     return a && std::abs(*a - b) < 1e-12;
@@ -119,6 +127,8 @@ class TestScoredModels : public QObject {
 private Q_SLOTS:
     void scoresCanBeRecomputedFromThePredictions();
     void trainingAloneReportsNothingOfTheAverage();
+    void aWorkersExportIsTheModelThatWasScored();
+    void aResumedRunKeepsNoModelOfAWorkerThatHasCrashedSince();
     void theFinalAveragingIsASeparateCost();
     void aModelThatExistsCostsNothingExtra();
     void onlyWorkersThatReachEachOtherAverage();
@@ -196,6 +206,36 @@ void TestScoredModels::trainingAloneReportsNothingOfTheAverage()
         QVERIFY(run.engine->exportModel(first, {0}) && run.engine->exportModel(output, {}));
         QCOMPARE(contentOf(output), contentOf(first));
     }
+}
+
+/// The last checkpoint of a simulated run precedes its last steps, so it holds other models.
+void TestScoredModels::aWorkersExportIsTheModelThatWasScored()
+{
+    const SmallRun run({"protocol.id=gosgd"});
+    const DatasetPtr data = brightDefects();
+    const std::string path = run.dir.filePath(QStringLiteral("local.onnx")).toStdString();
+    for (const WorkerRow& row : run.summary.final.workers) {
+        QVERIFY(exportFolder(run.folder, path, {row.worker}));
+        const ModelFilePtr model = *ModelFile::read(path);
+        double right = 0.0;
+        for (std::size_t i = 0; i < data->test.count(); ++i) {
+            right += model->predict(data->test, i).label == data->test.labels[i] ? 1.0 : 0.0;
+        }
+        QVERIFY(isClose(row.testAccuracy, right / double(data->test.count())));
+        const std::vector<float> fromFolder = parametersIn(path);
+        QVERIFY(run.engine->exportModel(path, {row.worker}));
+        QCOMPARE(parametersIn(path), fromFolder);
+    }
+}
+
+void TestScoredModels::aResumedRunKeepsNoModelOfAWorkerThatHasCrashedSince()
+{
+    SmallRun run({"protocol.id=gosgd", R"(faults=[{"at_s": 3, "kind": "crash", "workers": [1]}])"});
+    QVERIFY(!modelFileIn(run.folder, {1}).empty());
+    run.scenario.stop.steps *= 2;
+    run.run(true);
+    QVERIFY(!modelFileIn(run.folder, {0}).empty());
+    QVERIFY(modelFileIn(run.folder, {1}).empty());
 }
 
 void TestScoredModels::theFinalAveragingIsASeparateCost()
