@@ -108,25 +108,22 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 
 }  // namespace
 
-Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler,
-                   std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data, UpdateQueue& updates,
-                   io::RunFolder* folder, RunCoordinator* coordinator)
-    : m_scenario(scenario),
-      m_cluster(cluster),
+Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder)
+    : m_scenario(setup.scenario),
+      m_cluster(scheduler.cluster()),
       m_scheduler(scheduler),
-      m_net(std::move(net)),
-      m_data(std::move(data)),
+      m_net(setup.net),
+      m_data(setup.data),
       m_updates(updates),
       m_folder(folder),
-      m_coordinator(coordinator),
-      m_target(scenario),
+      m_target(setup.scenario),
       m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
       m_usesValidation(m_data && !m_data->validationOrder.empty())
 {}
 
 void Recorder::recordStart()
 {
-    if (m_coordinator) {
+    if (isDistributed()) {
         m_nextRecordS = m_scheduler.now();
         return;  // The record is now due and is taken once the other nodes have replied.
     }
@@ -135,20 +132,24 @@ void Recorder::recordStart()
     scheduleEvaluation({});
 }
 
-Result<void> Recorder::poll()
+bool Recorder::isEvaluationDue(double nowS) const
 {
-    const double nowS = m_scheduler.now();
     const bool evaluationRuns = std::any_of(m_pending.begin(), m_pending.end(),
                                             [](const PendingRecord& p) { return p.job && !p.job->isDone(); });
     const bool mayEvaluate = m_scheduler.isCallerDriven() || (nowS >= m_cooldownUntilS && !evaluationRuns);
+    return m_scheduler.endReason() == ClusterEnd::none && nowS >= m_nextEvaluationS && mayEvaluate;
+}
+
+void Recorder::poll(DueEvaluation action, const std::optional<RemoteSnapshot>& remote)
+{
+    const double nowS = m_scheduler.now();
+    const bool isDue = isEvaluationDue(nowS);
+    const bool evaluate = isDue && action == DueEvaluation::start;
+    const bool waits = isDue && action == DueEvaluation::postpone;
     // finish() takes the last record, with an evaluation.
     const bool isLast = m_scheduler.endReason() != ClusterEnd::none;
-    const bool isDue = !isLast && nowS >= m_nextEvaluationS && mayEvaluate &&
-                       !(m_coordinator && m_coordinator->isEvaluatedElsewhere());
-    const bool evaluate = isDue && pollRemoteSnapshot();
-    const bool waits = isDue && !evaluate;
     if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
-        takeRecord(nowS, evaluate ? Scope::subset : Scope::none);
+        takeRecord(nowS, evaluate ? Scope::subset : Scope::none, remote);
         // Missed records are skipped, because their instants have passed.
         m_nextRecordS = nextMultiple(nowS, m_scenario.recordingEveryS);
         if (nowS >= m_nextEvaluationS && !waits) {
@@ -156,7 +157,6 @@ Result<void> Recorder::poll()
         }
     }
     publish(m_scheduler.isCallerDriven());
-    return m_writeStatus;
 }
 
 void Recorder::scheduleEvaluation(const MetricsRow& latest)
@@ -164,23 +164,15 @@ void Recorder::scheduleEvaluation(const MetricsRow& latest)
     m_nextEvaluationS = nextMultiple(latest.timeS, evaluationIntervalS(m_scenario, latest, m_lastCostS));
 }
 
-bool Recorder::pollRemoteSnapshot()
-{
-    m_remoteSnapshot = m_coordinator ? m_coordinator->pollSnapshot() : std::nullopt;
-    return !m_coordinator || m_remoteSnapshot;
-}
-
-Record Recorder::finish(const std::function<std::optional<FlatArray>()>& outputModel)
+std::pair<Record, FinalModels> Recorder::finish(std::optional<FlatArray> outputModel,
+                                                const std::optional<RemoteSnapshot>& remote)
 {
     constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
     const double nowS = m_scheduler.now();
-    const bool isTaken = nowS <= m_lastRecordS && !m_net && !m_coordinator;
-    while (!pollRemoteSnapshot()) {
-        m_scheduler.runPendingWork();
-    }
+    const bool isTaken = nowS <= m_lastRecordS && !m_net && !isDistributed();
     if (!isTaken) {
-        takeRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, Scope::whole,
-                   m_net ? outputModel() : std::nullopt);
+        takeRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, Scope::whole, remote,
+                   std::move(outputModel));
     }
     publish(true);
     if (isTaken) {  // The record may come from the files of a run killed at its end, which lack waiting times.
@@ -189,7 +181,7 @@ Record Recorder::finish(const std::function<std::optional<FlatArray>()>& outputM
             m_lastRecord->workers[i].waitedS = rows[i].waitedS;
         }
     }
-    return *m_lastRecord;
+    return {*m_lastRecord, std::move(m_finalModels)};
 }
 
 void Recorder::resume(const std::vector<Record>& past)
@@ -203,7 +195,7 @@ void Recorder::resume(const std::vector<Record>& past)
 
 ClusterSnapshot Recorder::snapshotAt(double nowS)
 {
-    if (m_net || m_coordinator) {
+    if (m_net || isDistributed()) {
         return m_cluster.snapshot(nowS);
     }
     ClusterSnapshot taken;
@@ -253,7 +245,8 @@ double Recorder::conservedMean(const ClusterSnapshot& taken) const
     return mean + toCome / double(taken.living.size());
 }
 
-void Recorder::takeRecord(double nowS, Scope scope, std::optional<FlatArray> finalOutput)
+void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote,
+                          std::optional<FlatArray> finalOutput)
 {
     const ClusterSnapshot snapshot = snapshotAt(nowS);
     PendingRecord pending;
@@ -262,7 +255,6 @@ void Recorder::takeRecord(double nowS, Scope scope, std::optional<FlatArray> fin
     pending.record.averagedModelAttainable = snapshot.islands.size() <= 1;
     pending.scope = scope;
     pending.isComplete = snapshot.isComplete;
-    const std::optional<RemoteSnapshot> remote = std::exchange(m_remoteSnapshot, std::nullopt);
     if (remote) {
         pending.record.weights = remote->weights;
         pending.record.metrics.valueMean = remote->valueMean;

@@ -6,14 +6,15 @@
 #include "engine/run/folder/run_folder.h"
 #include "engine/run/metrics/consensus_rate.h"
 #include "engine/run/metrics/target_tracker.h"
-#include "engine/run/run_coordinator.h"
+#include "engine/run/remote_snapshot.h"
+#include "engine/run/run_setup.h"
 #include "engine/run/scored_model.h"
 #include "engine/run/update_queue.h"
 
 #include <algorithm>
 #include <deque>
-#include <functional>
 #include <memory>
+#include <utility>
 
 namespace gossip {
 
@@ -25,18 +26,17 @@ namespace gossip {
 /// Threading: used by the thread that calls Scheduler::advance(), which must call poll() after each advance.
 class Recorder {
 public:
-    /// \param net, data  Null for workloads without data, for which nothing is evaluated.
     /// \param folder  If null, nothing is written.
-    /// \param session  Non-null in a distributed run. An evaluation then waits for the other nodes' models or sketches,
-    /// and metrics that need all models are computed only at evaluations.
-    Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler, std::shared_ptr<const nn::Net> net,
-             std::shared_ptr<const TrainingData> data, UpdateQueue& updates, io::RunFolder* folder,
-             RunCoordinator* coordinator);
+    Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder);
 
     /// Takes the record at time 0. Call it before the cluster starts.
     void recordStart();
-    /// Takes any record that is due and publishes those that are finished. Fails once the folder cannot be written.
-    Result<void> poll();
+    /// What poll() does with an evaluation that is due.
+    enum class DueEvaluation { start, postpone, skip };
+    [[nodiscard]] bool isEvaluationDue(double nowS) const;
+    /// Takes any record that is due and publishes those that are finished.
+    /// \param remote  For an evaluation: what is known about the workers in other processes.
+    void poll(DueEvaluation action = DueEvaluation::start, const std::optional<RemoteSnapshot>& remote = {});
     /// Returns the time of the next record, in seconds of the run's clock.
     [[nodiscard]] double nextS() const { return std::min(m_nextRecordS, m_nextEvaluationS); }
     /// Returns true if all records have been published. The state may be saved only then, and only within
@@ -49,12 +49,9 @@ public:
     /// Continues after \p past, the records up to the checkpoint, of which there must be at least one.
     void resume(const std::vector<Record>& past);
     /// Takes the final record, with an evaluation on all samples, and blocks until it is done. The cluster must have
-    /// ended.
-    /// \param outputModel  Returns the run's output model, if it has one. It is called once the models of other PCs
-    /// have arrived.
-    Record finish(const std::function<std::optional<FlatArray>()>& outputModel);
-    /// Returns the models that finish() evaluated, with their probabilities.
-    [[nodiscard]] const FinalModels& finalModels() const { return m_finalModels; }
+    /// ended. \return The record, and the models that it scores, with their probabilities.
+    std::pair<Record, FinalModels> finish(std::optional<FlatArray> outputModel,
+                                          const std::optional<RemoteSnapshot>& remote);
     /// Returns the first write error, or success if everything so far was written.
     [[nodiscard]] const Result<void>& writeStatus() const { return m_writeStatus; }
 
@@ -93,8 +90,9 @@ private:
     };
     [[nodiscard]] ClusterSnapshot snapshotAt(double nowS);
     [[nodiscard]] double conservedMean(const ClusterSnapshot& taken) const;
-    [[nodiscard]] bool pollRemoteSnapshot();
-    void takeRecord(double nowS, Scope scope, std::optional<FlatArray> finalOutput = {});
+    [[nodiscard]] bool isDistributed() const { return m_scenario.clock == Clock::distributed; }
+    void takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote = {},
+                    std::optional<FlatArray> finalOutput = {});
     void scheduleEvaluation(const MetricsRow& latest);
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
     void planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& pending) const;
@@ -114,8 +112,6 @@ private:
     std::shared_ptr<const TrainingData> m_data;
     UpdateQueue& m_updates;
     io::RunFolder* m_folder;
-    RunCoordinator* m_coordinator;
-    std::optional<RemoteSnapshot> m_remoteSnapshot;  ///< To be used by the next record.
     metrics::TargetTracker m_target;
     metrics::ConsensusRate m_consensusRate;
     std::deque<PendingRecord> m_pending;

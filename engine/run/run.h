@@ -7,6 +7,7 @@
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
 #include "engine/run/metrics/run_status.h"
+#include "engine/run/run_command.h"
 
 #include <cstdint>
 #include <functional>
@@ -18,7 +19,7 @@
 
 namespace gossip {
 
-class RunCoordinator;
+class RunEngine;
 
 /// Options for executing a run that are not part of its scenario.
 struct RunOptions {
@@ -39,8 +40,6 @@ struct RunOptions {
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
     LogLevel logLevel = LogLevel::info;
-    /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
-    std::shared_ptr<RunCoordinator> coordinator = {};
 };
 
 /// Selects one of the models of a run for export or evaluation.
@@ -83,7 +82,7 @@ public:
     /// \param dataset  may be null for workloads without data
     static Result<std::unique_ptr<Run>> start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options);
 
-    ~Run();
+    virtual ~Run();
     Run(const Run&) = delete;
     Run& operator=(const Run&) = delete;
 
@@ -128,10 +127,13 @@ public:
     /// Threading: blocks; may be called from any thread, also after the run has ended.
     Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
 
-private:
-    struct Impl;
-    explicit Run(std::unique_ptr<Impl> impl);
-    std::unique_ptr<Impl> m_impl;
+protected:
+    /// A subclass has the control thread, which takes \p engine through its stages.
+    explicit Run(std::unique_ptr<RunEngine> engine);
+    /// Issues a command to the whole run, across all of its processes.
+    virtual void submit(RunCommand command) = 0;
+
+    std::unique_ptr<RunEngine> m_engine;
 };
 
 }  // namespace gossip

@@ -335,6 +335,16 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     return setup;
 }
 
+std::vector<std::string> RunSetup::classNames() const
+{
+    return data ? data->dataset->classNames : std::vector<std::string>();
+}
+
+std::optional<int> RunSetup::goodClass() const
+{
+    return findGoodClass(classNames(), scenario.dataset.import.goodClass);
+}
+
 double runMemoryBytes(const RunSetup& setup, int workers)
 {
     constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.

@@ -12,6 +12,7 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace gossip {
@@ -27,6 +28,10 @@ struct RunSetup {
     std::shared_ptr<const WorkFactory> work;
     data::DatasetFingerprint fingerprint;  ///< Identifies the dataset.
     io::InitialModel initial;
+
+    /// Returns no names for workloads without data.
+    [[nodiscard]] std::vector<std::string> classNames() const;
+    [[nodiscard]] std::optional<int> goodClass() const;  ///< An index in classNames().
 };
 
 /// The workers and data of one process in a distributed run.

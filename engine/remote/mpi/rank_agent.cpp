@@ -2,6 +2,7 @@
 #include "engine/remote/mpi/rank_agent.h"
 
 #include "engine/core/system/system_info.h"
+#include "engine/remote/session/distributed_run.h"
 
 #include <utility>
 
@@ -47,10 +48,8 @@ Result<void> RankAgent::start(Participant& participant, ProcessId process, const
     participant.session = std::make_shared<DistributedSession>(
         participant.wire, *commandLog, DistributedSession::Role{process, host, self.roles.controller});
     runOptions.threads = m_options.threads;
-    runOptions.waitWhenStalled = true;  // No rank can tell whether a message for its workers is on the way.
     runOptions.writesCheckpoints = false;
-    runOptions.coordinator = participant.session;
-    Result<std::unique_ptr<Run>> run = Run::start(scenario, dataset, runOptions);
+    Result<std::unique_ptr<Run>> run = startDistributedRun(participant.session, scenario, dataset, runOptions);
     GOSSIP_TRY(run);
     participant.run = std::move(*run);
     return {};

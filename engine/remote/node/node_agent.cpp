@@ -6,6 +6,7 @@
 #include "engine/remote/node/node_agent_impl.h"
 #include "engine/remote/node/site_rules.h"
 #include "engine/remote/session/agreement.h"
+#include "engine/remote/session/distributed_run.h"
 #include "engine/remote/session/listed_values.h"
 #include "engine/remote/session/run_start.h"
 #include "engine/run/scenario/keys/compound_values.h"
@@ -286,11 +287,9 @@ Result<std::unique_ptr<Run>> NodeAgent::observe(DatasetPtr dataset, const std::s
     GOSSIP_TRY(profileDatasetForRun(*commandLog, now.self, Placement::kObserver, dataset));
     Scenario scenario = commandLog->run.scenario;
     scenario.dataset.path = dataPath;
-    options.waitWhenStalled = true;
     options.writesCheckpoints = false;
     const auto session = m_impl->createSession(commandLog, Placement::kObserver, now.roles.controller);
-    options.coordinator = session;
-    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(dataset), options);
+    Result<std::unique_ptr<Run>> run = startDistributedRun(session, scenario, std::move(dataset), options);
     // Wait for the first reports; without them all workers would be shown as crashed.
     (void)waitUntil([&] { return !run || session->phase() != SessionPhase::waiting; }, [] { return true; });
     return run;

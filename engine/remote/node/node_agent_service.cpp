@@ -9,6 +9,7 @@
 #include "engine/remote/node/past_runs.h"
 #include "engine/remote/node/site_guard.h"
 #include "engine/remote/node/site_tester.h"
+#include "engine/remote/session/distributed_run.h"
 #include "engine/remote/session/listed_values.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/summary_writer.h"
@@ -219,12 +220,8 @@ Result<void> NodeService::joinRun(int host)
     }
     const std::string path = (folder / m_runFolder).string();
     m_session = m_agent.createSession(m_commandLog, host, false, m_guard.privateSteps(*m_commandLog));
-    auto run = Run::start(scenario, m_dataset,
-                          {.folder = path,
-                           .threads = m_options.threads,
-                           .waitWhenStalled = true,
-                           .resume = resumes,
-                           .coordinator = m_session});
+    auto run = startDistributedRun(m_session, scenario, m_dataset,
+                                   {.folder = path, .threads = m_options.threads, .resume = resumes});
     if (!run) {
         return reportLocally(run.error());
     }

@@ -61,15 +61,15 @@ std::set<std::uint64_t> DistributedSession::appliedCommandIds() const
     return m_appliedIds;
 }
 
-void DistributedSession::attach(Attachment run, std::set<std::uint64_t> appliedIds)
+void DistributedSession::attach(RunEngine& engine)
 {
     const Lock lock(m_mutex);
-    m_appliedIds = std::move(appliedIds);
-    ModelCodec codec(run.setup.effective, run.setup.net);
-    m_run.emplace(AttachedRun{std::move(run), std::move(codec)});
+    m_appliedIds = {engine.savedCommandIds().begin(), engine.savedCommandIds().end()};
+    m_run.emplace(AttachedRun{engine, static_cast<LiveScheduler&>(engine.scheduler()),
+                              ModelCodec(engine.setup().effective, engine.setup().net)});
     m_snapshots.emplace(m_sender, cluster(), m_run->codec,
                         evaluationIntervalS(m_commandLog->run.scenario, {}, 0.0) / 2);
-    if (m_run->setup.net) {
+    if (engine.setup().net) {
         m_averaging.emplace(m_sender, m_run->codec, m_role.host);
     }
     m_resumedS = m_run->scheduler.now();
@@ -109,7 +109,7 @@ void DistributedSession::join()
     m_lastFullyConnectedS = steadyS();
     for (int host = 0; host < int(m_hosts.size()); ++host) {
         if (host != m_role.host && !m_hosts[std::size_t(host)].isUp()) {
-            m_run->listener.onEvent({m_run->scheduler.now(), EventKind::pcSilent, nameOf(host), {}});
+            m_run->engine.updates().onEvent({m_run->scheduler.now(), EventKind::pcSilent, nameOf(host), {}});
         }
     }
 }
@@ -170,7 +170,7 @@ void DistributedSession::applyNewEntries()
         if (m_run->scheduler.endReason() == ClusterEnd::none && (flow || m_appliedIds.insert(entry.id).second)) {
             m_isStopped = flow && *flow >= FlowCommand::stop;
             m_run->scheduler.catchUp(entry.atS);
-            m_run->apply(entry.atS, entry.command);
+            m_run->engine.apply(entry.command, entry.atS);
         }
     }
 }
@@ -284,7 +284,7 @@ void DistributedSession::detectPartition()
     m_lastFullyConnectedS = (there & unheard) == 0 ? steadyS() : m_lastFullyConnectedS;
     if (const bool apart = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
         std::exchange(m_isPartitioned, apart) != apart) {
-        m_run->listener.onEvent(
+        m_run->engine.updates().onEvent(
             {m_run->scheduler.now(), apart ? EventKind::pcCut : EventKind::pcHealed, "network", {}});
     }
 }
@@ -311,7 +311,7 @@ void DistributedSession::setHostState(int hostIndex, PcState state)
         const EventKind kind = host.isUp()              ? EventKind::pcUp
                                : state == PcState::dead ? EventKind::pcDead
                                                         : EventKind::pcSilent;
-        m_run->listener.onEvent({m_run->scheduler.now(), kind, nameOf(hostIndex), {}});
+        m_run->engine.updates().onEvent({m_run->scheduler.now(), kind, nameOf(hostIndex), {}});
     }
 }
 
@@ -369,14 +369,14 @@ std::optional<RemoteSnapshot> DistributedSession::pollSnapshot()
 WeightBalance DistributedSession::computeBalance()
 {
     WeightBalance balance;
-    const Attachment& run = *m_run;
+    const AttachedRun& run = *m_run;
     run.scheduler.runFrozen([&] {
         run.scheduler.cluster().visitWeights(
             [&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
         run.scheduler.visitMessages(
             [&](const ModelMessage& each) { balance.held.add(each.weight.value(), each.values()); });
         m_channel.addToBalance(balance);
-        balance.gone = run.ledger.lostWeight();
+        balance.gone = run.engine.ledger().lostWeight();
     });
     // A late process contributes no weight: the weight that its workers were created or loaded with belongs to its
     // predecessor.

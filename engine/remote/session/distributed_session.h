@@ -5,11 +5,14 @@
 #include "engine/remote/session/final_averaging.h"
 #include "engine/remote/session/reliable_channel.h"
 #include "engine/remote/session/snapshot_collector.h"
-#include "engine/run/run_coordinator.h"
-#include "engine/run/workers/lost_weight_ledger.h"
+#include "engine/run/run_engine.h"
 
 #include <deque>
 #include <functional>
+
+namespace gossip {
+class LiveScheduler;
+}
 
 namespace gossip::distributed {
 
@@ -18,7 +21,7 @@ namespace gossip::distributed {
 /// synchronizes the run's clock with the other processes, and applies the entries of the CommandLog to the run.
 ///
 /// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
-class DistributedSession final : public RunCoordinator {
+class DistributedSession {
 public:
     /// The identity and permissions of this process in the run.
     struct Role {
@@ -30,25 +33,47 @@ public:
     };
     DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
 
-    // --- RunCoordinator ---
+    // --- Called by the run of startDistributedRun(), never under the scheduler's lock ---
 
-    [[nodiscard]] NodeShare share() const override { return m_commandLog->shareOf(m_role.host); }
-    [[nodiscard]] const Scenario& sharedScenario() const override { return m_commandLog->run.scenario; }
-    [[nodiscard]] Placement placement() override { return {m_hostOf, m_role.host, &m_channel, m_role.privateSteps}; }
-    [[nodiscard]] bool isObserver() const override { return m_role.host == Placement::kObserver; }
-    void attach(Attachment run, std::set<std::uint64_t> appliedIds) override;
-    [[nodiscard]] std::set<std::uint64_t> appliedCommandIds() const override;
-    void detach() override;
-    void join() override;
-    void issueCommand(RunCommand command) override;
-    [[nodiscard]] bool isEvaluatedElsewhere() const override;
-    std::optional<RemoteSnapshot> pollSnapshot() override;
-    void drain() override;
-    std::optional<FlatArray> averageFinalModels() override;
-    std::vector<SiteResult> exchangeTestCounts(std::vector<ClassCounts> counts) override;
-    [[nodiscard]] bool hasLeft() const override { return phase() == SessionPhase::left; }
-    [[nodiscard]] std::uint64_t rejectedElsewhere() const override;
-    [[nodiscard]] std::string statusJson() const override { return toJson(pcs()); }
+    /// Returns the workers and the data that this process holds.
+    [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.host); }
+    /// Returns the scenario as all processes received it, without anything that is local to this PC.
+    [[nodiscard]] const Scenario& sharedScenario() const { return m_commandLog->run.scenario; }
+    /// Returns which host holds each node, and the transport to the other hosts.
+    [[nodiscard]] Placement placement() { return {m_hostOf, m_role.host, &m_channel, m_role.privateSteps}; }
+    /// Returns true if this process holds no workers and only records the run.
+    [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
+
+    /// Connects the session to \p engine. The commands that its checkpoint already contains are not applied again.
+    void attach(RunEngine& engine);
+    /// Returns the ids of the commands whose effects are part of the run's state.
+    [[nodiscard]] std::set<std::uint64_t> appliedCommandIds() const;
+    /// Disconnects the session, after which it does nothing. Must be called before the scheduler is destroyed.
+    void detach();
+
+    /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
+    void join();
+    /// Issues a command to all PCs, including this one. It is ignored if this member may not issue it.
+    void issueCommand(RunCommand command);
+    /// Returns true if a connected observer evaluates all models, so that this node does not have to.
+    [[nodiscard]] bool isEvaluatedElsewhere() const;
+    /// Requests models or sketches from the other processes, unless a request is pending. Returns nullopt while the
+    /// replies are still being awaited.
+    std::optional<RemoteSnapshot> pollSnapshot();
+    /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
+    /// contains the final weight account, unless the run continues without this process.
+    void drain();
+    /// Called after drain() in a training run. Blocks until the reachable PCs have averaged their models.
+    /// \return The common model, or nullopt if there is none or this process may not have it.
+    std::optional<FlatArray> averageFinalModels();
+    /// Called after averageFinalModels(). Tells the other PCs how the final model did on this PC's test data, and
+    /// blocks until they have done the same.
+    /// \param counts  One entry per class, or none if this PC has not tested the model.
+    /// \return A row per PC, or none if this process is an observer that has not seen the end of the run.
+    std::vector<SiteResult> exchangeTestCounts(std::vector<ClassCounts> counts);
+
+    /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
+    [[nodiscard]] std::uint64_t rejectedElsewhere() const;
 
     // --- Called by the NodeAgent ---
 
@@ -76,7 +101,9 @@ public:
 
 private:
     /// The attached run, with the codec for its models.
-    struct AttachedRun : Attachment {
+    struct AttachedRun {
+        RunEngine& engine;
+        LiveScheduler& scheduler;
         ModelCodec codec;
     };
 

@@ -323,7 +323,7 @@ void DistributedSession::addTrafficCounts(RemoteProcess& host, const ObserverDet
 
 void DistributedSession::forwardToListener(const ObserverDetails& details)
 {
-    ClusterListener& listener = m_run->listener;
+    ClusterListener& listener = m_run->engine.updates();
     const double nowS = m_run->scheduler.now();  // Use the time of arrival, so that events stay in order.
     for (const Event& event : details.events) {
         listener.onEvent(event.counted ? makeCountedEvent(nowS, *event.worker, *event.counted)

@@ -147,7 +147,7 @@ FinalStatus DistributedSession::referenceStatus() const
 std::vector<SiteResult> DistributedSession::exchangeTestCounts(std::vector<ClassCounts> counts)
 {
     const Lock lock(m_mutex);
-    const std::size_t classes = m_run->setup.data->dataset->classNames.size();
+    const std::size_t classes = m_run->engine.setup().data->dataset->classNames.size();
     if (!isObserver()) {
         m_averaging->setCounts(std::move(counts));
         m_wire->wake();

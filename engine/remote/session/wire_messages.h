@@ -4,8 +4,8 @@
 #include "engine/learning/data/batches.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/remote/transport/wire.h"
+#include "engine/run/remote_snapshot.h"
 #include "engine/run/run_command.h"
-#include "engine/run/run_coordinator.h"
 #include "engine/run/workers/command.h"
 #include "engine/run/workers/node_directory.h"
 

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/session/distributed_run.h"
+
+#include "engine/run/run_engine.h"
+
+#include <optional>
+#include <set>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace gossip::distributed {
+
+namespace {
+
+/// Takes a RunEngine through its stages, and agrees with the other processes between them.
+class DistributedRun final : public Run {
+public:
+    DistributedRun(std::unique_ptr<RunEngine> engine, std::shared_ptr<DistributedSession> session)
+        : Run(std::move(engine)),
+          m_session(std::move(session))
+    {}
+    ~DistributedRun() override;
+    /// This is not part of the constructor, so that the session is detached even if no thread can be created.
+    void launch();
+
+private:
+    void submit(RunCommand command) override { m_session->issueCommand(std::move(command)); }
+    void control();
+    void record();
+    void stopAtTarget();
+    void saveIfDue();
+    [[nodiscard]] RunEnding conclude();
+    void exchangeTestCounts(RunEnding& ending);
+
+    const std::shared_ptr<DistributedSession> m_session;
+    SharedModel m_shared{m_session->sharedScenario(), m_session->share().pixelStatistics};
+    std::jthread m_controlThread;
+};
+
+DistributedRun::~DistributedRun()
+{
+    leave();
+    if (m_controlThread.joinable()) {
+        m_controlThread.join();
+    }
+    m_session->detach();
+    m_engine.reset();  // Its workers refer to the session's channel.
+}
+
+void DistributedRun::launch()
+{
+    // The model must be the same on all PCs, whatever their data are called.
+    m_shared.scenario.dataset.path =
+        scenario().dataset.path.empty() && !m_session->share().usesLocalDataset ? "" : "data";
+    m_engine->models().setShared(m_shared);
+    m_session->attach(*m_engine);
+    m_controlThread = std::jthread([this] { control(); });
+}
+
+void DistributedRun::control()
+{
+    m_session->join();
+    m_engine->begin();
+    stopAtTarget();  // The run may have been killed while it was ending.
+    while (m_engine->advance()) {
+        record();
+        stopAtTarget();
+        saveIfDue();
+    }
+    m_engine->halt();
+    m_session->drain();
+    if (m_engine->setup().net) {
+        m_shared.parameters = m_session->averageFinalModels();
+        m_engine->models().setShared(m_shared);
+    }
+    saveIfDue();
+    m_engine->finish(conclude());
+}
+
+/// An evaluation waits for the other processes' models or sketches.
+void DistributedRun::record()
+{
+    using DueEvaluation = Recorder::DueEvaluation;
+    Recorder& recorder = m_engine->recorder();
+    const bool isDue = recorder.isEvaluationDue(m_engine->scheduler().now());
+    if (isDue && m_session->isEvaluatedElsewhere()) {
+        return recorder.poll(DueEvaluation::skip);
+    }
+    const std::optional<RemoteSnapshot> remote = isDue ? m_session->pollSnapshot() : std::nullopt;
+    recorder.poll(remote ? DueEvaluation::start : DueEvaluation::postpone, remote);
+}
+
+void DistributedRun::stopAtTarget()
+{
+    if (m_engine->hasReachedTarget()) {
+        m_session->issueCommand(FlowCommand::reached);
+    }
+}
+
+void DistributedRun::saveIfDue()
+{
+    if (m_engine->prepareCheckpoint()) {
+        const std::set<std::uint64_t> applied = m_session->appliedCommandIds();
+        std::string state = m_engine->captureState({applied.begin(), applied.end()});
+        // If a command has arrived meanwhile, the state may or may not include it, so the previous checkpoint stays.
+        if (m_session->appliedCommandIds() == applied) {
+            m_engine->writeCheckpoint(std::move(state));
+        }
+    }
+}
+
+RunEnding DistributedRun::conclude()
+{
+    std::optional<RemoteSnapshot> remote = m_session->pollSnapshot();
+    for (; !remote; remote = m_session->pollSnapshot()) {
+        m_engine->scheduler().runPendingWork();
+    }
+    RunEnding ending = m_engine->conclude(remote);
+    if (m_engine->setup().net) {
+        exchangeTestCounts(ending);
+    }
+    if (m_session->isObserver()) {
+        m_session->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
+    }
+    ending.history.rejectedMessages += m_session->rejectedElsewhere();
+    if (m_session->phase() == SessionPhase::left) {
+        ending.history.stopCause = StopCause::left;
+    }
+    ending.otherFiles.emplace_back("cluster.json", toJson(m_session->pcs()));
+    return ending;
+}
+
+void DistributedRun::exchangeTestCounts(RunEnding& ending)
+{
+    const RunSetup& setup = m_engine->setup();
+    const std::optional<int> good = setup.goodClass();
+    const ScoredModel* tested =
+        m_session->isObserver() || ending.history.hasFailed() ? nullptr : ending.models.exported();
+    std::vector<SiteResult> sites = m_session->exchangeTestCounts(
+        tested ? testCountsOf(*tested, *setup.data->dataset, good) : std::vector<ClassCounts>());
+    for (SiteResult& site : sites) {
+        site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);
+    }
+    if (!sites.empty()) {
+        const bool isAlone = m_engine->scheduler().cluster().isTrainingAlone();
+        const ClusterResult result{
+            setup.scenario.name, setup.classNames(), good, m_session->share().usesLocalDataset, isAlone,
+            std::move(sites)};
+        ending.otherFiles = clusterResultFiles(result);
+        m_shared.missingSites = result.missingSites();
+        m_engine->models().setShared(m_shared);
+    }
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<DistributedSession>& session,
+                                                 const Scenario& scenario, DatasetPtr dataset, RunOptions options)
+{
+    options.waitWhenStalled = true;     // No process can tell whether a message for its workers is on the way.
+    options.writesLocalModels = false;  // An observer must not keep a site's own model.
+    return catchResourceErrors([&]() -> Result<std::unique_ptr<Run>> {
+        auto engine = RunEngine::create(scenario, std::move(dataset), options, session->share(), session->placement());
+        GOSSIP_TRY(engine);
+        auto run = std::make_unique<DistributedRun>(std::move(*engine), session);
+        run->launch();
+        return std::unique_ptr<Run>(std::move(run));
+    });
+}
+
+}  // namespace gossip::distributed

@@ -1,0 +1,406 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/run_engine.h"
+
+#include "engine/core/system/process.h"
+#include "engine/run/clocks/event_queue.h"
+#include "engine/run/folder/run_files.h"
+
+#include <algorithm>
+#include <new>
+#include <system_error>
+#include <tuple>
+
+namespace gossip {
+
+Result<std::unique_ptr<Run>> catchResourceErrors(const std::function<Result<std::unique_ptr<Run>>()>& start)
+try {
+    return start();
+} catch (const std::bad_alloc&) {
+    return error(
+        GOSSIP_TEXT(
+            "There is not enough memory for this run. Use fewer workers, a smaller batch size or a smaller model."),
+        {}, FailureKind::memory);
+} catch (const std::system_error& failure) {
+    if (failure.code() == std::errc::resource_unavailable_try_again) {
+        return threadLimitError();
+    }
+    throw;
+}
+
+RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
+                     const Placement& placement, Checkpoint* checkpoint)
+    : m_options(options),
+      m_setup(std::move(prepared)),
+      m_folder(std::move(folder)),
+      m_scheduler(
+          makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
+                        {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->archive() : nullptr})),
+      m_cluster(m_scheduler->cluster()),
+      m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get()),
+      m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
+      m_horizonS(options.horizonS)
+{
+    m_scheduler->setPace(options.pace);
+    if (checkpoint) {
+        serialize(checkpoint->archive(), m_savedCommandIds);
+    }
+}
+
+void RunEngine::serialize(Archive& archive, std::vector<std::uint64_t>& commandIds)
+{
+    archive(m_recorder);
+    if (m_setup.scenario.clock == Clock::distributed) {
+        archive(commandIds);
+    }
+}
+
+Result<std::unique_ptr<RunEngine>> RunEngine::create(const Scenario& scenario, DatasetPtr dataset,
+                                                     const RunOptions& options, const std::optional<NodeShare>& share,
+                                                     const Placement& placement)
+{
+    if (!options.resume) {
+        Result<RunSetup> prepared = prepareRun(scenario, std::move(dataset), options.threads, share);
+        GOSSIP_TRY(prepared);
+        auto folder = options.folder.empty()
+                          ? std::unique_ptr<io::RunFolder>()
+                          : io::RunFolder::create(options.folder, prepared->scenario, options.logLevel);
+        GOSSIP_TRY(folder);
+        return std::unique_ptr<RunEngine>(
+            new RunEngine(std::move(*prepared), std::move(*folder), options, placement, nullptr));
+    }
+    Result<std::unique_ptr<io::RunFolder>> folder = io::RunFolder::reopen(options.folder, options.logLevel);
+    GOSSIP_TRY(folder);
+    const Result<std::unique_ptr<Checkpoint>> opened = Checkpoint::open(options.folder);
+    GOSSIP_TRY(opened);
+    Checkpoint& checkpoint = **opened;
+    const Result<Scenario> measured = checkpoint.withSavedMeasurements(scenario);
+    GOSSIP_TRY(measured);
+    Result<RunSetup> prepared =
+        prepareRun(*measured, std::move(dataset), options.threads, share, checkpoint.initialModel());
+    GOSSIP_TRY(prepared);
+    GOSSIP_TRY(checkpoint.checkCompatible(*prepared));
+    std::unique_ptr<RunEngine> engine(
+        new RunEngine(std::move(*prepared), std::move(*folder), options, placement, &checkpoint));
+    GOSSIP_TRY(checkpoint.finishReading());
+    GOSSIP_TRY(engine->restoreHistory(checkpoint));
+    return engine;
+}
+
+/// Prepares the folder for resuming and loads its records and events up to the checkpoint as this run's history.
+Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
+{
+    const std::string& folder = m_folder->path();
+    if (m_folder->hasSummary()) {  // Without a summary, the run was killed before it wrote its results.
+        const Result<RunFiles> whole = readRunFolder(folder);
+        if (whole && !whole->records.empty() && meetsStopLimits(whole->records.back().metrics)) {
+            return error(GOSSIP_TEXT("The run in %1 is finished; to continue it, raise a stop limit"), {folder},
+                         FailureKind::alreadyFinished);
+        }
+    }
+    GOSSIP_TRY(m_folder->resume(checkpoint.marks(), m_setup.scenario));
+    Result<RunFiles> past = readRunFolder(folder);
+    GOSSIP_TRY(past);
+    if (!past->records.empty()) {
+        m_recorder.resume(past->records);
+    }
+    m_updates.prependHistory(std::move(past->records), std::move(past->events));
+    return {};
+}
+
+/// Returns true if a run whose last row is \p end has reached a stop limit.
+bool RunEngine::meetsStopLimits(const MetricsRow& end) const
+{
+    constexpr double kRounding = 1e-9;  // The epoch count is a floating-point quotient.
+    const StopSpec& stop = m_setup.scenario.stop;
+    return hasReachedTarget() || (stop.steps > 0 && end.steps >= stop.steps) ||
+           (stop.seconds > 0.0 && end.timeS >= stop.seconds) ||
+           (stop.epochs > 0.0 && end.epochs >= stop.epochs * (1.0 - kRounding));
+}
+
+// --- Running ---
+
+void RunEngine::begin()
+{
+    if (!m_options.resume) {
+        logRun(EventKind::started,
+               "protocol=" + m_setup.scenario.protocol.id + ";seed=" + std::to_string(m_setup.scenario.seed));
+        m_recorder.recordStart();
+    }
+    m_scheduler->start();
+}
+
+bool RunEngine::advance()
+{
+    if (m_failure || m_scheduler->ended()) {
+        return false;
+    }
+    m_scheduler->advance(std::min(m_recorder.nextS(), waitAtHorizon()));
+    return true;
+}
+
+/// Publishes the run's progress to threads waiting in runUntil(). On the simulated clock, blocks while the run is at
+/// the horizon.
+/// \return The horizon.
+double RunEngine::waitAtHorizon()
+{
+    const Lock lock(m_mutex);
+    m_settledS = m_scheduler->now();
+    m_changed.notifyAll();
+    while (m_settledS >= m_horizonS && m_scheduler->isCallerDriven() && m_scheduler->endReason() == ClusterEnd::none) {
+        m_changed.wait(m_mutex);
+    }
+    return m_horizonS;
+}
+
+bool RunEngine::hasReachedTarget() const
+{
+    return m_setup.scenario.stop.targetAccuracy > 0.0 && m_recorder.target().reached();
+}
+
+bool RunEngine::check(const Result<void>& written)
+{
+    if (!written && !m_failure) {
+        m_failure = written.error();
+    }
+    return !m_failure;
+}
+
+Result<void> RunEngine::writeEvents()
+{
+    Result<void> written;
+    for (const Event& event : m_updates.takeUnwrittenEvents()) {
+        if (m_folder) {  // Continue after a failure, so that the log still gets the events.
+            written = m_folder->append(event);
+        }
+    }
+    return written;
+}
+
+bool RunEngine::prepareCheckpoint()
+{
+    if (m_isHalted) {
+        m_recorder.flush();
+    }
+    if (!check(m_recorder.writeStatus()) || !check(writeEvents()) || !m_folder || !m_options.writesCheckpoints ||
+        m_hasLastCheckpoint || !m_recorder.isFlushed()) {
+        return false;
+    }
+    // The last checkpoint precedes the final record, so that a resumed run looks as if it had never stopped. That of a
+    // simulated run even precedes any effect of the step limit, so resuming with a higher limit gives the same result
+    // as having used that limit from the start.
+    m_hasLastCheckpoint = m_isHalted || (m_scheduler->isCallerDriven() && m_cluster.isInLastSteps());
+    return (m_hasLastCheckpoint || m_checkpointer.isDue()) && check(m_checkpointer.finish());
+}
+
+std::string RunEngine::captureState(std::vector<std::uint64_t> commandIds)
+{
+    std::string bytes;
+    m_scheduler->runQuiesced([&] {
+        check(writeEvents());
+        bytes = m_checkpointer.serialize([&](Archive& archive) {
+            m_scheduler->serialize(archive);
+            serialize(archive, commandIds);
+        });
+    });
+    return bytes;
+}
+
+void RunEngine::writeCheckpoint(std::string bytes)
+{
+    if (!m_failure) {
+        check(m_checkpointer.write(std::move(bytes)));
+    }
+}
+
+// --- Ending ---
+
+void RunEngine::halt()
+{
+    m_scheduler->requestStop();
+    while (!m_scheduler->ended()) {
+        m_scheduler->advance(m_recorder.nextS());
+    }
+    m_scheduler->pause();
+    m_isHalted = true;
+}
+
+RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
+{
+    RunEnding ending;
+    History& history = ending.history;
+    std::tie(history.final, ending.models) = m_recorder.finish(m_models.finalOutputModel(), remote);
+    check(m_recorder.writeStatus());
+    history.end = m_scheduler->endReason();
+    history.stopCause = m_stopRequested ? StopCause::user : StopCause::target;
+    history.failure = m_failure;
+    history.target = m_recorder.target().target();
+    history.atTarget = m_recorder.target().reached();
+    history.consensusContraction = m_recorder.consensusRate().perRound();
+    history.wallSeconds = m_checkpointer.wallSeconds();
+    history.evaluationCpuSeconds = m_recorder.evaluationCpuSeconds();
+
+    const auto faults = m_cluster.activeFaults();
+    history.workers = m_cluster.workers();
+    for (const std::vector<int>& island : m_cluster.islands()) {
+        history.largestIsland = std::max(history.largestIsland, int(island.size()));
+    }
+    history.divergedWorkers = m_models.countDivergedWorkers();
+    history.hasOutputModelDiverged =
+        history.end == ClusterEnd::diverged || m_models.hasOutputModelDiverged(history.final.metrics, ending.models);
+    history.wasAttacked = std::ranges::any_of(
+        faults->all(), [](const FaultInstance& each) { return each.fault.kind == FaultKind::corrupt; });
+    history.needsAveraging = !m_cluster.isTrainingAlone() && !m_cluster.server();
+
+    history.network = faults->network();
+    history.exchanges = m_cluster.network().exchanges();
+    history.bytesByNode = m_cluster.network().bytesByNode();
+    history.busySByNode = m_cluster.network().busyByNode(history.final.metrics.timeS);
+    history.rejectedMessages = m_cluster.rejectedCount();
+    history.halfExchanges = m_cluster.incompleteExchanges();
+    history.altered = m_cluster.robustnessTotals();
+    history.meanMoved = m_cluster.meanDrift();
+    history.sumWeightLost = m_ledger.lostWeight();
+    history.sumWeightWaiting = m_cluster.weightAwaitingResend();
+    return ending;
+}
+
+void RunEngine::finish(RunEnding ending)
+{
+    m_summary = summarize(m_setup, ending.history, ending.models);
+    logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
+           : m_summary.outcome == RunState::stalled ? EventKind::stalled
+           : m_summary.outcome == RunState::failed  ? EventKind::failed
+                                                    : EventKind::stopped,
+           "by=" + m_summary.stoppedBy);
+    if (m_folder && (m_failure || !check(writeResults(ending)))) {
+        ending.history.failure = m_failure;
+        m_summary = summarize(m_setup, ending.history, ending.models);
+        (void)writeEvents();
+        (void)m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
+    }
+    if (m_folder) {
+        (void)m_checkpointer.finish();  // Ensures that nothing is written later, even after a failure.
+        m_folder->unlock();
+    }
+    const Lock lock(m_mutex);
+    m_hasEnded = true;
+    m_changed.notifyAll();
+}
+
+Result<void> RunEngine::writeResults(const RunEnding& ending)
+{
+    GOSSIP_TRY(writeEvents());
+    GOSSIP_TRY(m_checkpointer.finish());
+    // All PCs get the same model, so its rule neither depends on the test set of one nor is tuned on its data.
+    const bool isShared = m_setup.scenario.clock == Clock::distributed;
+    const std::optional<int> good = m_setup.goodClass();
+    std::optional<Inspection> inspected;
+    if (const ScoredModel* exported = ending.models.exported(); good && exported && !ending.history.hasFailed()) {
+        inspected = computeInspection(*m_setup.data->dataset, *good, exported->test,
+                                      isShared ? Evaluation() : exported->validation);
+    }
+    InspectionRule rule = inspected ? inspected->rule() : InspectionRule();
+    if (isShared && good) {
+        rule.goodClass = m_setup.classNames()[std::size_t(*good)];
+    }
+    if (m_setup.net && !ending.history.hasOutputModelDiverged) {
+        GOSSIP_TRY(m_models.save(ending.models, rule, m_options, *m_folder));
+    }
+    for (const auto& [name, contents] : ending.otherFiles) {
+        GOSSIP_TRY(m_folder->writeFile(name, contents));
+    }
+    if (m_options.writesPredictions && m_summary.score && m_summary.evaluation) {
+        GOSSIP_TRY(m_folder->writeFile("predictions.csv",
+                                       predictionsCsv(predictionsOf(ending.models, *m_setup.data->dataset, good))));
+    }
+    GOSSIP_TRY(m_folder->writeExchanges(m_summary.exchanges));
+    return m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames(), inspected);
+}
+
+// --- Called from any thread ---
+
+void RunEngine::apply(const RunCommand& command, std::optional<double> atS)
+{
+    if (const Command* posted = std::get_if<Command>(&command)) {
+        const Fault* fault = std::get_if<Fault>(posted);
+        const std::optional<Fault> fitted =
+            fault ? m_cluster.activeFaults()->restrictedToExistingNodes(*fault) : std::nullopt;
+        if (fitted || !fault) {
+            m_scheduler->post({fitted ? *fitted : *posted, atS});
+        }
+    } else {
+        applyFlow(std::get<FlowCommand>(command));
+    }
+}
+
+void RunEngine::applyFlow(FlowCommand flow)
+{
+    switch (flow) {
+    case FlowCommand::pause:
+        m_scheduler->pause();
+        return logRun(EventKind::paused);
+    case FlowCommand::resume:
+        logRun(EventKind::resumed);
+        return m_scheduler->resume();
+    case FlowCommand::stop:
+        return leave();
+    case FlowCommand::reached:
+        return m_scheduler->requestStop();
+    }
+}
+
+void RunEngine::leave()
+{
+    const Lock lock(m_mutex);
+    m_stopRequested = true;
+    m_scheduler->requestStop();
+    m_changed.notifyAll();
+}
+
+void RunEngine::logRun(EventKind kind, const std::string& detail)
+{
+    m_updates.onEvent({m_scheduler->now(), kind, "run", detail});
+}
+
+RunState RunEngine::state() const
+{
+    const Lock lock(m_mutex);
+    if (m_hasEnded) {
+        return m_summary.outcome;
+    }
+    if (m_scheduler->endReason() != ClusterEnd::none) {
+        return RunState::stopping;
+    }
+    if (m_scheduler->isPaused()) {
+        return RunState::paused;
+    }
+    return m_scheduler->isStalled() ? RunState::stalled : RunState::running;
+}
+
+bool RunEngine::runUntil(double untilS)
+{
+    const Lock lock(m_mutex);
+    m_horizonS = toSeconds(toTicks(untilS));
+    m_changed.notifyAll();
+    while (!m_hasEnded && m_settledS < m_horizonS) {
+        m_changed.wait(m_mutex);
+    }
+    return !m_hasEnded;
+}
+
+const Summary& RunEngine::wait()
+{
+    const Lock lock(m_mutex);
+    while (!m_hasEnded) {
+        m_changed.wait(m_mutex);
+    }
+    return m_summary;
+}
+
+bool RunEngine::hasEnded() const
+{
+    const Lock lock(m_mutex);
+    return m_hasEnded;
+}
+
+}  // namespace gossip

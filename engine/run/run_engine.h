@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/mutex.h"
+#include "engine/run/checkpoint.h"
+#include "engine/run/clocks/scheduler.h"
+#include "engine/run/recorder.h"
+#include "engine/run/run.h"
+#include "engine/run/run_command.h"
+#include "engine/run/run_models.h"
+#include "engine/run/summarize.h"
+#include "engine/run/update_queue.h"
+#include "engine/run/workers/lost_weight_ledger.h"
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+
+/// Everything that a run has produced by its end.
+struct RunEnding {
+    History history;
+    FinalModels models;
+    std::vector<std::pair<std::string, std::string>> otherFiles = {};  ///< The names and contents of further results.
+};
+
+/// Connects the scheduler, the recorder and the folder of one process's workers. It has no thread of its own: the
+/// control thread of a Run takes it through its stages, and on several PCs talks to the others between them.
+class RunEngine {
+public:
+    /// Prepares a new run, or restores one from its folder, without starting it. Fails as Run::start() does.
+    /// \param share, placement  On the distributed clock: what this process holds, and where the other workers are.
+    static Result<std::unique_ptr<RunEngine>> create(const Scenario& scenario, DatasetPtr dataset,
+                                                     const RunOptions& options,
+                                                     const std::optional<NodeShare>& share = {},
+                                                     const Placement& placement = {});
+
+    // --- The stages, in their order. Only the control thread may call them. ---
+
+    void begin();
+    /// Lets the run proceed for a moment, after which the caller polls recorder(). On the simulated clock, it blocks
+    /// while the run is at its horizon. \return False if the run has ended or can no longer be recorded.
+    bool advance();
+    [[nodiscard]] bool hasReachedTarget() const;
+    /// Writes the new events, and returns true if a checkpoint is due. After halt(), that is the last checkpoint.
+    bool prepareCheckpoint();
+    /// \param commandIds  On the distributed clock: the commands whose effects are part of the state.
+    [[nodiscard]] std::string captureState(std::vector<std::uint64_t> commandIds = {});
+    void writeCheckpoint(std::string bytes);
+    /// Waits for the steps in flight, and freezes the end time, however long the last evaluations take.
+    void halt();
+    /// Takes the final record and scores the final models.
+    [[nodiscard]] RunEnding conclude(const std::optional<RemoteSnapshot>& remote = {});
+    /// Writes the results, releases the folder and makes wait() return.
+    void finish(RunEnding ending);
+    [[nodiscard]] Recorder& recorder() { return m_recorder; }
+
+    // --- Any thread may call the rest. See Run for the members that it has too. ---
+
+    /// \param atS  See PostedCommand::atS.
+    void apply(const RunCommand& command, std::optional<double> atS = {});
+    bool runUntil(double untilS);
+    const Summary& wait();
+    [[nodiscard]] bool hasEnded() const;
+    [[nodiscard]] RunState state() const;
+
+    [[nodiscard]] const RunSetup& setup() const { return m_setup; }
+    [[nodiscard]] Scheduler& scheduler() { return *m_scheduler; }
+    [[nodiscard]] UpdateQueue& updates() { return m_updates; }
+    [[nodiscard]] const LostWeightLedger& ledger() const { return m_ledger; }
+    [[nodiscard]] RunModels& models() { return m_models; }
+    /// Returns the ids that were given to captureState() for the checkpoint from which this run has resumed.
+    [[nodiscard]] const std::vector<std::uint64_t>& savedCommandIds() const { return m_savedCommandIds; }
+
+private:
+    /// \param checkpoint  Null to start from the beginning.
+    RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
+              const Placement& placement, Checkpoint* checkpoint);
+    /// Saves or loads the part of a checkpoint that follows the scheduler's.
+    void serialize(Archive& archive, std::vector<std::uint64_t>& commandIds);
+    Result<void> restoreHistory(const Checkpoint& checkpoint);
+    [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
+    double waitAtHorizon();
+    void applyFlow(FlowCommand flow);
+    void leave();
+    void logRun(EventKind kind, const std::string& detail = {});
+    /// Keeps the first failure. Returns true if there has been none.
+    bool check(const Result<void>& written);
+    Result<void> writeEvents();
+    Result<void> writeResults(const RunEnding& ending);
+
+    const RunOptions m_options;
+    const RunSetup m_setup;
+    std::unique_ptr<io::RunFolder> m_folder;
+    UpdateQueue m_updates;
+    LostWeightLedger m_ledger;
+    std::unique_ptr<Scheduler> m_scheduler;
+    ClusterView& m_cluster;
+    Recorder m_recorder;
+    Checkpointer m_checkpointer;
+    RunModels m_models{m_setup, m_cluster, m_recorder};
+    std::vector<std::uint64_t> m_savedCommandIds;
+    std::optional<Error> m_failure;
+    bool m_isHalted = false;
+    bool m_hasLastCheckpoint = false;
+
+    mutable Mutex m_mutex;
+    ConditionVariable m_changed;                         // Notified when any field guarded by m_mutex changes.
+    double m_horizonS GOSSIP_GUARDED_BY(m_mutex);        // The clock does not advance beyond this time.
+    double m_settledS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // Everything due by this time has been handled and recorded.
+    bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
+    Summary m_summary;  // Written by the control thread before it sets m_hasEnded.
+    std::atomic<bool> m_stopRequested{false};
+};
+
+/// Calls \p start, and returns a lack of memory or of threads as an error.
+Result<std::unique_ptr<Run>> catchResourceErrors(const std::function<Result<std::unique_ptr<Run>>()>& start);
+
+}  // namespace gossip

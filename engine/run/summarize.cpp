@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/summarize.h"
+
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/run/failure.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
+{
+    summary.seenTestImages = io::countSeenTestImages(setup.initial, *setup.data->dataset);
+    if (summary.seenTestImages > 0) {
+        summary.warnings.push_back(RunWarning::seenTestImages);
+    }
+    summary.droppedClasses = setup.initial.droppedClasses;
+    if (!summary.droppedClasses.empty()) {
+        summary.warnings.push_back(RunWarning::droppedClasses);
+    }
+    summary.assumedClasses = setup.initial.assumedClasses;
+    // The classes of a built-in dataset have the same order in every program.
+    if (!setup.scenario.dataset.path.empty() && !std::ranges::is_sorted(summary.assumedClasses)) {
+        summary.warnings.push_back(RunWarning::classOrder);
+    }
+}
+
+/// Adds the warnings, the most serious first.
+void addWarnings(const RunSetup& setup, const FinalModels& models, Summary& summary)
+{
+    if (models.exported() != nullptr) {
+        const auto learned = [&setup](const ScoredModel& model) {
+            return hasLearned(model, *setup.data->dataset, setup.goodClass());
+        };
+        const bool areSeparate = !summary.final.averagedModelAttainable;
+        if (!learned(*models.exported()) && !(areSeparate && std::ranges::any_of(models.local, learned))) {
+            summary.warnings.push_back(RunWarning::notLearned);
+        }
+        addInitialModelWarnings(setup, summary);
+    }
+    constexpr std::uint64_t kMinMessages = 10;  // Fewer may all be on their way when a short run ends.
+    const MetricsRow& end = summary.final.metrics;
+    if (end.messagesSent >= kMinMessages && 2 * end.messagesDelivered < end.messagesSent) {
+        summary.warnings.push_back(RunWarning::undelivered);
+    }
+    // A run on several PCs averages over the real network, and its result names the sites that are missing.
+    if (setup.scenario.clock != Clock::distributed && summary.averagedWorkers > 0 &&
+        summary.averagedWorkers < end.workersAlive) {
+        summary.warnings.push_back(RunWarning::partialAveraging);
+    }
+}
+
+void setOutcome(const RunSetup& setup, const History& history, Summary& summary)
+{
+    const auto assign = [&summary](RunState outcome, const char* by, LocalizedText reason) {
+        summary.outcome = outcome;
+        summary.stoppedBy = by;
+        summary.reason = std::move(reason);
+    };
+    const StopSpec& stop = setup.scenario.stop;
+    if (history.failure) {
+        summary.failure = history.failure->kind;
+        assign(RunState::failed, "error", history.failure->message);
+        return;
+    }
+    if (history.hasFailed()) {
+        summary.failure = FailureKind::diverged;
+        assign(RunState::failed, "divergence", describeFailure(setup.scenario, summary));
+        return;
+    }
+    switch (history.end) {
+    case ClusterEnd::stalled:
+        assign(RunState::stalled, "stall",
+               {GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}});
+        break;
+    case ClusterEnd::seconds:
+        assign(RunState::finished, "seconds", {GOSSIP_TEXT("The time limit was reached."), {}});
+        break;
+    case ClusterEnd::limit:
+        if (stop.steps > 0 && history.final.metrics.steps >= stop.steps) {
+            assign(RunState::finished, "steps", {GOSSIP_TEXT("The step limit was reached."), {}});
+        } else {
+            assign(RunState::finished, "epochs", {GOSSIP_TEXT("The epoch limit was reached."), {}});
+        }
+        break;
+    default:
+        if (history.stopCause == StopCause::left) {
+            assign(RunState::stopped, "user",
+                   {GOSSIP_TEXT("This PC has left the run, which was not stopped on the other PCs."), {}});
+        } else if (history.stopCause == StopCause::user) {
+            assign(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by the user."), {}});
+        } else {
+            assign(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
+        }
+    }
+    if (history.divergedWorkers > 0) {
+        summary.reason = {
+            GOSSIP_TEXT("%1 However, the training of %2 of %3 workers diverged under the Byzantine fault."),
+            {summary.reason, std::to_string(history.divergedWorkers), std::to_string(history.workers)}};
+    }
+}
+
+void addCommunication(const RunSetup& setup, const History& history, Summary& summary)
+{
+    summary.exchanges = history.exchanges;
+    summary.bytesByNode = history.bytesByNode;
+    summary.busySByNode = history.busySByNode;
+    summary.rejectedMessages = history.rejectedMessages;
+    summary.halfExchanges = history.halfExchanges;
+    summary.alteredMessages = history.altered.messages;
+    summary.weightedSumMoved = history.altered.weightedSum;
+    summary.meanMoved = history.meanMoved;
+    summary.weights = history.final.weights;
+    summary.sumWeightLost =
+        summary.weights ? summary.weights->givenUp + summary.weights->vanished : history.sumWeightLost;
+    summary.sumWeightWaiting = history.sumWeightWaiting;
+    const ExpectedTraffic step = expectedTraffic(setup.scenario, summary.modelParameters);
+    summary.expectedMessages = step.messages * double(summary.final.metrics.steps);
+    summary.expectedBytes = step.bytes * double(summary.final.metrics.steps);
+}
+
+/// Computes the communication that the run needs besides the protocol's messages.
+void accountForTransfers(const RunSetup& setup, const History& history, Summary& summary)
+{
+    const Scenario& scenario = setup.scenario;
+    if (!setup.data || !history.needsAveraging) {
+        return;
+    }
+    if (isPooled(scenario.protocol)) {
+        summary.dataUpload = dataUpload(scenario.network, *setup.data->dataset);
+        return;
+    }
+    summary.averagedWorkers = history.largestIsland;
+    if (summary.final.metrics.consensusDistance != 0.0) {  // Workers that hold the same model have nothing to send.
+        summary.finalAveraging = finalAveraging(history.network, summary.averagedWorkers, setup.work->parameterCount());
+    }
+}
+
+}  // namespace
+
+Summary summarize(const RunSetup& setup, const History& history, const FinalModels& models)
+{
+    Summary summary;
+    summary.final = history.final;
+    summary.modelParameters = setup.work->parameterCount();
+    summary.groupLimit = singleSiteAccuracyLimit(setup.scenario, setup.data ? setup.data->dataset : nullptr);
+    summary.threads = setup.threads;
+    summary.data = setup.fingerprint.str();
+    summary.usedValidation = setup.data && !setup.data->validationOrder.empty();
+    summary.wallSeconds = history.wallSeconds;
+    summary.evaluationShare = history.evaluationCpuSeconds / (history.wallSeconds * setup.threads);
+    addCommunication(setup, history, summary);
+    accountForTransfers(setup, history, summary);
+    summary.target = history.target;
+    if (const auto& reached = history.atTarget) {
+        summary.timeToTargetS = reached->timeS + summary.dataUpload.seconds;
+        summary.bytesToTarget = reached->bytesSent + summary.dataUpload.bytes;
+        summary.stepsToTarget = reached->steps;
+        summary.messagesToTarget = reached->messagesSent;
+    }
+    if (setup.scenario.workload == Workload::averaging) {
+        summary.consensusContraction = history.consensusContraction;
+    }
+    // The answers of a diverged model mean nothing.
+    if (models.exported() != nullptr && !history.hasOutputModelDiverged) {
+        summary.evaluation = models.exported()->test;
+        summary.evaluatedWorker = models.output ? std::nullopt : std::optional(models.exported()->worker);
+        summary.classes = classScoresOf(models, setup.classNames());
+    }
+    setOutcome(setup, history, summary);
+    if (summary.outcome != RunState::failed) {
+        summary.score = scoreOf(summary.final.metrics, setup.scenario.evaluation.metric);
+        summary.validationScore = summary.final.metrics.validationScore;
+        addWarnings(setup, models, summary);
+    }
+    return summary;
+}
+
+}  // namespace gossip

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/clocks/scheduler.h"
+#include "engine/run/metrics/records.h"
+#include "engine/run/run_setup.h"
+#include "engine/run/scored_model.h"
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace gossip {
+
+/// Why a run was asked to end. `left` means that only this process has ended.
+enum class StopCause { target, user, left };
+
+/// What happened in a run that has ended, as plain values. A field that Summary also has is described there.
+struct History {
+    Record final;
+    ClusterEnd end = ClusterEnd::none;
+    StopCause stopCause = StopCause::target;  ///< Meaningful only for ClusterEnd::requested.
+    std::optional<Error> failure;             ///< Why the run could not be recorded.
+    double target = 0.0;
+    std::optional<MetricsRow> atTarget;  ///< Unset if the target was not reached.
+    std::optional<double> consensusContraction;
+    double wallSeconds = 0.0;
+    double evaluationCpuSeconds = 0.0;
+
+    int workers = 0;
+    int largestIsland = 0;    ///< The most live workers that could reach each other at the end.
+    int divergedWorkers = 0;  ///< Includes those that crashed after they had diverged.
+    bool hasOutputModelDiverged = false;
+    bool wasAttacked = false;     ///< True if a Byzantine fault has acted.
+    bool needsAveraging = false;  ///< False if the workers train alone, or a server holds the output model.
+
+    NetworkSpec network;  ///< As the faults had left it at the end.
+    std::vector<ExchangeRow> exchanges;
+    std::vector<std::uint64_t> bytesByNode;
+    std::vector<double> busySByNode;
+    std::uint64_t rejectedMessages = 0;
+    std::uint64_t halfExchanges = 0;
+    ClusterView::RobustnessTotals altered;
+    std::optional<double> meanMoved;
+    double sumWeightLost = 0.0;  ///< In this process.
+    double sumWeightWaiting = 0.0;
+
+    /// One diverged worker fails the run, unless a Byzantine fault has acted. Losing workers to it is a result of the
+    /// experiment, like a crash, as long as the output model survives.
+    [[nodiscard]] bool hasFailed() const
+    {
+        return failure || hasOutputModelDiverged || (divergedWorkers > 0 && !wasAttacked);
+    }
+};
+
+/// Returns the results of a run. They depend only on the arguments.
+Summary summarize(const RunSetup& setup, const History& history, const FinalModels& models);
+
+}  // namespace gossip
