@@ -102,7 +102,7 @@ RejectReason ResultExchange::handleMessage(transport::Wire& wire, const transpor
         const auto& reply = std::get<ResultReply>(envelope.payload);
         // A reply that announces a model without carrying it answers an earlier request.
         if (!m_request->modelFrom || (m_request->modelFrom == from.process && (body || reply.modelBytes == 0))) {
-            m_request->offers[from.process] = {envelope.run, reply, body};
+            m_request->offers.accept(from.process, {envelope.run, reply, body});
         }
     }
     return nullptr;
@@ -114,19 +114,15 @@ void ResultExchange::tick(transport::Wire& wire, const std::map<ProcessId, trans
     if (!m_request) {
         return;
     }
-    const bool isDue = transport::steadyS() >= m_request->repeatS;
-    m_request->isAnswered = true;
     for (const auto& [process, peer] : peers) {
-        if (peer.isNode && m_request->modelFrom.value_or(process) == process && !m_request->offers.contains(process)) {
-            m_request->isAnswered = false;
-            if (isDue) {
-                MessageSender{wire}.send(process, ResultRequest{m_request->modelFrom.has_value()});
-            }
+        if (peer.isNode && m_request->modelFrom.value_or(process) == process) {
+            m_request->offers.ask(process, ResultRequest{m_request->modelFrom.has_value()});
         }
     }
-    if (isDue) {
-        m_request->repeatS = transport::steadyS() + std::exchange(m_request->delayS, 2.0 * m_request->delayS);
-    }
+    m_request->offers.withdrawIf([&peers](ProcessId asked) { return !peers.contains(asked); });
+    MessageSender sender{wire};
+    m_request->offers.sendDue(sender, transport::steadyS());
+    m_request->isAnswered = m_request->offers.isComplete();
 }
 
 void ResultExchange::request(std::optional<ProcessId> modelFrom, std::uint64_t modelBytes)
@@ -144,7 +140,7 @@ void ResultExchange::stopRequesting()
 std::map<ProcessId, ResultExchange::Offer> ResultExchange::offers() const
 {
     const Lock lock(m_mutex);
-    return m_request ? m_request->offers : std::map<ProcessId, Offer>();
+    return m_request ? m_request->offers.replies() : std::map<ProcessId, Offer>();
 }
 
 bool ResultExchange::isAnswered() const

@@ -3,6 +3,7 @@
 
 #include "engine/core/archive.h"
 #include "engine/core/mutex.h"
+#include "engine/remote/session/pending_requests.h"
 #include "engine/remote/session/wire_messages.h"
 
 #include <cstdint>
@@ -68,10 +69,8 @@ private:
     struct Request {
         std::optional<ProcessId> modelFrom;
         std::uint64_t modelBytes = 0;
-        double repeatS = 0.0;
-        double delayS = 0.5;
-        bool isAnswered = false;
-        std::map<ProcessId, Offer> offers = {};
+        bool isAnswered = false;  ///< As of the last tick(), which knows the connected nodes.
+        PendingRequests<Offer> offers{0.5, 60.0};
     };
     std::optional<Request> m_request GOSSIP_GUARDED_BY(m_mutex);
 };

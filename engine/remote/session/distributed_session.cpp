@@ -264,7 +264,7 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         m_lastHeartbeatS = nowS;
         m_channel.resendControlMessages();
     }
-    m_snapshots->sendRequests(isHeartbeatDue);
+    m_snapshots->sendRequests();
     advanceFinalAveraging();
     sendReports(peers, isHeartbeatDue);
     m_ticked.notifyAll();
@@ -330,8 +330,8 @@ void DistributedSession::beginSnapshot()
             m_requestedCut = std::max(m_requestedCut, host.report.cut);
         }
     }
-    m_snapshots->beginCollecting(std::move(there), isObserver() && spec().evaluation == Evaluator::observer,
-                                 isObserver() && !m_balance ? ++m_requestedCut : 0);
+    m_snapshots->beginCollecting(there, isObserver() && spec().evaluation == Evaluator::observer,
+                                 isObserver() && !m_balance ? ++m_requestedCut : 0, 1e-3 * spec().heartbeatMs);
     m_snapshotStartS = steadyS();
     m_wire->wake();
 }

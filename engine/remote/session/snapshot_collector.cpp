@@ -66,21 +66,21 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
                   transport::Lane::bulk);
 }
 
-void SnapshotCollector::beginCollecting(std::set<ProcessId> from, bool wantsModels, std::uint64_t cut)
+void SnapshotCollector::beginCollecting(const std::set<ProcessId>& from, bool wantsModels, std::uint64_t cut,
+                                        double repeatS)
 {
     m_request = SnapshotRequest{transport::randomId(), wantsModels, cut};
-    m_balances.clear();
-    m_hasSentRequests = false;
-    m_awaited = std::move(from);
+    m_balances = {repeatS, repeatS};
+    for (const ProcessId process : from) {
+        m_balances.ask(process, *m_request);
+    }
     m_collected = sketches();
 }
 
-void SnapshotCollector::sendRequests(bool resend)
+void SnapshotCollector::sendRequests()
 {
-    if (m_request && (!std::exchange(m_hasSentRequests, true) || resend)) {
-        for (const ProcessId process : m_awaited) {
-            m_sender.send(process, *m_request);
-        }
+    if (m_request) {
+        m_balances.sendDue(m_sender, transport::steadyS());
     }
 }
 
@@ -90,8 +90,7 @@ RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply&
         return nullptr;  // The reply belongs to an earlier request.
     }
     if (!reply.node) {
-        m_awaited.erase(from);
-        m_balances.try_emplace(from, reply.balance);
+        m_balances.accept(from, reply.balance);
         return nullptr;
     }
     std::optional<FlatArray> values;
@@ -109,14 +108,14 @@ RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply&
 
 void SnapshotCollector::removeProcess(ProcessId process)
 {
-    m_awaited.erase(process);
+    m_balances.withdrawIf([process](ProcessId asked) { return asked == process; });
     m_answered.erase(process);
 }
 
 std::map<ProcessId, WeightBalance> SnapshotCollector::balances() const
 {
     std::map<ProcessId, WeightBalance> all;
-    for (const auto& [process, balance] : m_balances) {
+    for (const auto& [process, balance] : m_balances.replies()) {
         if (!balance || !isComplete()) {
             return {};
         }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/remote/session/model_codec.h"
+#include "engine/remote/session/pending_requests.h"
 #include "engine/run/workers/cluster.h"
 
 #include <map>
@@ -32,18 +33,17 @@ public:
     /// final.
     void invalidateSketches() { m_sketchedS.reset(); }
 
-    /// Starts collecting from the processes \p from. The requests are sent by sendRequests().
-    void beginCollecting(std::set<ProcessId> from, bool wantsModels, std::uint64_t cut);
-    /// Sends the request to all processes that have not answered yet: on the first call, and whenever \p resend is set
-    /// (on every heartbeat).
-    void sendRequests(bool resend);
+    /// Starts collecting from the processes \p from. sendRequests() asks each every \p repeatS seconds until it
+    /// answers.
+    void beginCollecting(const std::set<ProcessId>& from, bool wantsModels, std::uint64_t cut, double repeatS);
+    void sendRequests();
     /// Stores one reply. Returns the reason for rejecting it, or null.
     /// \param reply  The caller must have checked that the sender holds the node named in the reply.
     RejectReason handleReply(ProcessId from, const SnapshotReply& reply, const MessageBody& body);
     /// Stops waiting for a process that is gone and drops its state.
     void removeProcess(ProcessId process);
     [[nodiscard]] bool isCollecting() const { return m_request.has_value(); }
-    [[nodiscard]] bool isComplete() const { return m_awaited.empty(); }
+    [[nodiscard]] bool isComplete() const { return m_balances.isComplete(); }
     /// Returns the balance of every connected process that was asked, all taken at the same consistent cut. Returns an
     /// empty map if any of them is missing.
     [[nodiscard]] std::map<ProcessId, WeightBalance> balances() const;
@@ -74,10 +74,8 @@ private:
     } m_cut;
 
     std::optional<SnapshotRequest> m_request;
-    bool m_hasSentRequests = false;
-    std::set<ProcessId> m_awaited;
     std::map<int, FlatArray> m_collected;
-    std::map<ProcessId, std::optional<WeightBalance>> m_balances;
+    PendingRequests<std::optional<WeightBalance>> m_balances{0.0, 0.0};  ///< The final replies to m_request.
 };
 
 }  // namespace gossip::distributed
