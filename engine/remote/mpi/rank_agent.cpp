@@ -45,8 +45,8 @@ Result<void> RankAgent::start(Participant& participant, ProcessId process, const
     const int host = (*commandLog)->findHost(self.name).value_or(Placement::kObserver);
     participant.commandLog = *commandLog;
     participant.wire = std::make_shared<RankWire>(m_link, process, m_wakeSignal);
-    participant.session = std::make_shared<DistributedSession>(
-        participant.wire, *commandLog, DistributedSession::Role{process, host, self.roles.controller});
+    participant.session = std::make_shared<DistributedSession>(participant.wire, *commandLog,
+                                                               SessionRole{process, host, self.roles.controller});
     runOptions.threads = m_options.threads;
     runOptions.writesCheckpoints = false;
     Result<std::unique_ptr<Run>> run = startDistributedRun(participant.session, scenario, dataset, runOptions);

@@ -463,7 +463,7 @@ std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const Command
                                                                    bool isController, std::uint64_t privateSteps)
 {
     auto session = std::make_shared<DistributedSession>(
-        m_mesh, runLog, DistributedSession::Role{m_mesh->process(), host, isController, privateSteps});
+        m_mesh, runLog, SessionRole{m_mesh->process(), host, isController, privateSteps});
     const Lock lock(m_mutex);
     if (const std::shared_ptr<DistributedSession> spare =
             runLog == m_commandLog ? std::exchange(m_session, session) : session) {

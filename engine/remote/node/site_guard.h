@@ -31,7 +31,7 @@ public:
         GOSSIP_TRY(recordDecision(runLog, decision ? Result<void>() : decision.error()));
         return decision;
     }
-    /// Returns DistributedSession::Role::privateSteps for a run.
+    /// Returns SessionRole::privateSteps for a run.
     [[nodiscard]] std::uint64_t privateSteps(const CommandLog& runLog) const;
     /// Fails if the run that checkLoaded() accepted last has outgrown its estimate and threatens the memory limit, as
     /// it can under a fault that holds messages back. The node must then leave the run.

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/distributed_session.h"
 
-#include "engine/run/clocks/live_scheduler.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/remote/session/final_round.h"
+#include "engine/remote/session/outage_recovery.h"
+#include "engine/remote/session/run_synchronizer.h"
+#include "engine/remote/session/snapshot_collector.h"
+#include "engine/remote/session/status_reports.h"
 #include "engine/run/evaluation_interval.h"
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace gossip::distributed {
 
@@ -17,64 +23,50 @@ constexpr std::chrono::milliseconds kSessionPollInterval{20};
 
 }  // namespace
 
+struct DistributedSession::Parts : AttachedRun {
+    Parts(RunEngine& attached, const Roster& roster, MessageSender& sender)
+        : AttachedRun{attached},
+          synchronizer(roster, *this),
+          reports(roster, *this),
+          recovery(roster, *this),
+          snapshots(sender, cluster(), codec, evaluationIntervalS(roster.log.run.scenario, {}, 0.0) / 2),
+          finalRound(roster, *this, sender)
+    {}
+
+    RunSynchronizer synchronizer;
+    StatusReports reports;
+    OutageRecovery recovery;
+    SnapshotCollector snapshots;
+    FinalRound finalRound;  ///< It never begins for a workload without a network.
+};
+
 DistributedSession::DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog,
-                                       const Role& role)
+                                       const SessionRole& role)
     : m_wire(std::move(wire)),
       m_commandLog(std::move(commandLog)),
       m_role(role),
-      m_hostOf(m_commandLog->hostByNode()),
-      m_channel({*m_wire, m_commandLog->run.id}, m_hostOf, spec().inboxModels),
+      m_channel({*m_wire, m_commandLog->run.id}, m_commandLog->hostByNode(), spec().inboxModels),
       m_sender{*m_wire, m_commandLog->run.id},
-      m_hosts(spec().hosts.size())
+      m_roster{*m_commandLog, role}
 {}
 
-bool DistributedSession::holds(int host, int node) const
-{
-    return std::size_t(node) < m_hostOf.size() && m_hostOf[std::size_t(node)] == host;
-}
-
-bool DistributedSession::isInitialNode() const
-{
-    const auto& founders = m_commandLog->manifest.initialNodes;
-    return std::any_of(founders.begin(), founders.end(),
-                       [this](const auto& each) { return each.second == m_role.process; });
-}
-
-Cluster& DistributedSession::cluster() const
-{
-    return m_run->scheduler.cluster();
-}
-
-void DistributedSession::withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act)
-{
-    const AttachedRun& run = *m_run;
-    run.scheduler.runOnCluster([&](Outbox& outbox) {
-        act({run.scheduler.cluster(), run.codec, run.scheduler.now(), outbox});
-    });
-}
+DistributedSession::~DistributedSession() = default;
 
 // --- Starting ---
 
 std::set<std::uint64_t> DistributedSession::appliedCommandIds() const
 {
     const Lock lock(m_mutex);
-    return m_appliedIds;
+    return m_run->synchronizer.appliedIds();
 }
 
 void DistributedSession::attach(RunEngine& engine)
 {
     const Lock lock(m_mutex);
-    m_appliedIds = {engine.savedCommandIds().begin(), engine.savedCommandIds().end()};
-    m_run.emplace(AttachedRun{engine, static_cast<LiveScheduler&>(engine.scheduler()),
-                              ModelCodec(engine.setup().effective, engine.setup().net)});
-    m_snapshots.emplace(m_sender, cluster(), m_run->codec,
-                        evaluationIntervalS(m_commandLog->run.scenario, {}, 0.0) / 2);
-    if (engine.setup().net) {
-        m_averaging.emplace(m_sender, m_run->codec, m_role.host);
-    }
-    m_resumedS = m_run->scheduler.now();
-    withChannelContext([this](const ReliableChannel::CallContext& context) {
-        context.cluster.lifecycle().setAway(!isInitialNode(), context.nowS, context.outbox);
+    m_run = std::make_unique<Parts>(engine, m_roster, m_sender);
+    const bool isLate = !m_roster.isInitialNode();
+    m_run->withChannelContext([isLate](const ReliableChannel::CallContext& context) {
+        context.cluster.lifecycle().setAway(isLate, context.nowS, context.outbox);
     });
     const WeightBalance first = computeBalance();
     m_initialWeight = first.held.weight + first.gone;
@@ -87,8 +79,6 @@ void DistributedSession::detach()
 {
     const Lock lock(m_mutex);
     m_channel.close();
-    m_snapshots.reset();
-    m_averaging.reset();
     m_run.reset();
 }
 
@@ -97,55 +87,27 @@ void DistributedSession::join()
     const Lock lock(m_mutex);
     const double sinceS = steadyS();
     // Wait for all processes even if the run is over, or its result would cover only some of them.
-    while (!isLeaving() && !mayJoin(steadyS() - sinceS)) {
+    while (!m_run->synchronizer.isLeaving() && !m_roster.mayJoin(steadyS() - sinceS, m_run->isEnding())) {
         m_ticked.waitFor(m_mutex, kSessionPollInterval);
     }
-    if (m_run->scheduler.endReason() == ClusterEnd::none) {
-        withChannelContext([](const ReliableChannel::CallContext& context) {
+    if (!m_run->isEnding()) {
+        m_run->withChannelContext([](const ReliableChannel::CallContext& context) {
             context.cluster.lifecycle().setAway(false, context.nowS, context.outbox);
         });
     }
     setPhase(SessionPhase::running);
     m_lastFullyConnectedS = steadyS();
-    for (int host = 0; host < int(m_hosts.size()); ++host) {
-        if (host != m_role.host && !m_hosts[std::size_t(host)].isUp()) {
-            m_run->engine.updates().onEvent({m_run->scheduler.now(), EventKind::pcSilent, nameOf(host), {}});
+    for (int host = 0; host < int(m_roster.hosts.size()); ++host) {
+        if (host != m_role.host && !m_roster.hosts[std::size_t(host)].isUp()) {
+            m_run->logEvent(EventKind::pcSilent, m_roster.nameOf(host));
         }
     }
-}
-
-bool DistributedSession::isLeaving() const
-{
-    return m_run->scheduler.endReason() == ClusterEnd::requested && !m_isStopped;
-}
-
-bool DistributedSession::mayJoin(double waitedS) const
-{
-    // Initial nodes wait longer, because the others have agreed to take part.
-    constexpr double kInitialNodeTimeoutFactor = 5.0;
-    bool allAreHeard = true;
-    bool hasBegun = false;
-    bool yields = false;  // If all hosts restart at once, the one with the lowest index goes first.
-    for (int hostIndex = 0; hostIndex < int(m_hosts.size()); ++hostIndex) {
-        const RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
-        const bool isHeard = host.isUp() && host.report.logDigest == m_commandLog->digest();
-        const bool isExpected =
-            hostIndex != m_role.host && m_commandLog->manifest.initialNodes.contains(nameOf(hostIndex));
-        allAreHeard = allAreHeard && (isHeard || !isExpected);
-        hasBegun = hasBegun || (isHeard && host.report.phase != SessionPhase::waiting);
-        yields = yields || (isHeard && hostIndex < m_role.host);
-    }
-    if (isInitialNode()) {
-        return allAreHeard || waitedS > kInitialNodeTimeoutFactor * spec().silentS;
-    }
-    const bool mayBeFirst = (!isObserver() && !yields) || m_run->scheduler.endReason() != ClusterEnd::none;
-    return (hasBegun && allAreHeard) || (waitedS > spec().silentS && (hasBegun || mayBeFirst));
 }
 
 void DistributedSession::setPhase(SessionPhase phase)
 {
     m_phase = phase;
-    m_reportedLiving.clear();
+    m_run->reports.reportSoon();
     m_wire->wake();
 }
 
@@ -154,25 +116,12 @@ void DistributedSession::setPhase(SessionPhase phase)
 void DistributedSession::issueCommand(RunCommand command)
 {
     const Lock lock(m_mutex);
-    if (!m_run || m_run->scheduler.endReason() != ClusterEnd::none || !m_role.isController) {
+    if (!m_run || m_run->isEnding() || !m_role.isController) {
         return;
     }
     (void)m_commandLog->issue(m_run->scheduler.now(), std::move(command));
-    applyNewEntries();
+    m_run->synchronizer.applyNewEntries();
     m_wire->wake();
-}
-
-void DistributedSession::applyNewEntries()
-{
-    for (const LogEntry& entry : m_commandLog->entries(m_appliedCount)) {
-        ++m_appliedCount;
-        const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
-        if (m_run->scheduler.endReason() == ClusterEnd::none && (flow || m_appliedIds.insert(entry.id).second)) {
-            m_isStopped = flow && *flow >= FlowCommand::stop;
-            m_run->scheduler.catchUp(entry.atS);
-            m_run->engine.apply(entry.command, entry.atS);
-        }
-    }
 }
 
 RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, const Payload& payload,
@@ -189,13 +138,13 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
     const auto* request = std::get_if<SnapshotRequest>(&payload);
     RejectReason refusal = nullptr;
     if (report && observes && report->phase == SessionPhase::left) {
-        m_observers.erase(from.process);
+        m_roster.observers.erase(from.process);
     } else if (report && observes) {
         // After all nodes have resumed from checkpoints, the controller's clock is ahead by the time they lost.
         if (from.roles.controller) {
-            catchUpWith(*report);
+            m_run->synchronizer.catchUpWith(*report);
         }
-        RemoteProcess& observer = m_observers[from.process];
+        RemoteProcess& observer = m_roster.observers[from.process];
         observer.lastReportS = steadyS();
         observer.report.stampS = report->stampS;
         observer.report.final.source = report->final.source;
@@ -204,33 +153,67 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
         // Only observers take cuts. A sketch reveals a small model, so on private data it goes only where models may.
         const bool mayHaveModels = observes && spec().evaluation == Evaluator::observer;
         recordCut(observes ? request->cut : 0);
-        m_snapshots->answerRequest(from.process, *request, mayHaveModels || m_role.privateSteps == 0);
+        m_run->snapshots.answerRequest(from.process, *request, mayHaveModels || m_role.privateSteps == 0);
     } else if (request || !isHost) {
         refusal = kNotAllowed;
-    } else if (report && isValid(*host, *report)) {
+    } else if (report && m_run->reports.isValid(*host, *report)) {
         handleReport(*host, from.process, *report);
     } else if (const auto* reply = std::get_if<SnapshotReply>(&payload);
-               reply && (!reply->node || holds(*host, *reply->node))) {
-        refusal = m_snapshots->handleReply(from.process, *reply, body);
+               reply && (!reply->node || m_roster.holds(*host, *reply->node))) {
+        refusal = m_run->snapshots.handleReply(from.process, *reply, body);
     } else if (const auto* channelMessage = std::get_if<ChannelMessage>(&payload)) {
         if (const auto* push = std::get_if<Push>(channelMessage)) {
             recordCut(push->cut);
         }
-        withChannelContext([&](const ReliableChannel::CallContext& context) {
+        m_run->withChannelContext([&](const ReliableChannel::CallContext& context) {
             refusal = m_channel.handleMessage(*host, from.process, *channelMessage, body, context);
         });
     } else {
-        refusal = handleFinalModel(*host, payload, body);
+        refusal = m_run->engine.setup().net ? m_run->finalRound.handleMessage(*host, payload, body) : kMalformed;
     }
     return refusal;
 }
 
-void DistributedSession::recordCut(std::uint64_t hostIndex)
+void DistributedSession::handleReport(int hostIndex, ProcessId from, const StatusReport& report)
 {
-    if (hostIndex > m_channel.cutNumber) {
-        m_channel.cutNumber = hostIndex;
-        m_snapshots->recordCut(hostIndex, computeBalance(),
-                               !m_observers.empty() && spec().evaluation == Evaluator::observer);
+    RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
+    if (host.process == from && report.stampS < host.report.stampS) {
+        return;  // A newer report has already arrived.
+    }
+    if (host.isUp() && (host.process != from || report.phase == SessionPhase::left)) {
+        setHostState(hostIndex, PcState::silent);
+    }
+    if (report.phase == SessionPhase::left) {
+        return;
+    }
+    const double arrivedS = steadyS();
+    if (m_phase != SessionPhase::waiting) {
+        m_run->recovery.handleReport(hostIndex, from, report, arrivedS);
+    }
+    host.process = from;
+    host.lastReportS = arrivedS;
+    host.report = report;
+    m_run->synchronizer.synchronizeClock(host, m_phase);
+    if (!host.isUp()) {
+        setHostState(hostIndex, PcState::running);
+    }
+    m_run->reports.applyReport(host);
+}
+
+void DistributedSession::forwardToObservers(const RunDelta& delta)
+{
+    const Lock lock(m_mutex);
+    if (m_run) {
+        m_run->reports.forwardToObservers(delta);
+    }
+}
+
+void DistributedSession::recordCut(std::uint64_t number)
+{
+    if (number > m_channel.cutNumber) {
+        m_channel.cutNumber = number;
+        m_run->snapshots.recordCut(number, computeBalance(),
+                                   !m_roster.observers.empty() && spec().evaluation == Evaluator::observer);
     }
 }
 
@@ -244,57 +227,58 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
     const auto isGone = [&](ProcessId process, const RemoteProcess& partner) {
         return !peers.contains(process) || nowS - partner.lastReportS > spec().deadAfterS;
     };
-    for (int hostIndex = 0; hostIndex < int(m_hosts.size()); ++hostIndex) {
-        const RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
+    for (int hostIndex = 0; hostIndex < int(m_roster.hosts.size()); ++hostIndex) {
+        const RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
         if (host.isUp() && isGone(host.process, host)) {
             setHostState(hostIndex, PcState::silent);
         } else if (host.state == PcState::silent && nowS - host.lastReportS > spec().deadAfterS) {
             setHostState(hostIndex, PcState::dead);
         }
     }
-    std::erase_if(m_observers, [&](const auto& each) { return isGone(each.first, each.second); });
+    std::erase_if(m_roster.observers, [&](const auto& each) { return isGone(each.first, each.second); });
     if (isObserver() && m_phase == SessionPhase::running) {
         detectPartition();
     }
-    applyNewEntries();
-    requestModelsIfDue();
-    withChannelContext([this](const ReliableChannel::CallContext& context) { m_channel.processOutgoing(context); });
-    const bool isHeartbeatDue = nowS - m_lastHeartbeatS >= 1e-3 * spec().heartbeatMs;
-    if (isHeartbeatDue) {
+    m_run->synchronizer.applyNewEntries();
+    m_run->recovery.requestModelsIfDue();
+    m_run->withChannelContext(
+        [this](const ReliableChannel::CallContext& context) { m_channel.processOutgoing(context); });
+    if (nowS - m_lastHeartbeatS >= 1e-3 * spec().heartbeatMs) {
         m_lastHeartbeatS = nowS;
         m_channel.resendControlMessages();
+        m_run->reports.reportSoon();
     }
-    m_snapshots->sendRequests();
-    advanceFinalAveraging();
-    sendReports(peers, isHeartbeatDue);
+    m_run->snapshots.sendRequests();
+    m_run->finalRound.advance();
+    if (m_run->finalRound.averaging.status() != m_reportedFinal) {
+        m_reportedFinal = m_run->finalRound.averaging.status();
+        m_run->reports.reportSoon();
+    }
+    m_run->reports.sendReports(m_sender, peers, [this](StatusReport& report) GOSSIP_REQUIRES(m_mutex) {
+        report.phase = m_phase;
+        report.cut = m_channel.cutNumber;
+        report.balance = m_balance;
+        report.final = m_reportedFinal;
+    });
     m_ticked.notifyAll();
 }
 
 /// Reports a partition only after a delay, because hosts notice a PC joining or leaving at slightly different times.
 void DistributedSession::detectPartition()
 {
-    std::uint64_t there = 0;
-    std::uint64_t unheard = 0;
-    for (std::size_t hostIndex = 0; hostIndex < m_hosts.size(); ++hostIndex) {
-        if (const RemoteProcess& host = m_hosts[hostIndex]; host.isUp() && host.report.phase == SessionPhase::running) {
-            there |= std::uint64_t{1} << hostIndex;
-            unheard |= host.report.unreachableHosts;
-        }
-    }
-    m_lastFullyConnectedS = (there & unheard) == 0 ? steadyS() : m_lastFullyConnectedS;
+    m_lastFullyConnectedS = m_roster.isFullyConnected() ? steadyS() : m_lastFullyConnectedS;
     if (const bool apart = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
         std::exchange(m_isPartitioned, apart) != apart) {
-        m_run->engine.updates().onEvent(
-            {m_run->scheduler.now(), apart ? EventKind::pcCut : EventKind::pcHealed, "network", {}});
+        m_run->logEvent(apart ? EventKind::pcCut : EventKind::pcHealed, "network");
     }
 }
 
 void DistributedSession::setHostState(int hostIndex, PcState state)
 {
-    RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
+    RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
     const bool isNews = m_phase == SessionPhase::running;
     host.state = state;
-    withChannelContext([&](const ReliableChannel::CallContext& context) {
+    m_run->withChannelContext([&](const ReliableChannel::CallContext& context) {
         if (!host.isUp()) {
             context.cluster.directory().markHostDown(hostIndex);
             m_channel.onHostDown(hostIndex, context);
@@ -302,36 +286,36 @@ void DistributedSession::setHostState(int hostIndex, PcState state)
             m_channel.onHostUp(hostIndex, host.process, context);
         }
     });
-    m_snapshots->removeProcess(host.process);
+    m_run->snapshots.removeProcess(host.process);
     if (isObserver()) {  // Otherwise a run without any remaining host would appear to reach its end.
-        m_run->scheduler.setClockStopped(std::ranges::none_of(m_hosts, &RemoteProcess::isUp));
+        m_run->scheduler.setClockStopped(std::ranges::none_of(m_roster.hosts, &RemoteProcess::isUp));
     }
-    m_reportedLiving.clear();
+    m_run->reports.reportSoon();
     if (isNews) {
         const EventKind kind = host.isUp()              ? EventKind::pcUp
                                : state == PcState::dead ? EventKind::pcDead
                                                         : EventKind::pcSilent;
-        m_run->engine.updates().onEvent({m_run->scheduler.now(), kind, nameOf(hostIndex), {}});
+        m_run->logEvent(kind, m_roster.nameOf(hostIndex));
     }
 }
 
 bool DistributedSession::isEvaluatedElsewhere() const
 {
     const Lock lock(m_mutex);
-    return !m_observers.empty() && spec().evaluation == Evaluator::observer && !m_snapshots->isCollecting();
+    return !m_roster.observers.empty() && spec().evaluation == Evaluator::observer && !m_run->snapshots.isCollecting();
 }
 
 void DistributedSession::beginSnapshot()
 {
     std::set<ProcessId> there;
-    for (const RemoteProcess& host : m_hosts) {
+    for (const RemoteProcess& host : m_roster.hosts) {
         if (host.isUp()) {
             there.insert(host.process);
             m_requestedCut = std::max(m_requestedCut, host.report.cut);
         }
     }
-    m_snapshots->beginCollecting(there, isObserver() && spec().evaluation == Evaluator::observer,
-                                 isObserver() && !m_balance ? ++m_requestedCut : 0, 1e-3 * spec().heartbeatMs);
+    m_run->snapshots.beginCollecting(there, isObserver() && spec().evaluation == Evaluator::observer,
+                                     isObserver() && !m_balance ? ++m_requestedCut : 0, 1e-3 * spec().heartbeatMs);
     m_snapshotStartS = steadyS();
     m_wire->wake();
 }
@@ -340,23 +324,24 @@ std::optional<RemoteSnapshot> DistributedSession::pollSnapshot()
 {
     constexpr double kSnapshotTimeoutS = 600.0;  // Covers a host that keeps reporting but never answers the request.
     const Lock lock(m_mutex);
-    if (!m_snapshots->isCollecting()) {
+    if (!m_run->snapshots.isCollecting()) {
         beginSnapshot();
     }
     const double timeoutS = m_phase == SessionPhase::left ? spec().silentS
                             : isObserver()                ? kSnapshotTimeoutS
                                                           : spec().deadAfterS;
-    if (!m_snapshots->isComplete() && !m_isAbandoned && steadyS() - m_snapshotStartS < timeoutS) {
+    if (!m_run->snapshots.isComplete() && !m_isAbandoned && steadyS() - m_snapshotStartS < timeoutS) {
         return std::nullopt;
     }
-    RemoteSnapshot snapshot{m_snapshots->finish(), {}};
+    RemoteSnapshot snapshot{m_run->snapshots.finish(), {}};
     const Scenario& scenario = m_commandLog->run.scenario;
-    const std::map<ProcessId, WeightBalance> balances = m_balance ? finalBalances() : m_snapshots->balances();
+    const std::map<ProcessId, WeightBalance> balances =
+        m_balance ? m_roster.finalBalances(*m_balance) : m_run->snapshots.balances();
     if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->sumWeight()) {
         snapshot.weights = computeWeightAccount(balances);
         snapshot.valueMean = scenario.workload == Workload::training ? std::nullopt : computeValueMean(balances);
     }
-    for (const RemoteProcess& host : m_hosts) {
+    for (const RemoteProcess& host : m_roster.hosts) {
         if (host.lastDetails && spec().evaluation == Evaluator::local) {
             snapshot.accuracies.insert(host.lastDetails->accuracies.begin(), host.lastDetails->accuracies.end());
         }
@@ -380,7 +365,7 @@ WeightBalance DistributedSession::computeBalance()
     });
     // A late process contributes no weight: the weight that its workers were created or loaded with belongs to its
     // predecessor.
-    balance.initial = isInitialNode() ? m_initialWeight : 0.0;
+    balance.initial = m_roster.isInitialNode() ? m_initialWeight : 0.0;
     balance.gone -= m_initialWeight - balance.initial;
     if (sharedScenario().workload == Workload::training) {  // The values are of no use then, and reveal a parameter.
         balance.held.value = 0.0;
@@ -389,12 +374,6 @@ WeightBalance DistributedSession::computeBalance()
         }
     }
     return balance;
-}
-
-bool DistributedSession::allHaveReached(SessionPhase phase) const
-{
-    return std::all_of(m_hosts.begin(), m_hosts.end(),
-                       [phase](const RemoteProcess& host) { return !host.isUp() || host.report.phase >= phase; });
 }
 
 void DistributedSession::waitUntil(const std::function<bool()>& isDone, double untilS)
@@ -407,10 +386,11 @@ void DistributedSession::waitUntil(const std::function<bool()>& isDone, double u
 void DistributedSession::drain()
 {
     const Lock lock(m_mutex);
-    const bool leaves = isLeaving();
+    const bool leaves = m_run->synchronizer.isLeaving();
     double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
     const auto waitFor = [&](SessionPhase ofOthers) GOSSIP_REQUIRES(m_mutex) {
-        waitUntil([&]() GOSSIP_REQUIRES(m_mutex) { return m_channel.isIdle() && allHaveReached(ofOthers); }, untilS);
+        waitUntil([&]() GOSSIP_REQUIRES(m_mutex) { return m_channel.isIdle() && m_roster.allHaveReached(ofOthers); },
+                  untilS);
     };
     waitFor(SessionPhase::waiting);
     setPhase(leaves ? SessionPhase::left : SessionPhase::drained);
@@ -419,22 +399,63 @@ void DistributedSession::drain()
     }
     waitFor(SessionPhase::drained);
     m_balance = computeBalance();
-    m_snapshots->invalidateSketches();
+    m_run->snapshots.invalidateSketches();
     setPhase(SessionPhase::ended);
     untilS += spec().silentS;  // If the time ran out for all PCs, they still have to hear that from each other.
     waitFor(SessionPhase::ended);
     beginSnapshot();  // A snapshot that is already being collected predates the end.
 }
 
-std::map<ProcessId, WeightBalance> DistributedSession::finalBalances() const
+/// Returns how long to wait for a PC that is still connected. It may be sending a large model over a slow link.
+double DistributedSession::finalTimeoutS() const
 {
-    std::map<ProcessId, WeightBalance> balances{{m_role.process, *m_balance}};
-    for (const RemoteProcess& host : m_hosts) {
-        if (host.report.balance) {
-            balances[host.process] = *host.report.balance;
-        }
+    constexpr double kTimeoutFactor = 10.0;
+    return kTimeoutFactor * spec().deadAfterS;
+}
+
+std::optional<FlatArray> DistributedSession::averageFinalModels()
+{
+    const Lock lock(m_mutex);
+    if (m_run->cluster().isTrainingAlone() || (isObserver() && spec().evaluation == Evaluator::local)) {
+        m_run->finalRound.averaging.finishAlone();
+        return std::nullopt;
     }
-    return balances;
+    if (!isObserver()) {
+        m_run->finalRound.contribute(m_run->recovery.endsBehind());
+    }
+    if (m_phase == SessionPhase::ended) {
+        // A PC that has just returned may reach only some of the others yet, and must not average without the rest.
+        constexpr double kReconnectFactor = 3.0;
+        waitUntil([this]() GOSSIP_REQUIRES(m_mutex) { return m_roster.hearsAllThatOthersHear(); },
+                  steadyS() + kReconnectFactor * spec().silentS);
+        const double deadlineS = steadyS() + finalTimeoutS();
+        m_run->finalRound.begin(deadlineS);
+        m_wire->wake();
+        // The collector gives up first, so that the others still get its result.
+        waitUntil([this]() GOSSIP_REQUIRES(m_mutex) { return m_run->finalRound.averaging.isFinished(); },
+                  deadlineS + finalTimeoutS());
+    }
+    m_run->finalRound.averaging.finishAlone();
+    return m_run->finalRound.averaging.model();
+}
+
+std::vector<SiteResult> DistributedSession::exchangeTestCounts(std::vector<ClassCounts> counts)
+{
+    const Lock lock(m_mutex);
+    if (!isObserver()) {
+        m_run->finalRound.averaging.setCounts(std::move(counts));
+        m_wire->wake();
+    }
+    const auto allHaveTested = [this]() GOSSIP_REQUIRES(m_mutex) {
+        // This process may exit right after its run, so its own counts must have been sent.
+        return m_reportedFinal == m_run->finalRound.averaging.status() && m_run->finalRound.haveOthersTested();
+    };
+    if (m_phase == SessionPhase::ended) {
+        waitUntil(allHaveTested, steadyS() + finalTimeoutS());
+    } else if (isObserver()) {
+        return {};
+    }
+    return m_run->finalRound.siteResults();
 }
 
 void DistributedSession::abandon()
@@ -459,7 +480,8 @@ void DistributedSession::fillHeartbeat(Heartbeat& heartbeat) const
 {
     const Lock lock(m_mutex);
     heartbeat.timeS = m_run ? m_run->scheduler.now() : 0.0;
-    const std::vector<std::uint64_t> steps = m_run ? cluster().directory().steps() : std::vector<std::uint64_t>();
+    const std::vector<std::uint64_t> steps =
+        m_run ? m_run->cluster().directory().steps() : std::vector<std::uint64_t>();
     heartbeat.steps = std::accumulate(steps.begin(), steps.end(), std::uint64_t{0});
     heartbeat.metrics.exchangeBytes = m_channel.bytesSent();
     heartbeat.metrics.measuringBytes = m_sender.bytes;
@@ -468,21 +490,7 @@ void DistributedSession::fillHeartbeat(Heartbeat& heartbeat) const
 void DistributedSession::completePcStatus(std::vector<PcStatus>& pcs)
 {
     const Lock lock(m_mutex);
-    for (PcStatus& pc : pcs) {
-        const std::optional<int> hostIndex = m_commandLog->findHost(pc.name);
-        const RemoteProcess* host = hostIndex ? &m_hosts[std::size_t(*hostIndex)] : nullptr;
-        if (host && !host->clockSamples.empty()) {
-            const auto [errorS, offsetS] = *std::min_element(host->clockSamples.begin(), host->clockSamples.end());
-            pc.clockErrorMs = 1e3 * errorS;
-            pc.clockOffsetMs = 1e3 * offsetS;
-        }
-        if (host && host->lastDetails) {
-            pc.modelledBytes = 0;
-            for (const ExchangeRow& row : host->lastDetails->exchanges) {
-                *pc.modelledBytes += holds(*hostIndex, row.to) ? 0 : row.bytes;
-            }
-        }
-    }
+    m_roster.completePcStatus(pcs);
     m_pcs = pcs;
 }
 
@@ -492,7 +500,8 @@ std::vector<PcStatus> DistributedSession::pcs() const
     std::vector<PcStatus> all = m_pcs;
     for (PcStatus& pc : all) {  // The agents of the PCs report the end only after their files are written.
         const std::optional<int> host = m_commandLog->findHost(pc.name);
-        if (host && (host == m_role.host ? m_phase : m_hosts[std::size_t(*host)].report.phase) == SessionPhase::ended) {
+        if (host &&
+            (host == m_role.host ? m_phase : m_roster.hosts[std::size_t(*host)].report.phase) == SessionPhase::ended) {
             pc.metrics.state = PcState::ended;
         }
     }
@@ -503,7 +512,7 @@ std::uint64_t DistributedSession::rejectedElsewhere() const
 {
     const Lock lock(m_mutex);
     std::uint64_t sum = 0;
-    for (const RemoteProcess& host : m_hosts) {
+    for (const RemoteProcess& host : m_roster.hosts) {
         sum += host.lastDetails ? host.lastDetails->rejected : 0;
     }
     return sum;
@@ -513,6 +522,22 @@ std::size_t DistributedSession::maxBodyBytes() const
 {
     const Lock lock(m_mutex);
     return m_run ? m_run->codec.maxBodyBytes() : 0;
+}
+
+bool DistributedSession::hasTakenPrivateSteps() const
+{
+    const Lock lock(m_mutex);
+    bool hasTaken = m_run != nullptr;
+    for (const int worker : share().workers) {
+        hasTaken = hasTaken && !m_run->cluster().isPrivate(worker);
+    }
+    return hasTaken;
+}
+
+bool DistributedSession::sharesFinalModel() const
+{
+    const Lock lock(m_mutex);
+    return m_reportedFinal.contributors.value_or(0) != 0 && spec().evaluation == Evaluator::observer;
 }
 
 SessionPhase DistributedSession::phase() const

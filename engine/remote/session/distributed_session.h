@@ -2,36 +2,25 @@
 #pragma once
 
 #include "engine/remote/session/command_log.h"
-#include "engine/remote/session/final_averaging.h"
 #include "engine/remote/session/reliable_channel.h"
-#include "engine/remote/session/snapshot_collector.h"
-#include "engine/run/run_engine.h"
+#include "engine/remote/session/roster.h"
 
-#include <deque>
 #include <functional>
-
-namespace gossip {
-class LiveScheduler;
-}
+#include <memory>
+#include <set>
 
 namespace gossip::distributed {
 
 /// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
-/// none, to its NodeAgent, which delivers messages. It updates the cluster's directory from status reports,
-/// synchronizes the run's clock with the other processes, and applies the entries of the CommandLog to the run.
+/// none, to its NodeAgent, which delivers messages. It goes through the phases of the run, decides who may send what,
+/// and calls its parts, which have no locks of their own.
 ///
 /// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
 class DistributedSession {
 public:
-    /// The identity and permissions of this process in the run.
-    struct Role {
-        ProcessId process = 0;
-        int host = Placement::kObserver;
-        bool isController = false;
-        /// Steps that each local worker takes before any parameters leave this process.
-        std::uint64_t privateSteps = 0;
-    };
-    DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
+    DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog,
+                       const SessionRole& role);
+    ~DistributedSession();
 
     // --- Called by the run of startDistributedRun(), never under the scheduler's lock ---
 
@@ -40,7 +29,10 @@ public:
     /// Returns the scenario as all processes received it, without anything that is local to this PC.
     [[nodiscard]] const Scenario& sharedScenario() const { return m_commandLog->run.scenario; }
     /// Returns which host holds each node, and the transport to the other hosts.
-    [[nodiscard]] Placement placement() { return {m_hostOf, m_role.host, &m_channel, m_role.privateSteps}; }
+    [[nodiscard]] Placement placement()
+    {
+        return {m_commandLog->hostByNode(), m_role.host, &m_channel, m_role.privateSteps};
+    }
     /// Returns true if this process holds no workers and only records the run.
     [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
 
@@ -96,120 +88,49 @@ public:
     [[nodiscard]] SessionPhase phase() const;
     /// Returns true if the run has ended with a common model that observers may have.
     [[nodiscard]] bool sharesFinalModel() const;
-    /// Returns true if the run is attached and every local worker has taken its Role::privateSteps.
+    /// Returns true if the run is attached and every local worker has taken its SessionRole::privateSteps.
     [[nodiscard]] bool hasTakenPrivateSteps() const;
 
 private:
-    /// The attached run, with the codec for its models.
-    struct AttachedRun {
-        RunEngine& engine;
-        LiveScheduler& scheduler;
-        ModelCodec codec;
-    };
-
-    /// The state of another process in the run.
-    struct RemoteProcess {
-        ProcessId process = 0;            ///< 0 until the first report arrives.
-        PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
-        double lastReportS = 0.0;
-        StatusReport report;
-        std::vector<std::uint64_t> stepsAtReport;  ///< By node: the steps that this process knew of after that report.
-        std::optional<ObserverDetails> lastDetails;
-        ProcessId lastDetailsProcess = 0;
-        /// Clock error and offset in seconds, from the newest reports.
-        std::deque<std::pair<double, double>> clockSamples;
-
-        [[nodiscard]] bool isUp() const { return state == PcState::running; }
-    };
+    /// The attached run, and the parts of the session that exist only with it.
+    struct Parts;
 
     [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
-    [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
-    [[nodiscard]] bool holds(int host, int node) const;
-    [[nodiscard]] bool isInitialNode() const;
-    [[nodiscard]] Cluster& cluster() const GOSSIP_REQUIRES(m_mutex);
-    void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act)
-        GOSSIP_REQUIRES(m_mutex);
-    void applyNewEntries() GOSSIP_REQUIRES(m_mutex);
     void setHostState(int host, PcState state) GOSSIP_REQUIRES(m_mutex);
     void setPhase(SessionPhase phase) GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isLeaving() const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool mayJoin(double waitedS) const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool allHaveReached(SessionPhase phase) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] WeightBalance computeBalance() GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances() const GOSSIP_REQUIRES(m_mutex);
-    void recordCut(std::uint64_t hostIndex) GOSSIP_REQUIRES(m_mutex);
+    void recordCut(std::uint64_t number) GOSSIP_REQUIRES(m_mutex);
     void detectPartition() GOSSIP_REQUIRES(m_mutex);
     void beginSnapshot() GOSSIP_REQUIRES(m_mutex);
 
-    // The final averaging and the test of its model.
-    [[nodiscard]] bool hearsAllThatOthersHear() const GOSSIP_REQUIRES(m_mutex);
-    void contribute() GOSSIP_REQUIRES(m_mutex);
-    void advanceFinalAveraging() GOSSIP_REQUIRES(m_mutex);
-    RejectReason handleFinalModel(int host, const Payload& payload, const MessageBody& body) GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] std::vector<FinalAveraging::Peer> finalPeers() const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] int partitionSideOf(int host) const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] FinalStatus referenceStatus() const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] double finalTimeoutS() const;
     /// Waits until \p isDone returns true, the session is abandoned or the time \p untilS has come.
     void waitUntil(const std::function<bool()>& isDone, double untilS) GOSSIP_REQUIRES(m_mutex);
 
-    // Sending and receiving status reports.
-    void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue)
-        GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] std::uint64_t unreachableHosts() const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] StatusReport makeReport() const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] ObserverDetails takeDetails() GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isValid(int host, const StatusReport& report) const GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
     void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide,
-                                       const StatusReport& report) const GOSSIP_REQUIRES(m_mutex);
-    void requestModelsIfDue() GOSSIP_REQUIRES(m_mutex);
-    bool catchUpWith(const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
-    void synchronizeClock(RemoteProcess& host) GOSSIP_REQUIRES(m_mutex);
-    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
-    void forwardToListener(const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
 
     const std::shared_ptr<transport::Wire> m_wire;
     const std::shared_ptr<CommandLog> m_commandLog;
-    const Role m_role;
-    const std::vector<int> m_hostOf;
+    const SessionRole m_role;
     ReliableChannel m_channel;  ///< Guarded by m_mutex, except for its Transport interface.
 
     mutable Mutex m_mutex;
     ConditionVariable m_ticked;
     MessageSender m_sender GOSSIP_GUARDED_BY(m_mutex);
-    std::optional<AttachedRun> m_run GOSSIP_GUARDED_BY(m_mutex);
-    std::optional<SnapshotCollector> m_snapshots GOSSIP_GUARDED_BY(m_mutex);
-    std::optional<FinalAveraging> m_averaging GOSSIP_GUARDED_BY(m_mutex);  ///< Set while a training run is attached.
+    Roster m_roster GOSSIP_GUARDED_BY(m_mutex);
+    std::unique_ptr<Parts> m_run GOSSIP_GUARDED_BY(m_mutex) GOSSIP_PT_GUARDED_BY(m_mutex);
     FinalStatus m_reportedFinal GOSSIP_GUARDED_BY(m_mutex);
-    double m_averagingDeadlineS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< 0 until the final averaging begins.
-    double m_fellBehindS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< When the local models were last found to be outdated.
-    bool m_endsBehind GOSSIP_GUARDED_BY(m_mutex) = false;   ///< That happened too late to replace them.
-    /// Between discarding the local models and asking for others: the bit mask of the hosts that have fallen behind.
-    std::uint64_t m_outdatedHosts GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::uint64_t m_listeningHosts GOSSIP_GUARDED_BY(m_mutex) = 0;     ///< Bit mask of the hosts that hear this one.
     std::optional<double> m_lastWaitEndsS GOSSIP_GUARDED_BY(m_mutex);  ///< See hurry().
-    std::vector<RemoteProcess> m_hosts GOSSIP_GUARDED_BY(m_mutex);
-    std::map<ProcessId, RemoteProcess> m_observers GOSSIP_GUARDED_BY(m_mutex);
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;
     bool m_isAbandoned GOSSIP_GUARDED_BY(m_mutex) = false;
-    bool m_isStopped GOSSIP_GUARDED_BY(m_mutex) = false;  ///< Stopped by a log entry.
-    std::size_t m_appliedCount GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::set<std::uint64_t> m_appliedIds GOSSIP_GUARDED_BY(m_mutex);
-    double m_resumedS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_initialWeight GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::optional<WeightBalance> m_balance GOSSIP_GUARDED_BY(m_mutex);
-    ObserverDetails m_pendingDetails GOSSIP_GUARDED_BY(m_mutex);
-    std::vector<bool>
-        m_reportedLiving GOSSIP_GUARDED_BY(m_mutex);  ///< By node. Clearing it forces a report to all processes.
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_snapshotStartS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::uint64_t m_requestedCut GOSSIP_GUARDED_BY(m_mutex) = 0;
-    double m_lastFullyConnectedS GOSSIP_GUARDED_BY(m_mutex) =
-        0.0;  ///< When the reachable PCs last all heard from each other.
+    /// When the reachable PCs last all heard from each other.
+    double m_lastFullyConnectedS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     bool m_isPartitioned GOSSIP_GUARDED_BY(m_mutex) = false;
-    double m_lastDetailsS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::vector<PcStatus> m_pcs GOSSIP_GUARDED_BY(m_mutex);
 };
 

@@ -24,6 +24,10 @@ using transport::ProcessId;
 
 /// Upper bound in seconds for any time in a message.
 inline constexpr double kMaxMessageTimeS = 1e9;
+inline bool isValidMessageTime(double seconds)
+{
+    return seconds >= 0.0 && seconds <= kMaxMessageTimeS;
+}
 /// Upper bound for the step count of one worker in a message.
 inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
 

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/session/reliable_channel.h"
+#include "engine/run/clocks/live_scheduler.h"
+#include "engine/run/run_engine.h"
+
+#include <functional>
+#include <string>
+
+namespace gossip::distributed {
+
+/// The local run as the parts of a DistributedSession see it, with the codec for its models.
+struct AttachedRun {
+    RunEngine& engine;
+    LiveScheduler& scheduler = static_cast<LiveScheduler&>(engine.scheduler());
+    ModelCodec codec{engine.setup().effective, engine.setup().net};
+
+    [[nodiscard]] Cluster& cluster() const { return scheduler.cluster(); }
+    [[nodiscard]] bool isEnding() const { return scheduler.endReason() != ClusterEnd::none; }
+    void logEvent(EventKind kind, const std::string& subject) const
+    {
+        engine.updates().onEvent({scheduler.now(), kind, subject, {}});
+    }
+    /// Calls \p act on the cluster, and sends the messages that result.
+    void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act) const
+    {
+        scheduler.runOnCluster([&](Outbox& outbox) { act({cluster(), codec, scheduler.now(), outbox}); });
+    }
+};
+
+}  // namespace gossip::distributed

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/session/attached_run.h"
+#include "engine/remote/session/roster.h"
+
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace gossip::distributed {
+
+/// Both ends of the StatusReport: tells the other processes about the local nodes, and updates the proxies of theirs.
+/// Threading: one thread at a time.
+class StatusReports {
+public:
+    /// Both arguments must outlive this object.
+    StatusReports(const Roster& roster, const AttachedRun& run) : m_roster(roster), m_run(run) {}
+
+    /// Buffers what a node's run has produced, for the next report to observers.
+    void forwardToObservers(const RunDelta& delta);
+    /// Makes the next call of sendReports() report to all processes.
+    void reportSoon() { m_reportedLiving.clear(); }
+    /// Reports to the other nodes after reportSoon() and whenever a local node comes or goes. Observers get reports
+    /// more often. \param complete  Fills in how far the session has got.
+    void sendReports(MessageSender& sender, const std::map<ProcessId, transport::PeerInfo>& peers,
+                     const std::function<void(StatusReport&)>& complete);
+
+    /// Returns true if every value of \p report is in its range, and \p host speaks only for its own nodes.
+    [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
+    /// Passes the newest report of \p host, which must be valid, on to the local run.
+    void applyReport(RemoteProcess& host);
+
+private:
+    [[nodiscard]] StatusReport makeReport() const;
+    [[nodiscard]] ObserverDetails takeDetails();
+    [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
+    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details);
+    void forwardToListener(const ObserverDetails& details);
+
+    const Roster& m_roster;
+    const AttachedRun& m_run;
+    const double m_resumedS = m_run.scheduler.now();
+    ObserverDetails m_pendingDetails;
+    std::vector<bool> m_reportedLiving;  ///< By node.
+    double m_lastDetailsS = 0.0;
+};
+
+}  // namespace gossip::distributed
