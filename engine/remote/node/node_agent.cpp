@@ -99,7 +99,7 @@ Result<std::vector<std::string>> selectInitialNodes(const NodesSpec& nodes, cons
 
 /// How many steps an epoch has depends on the samples of all PCs, so only the controller can tell before the start
 /// whether a run is long enough for each of them.
-Result<void> checkRunLengthForAll(const Scenario& scenario, const NodeAgent::Impl::ProposalReplies& answers)
+Result<void> checkRunLengthForAll(const Scenario& scenario, const ProposalExchange::Replies& answers)
 {
     std::uint64_t samples = 0;
     for (const auto& [name, answer] : answers) {
@@ -115,14 +115,14 @@ Result<void> checkRunLengthForAll(const Scenario& scenario, const NodeAgent::Imp
     return {};
 }
 
-Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::CommandLogPtr& proposal,
-                                                        NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+Result<ProposalExchange::Replies> collectReplies(const NodeAgent::Impl::CommandLogPtr& proposal, NodeAgent::Impl& agent,
+                                                 const ContinuePredicate& shouldContinue)
 {
     Result<std::vector<std::string>> initialNodes = std::vector<std::string>();
-    NodeAgent::Impl::ProposalReplies answers;
+    ProposalExchange::Replies answers;
     const auto isAnswered = [&] {
         initialNodes = selectInitialNodes(proposal->run.scenario.nodes, agent.status());
-        answers = agent.proposalReplies();
+        answers = agent.proposals().replies();
         return !initialNodes ||
                std::ranges::all_of(*initialNodes, [&](const auto& name) { return answers.contains(name); });
     };
@@ -141,7 +141,8 @@ Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const Continu
     if (!status.roles.controller || !status.isRunning) {
         return status.roles.controller ? noRunError() : missingRoleError(status.self, "controller");
     }
-    const Result<std::uint64_t> given = agent.commandLog()->issue(agent.runTimeS(), std::move(what));
+    const NodeAgent::Impl::CommandLogPtr log = agent.commandLog();
+    const Result<std::uint64_t> given = log->issue(agent.nodes().runTimeS(log->run.id), std::move(what));
     return given ? waitForAgreement(agent, shouldContinue) : given.error();
 }
 
@@ -255,7 +256,7 @@ Result<void> NodeAgent::stop(const ContinuePredicate& shouldContinue)
         return now.roles.controller ? noRunError() : missingRoleError(now.self, "controller");
     }
     GOSSIP_TRY(waitForConfirmation([this] { return m_impl->isStopConfirmed(); }, shouldContinue));
-    (void)waitUntil([this] { return !m_impl->isAnyNodeInRun(); }, shouldContinue);
+    (void)waitUntil([this] { return m_impl->nodes().inRun().empty(); }, shouldContinue);
     return {};
 }
 

@@ -2,7 +2,6 @@
 #include "engine/remote/node/node_agent_impl.h"
 
 #include "engine/core/system/system_info.h"
-#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/remote/session/run_order.h"
 
@@ -71,9 +70,9 @@ void NodeAgent::Impl::poll()
     constexpr double kPollTimeoutS = 0.02;
     const std::vector<transport::EncryptedMesh::ReceivedMessage> arrivals = m_mesh->receive(kPollTimeoutS);
     const Lock lock(m_mutex);
-    const std::size_t known = std::exchange(m_peers, m_mesh->connectedPeers()).size();
+    const std::size_t known = std::exchange(m_nodes.peers, m_mesh->connectedPeers()).size();
     for (const auto& [from, message] : arrivals) {
-        if (!m_peers.contains(from.process)) {
+        if (!m_nodes.peers.contains(from.process)) {
             continue;
         }
         const std::optional<Envelope> envelope = decodeEnvelope(message.header);
@@ -92,23 +91,21 @@ void NodeAgent::Impl::poll()
         !fresh.empty()) {
         m_entriesSent += fresh.size();
         // The controller informs the nodes, and the nodes inform the observers.
-        for (const auto& [process, contact] : m_peers) {
+        for (const auto& [process, contact] : m_nodes.peers) {
             if (m_mesh->port() != 0 ? !contact.isNode : m_self.roles.controller) {
                 send(process, m_commandLog, fresh);
             }
         }
     }
-    if (m_proposer != 0 && !m_replies.empty()) {
-        send(std::exchange(m_proposer, 0), m_proposal, m_replies.begin()->second.second);
-    }
+    m_proposals.sendReply(*m_mesh);
     m_mesh->maxBodyBytes = std::max({m_mesh->maxBodyBytes, m_results.maxBodyBytes(), m_studies.maxBodyBytes()});
-    m_results.tick(*m_mesh, m_peers);
-    m_studies.tick(*m_mesh, m_peers);
+    m_results.tick(*m_mesh, m_nodes.peers);
+    m_studies.tick(*m_mesh, m_nodes.peers);
     if (m_session) {
-        m_session->tick(m_peers);
+        m_session->tick(m_nodes.peers);
         m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_session->maxBodyBytes());
     }
-    if (steadyS() - m_lastHeartbeatS >= transport::EncryptedMesh::kHeartbeatS || m_peers.size() > known) {
+    if (steadyS() - m_lastHeartbeatS >= transport::EncryptedMesh::kHeartbeatS || m_nodes.peers.size() > known) {
         sendHeartbeats();
     }
 }
@@ -129,11 +126,8 @@ void NodeAgent::Impl::sendHeartbeats()
     m_lastHeartbeatS = steadyS();
     m_mesh->silentS = spec().silentS;
     m_members = m_mesh->memberList().members;
-    m_listFork = m_mesh->listKeeper().fork();
+    m_problems.update(*m_mesh);
     m_ownHeartbeat.listDigest = m_mesh->memberList().digest;
-    m_incompatibleVersions = m_mesh->incompatibleVersions;
-    m_rejectingAddresses = m_mesh->rejectingAddresses();
-    m_unavailableInterface = m_mesh->unavailableInterface();
     m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     m_ownHeartbeat.metrics.refused = m_mesh->refused;
     for (const auto& [why, count] : m_refusedRuns) {
@@ -149,14 +143,23 @@ void NodeAgent::Impl::sendHeartbeats()
         m_mesh->maxQueuedBodies = 3 * (m_session->share().workers.size() + 3);
         (void)pcs();  // The session stores the result for the run folder.
     }
-    for (const auto& [process, contact] : m_peers) {
-        if (m_proposal && m_mesh->port() == 0 && m_proposal->findHost(contact.name)) {
-            send(process, m_proposal, m_proposal->manifest);
+    for (const auto& [process, contact] : m_nodes.peers) {
+        if (m_mesh->port() == 0) {
+            m_proposals.sendProposal(*m_mesh, contact);
         }
-        if (steadyS() < m_announcesUntilS && m_nodes.contains(contact.name)) {
-            bringUpToDate(m_nodes.at(contact.name));
+        if (steadyS() < m_announcesUntilS && m_nodes.byName.contains(contact.name)) {
+            bringUpToDate(m_nodes.byName.at(contact.name));
         }
         send(process, m_commandLog, m_ownHeartbeat);
+    }
+}
+
+void NodeAgent::Impl::sendStops()
+{
+    for (const auto& [name, node] : m_nodes.byName) {
+        if (const auto stop = m_stops.find(node.run); stop != m_stops.end() && !node.heartbeat.isStopped) {
+            MessageSender{*m_mesh, node.run}.send(node.peer.process, LogEntries{stop->second});
+        }
     }
 }
 
@@ -164,9 +167,7 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
                                             const MessageBody& body)
 {
     const auto* heartbeat = std::get_if<Heartbeat>(&envelope.payload);
-    if (const auto knownNode = m_nodes.find(from.name); from.isNode && knownNode != m_nodes.end() &&
-                                                        isConnected(knownNode->second) &&
-                                                        knownNode->second.peer.process != from.process) {
+    if (m_nodes.isDuplicate(from)) {
         if (heartbeat) {
             send(from.process, {}, DuplicateNode());
         }
@@ -179,15 +180,16 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
         return mayCommand ? handlePayload(from, envelope.run, *manifest) : kNotAllowed;
     } else if (const auto* entries = std::get_if<LogEntries>(&envelope.payload)) {
         return !mayCommand ? kNotAllowed : isNewest(envelope.run) ? handlePayload(*entries) : nullptr;
-    } else if (const auto* reply = std::get_if<distributed::ProposalReply>(&envelope.payload)) {
-        if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == envelope.run) {
-            m_replies[from.name] = {from.process, *reply};
-            if (auto* problem = std::get_if<LocalizedText>(&m_replies[from.name].second.profileOrProblem)) {
-                sanitizeRemote(*problem);
-            }
+    } else if (std::holds_alternative<ProposalReply>(envelope.payload)) {
+        ProposalReply reply = std::get<ProposalReply>(envelope.payload);
+        if (auto* problem = std::get_if<LocalizedText>(&reply.profileOrProblem)) {
+            sanitizeRemote(*problem);
+        }
+        if (m_mesh->port() == 0) {
+            m_proposals.handleReply(from, envelope.run, std::move(reply));
         }
     } else if (std::holds_alternative<DuplicateNode>(envelope.payload)) {
-        m_duplicateWarningUntilS = steadyS() + spec().silentS;
+        m_problems.noteDuplicateNode(steadyS() + spec().silentS);
     } else if (std::holds_alternative<ResultRequest>(envelope.payload) ||
                std::holds_alternative<ResultReply>(envelope.payload)) {
         return m_results.handleMessage(*m_mesh, from, envelope, body);
@@ -200,7 +202,7 @@ RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, con
     } else if (m_session && isNewest(envelope.run)) {
         return admitToSession(from) ? m_session->handleMessage(from, envelope.payload, body) : "too-many";
     } else if (!isNewest(envelope.run) && std::holds_alternative<ChannelMessage>(envelope.payload)) {
-        return "other-scenario";
+        return kOtherScenario;
     }
     return nullptr;
 }
@@ -219,11 +221,11 @@ bool NodeAgent::Impl::admitToSession(const transport::PeerInfo& from)
 void NodeAgent::Impl::handleHeartbeat(const ReceivedHeartbeat& other)
 {
     if (other.peer.isNode && m_mesh->port() != 0 && other.peer.name == m_self.name) {
-        m_duplicateWarningUntilS = steadyS() + spec().silentS;
+        m_problems.noteDuplicateNode(steadyS() + spec().silentS);
         return;
     }
     if (other.peer.isNode) {
-        sanitizeRemote((m_nodes[other.peer.name] = other).heartbeat.metrics);
+        sanitizeRemote((m_nodes.byName[other.peer.name] = other).heartbeat.metrics);
     }
     bringUpToDate(other);
 }
@@ -248,41 +250,48 @@ void NodeAgent::Impl::bringUpToDate(const ReceivedHeartbeat& other)
 RejectReason NodeAgent::Impl::handlePayload(const transport::PeerInfo& from, std::uint64_t run,
                                             const RunManifest& manifest)
 {
-    const bool isProposal = manifest.initialNodes.empty();
     const SignedBy signedBy = checkIssuer(run, manifest, m_mesh->memberList().members);
-    if (isProposal ? signedBy != SignedBy::controller || manifest.issuer != from.name || m_mesh->port() == 0
-                   : signedBy == SignedBy::nobodyEntitled) {
+    if (manifest.initialNodes.empty()) {
+        const bool mayPropose = signedBy == SignedBy::controller && manifest.issuer == from.name && m_mesh->port() != 0;
+        return mayPropose ? m_proposals.handleProposal(from.process, run, manifest) : kNotAllowed;
+    }
+    if (signedBy == SignedBy::nobodyEntitled) {
         return kNotAllowed;
     }
-    if (!isProposal && (!isNewer(run, manifest) || (signedBy == SignedBy::formerController && isRunActive()))) {
+    if (!isNewer(run, manifest) || (signedBy == SignedBy::formerController && isRunActive())) {
         return nullptr;
     }
     // No node joins the run of a former controller, but those who are in it can still be observed and stopped.
     if (signedBy == SignedBy::formerController && m_mesh->port() != 0) {
-        m_declinedIssuer = {manifest.issuer, steadyS() + spec().silentS};
-        return nullptr;
-    }
-    if (isProposal && m_proposal && m_proposal->run.id == run) {
-        m_proposer = from.process;
+        m_problems.noteDeclinedRun(manifest.issuer, steadyS() + spec().silentS);
         return nullptr;
     }
     const Result<CommandLogPtr> runLog = CommandLog::create(run, manifest);
     if (!runLog) {
-        return "other-scenario";
+        return kOtherScenario;
     }
-    if (!isProposal) {
-        replaceRunIfNewer(*runLog);
-    } else if (m_proposer == 0) {  // Otherwise the proposal will be repeated.
-        m_proposal = *runLog;
-        m_proposer = from.process;
-        m_replies.clear();
-    }
+    replaceRunIfNewer(*runLog);
     return nullptr;
 }
 
 RejectReason NodeAgent::Impl::handlePayload(const LogEntries& entries)
 {
     return m_commandLog->add(entries, m_mesh->memberList().members);
+}
+
+/// A node goes by its own state, and any other process by that of the nodes.
+bool NodeAgent::Impl::isRunActive() const
+{
+    if (m_mesh->port() != 0) {
+        return isRunState(m_ownHeartbeat.metrics.state);
+    }
+    return m_commandLog && std::ranges::count(m_nodes.inRun(), m_commandLog->run.id, &ReceivedHeartbeat::run) > 0;
+}
+
+bool NodeAgent::Impl::isNewer(std::uint64_t run, const RunManifest& manifest) const
+{
+    return !m_commandLog || replacesRun({run, manifest}, {m_commandLog->run.id, m_commandLog->manifest}, isRunActive(),
+                                        transport::unixTimeS());
 }
 
 void NodeAgent::Impl::replaceRunIfNewer(const CommandLogPtr& runLog)
@@ -313,11 +322,11 @@ std::vector<PcStatus> NodeAgent::Impl::pcs() const
         }
         PcStatus& pc = byName[member.name] = {};
         pc.name = member.name;
-        if (const auto found = m_nodes.find(member.name); found != m_nodes.end()) {
+        if (const auto found = m_nodes.byName.find(member.name); found != m_nodes.byName.end()) {
             pc.host = found->second.peer.host;
             pc.metrics = found->second.heartbeat.metrics;
             pc.heardAgoS = steadyS() - found->second.atS;
-            if (!isConnected(found->second)) {
+            if (!m_nodes.isConnected(found->second)) {
                 pc.metrics.state = *pc.heardAgoS > spec().deadAfterS ? PcState::dead : PcState::silent;
             }
         } else if (m_mesh->port() != 0 && member.key == m_self.key) {
@@ -345,9 +354,8 @@ ClusterStatus NodeAgent::Impl::status() const
     if (m_commandLog) {
         status.run = m_commandLog->run;
     }
-    status.isRunning = m_commandLog && std::ranges::any_of(status.pcs, [](const PcStatus& pc) {
-                           return pc.metrics.state == PcState::running || pc.metrics.state == PcState::preparing;
-                       });
+    status.isRunning = m_commandLog &&
+                       std::ranges::any_of(status.pcs, [](const PcStatus& pc) { return isRunState(pc.metrics.state); });
     if (status.isRunning && m_commandLog->isPaused()) {
         status.problems.push_back(
             {GOSSIP_TEXT("The run is paused. Resume it in the window, or with gossiplab-cli cluster resume."), {}});
@@ -358,44 +366,8 @@ ClusterStatus NodeAgent::Impl::status() const
                  "None of the responding PCs is still in the run. Start their nodes with --resume, or stop recording."),
              {}});
     }
-    if (!m_unavailableInterface.empty()) {
-        status.problems.push_back(
-            {GOSSIP_TEXT("The network interface %1 is not up or has no address. It is used as soon as "
-                         "it has one. If that does not happen, check its name with: ip address"),
-             {m_unavailableInterface}});
-    }
-    if (!m_rejectingAddresses.ofMembers.empty()) {
-        status.problems.push_back(
-            {GOSSIP_TEXT(
-                 "%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner "
-                 "to run gossiplab-cli cluster status, and if that does not help, for a new invitation."),
-             {m_self.name, formatNameList(m_rejectingAddresses.ofMembers)}});
-    }
-    if (!m_rejectingAddresses.ofOthers.empty()) {
-        status.problems.push_back(
-            {GOSSIP_TEXT("The PC at %1 is not a member of %2: it was revoked, belongs to another cluster, or was "
-                         "invited after this PC. Check the address and the member file. If it was invited later, copy "
-                         "its members.json into the folder of this member file."),
-             {formatNameList(m_rejectingAddresses.ofOthers), m_cluster}});
-    }
-    if (steadyS() < m_duplicateWarningUntilS) {
-        status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first is accepted. "
-                                               "Each PC needs an invitation of its own."),
-                                   {m_self.name}});
-    }
-    for (const auto& [name, version] : m_incompatibleVersions) {
-        status.problems.push_back(
-            {GOSSIP_TEXT(
-                 "%1 uses message format %2, but %3 uses %4. Install the same version of Gossip Lab on all PCs."),
-             {name, version, m_self.name, transport::wireVersion()}});
-    }
-    if (steadyS() < m_declinedIssuer.second) {
-        status.problems.push_back(
-            {GOSSIP_TEXT("%1 stays out of the current run, because %2, which started it, is no longer a member. Stop "
-                         "that run with gossiplab-cli cluster stop, and start a new one."),
-             {m_self.name, m_declinedIssuer.first}});
-    }
-    std::ranges::copy(membershipNotes(), std::back_inserter(status.problems));
+    std::ranges::copy(m_problems.ofConnections(m_self.name, m_cluster), std::back_inserter(status.problems));
+    std::ranges::copy(m_problems.ofMemberList(m_members), std::back_inserter(status.problems));
     return status;
 }
 
@@ -408,8 +380,8 @@ NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::commandLog() const
 ProcessId NodeAgent::Impl::nodeProcess(const std::string& name) const
 {
     const Lock lock(m_mutex);
-    const auto node = m_nodes.find(name);
-    return node == m_nodes.end() ? 0 : node->second.peer.process;
+    const auto node = m_nodes.byName.find(name);
+    return node == m_nodes.byName.end() ? 0 : node->second.peer.process;
 }
 
 void NodeAgent::Impl::setNewestRun(const CommandLogPtr& runLog, bool announces)
@@ -419,44 +391,87 @@ void NodeAgent::Impl::setNewestRun(const CommandLogPtr& runLog, bool announces)
     m_announcesUntilS = announces ? steadyS() + spec().silentS : 0.0;
 }
 
+NodeAgent::Impl::Membership NodeAgent::Impl::membership() const
+{
+    const Lock lock(m_mutex);
+    Membership membership{m_members, {}, {}, m_problems.ofMemberList(m_members)};
+    for (const auto& [name, node] : m_nodes.byName) {
+        if (m_nodes.isConnected(node)) {
+            const bool isSame = node.heartbeat.listDigest == m_ownHeartbeat.listDigest;
+            (isSame ? membership.nodesWithSameList : membership.nodesWithOtherList).push_back(name);
+        }
+    }
+    return membership;
+}
+
+std::vector<std::uint64_t> NodeAgent::Impl::knownRuns() const
+{
+    constexpr std::size_t kMaxEarlierRuns = std::size_t{2} * kMaxMembers;
+    const Lock lock(m_mutex);
+    std::vector<std::uint64_t> runs;
+    const auto add = [&runs](std::uint64_t run) {
+        if (run != 0 && runs.size() < kMaxEarlierRuns && std::ranges::count(runs, run) == 0) {
+            runs.push_back(run);
+        }
+    };
+    for (const auto& [name, node] : m_nodes.byName) {
+        add(node.run);
+    }
+    if (m_commandLog) {
+        add(m_commandLog->run.id);
+        std::ranges::for_each(m_commandLog->manifest.earlierRuns, add);
+    }
+    return runs;
+}
+
+bool NodeAgent::Impl::stopActiveRuns()
+{
+    const Lock lock(m_mutex);
+    m_stops.clear();
+    for (const ReceivedHeartbeat& node : m_nodes.inRun()) {
+        // The stop is dated at the start, because a time that a node reports need not be true.
+        m_stops[node.run] = m_issuer.sign(node.run, LogEntry{transport::randomId(), 0.0, FlowCommand::stop});
+    }
+    requestHeartbeat();
+    return !m_stops.empty();
+}
+
+bool NodeAgent::Impl::isStopConfirmed() const
+{
+    const Lock lock(m_mutex);
+    bool isConfirmed = true;
+    for (const ReceivedHeartbeat& node : m_nodes.inRun()) {
+        isConfirmed = isConfirmed && (node.heartbeat.isStopped || !m_stops.contains(node.run));
+    }
+    return isConfirmed;
+}
+
 bool NodeAgent::Impl::isSynchronized() const
 {
     const Lock lock(m_mutex);
     bool allAgree = true;
-    for (const auto& [name, node] : m_nodes) {
+    for (const auto& [name, node] : m_nodes.byName) {
         // It will not be updated any more.
         const bool isBehind =
             m_commandLog && steadyS() >= m_announcesUntilS &&
             (node.heartbeat.serial < m_ownHeartbeat.serial || followsRun(m_commandLog->manifest, node.run));
         const bool agrees =
             m_commandLog ? isNewest(node.run) && node.heartbeat.logDigest == m_commandLog->digest() : node.run == 0;
-        allAgree = allAgree && (!isConnected(node) || isBehind || agrees);
+        allAgree = allAgree && (!m_nodes.isConnected(node) || isBehind || agrees);
     }
     return allAgree;
-}
-
-double NodeAgent::Impl::runTimeS() const
-{
-    const Lock lock(m_mutex);
-    double timeS = 0.0;
-    for (const auto& [name, node] : m_nodes) {
-        if (isConnected(node) && isNewest(node.run)) {
-            timeS = std::max(timeS, node.heartbeat.timeS + steadyS() - node.atS);
-        }
-    }
-    return timeS;
 }
 
 std::optional<std::uint64_t> NodeAgent::Impl::runningSteps() const
 {
     const Lock lock(m_mutex);
-    std::optional<std::uint64_t> steps;
-    for (const auto& [name, node] : m_nodes) {
-        if (isConnected(node) && isNewest(node.run) && node.heartbeat.metrics.state == PcState::running) {
-            steps = std::max(steps.value_or(0), node.heartbeat.steps);
-        }
-    }
-    return steps;
+    return m_commandLog ? m_nodes.runningSteps(m_commandLog->run.id) : std::nullopt;
+}
+
+NodeTable NodeAgent::Impl::nodes() const
+{
+    const Lock lock(m_mutex);
+    return m_nodes;
 }
 
 std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const CommandLogPtr& runLog, int host,
@@ -481,27 +496,8 @@ RunManifest NodeAgent::Impl::withSignature(std::uint64_t run, RunManifest manife
 void NodeAgent::Impl::propose(CommandLogPtr proposal)
 {
     const Lock lock(m_mutex);
-    m_proposal = std::move(proposal);
-    m_replies.clear();
+    m_proposals.propose(std::move(proposal));
     requestHeartbeat();
-}
-
-NodeAgent::Impl::ProposalReplies NodeAgent::Impl::proposalReplies() const
-{
-    const Lock lock(m_mutex);
-    return m_replies;
-}
-
-NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::pendingProposal() const
-{
-    const Lock lock(m_mutex);
-    return m_replies.empty() ? m_proposal : nullptr;
-}
-
-void NodeAgent::Impl::replyToProposal(distributed::ProposalReply reply)
-{
-    const Lock lock(m_mutex);
-    m_replies[m_self.name] = {m_mesh->process(), std::move(reply)};
 }
 
 void NodeAgent::Impl::countRefusedRun(RejectReason why)

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/remote/node/member_problems.h"
 #include "engine/remote/node/node_agent.h"
+#include "engine/remote/node/node_table.h"
+#include "engine/remote/node/proposal_exchange.h"
 #include "engine/remote/node/request_audit.h"
 #include "engine/remote/node/result_exchange.h"
 #include "engine/remote/node/study_exchange.h"
@@ -17,16 +20,16 @@ namespace gossip {
 /// run and the proposal for the next run. Whatever another process lacks is sent again with every heartbeat, so any
 /// single message may be lost.
 ///
-/// Threading: thread-safe. Its lock must be taken before that of a DistributedSession.
+/// Threading: thread-safe. Its lock must be taken before that of a DistributedSession or of an exchange.
 class NodeAgent::Impl {
 public:
     using CommandLogPtr = std::shared_ptr<distributed::CommandLog>;
-    using ProposalReplies = std::map<std::string, std::pair<transport::ProcessId, distributed::ProposalReply>>;
 
     explicit Impl(std::shared_ptr<transport::EncryptedMesh> mesh);
     ~Impl();
 
     [[nodiscard]] ClusterStatus status() const;
+    [[nodiscard]] distributed::ProposalExchange& proposals() { return m_proposals; }
     [[nodiscard]] distributed::ResultExchange& results() { return m_results; }
     [[nodiscard]] distributed::StudyExchange& studies() { return m_studies; }
     /// Returns the process that was last heard as the node of the member \p name, or 0.
@@ -38,7 +41,7 @@ public:
     void setNewestRun(const CommandLogPtr& runLog, bool announces = false);
     /// Returns true if all connected nodes have the same run and log entries as this process.
     [[nodiscard]] bool isSynchronized() const;
-    [[nodiscard]] double runTimeS() const;
+    [[nodiscard]] distributed::NodeTable nodes() const;
     /// Returns the most steps that a connected node reports of the newest run, or nullopt if none is still running it.
     [[nodiscard]] std::optional<std::uint64_t> runningSteps() const;
     /// Returns the ids of the runs that a new run has to replace; see RunManifest::earlierRuns.
@@ -48,7 +51,6 @@ public:
     bool stopActiveRuns();
     /// Returns true if all connected nodes that are in one of those runs have received a stop.
     [[nodiscard]] bool isStopConfirmed() const;
-    [[nodiscard]] bool isAnyNodeInRun() const;
 
     /// The member list of this process, and the connected nodes by whether they report the same.
     struct Membership {
@@ -68,47 +70,30 @@ public:
     [[nodiscard]] distributed::RunManifest withSignature(std::uint64_t run, distributed::RunManifest manifest) const;
     /// For controllers: starts sending \p proposal to its hosts. Null withdraws the proposal.
     void propose(CommandLogPtr proposal);
-    [[nodiscard]] ProposalReplies proposalReplies() const;
 
-    /// For nodes: returns the proposal that still needs a reply, or null.
-    [[nodiscard]] CommandLogPtr pendingProposal() const;
-    void replyToProposal(distributed::ProposalReply reply);
     void setState(PcState state, LocalizedText problem = {});
     /// Counts a proposal or run that this node has refused in PcMetrics::refused.
     void countRefusedRun(distributed::RejectReason why);
     [[nodiscard]] distributed::AuditLog& auditLog() { return m_audit.log(); }
 
 private:
-    struct ReceivedHeartbeat {
-        transport::PeerInfo peer;
-        std::uint64_t run = 0;
-        distributed::Heartbeat heartbeat;
-        double atS = 0.0;
-    };
-
     void poll();
     distributed::RejectReason handleMessage(const transport::PeerInfo& from, const distributed::Envelope& envelope,
                                             const distributed::MessageBody& body) GOSSIP_REQUIRES(m_mutex);
-    void handleHeartbeat(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
+    void handleHeartbeat(const distributed::ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
     distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
                                             const distributed::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
     distributed::RejectReason handlePayload(const distributed::LogEntries& entries) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isNewer(std::uint64_t run, const distributed::RunManifest& manifest) const
         GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isInRun(const ReceivedHeartbeat& node) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isRunActive() const GOSSIP_REQUIRES(m_mutex);
     void sendStops() GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] std::vector<LocalizedText> membershipNotes() const GOSSIP_REQUIRES(m_mutex);
     void replaceRunIfNewer(const CommandLogPtr& runLog) GOSSIP_REQUIRES(m_mutex);
     bool admitToSession(const transport::PeerInfo& from) GOSSIP_REQUIRES(m_mutex);
     void sendHeartbeats() GOSSIP_REQUIRES(m_mutex);
-    void bringUpToDate(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
+    void bringUpToDate(const distributed::ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
     void send(transport::ProcessId to, const CommandLogPtr& about, distributed::Payload payload);
     void requestHeartbeat() GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isConnected(const ReceivedHeartbeat& node) const GOSSIP_REQUIRES(m_mutex)
-    {
-        return m_peers.contains(node.peer.process);
-    }
     [[nodiscard]] bool isNewest(std::uint64_t run) const GOSSIP_REQUIRES(m_mutex)
     {
         return m_commandLog && m_commandLog->run.id == run;
@@ -125,36 +110,25 @@ private:
     const std::string m_cluster;
     const distributed::Issuer m_issuer;
     const double m_openedS = transport::steadyS();
+    distributed::ProposalExchange m_proposals;
     distributed::ResultExchange m_results;
     distributed::StudyExchange m_studies;
     distributed::RequestAudit m_audit;  ///< Only nodes use it.
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
-    transport::ListFork m_listFork GOSSIP_GUARDED_BY(m_mutex) = transport::ListFork::none;
-    /// The former controller whose run this node has declined to join, and until when to say so.
-    std::pair<std::string, double> m_declinedIssuer GOSSIP_GUARDED_BY(m_mutex);
     std::map<std::uint64_t, distributed::LogEntry> m_stops GOSSIP_GUARDED_BY(m_mutex);  ///< By run.
-    std::map<std::string, std::string> m_incompatibleVersions GOSSIP_GUARDED_BY(m_mutex);
-    transport::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
-    std::string m_unavailableInterface GOSSIP_GUARDED_BY(m_mutex);
-    std::map<transport::ProcessId, transport::PeerInfo> m_peers GOSSIP_GUARDED_BY(m_mutex);
-    /// By member name: the one process that is accepted as that member's node.
-    std::map<std::string, ReceivedHeartbeat> m_nodes GOSSIP_GUARDED_BY(m_mutex);
+    distributed::NodeTable m_nodes GOSSIP_GUARDED_BY(m_mutex);
+    distributed::MemberProblems m_problems GOSSIP_GUARDED_BY(m_mutex);
     /// By member name: the node processes that have sent messages to m_session.
     std::map<std::string, std::set<transport::ProcessId>> m_sessionProcesses GOSSIP_GUARDED_BY(m_mutex);
     distributed::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
     std::map<std::string, std::uint64_t> m_refusedRuns GOSSIP_GUARDED_BY(m_mutex);
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
-    double m_duplicateWarningUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_announcesUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     CommandLogPtr m_commandLog GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_entriesSent GOSSIP_GUARDED_BY(m_mutex) = 0;
     std::shared_ptr<distributed::DistributedSession> m_session GOSSIP_GUARDED_BY(m_mutex);
-    CommandLogPtr m_proposal GOSSIP_GUARDED_BY(m_mutex);
-    transport::ProcessId m_proposer GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< The process that is waiting for a reply, or 0.
-    /// Replies to m_proposal: on a node its own, on a controller all received so far.
-    ProposalReplies m_replies GOSSIP_GUARDED_BY(m_mutex);
     std::jthread m_thread;
 };
 

@@ -5,7 +5,6 @@
 #include "engine/remote/node/node_agent_impl.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace gossip {
@@ -78,44 +77,6 @@ Result<MemberChange> confirmMemberList(const NodeAgent::Impl& agent, const std::
 }
 
 }  // namespace
-
-NodeAgent::Impl::Membership NodeAgent::Impl::membership() const
-{
-    const Lock lock(m_mutex);
-    Membership membership{m_members, {}, {}, membershipNotes()};
-    for (const auto& [name, node] : m_nodes) {
-        if (isConnected(node)) {
-            const bool isSame = node.heartbeat.listDigest == m_ownHeartbeat.listDigest;
-            (isSame ? membership.nodesWithSameList : membership.nodesWithOtherList).push_back(name);
-        }
-    }
-    return membership;
-}
-
-std::vector<LocalizedText> NodeAgent::Impl::membershipNotes() const
-{
-    std::vector<LocalizedText> notes;
-    if (m_listFork == transport::ListFork::merged) {
-        notes.push_back(
-            {GOSSIP_TEXT("The owner's list of members and that of the nodes had diverged, probably because a backup "
-                         "was restored. They have been merged: all invitations and all revocations of both hold."),
-             {}});
-    } else if (m_listFork == transport::ListFork::unresolved) {
-        notes.push_back(
-            {GOSSIP_TEXT("Two lists of members have diverged, probably because a backup was restored. To merge them, "
-                         "run gossiplab-cli cluster status with owner.member in the owner's folder."),
-             {}});
-    }
-    std::map<std::string, int> counts;
-    for (const transport::Member& member : m_members) {
-        if (!member.isRevokedOrExpired() && ++counts[member.name] == 2) {
-            notes.push_back({GOSSIP_TEXT("%1 was invited twice, and both member files are valid. Revoke it, which "
-                                         "cancels both, and invite it again."),
-                             {member.name}});
-        }
-    }
-    return notes;
-}
 
 Result<MemberChange> NodeAgent::invite(const Invitation& invitation, const std::string& file,
                                        const ContinuePredicate& shouldContinue)

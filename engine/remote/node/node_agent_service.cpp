@@ -350,10 +350,10 @@ void NodeService::poll()
         }
     }
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
-    if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {
+    if (const CommandLogPtr proposal = m_agent.proposals().pending(); proposal && !isEnding) {
         const Result<DatasetProfile> profile = m_guard.audited(*proposal, prepare(*proposal));
-        m_agent.replyToProposal(profile ? distributed::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
-                                        : distributed::ProposalReply{profile.error().message});
+        m_agent.proposals().answer(profile ? distributed::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
+                                           : distributed::ProposalReply{profile.error().message});
     }
     notifyChanges();
 }

@@ -286,6 +286,7 @@ std::optional<Envelope> decodeEnvelope(std::string_view bytes);
 using RejectReason = const char*;
 inline constexpr RejectReason kMalformed = "malformed";
 inline constexpr RejectReason kNotAllowed = "not-allowed";
+inline constexpr RejectReason kOtherScenario = "other-scenario";
 
 using MessageBody = std::shared_ptr<const std::string>;
 

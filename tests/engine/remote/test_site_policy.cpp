@@ -75,8 +75,8 @@ struct HostileController {
     DatasetProfile propose(std::uint64_t id, const RunManifest& manifest)
     {
         agent->propose(*CommandLog::create(id, agent->withSignature(id, manifest)));
-        (void)QTest::qWaitFor([this] { return !agent->proposalReplies().empty(); }, kWaitMs);
-        const ProposalReply reply = agent->proposalReplies().at("A").second;
+        (void)QTest::qWaitFor([this] { return !agent->proposals().replies().empty(); }, kWaitMs);
+        const ProposalReply reply = agent->proposals().replies().at("A").second;
         agent->propose(nullptr);
         return std::get<DatasetProfile>(reply.profileOrProblem);
     }
