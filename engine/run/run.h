@@ -7,6 +7,7 @@
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
 #include "engine/run/metrics/run_status.h"
+#include "engine/run/run_command.h"
 
 #include <cstdint>
 #include <functional>
@@ -18,7 +19,7 @@
 
 namespace gossip {
 
-class RunCoordinator;
+class RunEngine;
 
 /// Options for executing a run that are not part of its scenario.
 struct RunOptions {
@@ -31,16 +32,14 @@ struct RunOptions {
     bool resume = false;
     bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
     bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
-    /// Whether workers that train alone write their models to the folder at the end, as worker-0.onnx and so on.
-    bool writesLoneModels = false;
+    /// Whether the local models that are scored at the end are written to the folder; see io::localModelFile().
+    bool writesLocalModels = true;
     /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
     bool writesBackbone = true;
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
     LogLevel logLevel = LogLevel::info;
-    /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
-    std::shared_ptr<RunCoordinator> coordinator = {};
 };
 
 /// Selects one of the models of a run for export or evaluation.
@@ -83,7 +82,7 @@ public:
     /// \param dataset  may be null for workloads without data
     static Result<std::unique_ptr<Run>> start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options);
 
-    ~Run();
+    virtual ~Run();
     Run(const Run&) = delete;
     Run& operator=(const Run&) = delete;
 
@@ -123,20 +122,18 @@ public:
     /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
     /// partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
-    /// Like exportModel(), but uses the latest checkpoint in a run folder. The run may be in progress or finished.
-    /// \param scenario  the scenario of that run
-    /// \return the time of the checkpoint
-    static Result<double> exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
-                                           const std::string& path, ModelChoice choice);
     /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
     /// workloads without images and if `progress` cancels.
     /// Threading: blocks; may be called from any thread, also after the run has ended.
     Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
 
-private:
-    struct Impl;
-    explicit Run(std::unique_ptr<Impl> impl);
-    std::unique_ptr<Impl> m_impl;
+protected:
+    /// A subclass has the control thread, which takes \p engine through its stages.
+    explicit Run(std::unique_ptr<RunEngine> engine);
+    /// Issues a command to the whole run, across all of its processes.
+    virtual void submit(RunCommand command) = 0;
+
+    std::unique_ptr<RunEngine> m_engine;
 };
 
 }  // namespace gossip

@@ -9,6 +9,7 @@
 #include "engine/remote/node/past_runs.h"
 #include "engine/remote/node/site_guard.h"
 #include "engine/remote/node/site_tester.h"
+#include "engine/remote/session/distributed_run.h"
 #include "engine/remote/session/listed_values.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/summary_writer.h"
@@ -219,12 +220,8 @@ Result<void> NodeService::joinRun(int host)
     }
     const std::string path = (folder / m_runFolder).string();
     m_session = m_agent.createSession(m_commandLog, host, false, m_guard.privateSteps(*m_commandLog));
-    auto run = Run::start(scenario, m_dataset,
-                          {.folder = path,
-                           .threads = m_options.threads,
-                           .waitWhenStalled = true,
-                           .resume = resumes,
-                           .coordinator = m_session});
+    auto run = startDistributedRun(m_session, scenario, m_dataset,
+                                   {.folder = path, .threads = m_options.threads, .resume = resumes});
     if (!run) {
         return reportLocally(run.error());
     }
@@ -353,10 +350,10 @@ void NodeService::poll()
         }
     }
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
-    if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {
+    if (const CommandLogPtr proposal = m_agent.proposals().pending(); proposal && !isEnding) {
         const Result<DatasetProfile> profile = m_guard.audited(*proposal, prepare(*proposal));
-        m_agent.replyToProposal(profile ? distributed::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
-                                        : distributed::ProposalReply{profile.error().message});
+        m_agent.proposals().answer(profile ? distributed::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
+                                           : distributed::ProposalReply{profile.error().message});
     }
     notifyChanges();
 }

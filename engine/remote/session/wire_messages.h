@@ -4,8 +4,8 @@
 #include "engine/learning/data/batches.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/remote/transport/wire.h"
+#include "engine/run/remote_snapshot.h"
 #include "engine/run/run_command.h"
-#include "engine/run/run_coordinator.h"
 #include "engine/run/workers/command.h"
 #include "engine/run/workers/node_directory.h"
 
@@ -24,6 +24,10 @@ using transport::ProcessId;
 
 /// Upper bound in seconds for any time in a message.
 inline constexpr double kMaxMessageTimeS = 1e9;
+inline bool isValidMessageTime(double seconds)
+{
+    return seconds >= 0.0 && seconds <= kMaxMessageTimeS;
+}
 /// Upper bound for the step count of one worker in a message.
 inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
 
@@ -282,6 +286,7 @@ std::optional<Envelope> decodeEnvelope(std::string_view bytes);
 using RejectReason = const char*;
 inline constexpr RejectReason kMalformed = "malformed";
 inline constexpr RejectReason kNotAllowed = "not-allowed";
+inline constexpr RejectReason kOtherScenario = "other-scenario";
 
 using MessageBody = std::shared_ptr<const std::string>;
 
