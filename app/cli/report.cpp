@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/report.h"
 
-#include "cli/cluster/cluster_support.h"
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/learning/scores/inspection.h"
-#include "engine/report/run_page.h"
+#include "engine/report/run_result.h"
+#include "engine/report/sites_result.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_writer.h"
+#include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
@@ -37,24 +38,14 @@ std::string workersText(const Scenario& resolved, const Summary& summary)
     return formatCount(workers) + (workers == 1 ? " worker" : " workers") + share;
 }
 
-std::string warningRows(const report::RunPage& page, const Scenario& resolved, const Summary& summary,
-                        const std::string& folder)
+std::string warningRows(const Scenario& resolved, const Summary& summary, const std::string& folder)
 {
     std::string text;
-    for (std::size_t i = 0; i < page.warnings.size(); ++i) {
-        text += summaryRow("Warning", warningName(summary.warnings[i]) + ": " + page.warnings[i].str());
-        for (const Remedy& remedy : remediesFor(summary.warnings[i], resolved, summary)) {
+    for (const RunWarning warning : summary.warnings) {
+        text += summaryRow("Warning", warningName(warning) + ": " + describeWarning(warning, resolved, summary).str());
+        for (const Remedy& remedy : remediesFor(warning, resolved, summary)) {
             text += summaryRow("", remedyText(remedy, folder));
         }
-    }
-    return text;
-}
-
-std::string figureRows(const std::vector<report::KeyMetric>& figures)
-{
-    std::string text;
-    for (const auto& [name, value, note] : figures) {
-        text += summaryRow(name.str(), value.str() + (note.text.empty() ? "" : " (" + note.str() + ")"));
     }
     return text;
 }
@@ -77,21 +68,42 @@ std::string siteRows(const Summary& summary, const DatasetPtr& data, Metric metr
     std::string text;
     if (data && summary.evaluation) {
         for (const SiteScore& score : siteScores(*summary.evaluation, *data, metric)) {
-            text += summaryRow("  From " + score.site, metricName(metric) + (" " + formatPercent(score.value)) +
-                                                           " on " + formatCount(score.samples) + " test samples");
+            text += summaryRow("From " + score.site, metricName(metric) + (" " + formatPercent(score.value)) + " on " +
+                                                         formatCount(score.samples) + " test samples");
         }
     }
     return text;
 }
 
-std::string classTable(const std::vector<ClassScore>& classes)
+std::string sentenceText(report::Paragraph::Kind kind, const std::string& sentence)
 {
-    const auto share = [](const std::optional<double>& value) { return value ? formatPercent(*value) : "-"; };
-    std::vector<TableRow> rows{{"Class", "samples", "precision", "recall"}};
-    for (const ClassScore& score : classes) {
-        rows.push_back({elided(score.name), formatCount(score.samples), share(score.precision), share(score.recall)});
+    switch (kind) {
+    case report::Paragraph::Kind::note:
+        return summaryRow("Note", sentence);
+    case report::Paragraph::Kind::warning:
+        return wrapWithPrefix("Warning: ", sentence, outputWidth());
+    case report::Paragraph::Kind::alert:
+        return wrapWithPrefix("Warning: ", sentence) + "\n";
+    default:
+        return paragraphText(sentence);
     }
-    return "\nThe exported model, by class:\n" + tableText(rows);
+}
+
+std::string tableBlockText(const report::Table& table, int maxCellWidth)
+{
+    std::vector<TableRow> rows;
+    const auto addRow = [&](const std::vector<LocalizedText>& cells) {
+        TableRow& row = rows.emplace_back();
+        for (const LocalizedText& cell : cells) {
+            row.push_back(elided(cell.str(), maxCellWidth));
+        }
+    };
+    addRow(table.header());
+    for (const report::Table::Row& row : table.rows) {
+        addRow(row.cells);
+    }
+    const auto lineOf = [](const LocalizedText& text) { return text.text.empty() ? "" : paragraphText(text.str()); };
+    return "\n" + lineOf(table.title) + tableText(rows) + lineOf(table.note) + "\n";
 }
 
 }  // namespace
@@ -107,6 +119,25 @@ std::string titleText(const Scenario& scenario)
 std::string paragraphText(const std::string& sentence)
 {
     return wrapWithPrefix("", sentence, outputWidth());
+}
+
+std::string blocksText(const report::Blocks& blocks, int maxCellWidth)
+{
+    std::string text;
+    for (const report::Block& block : blocks) {
+        if (const auto* paragraph = std::get_if<report::Paragraph>(&block)) {
+            for (const LocalizedText& sentence : paragraph->sentences) {
+                text += sentenceText(paragraph->kind, sentence.str());
+            }
+        } else if (const auto* group = std::get_if<report::MetricGroup>(&block)) {
+            for (const auto& [name, value, note] : group->items) {
+                text += summaryRow(name.str(), value.str() + (note.text.empty() ? "" : " (" + note.str() + ")"));
+            }
+        } else if (const auto* table = std::get_if<report::Table>(&block)) {
+            text += tableBlockText(*table, maxCellWidth);
+        }
+    }
+    return text;
 }
 
 std::string remedyText(const Remedy& remedy, const std::string& folder)
@@ -133,17 +164,17 @@ std::string remedyText(const Remedy& remedy, const std::string& folder)
 std::string summaryText(const Scenario& resolved, const Summary& summary, const DatasetPtr& data,
                         const std::string& folder)
 {
-    const report::RunPage page = report::runPage(resolved, summary, readInspection(folder));
+    const std::optional<Inspection> inspection = readInspection(folder);
     std::string text = titleText(resolved) + "\n";
     if (const std::optional<ClusterResult> sites = readClusterResult(folder)) {
-        text += "\n" + siteTable(*sites) + "\n";
+        text += "\n" + blocksText(report::sitesResult(*sites)) + "\n";
     }
     if (const std::optional<LocalizedText> note = singlePcTestNote(resolved)) {
         text += wrapWithPrefix("", note->str());
     }
-    text += paragraphText(page.headline.str());
+    text += paragraphText(report::runHeadline(resolved, summary).str());
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
-    text += warningRows(page, resolved, summary, folder);
+    text += warningRows(resolved, summary, folder);
     text += summaryRow(
         "Conditions",
         resolved.protocol.id + ", " +
@@ -153,13 +184,14 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
             ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     text += resolved.model.init.empty() ? "" : initialModelRow(resolved, folder);
-    text += figureRows(page.keyFigures) + figureRows(page.errorFigures) + figureRows(page.otherFigures);
+    text += blocksText(report::runMetrics(resolved, summary, inspection));
     text += siteRows(summary, data, resolved.evaluation.metric);
-    for (const LocalizedText& note : page.notes) {
-        text += summaryRow("Note", note.str());
+    if (report::needsClassTable(summary, inspection)) {
+        report::Table classes = report::classTable(summary.classes, false, summary.classes.size());
+        classes.title = {"The exported model, by class:", {}};
+        text += blocksText({classes});
     }
-    text += padded("Written to", kSummaryIndent) + folder + "\n";  // A path must not be wrapped.
-    return page.needsClassTable ? text + classTable(summary.classes) : text;
+    return text + padded("Written to", kSummaryIndent) + folder + "\n";  // A path must not be wrapped.
 }
 
 }  // namespace gossip::cli

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/common/terminal_format.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/report/blocks.h"
 #include "engine/run/failure.h"
 #include "engine/run/metrics/records.h"
 
@@ -16,6 +18,10 @@ std::string titleText(const Scenario& scenario);
 
 /// Formats a sentence as a paragraph that is as wide as the tables.
 std::string paragraphText(const std::string& sentence);
+
+/// Formats the paragraphs, metrics and tables among \p blocks for the terminal, in English.
+/// \param maxCellWidth  Wider cells of a table are shortened to this many columns.
+std::string blocksText(const report::Blocks& blocks, int maxCellWidth = kMaxNameWidth);
 
 /// Formats a remedy as one line that includes the options which apply it.
 /// \param folder  The run folder.

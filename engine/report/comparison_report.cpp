@@ -215,4 +215,22 @@ std::vector<Figure> armFigures(const ComparisonResult& result)
     return figures;
 }
 
+std::vector<LocalizedText> armWarnings(const ComparisonResult& result)
+{
+    std::vector<LocalizedText> warnings;
+    for (const ArmResult& arm : result.arms) {
+        warnings.insert(warnings.end(), arm.warnings.begin(), arm.warnings.end());
+    }
+    return warnings;
+}
+
+Blocks comparisonOverview(const ComparisonResult& result)
+{
+    const bool hasRuns = std::ranges::any_of(result.arms, [](const ArmResult& arm) { return arm.runs > 0; });
+    Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}},
+                  FigureRow{{hasRuns ? armFigures(result).front() : Figure(HeatMap())}}, armTable(result)};
+    addParagraph(blocks, Paragraph::Kind::warning, armWarnings(result));
+    return blocks;
+}
+
 }  // namespace gossip::report

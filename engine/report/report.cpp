@@ -9,11 +9,13 @@
 #include "engine/report/findings.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
+#include "engine/report/sites_result.h"
 #include "engine/report/study_report.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/learning_check.h"
 #include "engine/run/scenario/command_line.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/key_labels.h"
@@ -40,14 +42,6 @@ std::string modificationDateOf(const std::string& folder, const char* name)
     return failed ? std::string() : formatLocalDate(std::chrono::file_clock::to_sys(written));
 }
 
-/// Appends the section unless it is empty.
-void addSection(Document& document, Section section)
-{
-    if (!section.blocks.empty()) {
-        document.sections.push_back(std::move(section));
-    }
-}
-
 TextByLanguage titleOf(const Scenario& scenario)
 {
     return scenario.title.empty() ? TextByLanguage{{"en", scenario.name}} : scenario.title;
@@ -69,15 +63,14 @@ std::string commandLineOf(const Scenario& scenario, const std::string& command)
     return bundledScenarioCommand(scenario, command).value_or("gossiplab-cli " + command + " scenario.json");
 }
 
-/// Appends a non-empty section about one of several runs, with a note that names the run.
-void addSectionForRun(Document& document, Section section, const RunReportData& run, const TextArgument& name)
+/// Begins a section about one of several runs with a note that names the run.
+Section withRunNote(Section section, const RunReportData& run, const TextArgument& name)
 {
     if (!section.blocks.empty()) {
-        section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::note,
-                                                                {{GOSSIP_TEXT("Shown for %1, seed %2."),
-                                                                  {name, std::to_string(run.scenario().seed)}}}});
-        document.sections.push_back(std::move(section));
+        const LocalizedText note{GOSSIP_TEXT("Shown for %1, seed %2."), {name, std::to_string(run.scenario().seed)}};
+        section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::note, {note}});
     }
+    return section;
 }
 
 LocalizedText questionOf(const RunReportData& run)
@@ -100,12 +93,15 @@ LocalizedText questionOf(const RunReportData& run)
     return {GOSSIP_TEXT("Can %1 workers train one model together, and how much traffic does it take?"), {workers}};
 }
 
-void addRunWarnings(const RunReportData& run, const RunPage& page, std::vector<LocalizedText>& warnings)
+std::vector<LocalizedText> warningsOf(const RunReportData& run)
 {
-    if (const auto partial = run.clusterResult ? describeClusterResult(*run.clusterResult).warning : std::nullopt) {
+    std::vector<LocalizedText> warnings;
+    if (const auto partial = run.clusterResult ? partialModelWarning(*run.clusterResult) : std::nullopt) {
         warnings.push_back(*partial);
     }
-    warnings.insert(warnings.end(), page.warnings.begin(), page.warnings.end());
+    for (const RunWarning warning : run.summary.warnings) {
+        warnings.push_back(describeWarning(warning, run.scenario(), run.summary));
+    }
     if (const auto late = lateRecordingNote(run.scenario(), run.files.records.front().metrics.timeS)) {
         warnings.push_back(*late);
     }
@@ -118,12 +114,12 @@ void addRunWarnings(const RunReportData& run, const RunPage& page, std::vector<L
         warnings.push_back(run.files.summary->reason);
     }
     warnings.insert(warnings.end(), run.files.readWarnings.begin(), run.files.readWarnings.end());
+    return warnings;
 }
 
 Document buildRunReport(const RunReportData& run, const Options& options)
 {
     const Scenario& scenario = run.scenario();
-    const RunPage page = run.page();
     Document document{.title = titleOf(scenario),
                       .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Run report (synthetic data)")
                                                               : GOSSIP_TEXT("Run report"),
@@ -131,29 +127,29 @@ Document buildRunReport(const RunReportData& run, const Options& options)
                       .conditions = {GOSSIP_TEXT("%1 · %2 workers · %3 · seed %4"),
                                      {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
                                       translatable(clockName(scenario)), std::to_string(scenario.seed)}},
-                      .question = questionOf(run),
-                      .background = scenario.description,
-                      .warnings = {},
-                      .answer = conclusionsOf(run, page),
-                      .keyMetrics = keyMetricsOf(run, page),
-                      .sections = {},
                       .date = modificationDateOf(run.folder, "metrics.csv"),
                       .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
-    addRunWarnings(run, page, document.warnings);
-    addSection(document, sitesSection(run));
-    addSection(document, withSinglePcNote(metricsSection(run, page), run));
-    addSection(document, faultsSection(run));
-    addSection(document, exchangesSection({run}));
-    addSection(document, withSinglePcNote(errorsSection(run, options), run));
-    addSection(document, costsSection(run, options.line));
-    addSection(document, settingsSection({.scenario = scenario,
-                                          .datasetLabel = datasetLabelOf(scenario, options),
-                                          .versions = run.files.versions,
-                                          .machine = run.files.machine,
-                                          .commandLine = commandLineOf(scenario, startSubcommand(scenario)),
-                                          .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
-    addSection(document,
+    Blocks& blocks = document.blocks;
+    addParagraph(blocks, Paragraph::Kind::warning, warningsOf(run));
+    addParagraph(blocks, Paragraph::Kind::question, {questionOf(run)});
+    addAnswer(run, blocks);
+    blocks.emplace_back(Description{scenario.description});
+    if (run.clusterResult) {
+        addSection(blocks, sitesSection(*run.clusterResult));
+    }
+    addSection(blocks, withSinglePcNote(metricsSection(run), run));
+    addSection(blocks, faultsSection(run));
+    addSection(blocks, exchangesSection({run}));
+    addSection(blocks, withSinglePcNote(errorsSection(run, options), run));
+    addSection(blocks, costsSection(run, options.line));
+    addSection(blocks, settingsSection({.scenario = scenario,
+                                        .datasetLabel = datasetLabelOf(scenario, options),
+                                        .versions = run.files.versions,
+                                        .machine = run.files.machine,
+                                        .commandLine = commandLineOf(scenario, startSubcommand(scenario)),
+                                        .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
+    addSection(blocks,
                limitationsSection({.scenario = scenario, .run = &run, .isSynthetic = isSynthetic(scenario, options)}));
     return document;
 }
@@ -214,32 +210,31 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     const ArmResult& featured = featuredArm(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
     const std::string arms = std::to_string(result.arms.size());
-    Document document{
-        .title = titleOf(scenario),
-        .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Comparison of %1 variants on synthetic data")
-                                                : GOSSIP_TEXT("Comparison of %1 variants"),
-                 {arms}},
-        .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
-                       {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
-        .question = {result.isTraining() ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
-                                         : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
-                     {arms}},
-        .background = scenario.description,
-        .warnings = {},
-        .answer = {result.verdict},
-        .keyMetrics = {},
-        .sections = {},
-        .date = modificationDateOf(folder, "runs.csv"),
-        .scenario = scenario};
+    Document document{.title = titleOf(scenario),
+                      .kind = {isSynthetic(scenario, options)
+                                   ? GOSSIP_TEXT("Comparison of %1 variants on synthetic data")
+                                   : GOSSIP_TEXT("Comparison of %1 variants"),
+                               {arms}},
+                      .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
+                                     {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
+                      .date = modificationDateOf(folder, "runs.csv"),
+                      .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), plan.keys);
+    std::vector<LocalizedText> warnings = armWarnings(result);
     if (!result.isComplete) {
-        document.warnings.push_back(
-            {GOSSIP_TEXT("This comparison is incomplete. Only the finished runs are counted."), {}});
-        document.chartContext.push_back(document.warnings.back());
+        const LocalizedText note{GOSSIP_TEXT("This comparison is incomplete. Only the finished runs are counted."), {}};
+        warnings.insert(warnings.begin(), note);
+        document.chartContext.push_back(note);
     }
-    for (const ArmResult& arm : result.arms) {
-        document.warnings.insert(document.warnings.end(), arm.warnings.begin(), arm.warnings.end());
-    }
+    const LocalizedText question{result.isTraining()
+                                     ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
+                                     : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
+                                 {arms}};
+    Blocks& blocks = document.blocks;
+    addParagraph(blocks, Paragraph::Kind::warning, warnings);
+    addParagraph(blocks, Paragraph::Kind::question, {question});
+    addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
+    blocks.emplace_back(Description{scenario.description});
 
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     Section results{{GOSSIP_TEXT("Results"), {}}, {armTable(result)}};
@@ -249,25 +244,23 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         }
         results.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }
-    addSection(document, std::move(results));
-    if (const std::vector<RunReportData> runs = runsByProtocol(result, folder); !runs.empty()) {
-        addSection(document, exchangesSection(runs));
-    }
+    addSection(blocks, results);
+    addSection(blocks, exchangesSection(runsByProtocol(result, folder)));
     if (run) {
-        addSectionForRun(document, errorsSection(*run, options), *run, featured.name);
+        addSection(blocks, withRunNote(errorsSection(*run, options), *run, featured.name));
     }
-    addSection(document, settingsSection({.scenario = scenario,
-                                          .datasetLabel = datasetLabelOf(scenario, options),
-                                          .versions = run ? run->files.versions : "",
-                                          .machine = run ? run->files.machine : "",
-                                          .commandLine = "gossiplab-cli compare experiment.json",
-                                          .isSingleProtocol = false,
-                                          .armRows = armSettingRows(result)}));
-    addSection(document, limitationsSection({.scenario = scenario,
-                                             .run = run ? &*run : nullptr,
-                                             .seeds = std::max(1, featured.runs),
-                                             .settings = result.arms.size(),
-                                             .isSynthetic = isSynthetic(scenario, options)}));
+    addSection(blocks, settingsSection({.scenario = scenario,
+                                        .datasetLabel = datasetLabelOf(scenario, options),
+                                        .versions = run ? run->files.versions : "",
+                                        .machine = run ? run->files.machine : "",
+                                        .commandLine = "gossiplab-cli compare experiment.json",
+                                        .isSingleProtocol = false,
+                                        .armRows = armSettingRows(result)}));
+    addSection(blocks, limitationsSection({.scenario = scenario,
+                                           .run = run ? &*run : nullptr,
+                                           .seeds = std::max(1, featured.runs),
+                                           .settings = result.arms.size(),
+                                           .isSynthetic = isSynthetic(scenario, options)}));
     return document;
 }
 
@@ -306,11 +299,9 @@ Evaluation predictSubsample(const ModelFile& model, const Dataset& data)
 std::vector<Figure> mainChartsOf(const Document& document)
 {
     std::vector<Figure> charts;
-    for (const Section& section : document.sections) {
-        for (const Block& block : section.blocks) {
-            if (const auto* row = std::get_if<FigureRow>(&block)) {
-                charts.insert(charts.end(), row->figures.begin(), row->figures.end());
-            }
+    for (const Block& block : document.blocks) {
+        if (const auto* row = std::get_if<FigureRow>(&block)) {
+            charts.insert(charts.end(), row->figures.begin(), row->figures.end());
         }
     }
     const auto isCurve = [](const Figure& figure) { return std::holds_alternative<LineFigure>(figure); };

@@ -6,109 +6,24 @@
 #include "engine/experiment/study/study_page.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/scores/inspection.h"
-#include "engine/report/figure.h"
+#include "engine/report/blocks.h"
 
-#include <array>
-#include <cstddef>
-#include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
-#include <utility>
-#include <variant>
 #include <vector>
 
-/// The content model of a report on a run, comparison or study: sections, sentences, tables and figures. All texts are
-/// untranslated values; the UI's report writers translate and typeset them. Times are seconds on the run's clock, and
-/// fractions range from 0 to 1.
+/// The report on a run, comparison or study. Times are seconds on the run's clock, and fractions range from 0 to 1.
 namespace gossip::report {
 
-/// A scenario text in several languages, keyed by language code ("en", "ja").
-using TextByLanguage = std::map<std::string, std::string>;
-
-/// A paragraph of text.
-struct Paragraph {
-    enum class Kind {
-        plain,
-        listItem,  ///< A list item; its first sentence is the heading.
-        note,      ///< Small print below the block that it explains.
-        warning,   ///< Warns that a run is incomplete or that its model has not learned.
-        ruled,     ///< Followed by a ruled line to write on.
-        command    ///< A shell command.
-    };
-    Kind kind = Kind::plain;
-    std::vector<LocalizedText> sentences;
-};
-
-/// A table with an optional title and footnote.
-struct Table {
-    struct Column {
-        LocalizedText title;
-        bool isNumber = false;
-    };
-    struct Row {
-        std::vector<LocalizedText> cells;  ///< One cell per column.
-    };
-    LocalizedText title;
-    std::vector<Column> columns;
-    std::vector<Row> rows;
-    LocalizedText note = {};
-};
-
-/// Figures laid out side by side with equal widths.
-struct FigureRow {
-    std::vector<Figure> figures;
-    LocalizedText note = {};
-};
-
-/// A grid of images from the user's dataset. They are embedded in the report and so leave this computer with it.
-struct ImageGrid {
-    struct Image {
-        std::vector<std::uint8_t> pixels;  ///< Planar, C × H × W.
-        LocalizedText trueLabel;
-        LocalizedText prediction;
-    };
-    LocalizedText title;
-    ImageShape shape;
-    std::vector<Image> images;
-};
-
-/// A drawing of three sites that keep their data and exchange models.
-struct GossipDrawing {
-    std::array<LocalizedText, 3> sites;
-    LocalizedText siteCaption;
-    LocalizedText linkCaption;
-};
-
-using Block = std::variant<Paragraph, Table, FigureRow, ImageGrid, GossipDrawing>;
-
-/// A titled sequence of blocks.
-struct Section {
-    LocalizedText title;
-    std::vector<Block> blocks;
-};
-
-/// One of the key metrics, which are printed in large type at the top of a report.
-struct KeyMetric {
-    LocalizedText name;
-    LocalizedText value;
-    LocalizedText note;
-};
-
-/// A complete report, independent of language and output format.
+/// The blocks of a report, with what its pages and its file say about it.
 struct Document {
-    TextByLanguage title;      ///< If empty, the question is the title.
+    TextByLanguage title;      ///< If empty, studyQuestion() is the title.
     LocalizedText kind;        ///< The type of report, such as "Report of a run".
     LocalizedText conditions;  ///< One-line summary of the experimental conditions.
-    LocalizedText question;
-    TextByLanguage background;            ///< The scenario's description.
-    std::vector<LocalizedText> warnings;  ///< Shown first, for example that the run is incomplete.
-    std::vector<LocalizedText> answer;    ///< The verdict: a headline and at most two sentences.
-    std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
-    std::vector<Section> sections;
+    Blocks blocks = {};
     std::string date;   ///< Local date of the measurement or of a study's report, such as "2026-12-22".
     Scenario scenario;  ///< The resolved scenario, embedded in the report file as provenance.
-    /// Set for a study. It fills the first page, in place of the question, warnings, answer and key metrics.
+    /// Set for a study. It fills the first page, and the blocks follow.
     std::optional<StudyPage> studyPage = {};
     StudyImages studyImages = {};
     std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.

@@ -28,6 +28,11 @@ std::string formatPercentRange(double low, double high)
     return formatPercentagePoints(low) + "–" + formatPercent(high);
 }
 
+LocalizedText percentOrDash(std::optional<double> share)
+{
+    return verbatim(share ? formatPercent(*share) : "–");
+}
+
 LocalizedText secondsMessage(double seconds)
 {
     return {GOSSIP_TEXT("%1 s"), {formatSeconds(seconds)}};

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/sections.h"
 
-#include "engine/run/metrics/derived_metrics.h"
-
-#include <algorithm>
 #include <utility>
 
 namespace gossip::report {
@@ -31,40 +28,6 @@ std::optional<RunScore> RunReportData::score() const
     return found;
 }
 
-RunPage RunReportData::page() const
-{
-    if (files.summary) {
-        return runPage(scenario(), *files.summary, inspection);
-    }
-    Summary soFar;
-    soFar.outcome = RunState::running;
-    soFar.final = files.records.back();
-    soFar.target = targetAccuracy();
-    soFar.usedValidation = hasValidationScores(files.records);
-    if (const std::optional<RunScore> latest = score()) {
-        soFar.score = latest->value;
-    }
-    TargetAccuracyMonitor monitor(scenario());
-    for (const Record& record : files.records) {
-        monitor.add(record);
-    }
-    if (const std::optional<MetricsRow> reached = monitor.reached()) {
-        soFar.timeToTargetS = reached->timeS;
-        soFar.bytesToTarget = reached->bytesSent;
-    }
-    return runPage(scenario(), soFar);
-}
-
-RunPage runPageSoFar(RunFiles files)
-{
-    for (Record& record : files.records) {  // The model that is exported now is newer than any that was recorded.
-        record.metrics.averagedAccuracy = record.metrics.averagedBalancedAccuracy = std::nullopt;
-    }
-    RunReportData run;
-    run.files = std::move(files);
-    return run.page();
-}
-
 Result<RunReportData> readRun(const std::string& folder)
 {
     Result<RunFiles> files = readRunFolder(folder);
@@ -77,6 +40,7 @@ Result<RunReportData> readRun(const std::string& folder)
     GOSSIP_TRY(requireWholeRunFolder(files->scenario, folder));
     RunReportData run{
         .folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .faultImpacts = {}};
+    run.summary = run.files.summary ? *run.files.summary : summarySoFar(run.files);
     run.faultImpacts = faultImpactsOf(run.files);
     run.clusterResult = readClusterResult(folder);
     return run;

@@ -4,7 +4,7 @@
 #include "engine/report/fault_impact.h"
 #include "engine/report/report.h"
 #include "engine/report/report_format.h"
-#include "engine/report/run_page.h"
+#include "engine/report/run_result.h"
 #include "engine/run/folder/cluster_result.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -25,6 +25,7 @@ struct RunReportData {
     std::optional<Inspection> inspection;
     std::vector<FaultImpact> faultImpacts;
     std::optional<ClusterResult> clusterResult = {};  ///< Set for a run on several PCs that has a result per site.
+    Summary summary = {};                             ///< For a run that has not ended, it covers the records so far.
 
     [[nodiscard]] const Scenario& scenario() const { return files.scenario; }
     [[nodiscard]] bool isTraining() const { return scenario().workload == Workload::training; }
@@ -34,26 +35,16 @@ struct RunReportData {
     [[nodiscard]] Metric metric() const { return scenario().evaluation.metric; }
     /// Returns the run's result or, if it did not end with an evaluation, the latest score.
     [[nodiscard]] std::optional<RunScore> score() const;
-    /// Returns the run's page. For a run that has not ended, it covers the records so far.
-    [[nodiscard]] RunPage page() const;
     [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
 };
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
 Result<RunReportData> readRun(const std::string& folder);
 
 // Parts of a run report.
-std::vector<LocalizedText> conclusionsOf(const RunReportData& run, const RunPage& page);
-std::vector<KeyMetric> keyMetricsOf(const RunReportData& run, const RunPage& page);
-Section metricsSection(const RunReportData& run, const RunPage& page);
+void addAnswer(const RunReportData& run, Blocks& blocks);  ///< Appends the headline and the key metrics.
+Section metricsSection(const RunReportData& run);
 Section faultsSection(const RunReportData& run);
 Section costsSection(const RunReportData& run, const ProductionAssumptions& prices);
-
-// Parts of the report of a run on several PCs.
-Section sitesSection(const RunReportData& run);
-/// Returns the findings from the test data of all sites. They replace those from one PC's test data. The list is empty
-/// unless the sites tested on their own data.
-std::vector<LocalizedText> siteConclusionsOf(const RunReportData& run);
-std::vector<KeyMetric> siteKeyMetricsOf(const RunReportData& run);  ///< Empty if siteConclusionsOf() is.
 /// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
 Section withSinglePcNote(Section section, const RunReportData& run);
 

@@ -14,35 +14,6 @@ namespace {
 
 constexpr std::size_t kMaxClassRows = 24;
 
-LocalizedText formatPercentOrDash(std::optional<double> share)
-{
-    return verbatim(share ? formatPercent(*share) : "–");
-}
-
-/// Returns the per-class metrics. With more than kMaxClassRows classes, only those with the lowest recall are listed.
-Table classScoreTable(std::vector<ClassScore> classes, bool isBuiltIn)
-{
-    Table table{.title = {GOSSIP_TEXT("Results by class"), {}},
-                .columns = {{{GOSSIP_TEXT("Class"), {}}},
-                            {{GOSSIP_TEXT("Test samples"), {}}, true},
-                            {{GOSSIP_TEXT("Recall"), {}}, true},
-                            {{GOSSIP_TEXT("Precision"), {}}, true}},
-                .rows = {}};
-    if (classes.size() > kMaxClassRows) {
-        std::stable_sort(classes.begin(), classes.end(), [](const ClassScore& a, const ClassScore& b) {
-            return a.recall.value_or(1.0) < b.recall.value_or(1.0);
-        });
-        table.note = {GOSSIP_TEXT("The %1 of %2 classes with the lowest recall."),
-                      {std::to_string(kMaxClassRows), std::to_string(classes.size())}};
-        classes.resize(kMaxClassRows);
-    }
-    for (const ClassScore& score : classes) {
-        table.rows.push_back({{nameMessage(classLabel(score.name, isBuiltIn)), verbatim(formatCount(score.samples)),
-                               formatPercentOrDash(score.recall), formatPercentOrDash(score.precision)}});
-    }
-    return table;
-}
-
 HeatMap confusionFigureOf(const Evaluation& evaluation, const std::vector<TextArgument>& names)
 {
     HeatMap matrix{.title = {GOSSIP_TEXT("Confusion matrix"), {}},
@@ -56,7 +27,7 @@ HeatMap confusionFigureOf(const Evaluation& evaluation, const std::vector<TextAr
     return matrix;
 }
 
-void addInspection(const Inspection& inspection, const ProductionAssumptions& terms, std::vector<Block>& blocks)
+void addInspection(const Inspection& inspection, const ProductionAssumptions& terms, Blocks& blocks)
 {
     const ThresholdPoint& at = inspection.point();
     const ProductionForecast line = forecastProduction(inspection.test, at.test, terms);
@@ -81,14 +52,14 @@ Section errorsSection(const RunReportData& run, const Options& options)
     if (run.inspection) {
         addInspection(*run.inspection, options.line, section.blocks);
     }
-    if (run.files.summary && run.files.summary->evaluation && run.page().needsClassTable) {
-        const Evaluation& evaluation = *run.files.summary->evaluation;
+    if (run.summary.evaluation && needsClassTable(run.summary, run.inspection)) {
+        const Evaluation& evaluation = *run.summary.evaluation;
         const bool isBuiltIn = options.areBuiltInClasses != nullptr && options.areBuiltInClasses(run.files.classNames);
         std::vector<TextArgument> names;
         for (const std::string& name : run.files.classNames) {
             names.push_back(classLabel(name, isBuiltIn));
         }
-        section.blocks.emplace_back(classScoreTable(run.files.summary->classes, isBuiltIn));
+        section.blocks.emplace_back(classTable(run.summary.classes, isBuiltIn, kMaxClassRows));
         section.blocks.emplace_back(FigureRow{{confusionFigureOf(evaluation, names)}});
     }
     if (!options.images.images.empty()) {

@@ -64,47 +64,99 @@ LineFigure runCurve(const RunReportData& run, CurveMetric metric)
     return figure;
 }
 
-Table figureTable(const RunPage& page)
+/// The top of a run report.
+struct RunAnswer {
+    std::vector<LocalizedText> sentences;
+    MetricGroup metrics;
+};
+
+/// Returns what the sites found on their own test data, or nullopt if none of them tested on its own data.
+std::optional<RunAnswer> answerOfSites(const RunReportData& run)
 {
-    Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Metric"), {}}},
-                            {{GOSSIP_TEXT("Result"), {}}, true},
-                            {{GOSSIP_TEXT("How it was measured"), {}}}},
-                .rows = {}};
-    for (const std::vector<KeyMetric>* figures : {&page.keyFigures, &page.errorFigures, &page.otherFigures}) {
-        for (const KeyMetric& figure : *figures) {
-            table.rows.push_back({{figure.name, figure.value, figure.note}});
+    if (!run.clusterResult || !run.clusterResult->usesUserDataset) {
+        return std::nullopt;
+    }
+    std::vector<SiteMetrics> sites = siteMetrics(*run.clusterResult);
+    const SiteMetrics total = sites.back();
+    sites.pop_back();
+    std::erase_if(sites, [](const SiteMetrics& site) { return site.testSamples == 0; });
+    if (sites.empty()) {
+        return std::nullopt;
+    }
+    const auto score = [&run](const SiteMetrics& site) {
+        return (run.metric() == Metric::balancedAccuracy ? site.balancedAccuracy : site.accuracy).value_or(0.0);
+    };
+    const SiteMetrics& lowest = *std::ranges::min_element(sites, {}, score);
+    const std::string coverage = formatCount(sites.size()) + " / " + formatCount(run.clusterResult->sites.size());
+    RunAnswer answer;
+    answer.sentences.push_back(
+        {run.clusterResult->isOfSeparateModels
+             ? GOSSIP_TEXT(
+                   "Each site tested its own model (%1 sites): the %2 is %3 overall and lowest at \"%4\", with %5.")
+             : GOSSIP_TEXT(
+                   "On the sites' own test data (%1 sites), the %2 is %3 overall and lowest at \"%4\", with %5."),
+         {coverage, translatable(metricName(run.metric())), formatPercent(score(total)), lowest.site,
+          formatPercent(score(lowest))}});
+    if (total.missedDefects && total.falseAlarms) {
+        answer.sentences.push_back(describeInspectionErrors(*total.missedDefects, *total.falseAlarms));
+    }
+    answer.metrics.items = {{{metricTitle(run.metric()), {}},
+                             percentOrDash(score(total)),
+                             {GOSSIP_TEXT("on the test data of %1 sites"), {coverage}}},
+                            {{GOSSIP_TEXT("Lowest site"), {}}, percentOrDash(score(lowest)), verbatim(lowest.site)}};
+    return answer;
+}
+
+RunAnswer answerOfThisPc(const RunReportData& run)
+{
+    constexpr std::size_t kMaxKeyMetrics = 3;
+    RunAnswer answer{{}, std::get<MetricGroup>(runMetrics(run.scenario(), run.summary).front())};
+    answer.metrics.items.resize(std::min(answer.metrics.items.size(), kMaxKeyMetrics));
+    if (const auto note = singlePcTestNote(run.scenario())) {
+        answer.sentences.push_back(*note);
+    }
+    answer.sentences.push_back(runHeadline(run.scenario(), run.summary));
+    return answer;
+}
+
+/// Puts all metrics into one table, which the other blocks follow.
+Blocks withMetricsAsTable(const Blocks& blocks)
+{
+    Blocks result{Table{.title = {},
+                        .columns = {{{GOSSIP_TEXT("Metric"), {}}},
+                                    {{GOSSIP_TEXT("Result"), {}}, true},
+                                    {{GOSSIP_TEXT("How it was measured"), {}}}},
+                        .rows = {}}};
+    for (const Block& block : blocks) {
+        if (const auto* group = std::get_if<MetricGroup>(&block)) {
+            for (const auto& [name, value, note] : group->items) {
+                std::get<Table>(result.front()).rows.push_back({{name, value, note}});
+            }
+        } else {
+            result.push_back(block);
         }
     }
-    return table;
+    return result;
 }
 
 }  // namespace
 
-std::vector<LocalizedText> conclusionsOf(const RunReportData& run, const RunPage& page)
+void addAnswer(const RunReportData& run, Blocks& blocks)
 {
-    std::vector<LocalizedText> sentences = siteConclusionsOf(run);
-    if (sentences.empty()) {
-        if (const auto note = singlePcTestNote(run.scenario())) {
-            sentences.push_back(*note);
-        }
-        sentences.push_back(page.headline);
-    }
+    RunAnswer answer = answerOfSites(run).value_or(answerOfThisPc(run));
     if (const auto faults = describeFaults(run.faultImpacts)) {
-        sentences.push_back(*faults);
+        answer.sentences.push_back(*faults);
     }
-    return sentences;
+    addParagraph(blocks, Paragraph::Kind::headline, answer.sentences);
+    blocks.emplace_back(answer.metrics);
 }
 
-std::vector<KeyMetric> keyMetricsOf(const RunReportData& run, const RunPage& page)
+Section withSinglePcNote(Section section, const RunReportData& run)
 {
-    constexpr std::size_t kMaxKeyMetrics = 3;
-    std::vector<KeyMetric> metrics = siteKeyMetricsOf(run);
-    if (metrics.empty()) {
-        metrics = page.keyFigures;
-        metrics.resize(std::min(metrics.size(), kMaxKeyMetrics));
+    if (const auto note = singlePcTestNote(run.scenario()); note && !section.blocks.empty()) {
+        section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::plain, {*note}});
     }
-    return metrics;
+    return section;
 }
 
 std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
@@ -119,13 +171,11 @@ std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
     return stretches;
 }
 
-Section metricsSection(const RunReportData& run, const RunPage& page)
+Section metricsSection(const RunReportData& run)
 {
-    Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}}, {}};
-    section.blocks.emplace_back(figureTable(page));
-    if (!page.notes.empty()) {
-        section.blocks.emplace_back(Paragraph{Paragraph::Kind::note, page.notes});
-    }
+    const std::optional<Inspection> inspection = run.files.summary ? run.inspection : std::nullopt;
+    Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}},
+                    withMetricsAsTable(runMetrics(run.scenario(), run.summary, inspection))};
     if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
         section.blocks.emplace_back(
@@ -146,12 +196,11 @@ Section faultsSection(const RunReportData& run)
                             {{GOSSIP_TEXT("At end of fault"), {}}, true},
                             {{GOSSIP_TEXT("Other workers"), {}}}},
                 .rows = {}};
-    const auto share = [](std::optional<double> value) { return verbatim(value ? formatPercent(*value) : "–"); };
     for (const FaultImpact& effect : run.faultImpacts) {
         table.rows.push_back(
             {{faultLabel(effect.fault, run.scenario()), verbatim(formatSeconds(effect.fromS)),
               effect.hasEnded ? verbatim(formatSeconds(effect.toS)) : LocalizedText{GOSSIP_TEXT("end"), {}},
-              share(effect.accuracyBefore), share(effect.accuracyAfter),
+              percentOrDash(effect.accuracyBefore), percentOrDash(effect.accuracyAfter),
               describeFaultImpact(effect).value_or(verbatim("–"))}});
     }
     Section section{{GOSSIP_TEXT("Impact of faults"), {}}, {}};

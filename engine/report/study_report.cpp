@@ -125,19 +125,16 @@ Document buildStudyReport(const Study& study, StudyImages images, const Options&
     }
     document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study, options)}};
     document.conditions = bylineOf(options.study);
-    document.question = studyQuestion();
     document.date = formatLocalDate(std::chrono::system_clock::now());
     document.scenario = study.scenario;
     document.studyPage = abridgedPage(study);
     document.studyImages = std::move(images);
-    document.sections.push_back(gossipExplanation(study.data));
+    addSection(document.blocks, gossipExplanation(study.data));
     Section evidence{{GOSSIP_TEXT("Evidence and assumptions"), {}}, {}};
     for (const LocalizedText& sentence : document.studyPage->evidence) {
         evidence.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {sentence}});
     }
-    if (!evidence.blocks.empty()) {
-        document.sections.push_back(std::move(evidence));
-    }
+    addSection(document.blocks, evidence);
     return document;
 }
 

@@ -20,19 +20,17 @@ void addTextSection(Document& sheet, const char* title, const std::vector<std::s
             section.blocks.emplace_back(Paragraph{Kind::plain, {verbatim(text)}});
         }
     }
-    if (!section.blocks.empty()) {
-        sheet.sections.push_back(std::move(section));
-    }
+    addSection(sheet.blocks, section);
 }
 
 /// Builds a sheet with the lesson's introduction, one section per step, to which \p complete appends blocks, and
 /// further reading.
 Document sheetOf(const Lesson& lesson, const std::string& language,
-                 const std::function<void(const LessonStep&, std::vector<Block>&)>& complete)
+                 const std::function<void(const LessonStep&, Blocks&)>& complete)
 {
     Document sheet;
     sheet.title = lesson.title;
-    sheet.question = verbatim(lesson.summary.at(language));
+    addParagraph(sheet.blocks, Kind::question, {verbatim(lesson.summary.at(language))});
     sheet.scenario = lesson.steps.front().scenario;
     addTextSection(sheet, GOSSIP_TEXT("Key concepts"), {lesson.concepts.at(language)});
     addTextSection(sheet, GOSSIP_TEXT("Experimental setup"), {lesson.setup.at(language)});
@@ -44,15 +42,13 @@ Document sheetOf(const Lesson& lesson, const std::string& language,
             {Paragraph{Kind::plain,
                        {verbatim(step.scenario.description.at(language)), verbatim(step.question.at(language))}}}};
         complete(step, section.blocks);
-        sheet.sections.push_back(std::move(section));
+        addSection(sheet.blocks, section);
     }
-    if (!lesson.reading.empty()) {
-        sheet.sections.push_back({{GOSSIP_TEXT("Further reading"), {}}, {}});
-    }
+    Section reading{{GOSSIP_TEXT("Further reading"), {}}, {}};
     for (const FurtherReading& each : lesson.reading) {
-        sheet.sections.back().blocks.emplace_back(
-            Paragraph{Kind::listItem, {verbatim(each.title + ". " + each.address)}});
+        addParagraph(reading.blocks, Kind::listItem, {verbatim(each.title + ". " + each.address)});
     }
+    addSection(sheet.blocks, reading);
     return sheet;
 }
 
@@ -85,7 +81,7 @@ Table measuredTable(const LessonStep& step, const std::vector<LessonMetrics>& se
 Document worksheetOf(const Lesson& lesson, const std::string& language)
 {
     const Paragraph emptyLine = ruledLine("\u3000");
-    Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, std::vector<Block>& blocks) {
+    Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, Blocks& blocks) {
         if (!step.hasAnswer()) {
             blocks.insert(blocks.end(), {ruledLine(GOSSIP_TEXT("What you tried")), emptyLine, emptyLine,
                                          ruledLine(GOSSIP_TEXT("What you found")), emptyLine, emptyLine});
@@ -107,7 +103,7 @@ Document worksheetOf(const Lesson& lesson, const std::string& language)
 Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::string& language)
 {
     LessonMetrics observed;
-    Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, std::vector<Block>& blocks) {
+    Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, Blocks& blocks) {
         if (!step.hasAnswer()) {
             blocks.emplace_back(Paragraph{
                 Kind::note, {{GOSSIP_TEXT("Open question: the result depends on what the student tries."), {}}}});

@@ -24,6 +24,11 @@ QString engineText(const gossip::Error& error)
     return engineText(error.message);
 }
 
+LocalizedText literalText(const QString& text)
+{
+    return text.isEmpty() ? LocalizedText() : LocalizedText{"%1", {text.toStdString()}};
+}
+
 QString withLocalPercentSigns(const QString& text)
 {
     return QLocale().language() == QLocale::Japanese ? withJapanesePercentSigns(text) : text;

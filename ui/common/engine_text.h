@@ -16,6 +16,9 @@ QString engineText(const std::string& text);
 QString engineText(const gossip::LocalizedText& message);
 QString engineText(const gossip::Error& error);
 
+/// Wraps text that is already in the window's language for use in a block or figure.
+LocalizedText literalText(const QString& text);
+
 /// Spaces the percent signs as the window's language does: "55.2 %" in English, "55.2%" in Japanese.
 QString withLocalPercentSigns(const QString& text);
 

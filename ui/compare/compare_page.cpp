@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_page.h"
 
+#include "engine/report/comparison_report.h"
+#include "engine/run/scenario/parser.h"
+#include "ui/common/block_view.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/save_dialog.h"
@@ -8,8 +12,8 @@
 #include "ui/common/theme/theme.h"
 #include "ui/compare/compare_controls.h"
 #include "ui/compare/compare_session.h"
-#include "ui/compare/comparison_view.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QBoxLayout>
 #include <QDir>
@@ -17,6 +21,7 @@
 #include <QPushButton>
 
 #include <cmath>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -41,7 +46,7 @@ ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget
       m_activity(makeRoleLabel(QString(), nullptr)),
       m_export(new QPushButton(tr("Export…"))),
       m_hint(makeRoleLabel(QStringLiteral("muted"), nullptr)),
-      m_view(new ComparisonView)
+      m_view(new BlockView(BlockView::Style::page))
 {
     m_origin->setTextFormat(Qt::PlainText);
     m_hint->setText(tr("Choose on the left what to vary, and press Start to see which variant does best."));
@@ -131,6 +136,29 @@ void ComparePage::showOrigin()
     m_origin->setToolTip(tr("Comparisons use the Lab's settings and scheduled faults, and run in simulated time."));
 }
 
+/// If the result is based on the Lab's example, its subtitle names the settings that were changed for all variants.
+void ComparePage::showResult(const ComparisonResult& result)
+{
+    const Scenario& scenario = result.plan.firstScenario;
+    const Scenario& experiment = m_lab.experiment();
+    QStringList conditions = {titleWithDataNote(scenario)};
+    if (result.plan.protocols.size() == 1) {
+        conditions << protocolText(scenario.protocol.id);
+    }
+    if (const Result<Scenario> common = parseScenario(result.plan.scenario);
+        common && common->name == experiment.name) {
+        std::vector<std::string> namedElsewhere = result.plan.keys;
+        namedElsewhere.insert(namedElsewhere.end(), {"protocol.id", "clock"});
+        conditions << RunTexts::settingDifferences(*common, experiment, namedElsewhere);
+    }
+    conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
+               << tr("Seeds: %1").arg(result.plan.seeds.size());
+    report::Blocks blocks = report::comparisonOverview(result);
+    const LocalizedText subtitle = literalText(conditions.join(QStringLiteral(" · ")));
+    blocks.insert(blocks.begin() + 1, report::Paragraph{report::Paragraph::Kind::note, {subtitle}});
+    m_view->setBlocks(std::move(blocks));
+}
+
 void ComparePage::refresh()
 {
     const ExperimentController& experiment = m_session.experiment();
@@ -147,7 +175,7 @@ void ComparePage::refresh()
     m_progress->setValue(isRunning ? int(experiment.progress().fraction * kCompareProgressSteps) : 0);
 
     if (m_session.result() && m_session.result() != m_shown) {
-        m_view->setResult(*m_session.result(), m_lab.experiment());
+        showResult(*m_session.result());
     }
     m_shown = m_session.result();
     m_hint->setVisible(!m_shown);

@@ -15,9 +15,9 @@ struct ComparisonResult;
 
 namespace gossip::ui {
 
+class BlockView;
 class CompareControls;
 class CompareSession;
-class ComparisonView;
 class LabSession;
 
 /// The Compare page: one form, one chart and one table. Errors are reported by CompareSession::failed().
@@ -34,6 +34,7 @@ private:
     QLayout* makeBar();
     [[nodiscard]] QString activityText() const;
     void showOrigin();
+    void showResult(const ComparisonResult& result);
     void refresh();
 
     CompareSession& m_session;
@@ -47,7 +48,7 @@ private:
     QLabel* m_activity;
     QPushButton* m_export;
     QLabel* m_hint;
-    ComparisonView* m_view;
+    BlockView* m_view;
     std::shared_ptr<const ComparisonResult> m_shown;
 };
 

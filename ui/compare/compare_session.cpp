@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_session.h"
 
-#include "datasets/catalog/catalog.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/recent_files.h"
+#include "ui/common/report_dialog.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/report/report_file.h"
 
@@ -38,18 +38,13 @@ Result<void> writeComparisonFile(const ComparisonResult& result, const std::stri
         return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
                      {path.toStdString(), ".pdf, .csv, .xlsx, .png, .svg"});
     }
-    report::Options options;
-    options.isSynthetic = datasets::isSynthetic;
-    options.datasetLabel = datasets::labelOf;
-    options.areBuiltInClasses = datasets::areBuiltInClasses;
-    Result<report::Document> document = report::buildReport(folder, options);
+    Result<report::Document> document = report::buildReport(folder, windowReportOptions());
     GOSSIP_TRY(document);
     if (!isChart) {
         return writeReport(*document, path.toStdString(), language);
     }
     // An image has the report's caption, but only the chart that the page shows.
-    const report::FigureRow chart{.figures = {report::armFigures(result).front()}};
-    document->sections = {report::Section{.title = {}, .blocks = {chart}}};
+    document->blocks = report::comparisonOverview(result);
     return writeCharts(*document, path.toStdString(), language);
 }
 

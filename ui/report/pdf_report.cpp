@@ -16,8 +16,8 @@
 #include <QPdfWriter>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
-#include <type_traits>
 #include <utility>
 
 namespace gossip::ui {
@@ -43,8 +43,11 @@ bool belongTogether(const rep::Block& block, const rep::Block& next)
         const auto* text = std::get_if<rep::Paragraph>(&each);
         return text != nullptr ? std::optional(text->kind) : std::nullopt;
     };
-    return (kindOf(block) && kindOf(block) != rep::Paragraph::Kind::listItem) ||
-           (!kindOf(block) && kindOf(next) == rep::Paragraph::Kind::note);
+    using Kind = rep::Paragraph::Kind;
+    if (!kindOf(block)) {
+        return kindOf(next) == Kind::note;
+    }
+    return kindOf(block) != Kind::listItem && kindOf(block) != Kind::warning && kindOf(next) != Kind::heading;
 }
 
 /// Converts a document into layout items.
@@ -60,16 +63,12 @@ public:
         if (m_document.studyPage) {
             addStudyPage(*m_document.studyPage);
         } else {
-            addSummary();
+            addTitle();
         }
-        for (const rep::Section& section : m_document.sections) {
-            addText(m_language.text(section.title), {.size = 14.0, .isBold = true, .leading = 1.3}, 24.0, true);
-            m_items.back().bookmark = m_language.text(section.title);
-            for (std::size_t i = 0; i < section.blocks.size(); ++i) {
-                std::visit([this](const auto& each) { add(each); }, section.blocks[i]);
-                m_items.back().keepWithNext =
-                    i + 1 < section.blocks.size() && belongTogether(section.blocks[i], section.blocks[i + 1]);
-            }
+        const rep::Blocks& blocks = m_document.blocks;
+        for (std::size_t i = 0; i < blocks.size(); ++i) {
+            std::visit([this](const auto& each) { add(each); }, blocks[i]);
+            m_items.back().keepWithNext = i + 1 < blocks.size() && belongTogether(blocks[i], blocks[i + 1]);
         }
         return std::move(m_items);
     }
@@ -88,9 +87,8 @@ private:
         if (!page.status.text.empty()) {
             addText(m_language.text(page.status), {.color = QStringLiteral("slowText")}, 5.0);
         }
-        for (LayoutItem& item : layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language)) {
-            m_items.push_back(std::move(item));
-        }
+        std::ranges::move(layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language),
+                          std::back_inserter(m_items));
         if (!page.nextStep.text.empty()) {
             const LocalizedText heading{QT_TRANSLATE_NOOP("engine", "Next step."), {}};
             addFramed(m_language.text(std::vector{heading, page.nextStep}),
@@ -106,27 +104,26 @@ private:
         m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, PainterCanvas&) {}});
     }
 
-    void addSummary()
+    void addTitle()
     {
         addText(m_language.text(m_document.kind), {.size = 9.5, .color = QStringLiteral("muted")}, 0.0, true);
         addText(m_language.text(m_document.title), {.size = 23.0, .isBold = true, .leading = 1.25}, 5.0, true);
         addText(m_language.text(m_document.conditions), {.size = 8.5, .color = QStringLiteral("muted")}, 8.0);
-        if (!m_document.warnings.empty()) {
-            add(rep::Paragraph{rep::Paragraph::Kind::warning, m_document.warnings});
+    }
+
+    void addHeadline(const std::vector<LocalizedText>& sentences)
+    {
+        addText(m_language.text(sentences.front()), {.size = 13.0, .isBold = true, .leading = 1.45, .isBalanced = true},
+                7.0);
+        if (sentences.size() > 1) {
+            addText(m_language.text(std::vector(sentences.begin() + 1, sentences.end())), {.size = 10.0}, 7.0);
         }
-        addText(m_language.text(m_document.question),
-                {.size = 12.0, .color = QStringLiteral("primary"), .isBalanced = true}, 18.0, true);
-        if (!m_document.answer.empty()) {
-            addText(m_language.text(m_document.answer.front()),
-                    {.size = 13.0, .isBold = true, .leading = 1.45, .isBalanced = true}, 7.0);
-            const std::vector<gossip::LocalizedText> rest(m_document.answer.begin() + 1, m_document.answer.end());
-            if (!rest.empty()) {
-                addText(m_language.text(rest), {.size = 10.0}, 7.0);
-            }
-        }
-        addKeyMetrics();
-        if (const QString background = m_language.text(m_document.background); !background.isEmpty()) {
-            addText(background, {.size = 9.0, .color = QStringLiteral("muted")}, 12.0);
+    }
+
+    void add(const rep::Description& description)
+    {
+        if (const QString text = m_language.text(description.text); !text.isEmpty()) {
+            addText(text, {.size = 9.0, .color = QStringLiteral("muted")}, 12.0);
         }
     }
 
@@ -142,17 +139,16 @@ private:
                            }});
     }
 
-    /// Adds the key metrics side by side.
-    void addKeyMetrics()
+    void add(const rep::MetricGroup& group)
     {
-        const std::size_t count = m_document.keyMetrics.size();
+        const std::size_t count = group.items.size();
         if (count == 0) {
             return;
         }
         const double width = kPageContentWidth / double(count);
         std::vector<TextLayout> texts;
         double noteHeight = 0.0;
-        for (const rep::KeyMetric& metric : m_document.keyMetrics) {
+        for (const rep::MetricGroup::Item& metric : group.items) {
             texts.emplace_back(m_language.text(metric.name), width - 14.0,
                                TextLayout::Style{.size = 8.5, .color = QStringLiteral("muted")});
             texts.emplace_back(m_language.text(metric.value), width - 14.0,
@@ -179,11 +175,20 @@ private:
     {
         const QString text = m_language.text(paragraph.sentences);
         switch (paragraph.kind) {
+        case rep::Paragraph::Kind::heading:
+            addText(text, {.size = 14.0, .isBold = true, .leading = 1.3}, 24.0);
+            m_items.back().bookmark = text;
+            return;
+        case rep::Paragraph::Kind::question:
+            return addText(text, {.size = 12.0, .color = QStringLiteral("primary"), .isBalanced = true}, 18.0);
+        case rep::Paragraph::Kind::headline:
+            return addHeadline(paragraph.sentences);
         case rep::Paragraph::Kind::note:
             return addText(text, {.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.45}, 6.0);
         case rep::Paragraph::Kind::listItem:
             return addListItem(paragraph, text);
         case rep::Paragraph::Kind::warning:
+        case rep::Paragraph::Kind::alert:
             return addFramed(text, {.size = 9.5}, QStringLiteral("slow"));
         case rep::Paragraph::Kind::command:
             return addFramed(text, {.size = 8.0, .isMonospace = true}, QStringLiteral("border"));
@@ -234,9 +239,7 @@ private:
         if (!table.title.text.empty()) {
             addText(m_language.text(table.title), {.size = 9.0, .isBold = true}, 16.0, true);
         }
-        for (LayoutItem& item : layoutTable(table, kPageContentWidth, m_language)) {
-            m_items.push_back(std::move(item));
-        }
+        std::ranges::move(layoutTable(table, kPageContentWidth, m_language), std::back_inserter(m_items));
         if (!table.note.text.empty()) {
             m_items.back().keepWithNext = true;
             add(rep::Paragraph{rep::Paragraph::Kind::note, {table.note}});
@@ -276,9 +279,7 @@ private:
     void add(const rep::ImageGrid& images)
     {
         addText(m_language.text(images.title), {.size = 9.0, .isBold = true}, 16.0, true);
-        for (LayoutItem& item : layoutImageGrid(images, kPageContentWidth, m_language)) {
-            m_items.push_back(std::move(item));
-        }
+        std::ranges::move(layoutImageGrid(images, kPageContentWidth, m_language), std::back_inserter(m_items));
     }
 
     void add(const rep::GossipDrawing& drawing) { m_items.push_back(layoutGossipDrawing(drawing, m_language)); }

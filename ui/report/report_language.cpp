@@ -85,7 +85,7 @@ QString ReportLanguage::text(const gossip::report::TextByLanguage& texts) const
 
 QString ReportLanguage::titleOf(const gossip::report::Document& document) const
 {
-    return document.title.empty() ? text(document.question) : text(document.title);
+    return document.title.empty() ? text(report::studyQuestion()) : text(document.title);
 }
 
 QString ReportLanguage::sentenceSeparator() const

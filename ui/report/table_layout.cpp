@@ -87,14 +87,15 @@ struct TableRowLayout {
     double height = 0.0;
 };
 
-TableRowLayout layoutTableRow(const rep::Table& table, const TableColumnLayout& layout, const QStringList& texts,
+TableRowLayout layoutTableRow(const rep::Table& table, const TableColumnLayout& layout,
+                              const std::vector<LocalizedText>& cells, const ReportLanguage& language,
                               const TextLayout::Style& style)
 {
     TableRowLayout row;
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         TextLayout::Style own = style;
         own.alignment = table.columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft;
-        row.cells.emplace_back(texts[int(column)], layout.widths[column], own);
+        row.cells.emplace_back(language.text(cells[column]), layout.widths[column], own);
         row.height = std::max(row.height, row.cells.back().height() + 2.0 * kPadding);
     }
     return row;
@@ -115,12 +116,9 @@ void drawRow(const TableRowLayout& row, const TableColumnLayout& layout, const Q
 std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const ReportLanguage& language)
 {
     const TableColumnLayout layout = layoutTableColumns(table, width, language);
-    QStringList titles;
-    for (const rep::Table::Column& column : table.columns) {
-        titles << language.text(column.title);
-    }
-    const TableRowLayout head = layoutTableRow(
-        table, layout, titles, {.size = kTableHeaderFontSize, .color = QStringLiteral("muted"), .leading = 1.3});
+    const TableRowLayout head =
+        layoutTableRow(table, layout, table.header(), language,
+                       {.size = kTableHeaderFontSize, .color = QStringLiteral("muted"), .leading = 1.3});
     const auto drawHead = [head, layout, width](const QRectF& rect, PainterCanvas& canvas) {
         drawRow(head, layout, rect, true, canvas);
         canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)}, {QStringLiteral("ink"), 0.7});
@@ -128,12 +126,8 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
     std::vector<LayoutItem> items;
     items.push_back({.height = head.height, .gap = 8.0, .keepWithNext = true, .draw = drawHead});
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
-        const rep::Table::Row& each = table.rows[i];
-        QStringList texts;
-        for (const gossip::LocalizedText& cell : each.cells) {
-            texts << language.text(cell);
-        }
-        const TableRowLayout row = layoutTableRow(table, layout, texts, {.size = kTableFontSize, .leading = 1.4});
+        const TableRowLayout row =
+            layoutTableRow(table, layout, table.rows[i].cells, language, {.size = kTableFontSize, .leading = 1.4});
         const auto draw = [row, layout, width](const QRectF& rect, PainterCanvas& canvas) {
             drawRow(row, layout, rect, false, canvas);
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)},

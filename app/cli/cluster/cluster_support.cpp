@@ -5,9 +5,7 @@
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "engine/core/text/format.h"
-#include "engine/run/folder/cluster_result_text.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -51,26 +49,6 @@ std::string pcTable(const ClusterStatus& status)
         problems += problem.str() + "\n";
     }
     return tableText(rows, 3) + problems;
-}
-
-std::string siteTable(const ClusterResult& result)
-{
-    const ClusterResultText description = describeClusterResult(result);
-    std::vector<TableRow> rows;
-    const auto addRow = [&rows](const std::vector<LocalizedText>& cells) {
-        TableRow& row = rows.emplace_back();
-        for (const LocalizedText& cell : cells) {
-            row.push_back(elided(cell.str()));
-        }
-    };
-    addRow(description.header);
-    std::ranges::for_each(description.rows, addRow);
-    std::string text = description.warning ? wrapWithPrefix("Warning: ", description.warning->str()) + "\n" : "";
-    text += description.title.str() + "\n" + tableText(rows);
-    for (const LocalizedText& note : description.notes) {
-        text += wrapWithPrefix("", note.str());
-    }
-    return text;
 }
 
 }  // namespace gossip::cli

@@ -3,7 +3,6 @@
 
 #include "engine/core/result.h"
 #include "engine/remote/node/node_agent.h"
-#include "engine/run/folder/cluster_result.h"
 
 #include <functional>
 #include <string>
@@ -20,8 +19,5 @@ Result<int> withConnectedAgent(const NodeAgentOptions& options,
 
 /// Returns a table of the cluster's PCs, followed by their problems.
 std::string pcTable(const ClusterStatus& status);
-
-/// Returns the result of a run on several PCs: a warning if the model is partial, a row per site, and notes.
-std::string siteTable(const ClusterResult& result);
 
 }  // namespace gossip::cli

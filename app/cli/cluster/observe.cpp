@@ -13,6 +13,7 @@
 #include "datasets/import/import.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/remote/node/node_agent.h"
+#include "engine/report/sites_result.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/folder/summary_writer.h"
 
@@ -81,7 +82,7 @@ Result<int> fetchResult(NodeAgent& agent, const ObserveArguments& arguments)
     const bool hasModel = std::filesystem::exists(folder + "/model.onnx");
     return printOutput(arguments.json
                            ? clusterResultFiles(*result).front().second
-                           : siteTable(*result) +
+                           : blocksText(report::sitesResult(*result)) +
                                  (hasModel ? "The model and this table are in " : "This table is in ") + folder + "\n");
 }
 

@@ -13,6 +13,7 @@
 #include <CLI/CLI.hpp>
 
 #include <filesystem>
+#include <limits>
 #include <memory>
 #include <sstream>
 #include <string>
@@ -126,27 +127,12 @@ Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, cons
 
 std::string comparisonText(const ComparisonResult& result, const std::string& folder)
 {
-    const report::Table table = report::armTable(result);
-    std::vector<TableRow> rows(1);
-    for (const report::Table::Column& column : table.columns) {
-        rows.front().push_back(column.title.str());
-    }
-    for (const report::Table::Row& row : table.rows) {
-        rows.emplace_back();
-        for (const LocalizedText& cell : row.cells) {
-            rows.back().push_back(cell.str());
-        }
-    }
     const Scenario& first = result.plan.firstScenario;
     std::string text =
         paragraphText(titleText(first) + (first.clock == Clock::simulated ? ", simulated time" : ", live clock") +
                       ", seeds: " + std::to_string(result.plan.seeds.size()));
-    text += "\n" + tableText(rows) + paragraphText(table.note.str()) + "\n" + paragraphText(result.verdict.str());
-    for (const ArmResult& arm : result.arms) {
-        for (const LocalizedText& warning : arm.warnings) {
-            text += paragraphText("Warning: " + warning.str());
-        }
-    }
+    // The names of variants stay whole, because they can differ anywhere.
+    text += blocksText(report::comparisonOverview(result), std::numeric_limits<int>::max());
     if (!result.isComplete) {
         text += "To continue: gossiplab-cli compare " + folder + " --resume\n";
     }

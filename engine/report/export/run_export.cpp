@@ -161,7 +161,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         notes.push_back(describeWarning(RunWarning::partialAveraging, {}, file->summary));
     }
     const std::optional<ClusterResult> sites = readClusterResult(folder);
-    if (const auto partial = sites ? describeClusterResult(*sites).warning : std::nullopt) {
+    if (const auto partial = sites ? partialModelWarning(*sites) : std::nullopt) {
         notes.push_back(*partial);
     }
     return notes;

@@ -6,6 +6,7 @@
 #include "engine/core/text/utf8.h"
 #include "engine/experiment/experiment.h"
 #include "engine/report/export/study_sheets.h"
+#include "engine/report/sites_result.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
@@ -131,11 +132,10 @@ void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, 
 }
 
 /// Writes the result of a run on several PCs for readers. The sheet of sites.csv has the same values as numbers.
-void writeClusterResult(lxw_workbook* book, const ClusterResultText& text, lxw_format* heading)
+void writeClusterResult(lxw_workbook* book, const ClusterResult& result, lxw_format* heading)
 {
     constexpr double kWidth = 22.0;
     lxw_worksheet* sheet = workbook_add_worksheet(book, "result");
-    worksheet_set_column(sheet, 0, lxw_col_t(text.header.size() - 1), kWidth, nullptr);
     lxw_row_t row = 0;
     const auto addRow = [&](const std::vector<LocalizedText>& cells, lxw_format* format) {
         for (std::size_t i = 0; i < cells.size(); ++i) {
@@ -143,16 +143,18 @@ void writeClusterResult(lxw_workbook* book, const ClusterResultText& text, lxw_f
         }
         ++row;
     };
-    if (text.warning) {
-        addRow({*text.warning}, heading);
-    }
-    addRow({text.title}, heading);
-    addRow(text.header, heading);
-    for (const std::vector<LocalizedText>& cells : text.rows) {
-        addRow(cells, nullptr);
-    }
-    for (const LocalizedText& note : text.notes) {
-        addRow({note}, nullptr);
+    for (const report::Block& block : report::sitesResult(result)) {
+        if (const auto* paragraph = std::get_if<report::Paragraph>(&block)) {
+            for (const LocalizedText& sentence : paragraph->sentences) {
+                addRow({sentence}, paragraph->kind == report::Paragraph::Kind::plain ? nullptr : heading);
+            }
+        } else if (const auto* table = std::get_if<report::Table>(&block)) {
+            worksheet_set_column(sheet, 0, lxw_col_t(table->columns.size() - 1), kWidth, nullptr);
+            addRow(table->header(), heading);
+            for (const report::Table::Row& each : table->rows) {
+                addRow(each.cells, nullptr);
+            }
+        }
     }
 }
 
@@ -235,7 +237,7 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
         writeStudySheets(book, *study, translate);
     }
     if (const auto sites = study == nullptr ? readClusterResult(tables.front().parent_path().string()) : std::nullopt) {
-        writeClusterResult(book, describeClusterResult(*sites), heading);
+        writeClusterResult(book, *sites, heading);
     }
     const bool isRun = study == nullptr && tables.front().stem() == "metrics";
     lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;

@@ -9,22 +9,13 @@
 #include <string>
 #include <vector>
 
-/// The wording of a result on several PCs, which the command line, the window and the report share.
+/// The sentences that accompany a model from several PCs wherever it is used.
 namespace gossip {
-
-/// A ClusterResult as people read it.
-struct ClusterResultText {
-    std::optional<LocalizedText> warning;  ///< Set if the model is partial. It is shown first, and prominently.
-    LocalizedText title;
-    std::vector<LocalizedText> header;
-    std::vector<std::vector<LocalizedText>> rows;  ///< One per entry of siteMetrics(), each as long as `header`.
-    std::vector<LocalizedText> notes;              ///< What was tested, and which sites and classes were not.
-};
-
-ClusterResultText describeClusterResult(const ClusterResult& result);
 
 /// Returns the warning for a model whose final averaging lacked \p missingSites, or nullopt if there are none.
 std::optional<LocalizedText> partialModelWarning(const std::vector<std::string>& missingSites);
+/// Returns the same warning for a result, which also knows whether the missing sites have tested the model.
+std::optional<LocalizedText> partialModelWarning(const ClusterResult& result);
 
 /// Returns the note that must precede the test results of a run on each site's own data, because the summary, the
 /// metrics and the inspection of such a run cover only one PC's test data. Returns nullopt for other runs.

@@ -425,7 +425,7 @@ void TestCli::terminalSummaryAndCsvAgree()
                                 .arg(errors[QStringLiteral("of")].toInt());
         QVERIFY2(out.contains(row), qPrintable(row + u'\n' + out));
     }
-    QVERIFY2(!out.contains(QStringLiteral("precision")), qPrintable(out));  // No table counts them by another rule.
+    QVERIFY2(!out.contains(QStringLiteral("Precision")), qPrintable(out));  // No table counts them by another rule.
 }
 
 void TestCli::aRunReportsTheAccuracyLimitOfOneSite()

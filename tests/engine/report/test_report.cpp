@@ -2,6 +2,7 @@
 #include "engine/experiment/comparison/comparison_result.h"
 #include "engine/report/report.h"
 #include "engine/run/scenario/key_labels.h"
+#include "tests/support/report_blocks.h"
 #include "tests/support/report_folders.h"
 
 #include <QDir>
@@ -25,37 +26,15 @@ report::Document read(const std::string& folder, const report::Options& options 
     return std::move(*document);
 }
 
-const report::Section* find(const report::Document& document, const char* title)
-{
-    const auto found = std::find_if(document.sections.begin(), document.sections.end(),
-                                    [title](const report::Section& section) { return section.title.text == title; });
-    return found != document.sections.end() ? &*found : nullptr;
-}
-
-template <class Block>
-const Block* first(const report::Section* section)
-{
-    if (section != nullptr) {
-        for (const report::Block& block : section->blocks) {
-            if (const auto* found = std::get_if<Block>(&block)) {
-                return found;
-            }
-        }
-    }
-    return nullptr;
-}
-
 /// Returns true if every table cell belongs to a column.
 bool isWhole(const report::Document& document)
 {
     bool isWhole = true;
-    for (const report::Section& section : document.sections) {
-        for (const report::Block& block : section.blocks) {
-            if (const auto* table = std::get_if<report::Table>(&block)) {
-                isWhole = isWhole && std::all_of(table->rows.begin(), table->rows.end(), [table](const auto& row) {
-                              return row.cells.size() == table->columns.size();
-                          });
-            }
+    for (const report::Block& block : document.blocks) {
+        if (const auto* table = std::get_if<report::Table>(&block)) {
+            isWhole = isWhole && std::all_of(table->rows.begin(), table->rows.end(), [table](const auto& row) {
+                          return row.cells.size() == table->columns.size();
+                      });
         }
     }
     return isWhole;
@@ -81,29 +60,25 @@ QStringList textsOf(const report::Document& document)
             texts << QString::fromStdString(text.str());
         }
     };
-    add({document.question});
-    add(document.answer);
-    for (const report::KeyMetric& metric : document.keyMetrics) {
+    for (const report::MetricGroup::Item& metric : keyMetricsOf(document)) {
         add({metric.name, metric.value, metric.note});
     }
-    for (const report::Section& section : document.sections) {
-        for (const report::Block& block : section.blocks) {
-            if (const auto* paragraph = std::get_if<report::Paragraph>(&block);
-                paragraph != nullptr && paragraph->kind != report::Paragraph::Kind::command) {
-                add(paragraph->sentences);
-            } else if (const auto* table = std::get_if<report::Table>(&block)) {
-                for (const report::Table::Column& column : table->columns) {
-                    add({column.title});
-                }
-                for (const report::Table::Row& row : table->rows) {
-                    add(row.cells);
-                }
-            } else if (const auto* row = std::get_if<report::FigureRow>(&block)) {
-                for (const report::Figure& figure : row->figures) {
-                    if (const auto* lines = std::get_if<report::LineFigure>(&figure);
-                        lines != nullptr && lines->targetLine) {
-                        add({lines->targetLine->name});
-                    }
+    for (const report::Block& block : document.blocks) {
+        if (const auto* paragraph = std::get_if<report::Paragraph>(&block);
+            paragraph != nullptr && paragraph->kind != report::Paragraph::Kind::command) {
+            add(paragraph->sentences);
+        } else if (const auto* table = std::get_if<report::Table>(&block)) {
+            for (const report::Table::Column& column : table->columns) {
+                add({column.title});
+            }
+            for (const report::Table::Row& row : table->rows) {
+                add(row.cells);
+            }
+        } else if (const auto* row = std::get_if<report::FigureRow>(&block)) {
+            for (const report::Figure& figure : row->figures) {
+                if (const auto* lines = std::get_if<report::LineFigure>(&figure);
+                    lines != nullptr && lines->targetLine) {
+                    add({lines->targetLine->name});
                 }
             }
         }
@@ -150,26 +125,26 @@ void TestReport::aRunBecomesADocument()
     const QTemporaryDir dir;
     const report::Document document = read(runIn(dir, crashing()));
     QCOMPARE(document.title.at("ja"), std::string("1台が故障"));
-    QVERIFY(document.warnings.empty());
-    QVERIFY(!document.answer.empty());
-    QCOMPARE(document.keyMetrics.size(), std::size_t(3));
+    QVERIFY(warningsOf(document).empty());
+    QVERIFY(!answerOf(document).empty());
+    QCOMPARE(keyMetricsOf(document).size(), std::size_t(3));
     QCOMPARE(document.date.size(), std::size_t(10));
-    QVERIFY(document.answer.size() <= 3);
+    QVERIFY(answerOf(document).size() <= 3);
 
-    const auto* faults = first<report::Table>(find(document, "Impact of faults"));
+    const auto* faults = firstBlock<report::Table>(sectionOf(document, "Impact of faults"));
     QVERIFY(faults != nullptr);
     QCOMPARE(faults->rows.size(), std::size_t(1));
     QCOMPARE(faults->rows[0].cells[0].str(), std::string("Down: 1"));
     QCOMPARE(faults->rows[0].cells[5].str(), std::string("did not wait"));
 
-    const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
+    const auto* exchanges = firstBlock<report::FigureRow>(sectionOf(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(std::get<report::HeatMap>(exchanges->figures[0]).cells.size(), std::size_t(4));
     for (const char* title : {"Time, traffic and accuracy", "Error analysis", "Setup", "Limitations"}) {
-        QVERIFY2(find(document, title) != nullptr, title);
+        QVERIFY2(!sectionOf(document, title).empty(), title);
     }
     QVERIFY(isWhole(document));
-    const auto* made = first<report::Table>(find(document, "Setup"));
+    const auto* made = firstBlock<report::Table>(sectionOf(document, "Setup"));
     QCOMPARE(valueOf(made, "dataset.partition.kind"), std::string("IID (uniform)"));
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("30 %"));
 }
@@ -180,9 +155,9 @@ void TestReport::anInterruptedRunGetsAWarning()
     const std::string folder = runIn(dir, crashing());
     QVERIFY(QFile::remove(QString::fromStdString(folder + "/summary.json")));
     const report::Document document = read(folder);
-    QCOMPARE(document.warnings.size(), std::size_t(1));
-    QVERIFY(document.warnings[0].str().find("was interrupted") != std::string::npos);
-    QVERIFY(!document.answer.empty());
+    QCOMPARE(warningsOf(document).size(), std::size_t(1));
+    QVERIFY(warningsOf(document)[0].str().find("was interrupted") != std::string::npos);
+    QVERIFY(!answerOf(document).empty());
 }
 
 void TestReport::aModelThatHasNotLearnedIsNamedFirst()
@@ -191,17 +166,17 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     const QTemporaryDir dir;
     const Scenario idle = scenarioFrom(toJson(crashing()), {"training.learning_rate=1e-9", "evaluation.goal=0.01"});
     const report::Document document = read(runIn(dir, idle));
-    QVERIFY(document.warnings.at(0).str().starts_with("The model has not learned: "));
-    QVERIFY(document.answer.at(0).str().starts_with("The model is not fit for use"));
-    QVERIFY(std::ranges::none_of(document.answer, [](const LocalizedText& sentence) {
+    QVERIFY(warningsOf(document).at(0).str().starts_with("The model has not learned: "));
+    QVERIFY(answerOf(document).at(0).str().starts_with("The model is not fit for use"));
+    QVERIFY(std::ranges::none_of(answerOf(document), [](const LocalizedText& sentence) {
         return sentence.str().find("was reached") != std::string::npos;
     }));
-    QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not learned"));
+    QCOMPARE(keyMetricsOf(document).at(0).value.str(), std::string("not learned"));
 
     const std::string comparison =
         protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1},
                             scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}));
-    const std::vector<LocalizedText> warnings = read(comparison).warnings;
+    const std::vector<LocalizedText> warnings = warningsOf(read(comparison));
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
     QVERIFY(warnings[0].str().ends_with("failed to learn in 1 of 1 runs."));
@@ -209,7 +184,7 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     // Each protocol has its own learning rate, and none is given for all.
     const report::Document compared = read(comparison);
     std::vector<std::string> rates;
-    for (const report::Table::Row& row : first<report::Table>(find(compared, "Setup"))->rows) {
+    for (const report::Table::Row& row : firstBlock<report::Table>(sectionOf(compared, "Setup"))->rows) {
         if (row.cells.back().str() == "training.learning_rate") {
             rates.push_back(row.cells[0].str() + " " + row.cells[1].str());
         }
@@ -224,7 +199,7 @@ void TestReport::pricesAreNeverInvented()
     Scenario scenario = crashing();
     scenario.dataset.import.goodClass = stripes()->classNames.front();
     const std::string folder = runIn(dir, scenario);
-    QVERIFY(find(read(folder), "Estimated cost") == nullptr);
+    QVERIFY(sectionOf(read(folder), "Estimated cost").empty());
     report::Options options;
     options.line = {.missPrice = 5000.0, .falseAlarmPrice = 50.0};
     QCOMPARE(textsOf(read(folder, options)).filter(QStringLiteral("5,000 yen per missed defect")).size(), 1);
@@ -243,8 +218,8 @@ void TestReport::aFaultInjectedByHandIsReported()
     run->post(crash);
     run->wait();
     const report::Document document = read(folder);
-    QVERIFY(document.question.str().ends_with("when workers or links fail?"));
-    QCOMPARE(first<report::Table>(find(document, "Impact of faults"))->rows.size(), std::size_t(1));
+    QVERIFY(sentencesOf(document.blocks, ParagraphKind::question).at(0).str().ends_with("when workers or links fail?"));
+    QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Impact of faults"))->rows.size(), std::size_t(1));
     QCOMPARE(textsOf(document).filter(QStringLiteral("without any faults or changes that were added")).size(), 1);
 }
 
@@ -255,10 +230,10 @@ void TestReport::averagingHasNoAccuracy()
         dir,
         scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated", "stop": {"steps": 400},
                               "protocol": {"id": "gosgd", "probability": 0.5}, "dataset": {"id": "stripes"}})")));
-    QVERIFY(!document.answer.empty());
-    QVERIFY2(document.answer[0].str().find("The final consensus distance is ") != std::string::npos,
-             document.answer[0].str().c_str());
-    QVERIFY(find(document, "Error analysis") == nullptr);
+    QVERIFY(!answerOf(document).empty());
+    QVERIFY2(answerOf(document)[0].str().find("The final consensus distance is ") != std::string::npos,
+             answerOf(document)[0].str().c_str());
+    QVERIFY(sectionOf(document, "Error analysis").empty());
 }
 
 void TestReport::aComparisonIsReadBack()
@@ -271,12 +246,12 @@ void TestReport::aComparisonIsReadBack()
     QCOMPARE(QByteArray::fromStdString(comparisonCsv(result)), contentOf(folder + "/comparison.csv"));
 
     const report::Document document = read(folder);
-    QVERIFY(document.warnings.empty());
+    QVERIFY(warningsOf(document).empty());
     QCOMPARE(document.kind.str(), std::string("Comparison of 2 variants"));
-    QCOMPARE(document.answer.size(), std::size_t(1));
-    QVERIFY(document.answer[0].str().ends_with("a winner needs at least three seeds."));
-    QCOMPARE(first<report::Table>(find(document, "Results"))->rows.size(), std::size_t(2));
-    const auto* exchanges = first<report::FigureRow>(find(document, "Messages between workers"));
+    QCOMPARE(answerOf(document).size(), std::size_t(1));
+    QVERIFY(answerOf(document)[0].str().ends_with("a winner needs at least three seeds."));
+    QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Results"))->rows.size(), std::size_t(2));
+    const auto* exchanges = firstBlock<report::FigureRow>(sectionOf(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(exchanges->figures.size(), std::size_t(2));
 }
@@ -293,7 +268,7 @@ void TestReport::damagedComparisonsAreReadAsFarAsTheyGo()
     const Result<ExperimentOutcome> there = readExperimentFolder(folder);
     QVERIFY(there);
     QCOMPARE(comparisonResult(*there, folder).arms.at(0).runs, 2);
-    QVERIFY(!read(folder).answer.empty());
+    QVERIFY(!answerOf(read(folder)).empty());
 }
 
 void TestReport::twoVariedKeysGiveAHeatMap()
@@ -303,8 +278,8 @@ void TestReport::twoVariedKeysGiveAHeatMap()
     const report::Document document = read(folder);
     QCOMPARE(document.kind.str(), std::string("Comparison of 4 variants"));
 
-    const report::Section* settings = find(document, "Results");
-    const auto* figures = first<report::FigureRow>(settings);
+    const BlockSpan settings = sectionOf(document, "Results");
+    const auto* figures = firstBlock<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     const auto& map = std::get<report::HeatMap>(figures->figures.at(0));
     QCOMPARE(map.columnNames.at(1).str(), std::string("100 %"));
@@ -315,7 +290,7 @@ void TestReport::twoVariedKeysGiveAHeatMap()
         }
     }
     QCOMPARE(best, 0);  // Two seeds support no winner.
-    const auto* table = first<report::Table>(settings);
+    const auto* table = firstBlock<report::Table>(settings);
     QCOMPARE(table->rows.size(), std::size_t(4));
     QVERIFY(isWhole(document));
 
@@ -337,8 +312,8 @@ void TestReport::anInterruptedComparisonGetsAWarning()
     QCOMPARE(names.size(), 8);
     QVERIFY(QFile::remove(runs.filePath(names.front() + QStringLiteral("/summary.json"))));
     const report::Document document = read(folder);
-    QVERIFY(document.warnings.at(0).str().starts_with("This comparison is incomplete"));
-    QVERIFY(document.answer.at(0).str().find("7 of 8") != std::string::npos);
+    QVERIFY(warningsOf(document).at(0).str().starts_with("This comparison is incomplete"));
+    QVERIFY(answerOf(document).at(0).str().find("7 of 8") != std::string::npos);
     for (const QString& name : names) {
         QFile::remove(runs.filePath(name + QStringLiteral("/summary.json")));
     }
@@ -370,8 +345,8 @@ void TestReport::theNumberOfVariedKeysDecidesTheChart()
     QFETCH(bool, isMap);
     const QTemporaryDir dir;
     const report::Document document = read(comparisonIn(dir, easyComparison(rest.toStdString())));
-    const report::Section* settings = find(document, "Results");
-    const auto* figures = first<report::FigureRow>(settings);
+    const BlockSpan settings = sectionOf(document, "Results");
+    const auto* figures = firstBlock<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     QCOMPARE(std::holds_alternative<report::HeatMap>(figures->figures.at(0)), isMap);
     QVERIFY(isWhole(document));
@@ -382,10 +357,10 @@ void TestReport::anUnreachedTargetIsReported()
     const QTemporaryDir dir;
     const report::Document document =
         read(comparisonIn(dir, smallComparison(R"("vary": {"stop.steps": [8, 16], "network.loss": [0, 0.5]})")));
-    const report::Section* settings = find(document, "Results");
-    const auto& map = std::get<report::HeatMap>(first<report::FigureRow>(settings)->figures.at(0));
+    const BlockSpan settings = sectionOf(document, "Results");
+    const auto& map = std::get<report::HeatMap>(firstBlock<report::FigureRow>(settings)->figures.at(0));
     QCOMPARE(map.title.str(), std::string("Accuracy"));
-    QCOMPARE(first<report::Table>(settings)->rows.at(0).cells.back().str(), std::string("not reached"));
+    QCOMPARE(firstBlock<report::Table>(settings)->rows.at(0).cells.back().str(), std::string("not reached"));
 }
 
 void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
@@ -393,7 +368,7 @@ void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
     const report::Document without = read(folder);
-    QVERIFY(first<report::ImageGrid>(find(without, "Error analysis")) == nullptr);
+    QVERIFY(firstBlock<report::ImageGrid>(sectionOf(without, "Error analysis")) == nullptr);
     Dataset mislabeled = *stripes();  // Makes sure that even a perfect model has mistakes to show.
     for (std::uint16_t& label : mislabeled.test.labels) {
         label = std::uint16_t((label + 1U) % mislabeled.classNames.size());
@@ -405,7 +380,7 @@ void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
     QVERIFY(!wrong->images.empty());
     QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
     const report::Document with = read(folder, options);
-    QVERIFY(first<report::ImageGrid>(find(with, "Error analysis")) != nullptr);
+    QVERIFY(firstBlock<report::ImageGrid>(sectionOf(with, "Error analysis")) != nullptr);
 }
 
 void TestReport::misclassifiedImagesNeedTheSplitOfTheRun()
@@ -453,7 +428,7 @@ void TestReport::withoutATargetNoneIsMentioned()
         const QStringList texts = textsOf(document);
         QCOMPARE(texts.filter(mention).join(u'\n'), QString());
         QVERIFY2(!texts.filter(QLatin1String(answer)).isEmpty(), answer);
-        QVERIFY(!document.keyMetrics.empty() || experimentKindOf(folder));
+        QVERIFY(!keyMetricsOf(document).empty() || experimentKindOf(folder));
         QVERIFY(isWhole(document));
     }
 }

@@ -3,7 +3,7 @@
 #include "engine/learning/scores/class_scores.h"
 #include "engine/report/findings.h"
 #include "engine/report/report_format.h"
-#include "engine/report/run_page.h"
+#include "engine/report/run_result.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/scenario/parser.h"
 
@@ -29,13 +29,15 @@ bool containsText(const LocalizedText& message, const char* part)
     return QString::fromStdString(message.str()).contains(QString::fromUtf8(part));
 }
 
-/// Returns the value and the note of a figure, or an empty string if the page has none of that name.
-std::string figureOf(const RunPage& page, const std::string& name)
+/// Returns the value and the note of a metric, or an empty string if there is none of that name.
+std::string figureOf(const Blocks& blocks, const std::string& name)
 {
-    for (const auto& figures : {page.keyFigures, page.errorFigures, page.otherFigures}) {
-        for (const KeyMetric& figure : figures) {
-            if (figure.name.str() == name) {
-                return figure.value.str() + "|" + figure.note.str();
+    for (const Block& block : blocks) {
+        if (const auto* group = std::get_if<MetricGroup>(&block)) {
+            for (const MetricGroup::Item& metric : group->items) {
+                if (metric.name.str() == name) {
+                    return metric.value.str() + "|" + metric.note.str();
+                }
             }
         }
     }
@@ -61,16 +63,16 @@ private Q_SLOTS:
 void TestReportFindings::thePageSaysWhetherTheTargetWasReached()
 {
     Summary summary;
-    QCOMPARE(runPage({}, summary).headline.str(), std::string("The run has no test result."));
+    QCOMPARE(runHeadline({}, summary).str(), std::string("The run has no test result."));
     summary.final.metrics.testAccuracy = 0.85;
     summary.final.metrics.workerAccuracyMin = 0.6;
     summary.target = 0.8;
-    QCOMPARE(runPage({}, summary).headline.str(),
+    QCOMPARE(runHeadline({}, summary).str(),
              std::string("The mean accuracy of the workers' own models is 85.0 % (lowest: 60.0 %)."));
-    QCOMPARE(figureOf(runPage({}, summary), "Time to 80 %"), std::string("not reached|"));
+    QCOMPARE(figureOf(runMetrics({}, summary), "Time to 80 %"), std::string("not reached|"));
     summary.timeToTargetS = 2.5;
     summary.bytesToTarget = 3'000'000;
-    QCOMPARE(figureOf(runPage({}, summary), "Time to 80 %"), std::string("2.50 s|after 3.0 MB sent"));
+    QCOMPARE(figureOf(runMetrics({}, summary), "Time to 80 %"), std::string("2.50 s|after 3.0 MB sent"));
 }
 
 void TestReportFindings::thePageKeepsTheFinalAveragingApart()
@@ -78,7 +80,7 @@ void TestReportFindings::thePageKeepsTheFinalAveragingApart()
     Summary summary;
     summary.final.metrics.bytesSent = 21'500'000;
     summary.finalAveraging = {1.0, 3'300'000};
-    const RunPage page = runPage({}, summary);
+    const Blocks page = runMetrics({}, summary);
     QCOMPARE(figureOf(page, "Data sent"), std::string("21.5 MB|"));
     QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
 }
@@ -90,15 +92,16 @@ void TestReportFindings::thePageCountsErrorsAtTheThreshold()
     summary.classes[0].localRecall = 0.9;
     summary.classes[1].localRecall = 0.6;
     summary.final.metrics.testAccuracy = 0.81;
-    QCOMPARE(figureOf(runPage({}, summary), "Worst class"), std::string("60.0 %|recall of “dent” in the local models"));
-    QVERIFY(runPage({}, summary).needsClassTable);
+    QCOMPARE(figureOf(runMetrics({}, summary), "Worst class"),
+             std::string("60.0 %|recall of “dent” in the local models"));
+    QVERIFY(needsClassTable(summary, {}));
 
     const Inspection inspection{"good", {40, 100}, {}, {{0.2, {}, {4, 2}}, {0.5, {}, {11, 0}}}, 0};
-    const RunPage page = runPage({}, summary, inspection);
+    const Blocks page = runMetrics({}, summary, inspection);
     QVERIFY(figureOf(page, "Missed defects").starts_with("4 of 40 "));
     QVERIFY(figureOf(page, "False alarms").starts_with("2 of 100 "));
     QCOMPARE(figureOf(page, "Worst class"), std::string());  // It would count the same errors by another rule.
-    QVERIFY(!page.needsClassTable);
+    QVERIFY(!needsClassTable(summary, inspection));
 }
 
 void TestReportFindings::aSlowdownOfUpToATenthIsNotWaiting()

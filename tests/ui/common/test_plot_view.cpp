@@ -105,3 +105,4 @@ QTEST_MAIN(TestPlotView)
 }  // namespace test_plot_view
 
 #include "test_plot_view.moc"
+#include "ui/common/engine_text.h"

@@ -66,10 +66,10 @@ struct Rig {
         return waitForResult();
     }
 
-    [[nodiscard]] QTableWidget& table() const { return user::control<QTableWidget>(*page, "Table of the comparison"); }
+    [[nodiscard]] QTableWidget& table() const { return user::control<QTableWidget>(*page, "Table of the results"); }
     [[nodiscard]] const report::Figure& figure() const
     {
-        return user::control<PlotView>(*page, "Chart of the comparison").figure();
+        return user::control<PlotView>(*page, "Chart of the results").figure();
     }
 
     DatasetLoader loader;

@@ -11,6 +11,7 @@
 #include <QMessageBox>
 #include <QPointer>
 #include <QProgressBar>
+#include <QTableWidget>
 #include <QTimer>
 
 namespace test_cluster_dialog {
@@ -145,7 +146,7 @@ private Q_SLOTS:
         QVERIFY2(saved.size() == 1 && status.contains(saved[0].filePath()), qPrintable(status));
         QVERIFY(QFile::exists(saved[0].filePath() + QStringLiteral("/model.onnx")));
         QStringList cells;
-        for (const QLabel* cell : fetch->findChildren<QLabel*>(QStringLiteral("siteCell"))) {
+        for (const QTableWidgetItem* cell : fetch->findChild<QTableWidget*>()->findItems({}, Qt::MatchContains)) {
             cells << cell->text();
         }
         QVERIFY2(cells.contains(u"A") && cells.contains(u"B") && cells.contains(u"All sites"),

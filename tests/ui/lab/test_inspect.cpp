@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/report/run_page.h"
+#include "engine/report/run_result.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/common/model/mistakes_view.h"
 #include "ui/common/model/prediction_panel.h"
@@ -65,8 +65,7 @@ private Q_SLOTS:
         InspectDialog dialog(run, nullptr);
         dialog.show();
         QVERIFY(waitForText(dialog, QStringLiteral("The model that is exported (Averaged model)")));
-        QVERIFY(
-            waitForText(dialog, QString::fromStdString(report::runPage(run->scenario, *run->summary).headline.str())));
+        QVERIFY(waitForText(dialog, QString::fromStdString(report::runHeadline(run->scenario, *run->summary).str())));
         const auto* classes = user::control<QTableView>(dialog, QStringLiteral("Confusion matrix")).model();
         QCOMPARE(classes->rowCount(), int(run->dataset->classNames.size()));
         QCOMPARE(classes->index(0, 1).data().toULongLong(), qulonglong(run->summary->evaluation->confusion[0][0]));

@@ -3,6 +3,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/run/scenario/provenance.h"
 #include "tests/support/programs.h"
+#include "tests/support/report_blocks.h"
 #include "tests/support/report_folders.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
@@ -104,16 +105,17 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
     }
 }
 
-/// Each of these characters shares its glyph with a radical or another character, or is part of a ligature.
+/// Each of these characters shares its glyph with a radical or another character, or has a variant that shaping would
+/// select.
 void TestReportFiles::theTextOfAPdfIsSearchable()
 {
     if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
     const QTemporaryDir dir;
-    const QString text = QStringLiteral("見逃し・入力・長野西工場・黄色と青 traffic–first");
+    const QString text = QStringLiteral("見逃し・入力・長野西工場・黄色と青 traffic–first 85 MB");
     report::Document document;
-    document.answer = {{"%1", {text.toStdString()}}};
+    report::addParagraph(document.blocks, ParagraphKind::headline, {{"%1", {text.toStdString()}}});
     const QString report = dir.filePath(QStringLiteral("report.pdf"));
     QVERIFY(writeReport(document, report.toStdString(), "ja"));
     QVERIFY2(textOf(report).contains(text), qPrintable(textOf(report)));
@@ -133,8 +135,8 @@ void TestReportFiles::theExportCommandWritesCharts()
          {"<svg", "Training loss", "Consensus distance", "95\u00A0% confidence interval", "GoSGD", "[s]"}) {
         QVERIFY2(compared.contains(QString::fromUtf8(text)), text);
     }
-    QVERIFY(
-        !compared.contains(QString::fromStdString(report::buildReport(protocols)->answer.at(0).str())));  // No verdict.
+    QVERIFY(!compared.contains(
+        QString::fromStdString(answerOf(*report::buildReport(protocols)).at(0).str())));  // No verdict.
     QVERIFY(exported(protocols + "/runs/gosgd-1", "run.svg").contains("Training loss"));
     exported(protocols, "protocols.png");
     QCOMPARE(QImage(dir.filePath("protocols.png")).width(), 2560);

@@ -44,11 +44,6 @@ int areaAt(const std::vector<FigureLayout::Area>& areas, const QPointF& at)
 
 }  // namespace
 
-LocalizedText literalText(const QString& text)
-{
-    return text.isEmpty() ? LocalizedText() : LocalizedText{"%1", {text.toStdString()}};
-}
-
 PlotView::PlotView(QWidget* parent, Height height) : QWidget(parent), m_figure(report::HeatMap()), m_height(height)
 {
     QSizePolicy policy(QSizePolicy::Expanding,

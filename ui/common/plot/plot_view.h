@@ -12,9 +12,6 @@
 
 namespace gossip::ui {
 
-/// Wraps text that is already in the window's language for use in a figure.
-LocalizedText literalText(const QString& text);
-
 /// Shows a report::Figure in the window's theme. Pointing at a line highlights it and shows its value in a tooltip. The
 /// pointer or the arrow keys highlight an item.
 class PlotView : public QWidget {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/cluster/fetch_result_dialog.h"
 
-#include "ui/common/cluster/cluster_result_view.h"
+#include "engine/report/sites_result.h"
+#include "ui/common/block_view.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
@@ -24,7 +25,7 @@ FetchResultDialog::FetchResultDialog(std::shared_ptr<gossip::NodeAgent> agent, Q
       m_folder(std::move(folder)),
       m_status(makeRoleLabel(QString(), this)),
       m_progress(new QProgressBar(this)),
-      m_view(new ClusterResultView),
+      m_view(new BlockView(BlockView::Style::panel)),
       m_open(new QPushButton(tr("Open the folder"), this)),
       m_close(new QPushButton(tr("Cancel"), this))
 {
@@ -37,6 +38,7 @@ FetchResultDialog::FetchResultDialog(std::shared_ptr<gossip::NodeAgent> agent, Q
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(m_status->text());
+    m_view->hide();
     m_open->hide();
     m_close->setObjectName(QStringLiteral("closeFetch"));
     connect(m_open, &QPushButton::clicked, this, [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_folder)); });
@@ -74,7 +76,8 @@ void FetchResultDialog::showResult(const gossip::Result<gossip::ClusterResult>& 
     if (!result) {
         return finish(engineText(result.error()), false);
     }
-    m_view->setResult(*result);
+    m_view->setBlocks(report::sitesResult(*result));
+    m_view->show();
     const bool hasModel = QFileInfo::exists(m_folder + QLatin1String("/model.onnx"));
     finish((hasModel ? tr("The model of “%1” and its results per site are in %2.")
                      : tr("The results per site of “%1” are in %2. The model of this run stays on the PCs."))

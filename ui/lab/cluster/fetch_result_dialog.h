@@ -15,7 +15,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
-class ClusterResultView;
+class BlockView;
 
 /// Fetches the model and the results per site of a cluster's last run in the background, and then shows them.
 /// Ownership: the dialog deletes itself when it is closed, which cancels the transfer.
@@ -32,7 +32,7 @@ private:
     QString m_folder;
     QLabel* m_status;
     QProgressBar* m_progress;
-    ClusterResultView* m_view;
+    BlockView* m_view;
     QPushButton* m_open;
     QPushButton* m_close;
     BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.

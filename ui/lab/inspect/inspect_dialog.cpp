@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/inspect_dialog.h"
 
+#include "engine/report/run_result.h"
+#include "engine/report/sites_result.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "ui/common/cluster/cluster_result_view.h"
+#include "ui/common/block_view.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/model/class_results.h"
@@ -16,7 +19,6 @@
 #include "ui/lab/inspect/event_log.h"
 #include "ui/lab/inspect/exchange_matrix.h"
 #include "ui/lab/inspect/run_model.h"
-#include "ui/lab/inspect/run_page_view.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
@@ -24,6 +26,8 @@
 #include <QPushButton>
 #include <QScreen>
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace gossip::ui {
@@ -71,16 +75,27 @@ struct InspectDialog::Findings {
     {
         // The summary of an interrupted run is empty, so that run is read from its tables like one in progress.
         if (summary && !summary->final.workers.empty()) {
-            page = report::runPage(scenario, *summary, readInspection(folder));
+            describe(scenario, *summary, readInspection(folder));
             exchanges = summary->exchanges;
         } else if (Result<RunFiles> files = readRunFolder(folder); files && !files->records.empty()) {
             exchanges = files->exchanges;
-            page = report::runPageSoFar(std::move(*files));
+            describe(files->scenario, report::summarySoFar(*files), std::nullopt);
         }
     }
 
+    void describe(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection)
+    {
+        headline = report::runHeadline(scenario, summary);
+        for (const RunWarning warning : summary.warnings) {
+            report::addParagraph(blocks, report::Paragraph::Kind::warning,
+                                 {describeWarning(warning, scenario, summary)});
+        }
+        std::ranges::move(report::runMetrics(scenario, summary, inspection), std::back_inserter(blocks));
+    }
+
     std::optional<ClusterResult> cluster;
-    report::RunPage page;
+    LocalizedText headline;
+    report::Blocks blocks;  ///< What follows the headline.
     std::vector<ExchangeRow> exchanges;
 };
 
@@ -153,18 +168,19 @@ void InspectDialog::startInspecting()
 
 void InspectDialog::showFindings(const Findings& findings)
 {
-    QString headline = engineText(findings.page.headline);
+    QString headline = engineText(findings.headline);
     if (m_wasInProgress) {
         headline = tr("The run is in progress. These are its results so far.");
     } else if (m_run->summary->outcome == RunState::failed) {
         const LocalizedText& reason = m_run->summary->reason;
         headline = reason.text.empty() ? tr("This run ended before its final evaluation.") : engineText(reason);
     }
-    m_grid->addWidget(new RunPageView(headline, findings.page), kRunResultRow, 0, 1, 2);
+    report::Blocks blocks = findings.blocks;
+    blocks.insert(blocks.begin(), report::Paragraph{report::Paragraph::Kind::headline, {literalText(headline)}});
+    m_grid->addWidget(new BlockView(BlockView::Style::plain, std::move(blocks)), kRunResultRow, 0, 1, 2);
     if (findings.cluster) {
-        auto* sites = new ClusterResultView;
+        auto* sites = new BlockView(BlockView::Style::panel, report::sitesResult(*findings.cluster));
         m_grid->addWidget(sites, kClusterResultRow, 0, 1, 2);
-        sites->setResult(findings.cluster);
     }
     if (!m_wasInProgress && m_run->summary->evaluation) {
         showEvaluation(*m_run->summary->evaluation);

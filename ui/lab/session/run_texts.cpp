@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_texts.h"
 
-#include "engine/report/run_page.h"
+#include "engine/report/run_result.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
@@ -160,8 +160,8 @@ QString RunTexts::shortDifference(const LabRun& run, const Scenario& experiment)
 QString RunTexts::state(const LabRun& run)
 {
     if (run.summary) {
-        const report::RunPage page = report::runPage(run.scenario, *run.summary);
-        return engineText(run.summary->outcome == RunState::failed ? run.summary->reason : page.headline);
+        return engineText(run.summary->outcome == RunState::failed ? run.summary->reason
+                                                                   : report::runHeadline(run.scenario, *run.summary));
     }
     if (!run.hasStarted()) {
         return {};

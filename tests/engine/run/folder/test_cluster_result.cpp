@@ -2,8 +2,10 @@
 #include "engine/report/export/embedded_text.h"
 #include "engine/report/export/run_export.h"
 #include "engine/report/report.h"
+#include "engine/report/sites_result.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "tests/support/cluster_results.h"
+#include "tests/support/report_blocks.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -65,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(csvOf(result),
                  QStringList({"site,contributed,test_samples,test_accuracy,balanced_accuracy,untested_classes",
                               "A,1,4,0.75,0.75,", "B,1,4,0.75,0.75,"}));
-        QVERIFY(!describeClusterResult(result).warning);
+        QVERIFY(!partialModelWarning(result));
     }
 
     void resultsSurviveARoundTripUpToTheLargest()
@@ -125,14 +127,15 @@ private Q_SLOTS:
 
     void whatWasNotTestedIsNamed()
     {
-        const ClusterResultText text = describeClusterResult(threeSites());
-        QVERIFY(joined({*text.warning}).contains("did not include \"nagoya\", and it is untested there"));
-        QCOMPARE(joined(text.rows.at(1)), "osaka|100|70.0 %|62.5 %|30 / 40|0 / 60");
-        QCOMPARE(joined(text.rows.at(2)), "nagoya (not included)|0|-|-|-|-");
-        QVERIFY(joined(text.rows.at(3)).startsWith("Sites that tested|200|80.0 %"));
+        const report::Blocks blocks = report::sitesResult(threeSites());
+        QVERIFY(joined(sentencesOf(blocks, ParagraphKind::alert))
+                    .contains("did not include \"nagoya\", and it is untested there"));
+        QCOMPARE(joined(firstBlock<report::Table>(blocks)->rows.at(1).cells), "osaka|100|70.0 %|62.5 %|30 / 40|0 / 60");
+        QCOMPARE(joined(firstBlock<report::Table>(blocks)->rows.at(2).cells), "nagoya (not included)|0|–|–|–|–");
+        QVERIFY(joined(firstBlock<report::Table>(blocks)->rows.at(3).cells).startsWith("Sites that tested|200|80.0 %"));
         for (const char* part : {"No site tested these classes: \"stain\".", "not tested at \"osaka\": \"dent\".",
                                  "no test result from \"nagoya\""}) {
-            QVERIFY2(joined(text.notes).contains(part), part);
+            QVERIFY2(joined(sentencesOf(blocks, ParagraphKind::plain)).contains(part), part);
         }
     }
 
@@ -140,9 +143,9 @@ private Q_SLOTS:
     {
         ClusterResult result = threeSites();
         result.isOfSeparateModels = true;
-        const ClusterResultText text = describeClusterResult(result);
-        QVERIFY(!text.warning && result.missingSites().empty());
-        QVERIFY(joined(text.notes).contains("Each site tested its own model."));
+        const report::Blocks blocks = report::sitesResult(result);
+        QVERIFY(sentencesOf(blocks, ParagraphKind::alert).empty() && result.missingSites().empty());
+        QVERIFY(joined(sentencesOf(blocks, ParagraphKind::plain)).contains("Each site tested its own model."));
     }
 
     void aNodeSaysWhichModelItHas()
@@ -168,20 +171,21 @@ private Q_SLOTS:
         writeObserverFolder(folder);
         const Result<report::Document> old = report::buildReport(folder);
         QVERIFY2(bool(old), old ? "" : old.error().str().c_str());
-        QVERIFY(joined({old->answer.front()}).contains("only on this PC's test data"));
-        QCOMPARE(joined({old->keyMetrics.front().name}), "This PC's data, accuracy");
+        QVERIFY(joined({answerOf(*old).front()}).contains("only on this PC's test data"));
+        QCOMPARE(joined({keyMetricsOf(*old).front().name}), "This PC's data, accuracy");
 
         writeClusterResult(threeSites(), folder);
         const report::Document document = *report::buildReport(folder);
-        QVERIFY(joined(document.warnings).startsWith("Partial model"));
-        QCOMPARE(joined({document.answer.front()}), "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
-                                                    "overall and lowest at \"osaka\", with 70.0 %.");
-        QVERIFY(joined(document.answer).contains("Of 60 defects, 34 were missed"));
-        QCOMPARE(document.keyMetrics.size(), 2U);
-        QCOMPARE(joined({document.keyMetrics[0].value, document.keyMetrics[1].value}), "80.0 %|70.0 %");
-        QCOMPARE(std::get<report::Table>(document.sections.at(0).blocks.at(0)).rows.size(), 4U);
-        QVERIFY(
-            joined(std::get<report::Paragraph>(document.sections.at(1).blocks.at(0)).sentences).contains("this PC"));
+        QVERIFY(joined(warningsOf(document)).startsWith("Partial model"));
+        QCOMPARE(joined({answerOf(document).front()}),
+                 "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
+                 "overall and lowest at \"osaka\", with 70.0 %.");
+        QVERIFY(joined(answerOf(document)).contains("Of 60 defects, 34 were missed"));
+        QCOMPARE(keyMetricsOf(document).size(), 2U);
+        QCOMPARE(joined({keyMetricsOf(document)[0].value, keyMetricsOf(document)[1].value}), "80.0 %|70.0 %");
+        QCOMPARE(firstBlock<report::Table>(document.blocks)->rows.size(), 4U);
+        QVERIFY(joined(std::get<report::Paragraph>(sectionOf(document, "Time, traffic and accuracy").front()).sentences)
+                    .contains("this PC"));
 
         const std::string book = dir.filePath("run.xlsx").toStdString();
         QVERIFY(bool(exportFolder(folder, book)));
@@ -193,7 +197,7 @@ private Q_SLOTS:
         QVERIFY(joined(*exportFolder(folder, dir.filePath("m.onnx").toStdString())).startsWith("Partial model"));
 
         writeTestFile(folder + "/sites.json", "{");
-        QVERIFY(joined(report::buildReport(folder)->warnings).contains("sites.json is damaged"));
+        QVERIFY(joined(warningsOf(*report::buildReport(folder))).contains("sites.json is damaged"));
     }
 };
 

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/report/figure.h"
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <variant>
+#include <vector>
+
+/// Results as people read them: a list of blocks, whose texts are not translated yet. ui::BlockView shows such a list
+/// in the window, cli::blocksText() in the terminal and ui::renderPdf() on paper.
+namespace gossip::report {
+
+/// A scenario text in several languages, keyed by language code ("en", "ja").
+using TextByLanguage = std::map<std::string, std::string>;
+
+/// A paragraph of text.
+struct Paragraph {
+    enum class Kind {
+        plain,
+        heading,   ///< Begins a section.
+        question,  ///< What an experiment was to find out.
+        headline,  ///< The result in one sentence; further sentences explain it.
+        listItem,  ///< A list item; its first sentence is the heading.
+        note,      ///< Small print below the block that it explains.
+        warning,   ///< Warns that a run is incomplete or that its model has not learned.
+        alert,     ///< Warns that a model must not be used as it is.
+        ruled,     ///< Followed by a ruled line to write on.
+        command    ///< A shell command.
+    };
+    Kind kind = Kind::plain;
+    std::vector<LocalizedText> sentences;
+};
+
+/// What the author of a scenario says about it.
+struct Description {
+    TextByLanguage text;
+};
+
+/// Named values, which stand side by side in large type where there is room.
+struct MetricGroup {
+    struct Item {
+        LocalizedText name;
+        LocalizedText value;
+        LocalizedText note = {};
+    };
+    std::vector<Item> items;
+    bool isDetail = false;  ///< The window leaves details out.
+};
+
+/// A table with an optional title and footnote.
+struct Table {
+    struct Column {
+        LocalizedText title;
+        bool isNumber = false;
+    };
+    struct Row {
+        std::vector<LocalizedText> cells;  ///< One cell per column.
+    };
+    LocalizedText title;
+    std::vector<Column> columns;
+    std::vector<Row> rows;
+    LocalizedText note = {};
+    bool endsWithTotal = false;  ///< True if the last row sums up the others.
+
+    [[nodiscard]] std::vector<LocalizedText> header() const;  ///< Returns the titles of the columns.
+};
+
+/// Figures laid out side by side with equal widths.
+struct FigureRow {
+    std::vector<Figure> figures;
+    LocalizedText note = {};
+};
+
+/// A grid of images from the user's dataset. They are embedded in the report and so leave this computer with it.
+struct ImageGrid {
+    struct Image {
+        std::vector<std::uint8_t> pixels;  ///< Planar, C × H × W.
+        LocalizedText trueLabel;
+        LocalizedText prediction;
+    };
+    LocalizedText title;
+    ImageShape shape;
+    std::vector<Image> images;
+};
+
+/// A drawing of three sites that keep their data and exchange models.
+struct GossipDrawing {
+    std::array<LocalizedText, 3> sites;
+    LocalizedText siteCaption;
+    LocalizedText linkCaption;
+};
+
+using Block = std::variant<Paragraph, Description, MetricGroup, Table, FigureRow, ImageGrid, GossipDrawing>;
+using Blocks = std::vector<Block>;
+
+/// Appends a paragraph, unless there are no sentences.
+void addParagraph(Blocks& blocks, Paragraph::Kind kind, std::vector<LocalizedText> sentences);
+
+/// Blocks that share a heading.
+struct Section {
+    LocalizedText title;
+    Blocks blocks;
+};
+
+/// Appends the heading and the blocks of a section, unless it has no blocks.
+void addSection(Blocks& blocks, const Section& section);
+
+}  // namespace gossip::report

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/run_result.h"
+
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/exchange/protocols/catalog.h"
+#include "engine/learning/scores/threshold.h"
+#include "engine/report/report_format.h"
+#include "engine/run/folder/cluster_result_text.h"
+#include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/learning_check.h"
+#include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::report {
+
+namespace {
+
+/// The metrics of a run, from the most to the least important.
+struct RankedMetrics {
+    std::vector<MetricGroup::Item> key;  ///< At most four, with short notes.
+    std::vector<MetricGroup::Item> errors;
+    std::vector<MetricGroup::Item> details;
+    std::vector<LocalizedText> notes;
+};
+
+MetricGroup::Item namedValue(const char* name, LocalizedText value, LocalizedText note = {})
+{
+    return {{name, {}}, std::move(value), std::move(note)};
+}
+
+LocalizedText intervalNote(const ConfidenceInterval& interval)
+{
+    return {GOSSIP_TEXT("95 % CI %1"), {formatPercentRange(interval.low, interval.high)}};
+}
+
+LocalizedText countOutOf(const Proportion& share)
+{
+    return {GOSSIP_TEXT("%1 of %2 (%3)"),
+            {formatCount(share.count), formatCount(share.total), formatPercent(share.rate())}};
+}
+
+std::string finalDistanceText(const Summary& summary)
+{
+    const std::optional<double> distance = summary.final.metrics.consensusDistance;
+    return distance ? formatDistance(*distance) : "–";
+}
+
+/// Adds every metric about the score of a training run.
+void addRunScore(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
+{
+    const std::optional<RunScore> score = finalScore(scenario, summary);
+    if (!score) {
+        return;
+    }
+    const TextArgument metric = translatable(metricName(score->metric));
+    const std::string value = formatPercent(score->value);
+    LocalizedText name{metricTitle(score->metric), {}};
+    if (singlePcTestNote(scenario)) {
+        name = {GOSSIP_TEXT("This PC's data, %1"), {metric}};
+    }
+    metrics.key.push_back({name, verbatim(value), score->interval ? intervalNote(*score->interval) : LocalizedText()});
+    if (score->otherValue && formatPercent(*score->otherValue) != value) {
+        metrics.details.push_back(namedValue(metricTitle(score->otherMetric()),
+                                             verbatim(formatPercent(*score->otherValue)),
+                                             {GOSSIP_TEXT("for comparison"), {}}));
+    }
+    if (score->averaged && effectiveWorkerCount(scenario) > 1) {
+        const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
+        metrics.details.push_back(namedValue(
+            protocol != nullptr && protocol->hasServer ? GOSSIP_TEXT("Server's model") : GOSSIP_TEXT("Averaged model"),
+            verbatim(formatPercent(*score->averaged)), {GOSSIP_TEXT("the model that is exported"), {}}));
+    }
+    if (summary.groupLimit) {
+        metrics.details.push_back(namedValue(GOSSIP_TEXT("Single-site limit"),
+                                             verbatim(formatPercent(*summary.groupLimit)),
+                                             {GOSSIP_TEXT("calculated"), {}}));
+    }
+}
+
+void addRunTarget(const Summary& summary, RankedMetrics& metrics)
+{
+    if (summary.hasWarning(RunWarning::notLearned)) {  // A constant answer can reach a target, which is no success.
+        metrics.key.insert(metrics.key.begin(), namedValue(GOSSIP_TEXT("Result"), {GOSSIP_TEXT("not learned"), {}}));
+        return;
+    }
+    if (summary.target <= 0.0) {
+        return;
+    }
+    const LocalizedText name{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(summary.target)}};
+    MetricGroup::Item time{name, {GOSSIP_TEXT("not reached"), {}}, {}};
+    if (summary.timeToTargetS) {
+        time.value = secondsMessage(*summary.timeToTargetS);
+    } else if (summary.outcome == RunState::running) {
+        time.value = verbatim("–");
+    }
+    if (summary.bytesToTarget) {
+        time.note = {GOSSIP_TEXT("after %1 sent"), {formatBytes(double(*summary.bytesToTarget))}};
+    }
+    metrics.key.push_back(std::move(time));
+    if (summary.usedValidation) {
+        metrics.notes.push_back(
+            {GOSSIP_TEXT("The target was measured on the validation set, and the results on the test set."), {}});
+    }
+}
+
+/// Adds the worst class, the missed defects and the false alarms.
+void addRunErrors(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection,
+                  RankedMetrics& metrics)
+{
+    if (const std::optional<RunScore> score = finalScore(scenario, summary);
+        needsClassTable(summary, inspection) && score && score->worstClass) {
+        metrics.details.push_back(namedValue(GOSSIP_TEXT("Worst class"),
+                                             verbatim(formatPercent(*score->worstClass->localRecall)),
+                                             {GOSSIP_TEXT("recall of “%1” in the local models"),
+                                              {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
+    }
+    if (!inspection) {
+        return;
+    }
+    const ThresholdPoint& at = inspection->point();
+    for (const auto& [name, errors] :
+         {std::pair<const char*, Proportion>(GOSSIP_TEXT("Missed defects"), inspection->misses(at)),
+          std::pair<const char*, Proportion>(GOSSIP_TEXT("False alarms"), inspection->falseAlarms(at))}) {
+        metrics.errors.push_back(namedValue(name, countOutOf(errors), intervalNote(confidenceIntervalOf(errors))));
+    }
+    metrics.notes.push_back(
+        {GOSSIP_TEXT("Missed defects and false alarms are counted at the exported model's threshold, "
+                     "%1. Accuracy and the confusion matrix use the most probable class."),
+         {formatThreshold(at.threshold)}});
+}
+
+void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
+{
+    const MetricsRow& last = summary.final.metrics;
+    MetricGroup::Item sent = namedValue(GOSSIP_TEXT("Data sent"), bytesMessage(double(last.bytesSent)));
+    const double model = double(sizeof(float) * summary.modelParameters);
+    const double allReduce = model > 0.0 ? allReduceBytes(scenario, scenario.workers.count, model, last.steps) : 0.0;
+    // Messages that a partition prevents are not a saving.
+    if (scenario.workload == Workload::training && last.bytesSent > 0 && allReduce > 0.0 &&
+        summary.final.averagedModelAttainable) {
+        const std::string ratio = formatRatio(double(last.bytesSent) / allReduce);
+        sent.note = {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"),
+                     {ratio}};
+    }
+    metrics.key.push_back(std::move(sent));
+    metrics.key.push_back(namedValue(GOSSIP_TEXT("Time"), {GOSSIP_TEXT("%1 s"), {formatElapsedSeconds(last.timeS)}},
+                                     {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : "", {}}));
+    if (last.messagesSent > 0) {
+        metrics.details.push_back(
+            namedValue(GOSSIP_TEXT("Messages delivered"), countOutOf({last.messagesDelivered, last.messagesSent})));
+    }
+    if (const Transfer& extra = isPooled(scenario.protocol) ? summary.dataUpload : summary.finalAveraging;
+        extra.bytes > 0) {
+        metrics.details.push_back(namedValue(
+            isPooled(scenario.protocol) ? GOSSIP_TEXT("Data upload") : GOSSIP_TEXT("Final averaging"),
+            bytesMessage(double(extra.bytes)),
+            {GOSSIP_TEXT("%1 s; calculated, in addition to the data sent"), {formatSeconds(extra.seconds)}}));
+    }
+}
+
+void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
+{
+    for (const std::optional<LocalizedText>& note : {evaluatedWorkerNote(scenario, summary), mergeNote(summary)}) {
+        if (note) {
+            notes.push_back(*note);
+        }
+    }
+    // Lost weight shifts the mean that plain averaging must find, but says little about a trained model.
+    if (scenario.workload != Workload::training && summary.sumWeightLost + summary.sumWeightWaiting > 0.0) {
+        notes.push_back({GOSSIP_TEXT("Push-sum weight: %1 was lost, and %2 is waiting to be resent."),
+                         {formatPercent(summary.sumWeightLost), formatPercent(summary.sumWeightWaiting)}});
+    }
+    if (summary.halfExchanges > 0) {
+        notes.push_back(
+            {GOSSIP_TEXT("Exchanges that updated only one side: %1."), {formatCount(summary.halfExchanges)}});
+    }
+    if (!scenario.model.init.empty()) {
+        notes.push_back({GOSSIP_TEXT("Initial weights were loaded. If that model has seen any of the test samples, "
+                                     "the result is too good."),
+                         {}});
+    }
+    if (!summary.assumedClasses.empty()) {
+        notes.push_back({GOSSIP_TEXT("Assumed order of classes: %1."), {formatNameList(summary.assumedClasses)}});
+    }
+}
+
+}  // namespace
+
+LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
+{
+    if (scenario.workload != Workload::training) {
+        return {GOSSIP_TEXT("The final consensus distance is %1."), {finalDistanceText(summary)}};
+    }
+    if (summary.hasWarning(RunWarning::notLearned)) {
+        return {GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}};
+    }
+    const std::optional<RunScore> score = finalScore(scenario, summary);
+    if (!score) {
+        return {GOSSIP_TEXT("The run has no test result."), {}};
+    }
+    return {effectiveWorkerCount(scenario) > 1
+                ? GOSSIP_TEXT("The mean %1 of the workers' own models is %2 (lowest: %3).")
+                : GOSSIP_TEXT("The final %1 is %2."),
+            {translatable(metricName(score->metric)), formatPercent(score->value),
+             formatPercent(score->lowest.value_or(score->value))}};
+}
+
+Blocks runMetrics(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection)
+{
+    RankedMetrics metrics;
+    if (scenario.workload == Workload::training) {
+        addRunScore(scenario, summary, metrics);
+        addRunTarget(summary, metrics);
+        addRunErrors(scenario, summary, inspection, metrics);
+    } else {
+        metrics.key.push_back(namedValue(GOSSIP_TEXT("Consensus distance"), verbatim(finalDistanceText(summary))));
+    }
+    addRunTraffic(scenario, summary, metrics);
+    addRunNotes(scenario, summary, metrics.notes);
+    Blocks blocks{MetricGroup{metrics.key}, MetricGroup{metrics.errors},
+                  MetricGroup{.items = metrics.details, .isDetail = true}};
+    addParagraph(blocks, Paragraph::Kind::note, metrics.notes);
+    return blocks;
+}
+
+bool needsClassTable(const Summary& summary, const std::optional<Inspection>& inspection)
+{
+    const bool isGoodOrDefective = inspection && summary.classes.size() == 2;
+    return !summary.classes.empty() && !isGoodOrDefective;
+}
+
+Table classTable(std::vector<ClassScore> classes, bool isBuiltIn, std::size_t maxRows)
+{
+    Table table{.title = {GOSSIP_TEXT("Results by class"), {}},
+                .columns = {{{GOSSIP_TEXT("Class"), {}}},
+                            {{GOSSIP_TEXT("Test samples"), {}}, true},
+                            {{GOSSIP_TEXT("Recall"), {}}, true},
+                            {{GOSSIP_TEXT("Precision"), {}}, true}},
+                .rows = {}};
+    if (classes.size() > maxRows) {
+        std::stable_sort(classes.begin(), classes.end(), [](const ClassScore& a, const ClassScore& b) {
+            return a.recall.value_or(1.0) < b.recall.value_or(1.0);
+        });
+        table.note = {GOSSIP_TEXT("The %1 of %2 classes with the lowest recall."),
+                      {std::to_string(maxRows), std::to_string(classes.size())}};
+        classes.resize(maxRows);
+    }
+    for (const ClassScore& score : classes) {
+        table.rows.push_back({{nameMessage(classLabel(score.name, isBuiltIn)), verbatim(formatCount(score.samples)),
+                               percentOrDash(score.recall), percentOrDash(score.precision)}});
+    }
+    return table;
+}
+
+Summary summarySoFar(const RunFiles& files)
+{
+    const Scenario& scenario = files.scenario;
+    Summary soFar;
+    soFar.outcome = RunState::running;
+    soFar.final = files.records.back();
+    soFar.target = scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
+    soFar.usedValidation = hasValidationScores(files.records);
+    TargetAccuracyMonitor monitor(scenario);
+    for (const Record& record : files.records) {
+        monitor.add(record);
+    }
+    if (const std::optional<MetricsRow> reached = monitor.reached()) {
+        soFar.timeToTargetS = reached->timeS;
+        soFar.bytesToTarget = reached->bytesSent;
+    }
+    return soFar;
+}
+
+}  // namespace gossip::report

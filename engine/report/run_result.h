@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/report/blocks.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/records.h"
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+/// The result of a run, for the window, the terminal and the report. The functions are pure.
+namespace gossip::report {
+
+/// Returns the result in one sentence.
+LocalizedText runHeadline(const Scenario& scenario, const Summary& summary);
+
+/// Returns groups of metrics, the key metrics first, and then small print on how they were obtained. The time and the
+/// traffic are those of the last row of metrics.csv.
+/// \param inspection  Errors are counted at its selected threshold, which must be that of the exported model.
+Blocks runMetrics(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection = {});
+
+/// Returns false if the results by class would only count the missed defects and false alarms again, by another rule.
+bool needsClassTable(const Summary& summary, const std::optional<Inspection>& inspection);
+
+/// Returns the results by class. Of more than \p maxRows classes, it lists those with the lowest recall.
+/// \param isBuiltIn  True if the class names are to be translated.
+Table classTable(std::vector<ClassScore> classes, bool isBuiltIn, std::size_t maxRows);
+
+/// Returns what the tables of a run that is in progress or was interrupted say so far.
+/// \param files  Must have at least one record.
+Summary summarySoFar(const RunFiles& files);
+
+}  // namespace gossip::report

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/block_view.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/model/plain_label.h"
+#include "ui/common/plot/plot_view.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+
+#include <QBoxLayout>
+#include <QGridLayout>
+#include <QHeaderView>
+#include <QTableWidget>
+#include <QTextDocument>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kBlockRowHeight(21);
+constexpr int kMaxRowsOnPage = 9;  // A comparison of three by three values fits without scrolling.
+
+void fillResultTable(QTableWidget& view, const report::Table& table)
+{
+    view.setShowGrid(false);
+    view.setWordWrap(false);
+    view.setTabKeyNavigation(false);
+    view.setEditTriggers(QAbstractItemView::NoEditTriggers);
+    view.setSelectionBehavior(QAbstractItemView::SelectRows);
+    view.verticalHeader()->hide();
+    view.verticalHeader()->setMinimumSectionSize(0);
+    view.verticalHeader()->setDefaultSectionSize(kBlockRowHeight.rounded());
+    view.horizontalHeader()->setHighlightSections(false);
+    view.horizontalHeader()->setSectionsClickable(false);
+    view.setRowCount(int(table.rows.size()));
+    view.setColumnCount(int(table.columns.size()));
+    for (std::size_t column = 0; column < table.columns.size(); ++column) {
+        const auto makeItem = [&](const LocalizedText& text) {
+            auto* item = new QTableWidgetItem(engineText(text));
+            item->setToolTip(Qt::convertFromPlainText(item->text()));
+            item->setTextAlignment(Qt::AlignVCenter |
+                                   (table.columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft));
+            return item;
+        };
+        view.setHorizontalHeaderItem(int(column), makeItem(table.columns[column].title));
+        for (std::size_t row = 0; row < table.rows.size(); ++row) {
+            view.setItem(int(row), int(column), makeItem(table.rows[row].cells[column]));
+        }
+        if (table.endsWithTotal) {
+            view.item(view.rowCount() - 1, int(column))->setFont(uiFont(13, true));
+        }
+    }
+    view.horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+}
+
+}  // namespace
+
+BlockView::BlockView(Style style, report::Blocks blocks) : m_style(style), m_column(new QVBoxLayout(this))
+{
+    setRole(this, style == Style::panel ? "panel" : "");
+    m_column->setContentsMargins(style == Style::panel ? QMargins(12, 8, 12, 8) : QMargins());
+    m_column->setSpacing(style == Style::plain ? 10 : 4);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &BlockView::refresh);
+    setBlocks(std::move(blocks));
+}
+
+void BlockView::setBlocks(report::Blocks blocks)
+{
+    m_blocks = std::move(blocks);
+    refresh();
+}
+
+void BlockView::refresh()
+{
+    m_filled = 0;
+    for (const report::Block& block : m_blocks) {
+        std::visit([this](const auto& each) { this->add(each); }, block);
+    }
+    while (const std::unique_ptr<QLayoutItem> unused{m_column->takeAt(m_filled)}) {
+        delete unused->widget();
+    }
+}
+
+/// Returns the widget at the next place of the column. Unless that has the right type, a new one is inserted.
+template <class Widget>
+Widget* BlockView::nextWidget()
+{
+    const QLayoutItem* item = m_column->itemAt(m_filled);
+    Widget* widget = item != nullptr ? qobject_cast<Widget*>(item->widget()) : nullptr;
+    if (widget == nullptr) {
+        widget = new Widget(this);
+        m_column->insertWidget(m_filled, widget);
+        widget->show();
+    }
+    ++m_filled;
+    return widget;
+}
+
+void BlockView::add(const report::Paragraph& paragraph)
+{
+    using Kind = report::Paragraph::Kind;
+    static const std::map<Kind, const char*> roles{
+        {Kind::heading, "title"}, {Kind::headline, "title"}, {Kind::warning, "warning"}, {Kind::alert, "alert"}};
+    QStringList lines;
+    for (const LocalizedText& sentence : paragraph.sentences) {
+        lines << engineText(sentence);
+    }
+    const QString text = lines.join(u'\n');
+    const bool isAbridged = m_style == Style::page && paragraph.kind == Kind::warning && lines.size() > 1;
+    auto* label = nextWidget<QLabel>();
+    setRole(label, roles.contains(paragraph.kind) ? roles.at(paragraph.kind) : "muted");
+    label->setFont(paragraph.kind == Kind::headline ? uiFont(16, true) : uiFont());
+    label->setWordWrap(true);
+    label->setTextFormat(Qt::PlainText);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    label->setText(isAbridged ? tr("%1 Point here to see all warnings.").arg(lines.front()) : text);
+    label->setToolTip(isAbridged ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : QString());
+    label->setAccessibleDescription(isAbridged ? text : QString());
+}
+
+void BlockView::add(const report::MetricGroup& group)
+{
+    if (group.isDetail || group.items.empty()) {
+        return;
+    }
+    auto* cards = new QWidget(this);
+    auto* grid = new QGridLayout(cards);
+    grid->setContentsMargins({});
+    grid->setHorizontalSpacing(24);
+    grid->setVerticalSpacing(0);
+    int column = 0;
+    for (const report::MetricGroup::Item& metric : group.items) {
+        QLabel* value = makePlainLabel(engineText(metric.value), "title");
+        value->setFont(uiFont(20, true));
+        grid->addWidget(makePlainLabel(engineText(metric.name), "muted"), 0, column);
+        grid->addWidget(value, 1, column);
+        grid->addWidget(makePlainLabel(engineText(metric.note), "muted"), 2, column);
+        grid->setColumnStretch(column++, 1);
+    }
+    m_column->insertWidget(m_filled++, cards);
+}
+
+void BlockView::add(const report::Table& table)
+{
+    if (!table.title.text.empty()) {
+        add(report::Paragraph{report::Paragraph::Kind::heading, {table.title}});
+    }
+    auto* view = nextWidget<QTableWidget>();
+    view->setAccessibleName(tr("Table of the results"));
+    fillResultTable(*view, table);
+    int visibleRows = view->rowCount();
+    if (m_style == Style::page) {
+        visibleRows = std::min(visibleRows, kMaxRowsOnPage);
+        view->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
+    }
+    view->ensurePolished();
+    view->setFixedHeight(view->horizontalHeader()->sizeHint().height() + visibleRows * kBlockRowHeight.rounded() + 2);
+    if (!table.note.text.empty()) {
+        add(report::Paragraph{report::Paragraph::Kind::note, {table.note}});
+    }
+}
+
+void BlockView::add(const report::FigureRow& row)
+{
+    for (const report::Figure& figure : row.figures) {
+        auto* chart = nextWidget<PlotView>();
+        chart->setAccessibleName(tr("Chart of the results"));
+        chart->setFigure(figure);
+        m_column->setStretchFactor(chart, 1);
+    }
+    if (!row.note.text.empty()) {
+        add(report::Paragraph{report::Paragraph::Kind::note, {row.note}});
+    }
+}
+
+}  // namespace gossip::ui
