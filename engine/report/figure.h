@@ -9,12 +9,27 @@
 #include <variant>
 #include <vector>
 
-/// Charts as plain values. The window, exported images and reports all draw them with the same routine. Where an
+/// Charts as plain values. The window, its live charts, exported images and reports all draw these. Where an
 /// element has an `item` of 0 or more, the window lets the user point at it.
 namespace gossip::report {
 
 /// The semantic color of a chart element.
-enum class ColorRole { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
+enum class ColorRole {
+    ink,
+    muted,
+    primary,
+    resting,
+    gossip,
+    allReduce,
+    localSgd,
+    server,
+    isolated,
+    pooled,
+    running,
+    slow,
+    failed,
+    cut
+};
 
 /// An axis of a chart. Unless it has limits, it covers zero and all values.
 struct Axis {
@@ -25,6 +40,7 @@ struct Axis {
     Scale scale = Scale::linear;
     std::optional<double> minimum = {};
     std::optional<double> maximum = {};
+    std::string lastTick = "%1";  ///< The text of the last tick. It can name the unit of an axis without a title.
 };
 
 /// A point of a line. A value that is not finite leaves a gap.
@@ -39,10 +55,12 @@ struct Line {
     LocalizedText name;  ///< The label of the line; may be empty if the title says what it is.
     ColorRole colorRole = ColorRole::ink;
     std::vector<Point> points;
-    std::vector<double> dashes = {};  ///< Dash pattern as returned by dashPatternOf().
+    std::vector<double> dashes = {};   ///< Dash pattern as returned by dashPatternOf().
+    std::optional<double> width = {};  ///< In points. By default, it depends on the color.
+    bool isBackground = false;         ///< If true, the line may leave the chart instead of flattening the others.
 };
 
-/// The time span of a fault, drawn as a shaded band.
+/// The time span of a fault, drawn as a shaded band, or as a vertical line if it is only a moment.
 struct FaultSpan {
     LocalizedText name;
     ColorRole colorRole = ColorRole::failed;

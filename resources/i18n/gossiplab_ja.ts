@@ -8,10 +8,6 @@
         <translation>#%1 %2</translation>
     </message>
     <message>
-        <source>Press Start to train.</source>
-        <translation>「開始」を押すと学習します。</translation>
-    </message>
-    <message>
         <source>server’s model</source>
         <translation>サーバー</translation>
     </message>
@@ -24,16 +20,8 @@
         <translation>#%1</translation>
     </message>
     <message>
-        <source>Press Start to run.</source>
-        <translation>「開始」を押すと実行します。</translation>
-    </message>
-    <message>
         <source>true mean</source>
         <translation>真の平均</translation>
-    </message>
-    <message>
-        <source>All workers hold the same model.</source>
-        <translation>すべてのPCが同じモデルを持っています。</translation>
     </message>
     <message>
         <source>Step %1</source>
@@ -1628,10 +1616,6 @@
     <message>
         <source>Duration</source>
         <translation>学習時間</translation>
-    </message>
-    <message>
-        <source>Cannot write %1. Check that its folder exists and is writable.</source>
-        <translation>%1に書き込めません。フォルダーが存在し、書き込みできることを確認してください。</translation>
     </message>
     <message>
         <source>Cannot write %1: %2. Choose a writable folder.</source>
@@ -6837,6 +6821,21 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
+    <name>gossip::ui::BlockView</name>
+    <message>
+        <source>%1 Point here to see all warnings.</source>
+        <translation>%1 ここにポインターを合わせると、すべての警告を表示します。</translation>
+    </message>
+    <message>
+        <source>Table of the results</source>
+        <translation>結果の表</translation>
+    </message>
+    <message>
+        <source>Chart of the results</source>
+        <translation>結果のグラフ</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::ClassResults</name>
     <message>
         <source>Recall</source>
@@ -7263,24 +7262,6 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
         <source>Comparisons use the Lab&apos;s settings and scheduled faults, and run in simulated time.</source>
         <translation>比較はラボの設定と予定された障害を使い、シミュレーション時間で実行します。</translation>
     </message>
-</context>
-<context>
-    <name>gossip::ui::CompareSession</name>
-    <message>
-        <source>A comparison is running. Stop it before you open another.</source>
-        <translation>比較を実行中です。停止してから別の比較を開いてください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ComparisonView</name>
-    <message>
-        <source>Chart of the comparison</source>
-        <translation>比較のグラフ</translation>
-    </message>
-    <message>
-        <source>Table of the comparison</source>
-        <translation>比較の表</translation>
-    </message>
     <message>
         <source>Simulated time</source>
         <translation>シミュレーション時間</translation>
@@ -7293,9 +7274,12 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
         <source>Seeds: %1</source>
         <translation>試行%1回</translation>
     </message>
+</context>
+<context>
+    <name>gossip::ui::CompareSession</name>
     <message>
-        <source>%1 Point here to see all warnings.</source>
-        <translation>%1 ここにポインターを合わせると、すべての警告を表示します。</translation>
+        <source>A comparison is running. Stop it before you open another.</source>
+        <translation>比較を実行中です。停止してから別の比較を開いてください。</translation>
     </message>
 </context>
 <context>
@@ -8157,6 +8141,18 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
     <message>
         <source>Mean of the values (weighted in push-sum)</source>
         <translation>値の平均（Push-sumでは重み付き）</translation>
+    </message>
+    <message>
+        <source>Press Start to train.</source>
+        <translation>「開始」を押すと学習します。</translation>
+    </message>
+    <message>
+        <source>Press Start to run.</source>
+        <translation>「開始」を押すと実行します。</translation>
+    </message>
+    <message>
+        <source>All workers hold the same model.</source>
+        <translation>すべてのPCが同じモデルを持っています。</translation>
     </message>
 </context>
 <context>
@@ -9521,13 +9517,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>The threshold that the study reports.</source>
         <translation>導入評価の結果と同じ判定しきい値です。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::TimeChart</name>
-    <message>
-        <source>%1 s</source>
-        <translation>%1秒</translation>
     </message>
 </context>
 <context>

@@ -41,7 +41,7 @@ double processAgeMs()
 
 bool hasPoints(const TimeChart* chart)
 {
-    return std::ranges::any_of(chart->content().lines, [](const auto& line) { return !line.points.isEmpty(); });
+    return std::ranges::any_of(chart->figure().lines, [](const auto& line) { return !line.points.empty(); });
 }
 
 void measureLoading()

@@ -6,6 +6,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QPaintEngine>
+#include <QPainter>
+#include <QPainterPath>
 
 namespace gossip::ui {
 
@@ -32,7 +35,106 @@ QJsonObject themeOf(bool isDark)
     return themes().value(isDark ? QLatin1String("dark") : QLatin1String("light")).toObject();
 }
 
+QPolygonF toPainterUnits(const std::vector<QPointF>& points)
+{
+    QPolygonF polygon;
+    for (const QPointF& point : points) {
+        polygon << kUnitsPerPoint * point;
+    }
+    return polygon;
+}
+
 }  // namespace
+
+QColor Canvas::colorOf(const QString& name, double opacity)
+{
+    QColor& known = m_colors[name];
+    if (!known.isValid()) {
+        known = reportColor(name, m_isDark);
+    }
+    QColor color = known;
+    color.setAlphaF(float(opacity));
+    return color;
+}
+
+void Canvas::setSharp(bool isSharp)
+{
+    m_isSharp = isSharp;
+    m_painter.setRenderHint(QPainter::Antialiasing, !isSharp);
+}
+
+void Canvas::drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke)
+{
+    const double scale = m_isSharp ? 1.0 / (m_painter.transform().m11() * stroke.width) : kUnitsPerPoint;
+    m_painter.setPen(penOf(stroke, scale, m_isDark));
+    m_painter.setBrush(Qt::NoBrush);
+    m_painter.drawPolyline(toPainterUnits(points));
+}
+
+void Canvas::fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity)
+{
+    m_painter.setPen(Qt::NoPen);
+    m_painter.setBrush(colorOf(color, opacity));
+    m_painter.drawPolygon(toPainterUnits(points));
+}
+
+void Canvas::fillRect(const QRectF& box, const QString& color, double opacity)
+{
+    m_painter.fillRect(QRectF(kUnitsPerPoint * box.topLeft(), kUnitsPerPoint * box.size()), colorOf(color, opacity));
+}
+
+void Canvas::fillUnion(const std::vector<QRectF>& boxes, const QString& color, double opacity)
+{
+    QPainterPath area;
+    area.setFillRule(Qt::WindingFill);
+    for (const QRectF& box : boxes) {
+        area.addRect({kUnitsPerPoint * box.topLeft(), kUnitsPerPoint * box.size()});
+    }
+    m_painter.fillPath(area, colorOf(color, opacity));
+}
+
+void Canvas::drawText(const QPointF& at, const QString& text, const TextStyle& style)
+{
+    m_painter.save();
+    const double zoom = m_isSharp ? m_painter.transform().m11() : 1.0;
+    QFont font = reportFont(style.size * kUnitsPerPoint * zoom, style.isBold);
+    if (m_isSharp) {
+        font.setHintingPreference(QFont::PreferDefaultHinting);
+    }
+    m_painter.setFont(font);
+    m_painter.setPen(colorOf(style.color));
+    m_painter.translate(kUnitsPerPoint * at);
+    m_painter.scale(1.0 / zoom, 1.0 / zoom);
+    if (style.isVertical) {
+        m_painter.rotate(-90.0);
+    }
+    const double width = reportTextWidth(text, style.size, style.isBold) * kUnitsPerPoint * zoom;
+    const double left = style.alignment == Qt::AlignRight     ? -width
+                        : style.alignment == Qt::AlignHCenter ? -width / 2.0
+                                                              : 0.0;
+    const auto xOf = [&](int character) {
+        return left + reportTextWidth(text.left(character), style.size, style.isBold) * kUnitsPerPoint;
+    };
+    if (m_painter.paintEngine()->type() == QPaintEngine::Pdf) {
+        drawWithSeparateDigits(m_painter, text, 0, int(text.size()), xOf, 0.0);
+    } else {
+        m_painter.drawText(QPointF(left, 0.0), text);
+    }
+    m_painter.restore();
+}
+
+void drawWithSeparateDigits(QPainter& painter, const QString& text, int begin, int end,
+                            const std::function<double(int)>& xOf, double baseLine)
+{
+    while (begin < end) {
+        int next = begin + 1;
+        while (next < end && text[next].isDigit() == text[begin].isDigit()) {
+            ++next;
+        }
+        painter.drawText(QPointF(xOf(begin), baseLine), text.mid(begin, next - begin));
+        begin = next;
+    }
+}
 
 QColor reportColor(const QString& name, bool isDark)
 {
@@ -50,6 +152,10 @@ QString colorName(ColorRole tone)
         return QStringLiteral("ink");
     case ColorRole::muted:
         return QStringLiteral("muted");
+    case ColorRole::primary:
+        return QStringLiteral("primary");
+    case ColorRole::resting:
+        return QStringLiteral("resting");
     case ColorRole::gossip:
         return QStringLiteral("gossip");
     case ColorRole::allReduce:
@@ -74,14 +180,32 @@ QString colorName(ColorRole tone)
     return QStringLiteral("ink");
 }
 
-Stroke strokeOf(ColorRole tone, const std::vector<double>& dashes)
+Stroke strokeOf(const report::Line& line)
 {
     constexpr double kDashUnit = 1.25;  // Points.
-    Stroke stroke{colorName(tone), tone == ColorRole::pooled || tone == ColorRole::muted ? 0.9 : 1.6, dashes};
+    const bool isThin = line.colorRole == ColorRole::pooled || line.colorRole == ColorRole::muted;
+    Stroke stroke{colorName(line.colorRole), line.width.value_or(isThin ? 0.9 : 1.6), line.dashes};
     for (double& length : stroke.dashes) {
         length *= kDashUnit;
     }
     return stroke;
+}
+
+QPen penOf(const Stroke& stroke, double scale, bool isDark)
+{
+    QColor color = reportColor(stroke.color, isDark);
+    color.setAlphaF(float(stroke.opacity));
+    QPen pen(color, stroke.width * scale);
+    pen.setJoinStyle(Qt::RoundJoin);
+    pen.setCapStyle(Qt::FlatCap);
+    if (!stroke.dashes.empty()) {
+        QList<qreal> pattern;
+        for (const double dash : stroke.dashes) {
+            pattern << dash / stroke.width;
+        }
+        pen.setDashPattern(pattern);
+    }
+    return pen;
 }
 
 QFont reportFont(double pixels, bool isBold)

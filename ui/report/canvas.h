@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/report/report.h"
+#include "engine/report/figure.h"
 
 #include <QColor>
 #include <QFont>
+#include <QHash>
+#include <QPen>
 #include <QPointF>
 #include <QRectF>
 #include <QString>
 
+#include <functional>
 #include <vector>
 
-/// The drawing interface for figures. All lengths are in points (1/72 inch). Colors are names from theme.json, so
-/// that a figure can be rendered in a light and a dark theme.
+class QPainter;
+
+/// The drawing surface for figures and reports. All lengths are in points (1/72 inch). Colors are names from
+/// theme.json, so that a figure can be rendered in a light and a dark theme.
 namespace gossip::ui {
 
 /// The style of a line.
@@ -33,24 +38,48 @@ struct TextStyle {
     bool isVertical = false;  ///< Rotated by 90 degrees to read from bottom to top.
 };
 
-/// An abstract surface on which figures draw lines, areas and text.
+/// QPainter units per point; fine enough that rounding is invisible.
+inline constexpr int kUnitsPerPoint = 20;
+
+/// Draws lines, areas and text with a QPainter. Text remains searchable text in the PDF.
 class Canvas {
 public:
-    virtual ~Canvas() = default;
-    virtual void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) = 0;
-    virtual void fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity = 1.0) = 0;
-    virtual void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) = 0;
+    explicit Canvas(QPainter& painter, bool isDark = false) : m_painter(painter), m_isDark(isDark) {}
+
+    /// Fits what is drawn next to the pixels of a screen: lines are one pixel wide, and text has a whole, hinted size.
+    void setSharp(bool isSharp);
+    void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke);
+    void fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity = 1.0);
+    void fillRect(const QRectF& box, const QString& color, double opacity = 1.0);
+    /// Fills the area that the boxes cover, which is no darker where they overlap.
+    void fillUnion(const std::vector<QRectF>& boxes, const QString& color, double opacity);
     /// \param at The anchor point, on the baseline.
-    virtual void drawText(const QPointF& at, const QString& text, const TextStyle& style) = 0;
+    void drawText(const QPointF& at, const QString& text, const TextStyle& style);
+    [[nodiscard]] QPainter& painter() { return m_painter; }
+
+private:
+    QColor colorOf(const QString& name, double opacity = 1.0);
+
+    QPainter& m_painter;
+    bool m_isDark;
+    bool m_isSharp = false;
+    QHash<QString, QColor> m_colors;  ///< Saves parsing a color for each cell of a heat map.
 };
+
+/// Draws a range of \p text, with runs of digits drawn separately. Next to Latin letters, multilingual fonts substitute
+/// look-alike digit glyphs that cannot be searched for or copied from a PDF.
+/// \param xOf Returns the x position at which a character begins.
+void drawWithSeparateDigits(QPainter& painter, const QString& text, int begin, int end,
+                            const std::function<double(int)>& xOf, double baseLine);
 
 /// Returns the theme color with the given name, including the heat map colors "heat0" to "heat5".
 QColor reportColor(const QString& name, bool isDark = false);
 
 QString colorName(gossip::report::ColorRole tone);
 /// Returns the stroke of a chart line.
-/// \param dashes A pattern from dashPatternOf(), which distinguishes lines without relying on color.
-Stroke strokeOf(gossip::report::ColorRole tone, const std::vector<double>& dashes);
+Stroke strokeOf(const report::Line& line);
+/// Returns the pen that draws a stroke with \p scale painter units per point.
+QPen penOf(const Stroke& stroke, double scale, bool isDark);
 
 /// Returns the report font, which includes Japanese glyphs, at the given pixel size.
 QFont reportFont(double pixels, bool isBold = false);

@@ -19,21 +19,14 @@ FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const F
 void drawLabel(const QPointF& at, const QString& text, double width, Qt::AlignmentFlag alignment, Canvas& canvas,
                const char* color = "ink", bool isBold = false);
 double labelWidth(const QString& text);
+/// Returns the center of a text of the given length that is as close to \p wanted as the limits allow.
+double centerWithin(double wanted, double length, double low, double high);
 
 /// Returns the room for an axis title or a legend, which is 0 if \p text is empty.
 double rowFor(const LocalizedText& text);
 /// These draw an axis title along the bottom or the left edge of \p rect, centered on \p plot as far as possible.
 void drawTitleBelow(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas);
 void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas);
-
-struct TickLabel {
-    double value = 0.0;
-    QString text;
-};
-std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, const TextOf& text);
-/// Draws the ticks below \p y, and as many of their labels as fit inside \p bounds without touching.
-void drawTicksBelow(const std::vector<TickLabel>& ticks, const AxisMap& map, double y, const QRectF& bounds,
-                    Canvas& canvas);
 
 void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas);
 /// Fills a polygon with the color at \p share of the heat scale.

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/figures.h"
 
-#include "engine/core/text/format.h"
-#include "ui/plot_layout/axis_steps.h"
 #include "ui/report/figure_parts.h"
 
+#include <QImage>
+#include <QPainter>
+
 #include <algorithm>
-#include <cmath>
 
 namespace gossip::ui {
 
 namespace {
-
-using AxisScale = report::Axis::Scale;
 
 constexpr double kFigureTitleSize = 8.5;
 constexpr int kHeatLevels = 6;
@@ -22,31 +20,11 @@ double titleHeightOf(const LocalizedText& title)
     return title.text.empty() ? 0.0 : 15.0;
 }
 
-double onScale(AxisScale scale, double value)
-{
-    return scale == AxisScale::logarithmic ? std::log(value) : value;
-}
+}  // namespace
 
-/// Returns the center of a text of the given length that is as close to \p wanted as the limits allow.
 double centerWithin(double wanted, double length, double low, double high)
 {
     return std::max(low + length / 2.0, std::min(wanted, high - length / 2.0));
-}
-
-/// Draws nothing, for when only the layout of a figure is needed.
-struct MeasuringCanvas : Canvas {
-    void drawPolyline(const std::vector<QPointF>&, const Stroke&) override {}
-    void fillPolygon(const std::vector<QPointF>&, const QString&, double) override {}
-    void fillRect(const QRectF&, const QString&, double) override {}
-    void drawText(const QPointF&, const QString&, const TextStyle&) override {}
-};
-
-}  // namespace
-
-double AxisMap::position(double value) const
-{
-    const double start = onScale(scale, low);
-    return std::lerp(from, to, (onScale(scale, std::clamp(value, low, high)) - start) / (onScale(scale, high) - start));
 }
 
 QString elideToWidth(const QString& text, double size, double width)
@@ -95,23 +73,10 @@ FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const 
 
 FigureLayout layoutFigure(const report::Figure& figure, const QSizeF& size, const TextOf& text)
 {
-    MeasuringCanvas canvas;
+    QImage scratch(1, 1, QImage::Format_RGB32);
+    QPainter painter(&scratch);
+    Canvas canvas(painter);
     return drawFigure(figure, {QPointF(), size}, {canvas, text});
-}
-
-QString axisValueText(const report::Axis& axis, double value, int digits, const TextOf& text)
-{
-    value += 0.0;          // Turns a negative zero into zero.
-    if (axis.isPercent) {  // The language decides whether a space precedes the sign.
-        return text({"%1", {formatSignificant(100.0 * value, digits) + " %"}});
-    }
-    if (axis.isBytes) {
-        const ByteUnit unit = byteUnit(std::abs(value));
-        return QString::fromStdString(formatSignificant(value / unit.bytes, digits) + " " + unit.name);
-    }
-    // Seconds and steps in the thousands would otherwise be written with an exponent.
-    const bool isWhole = std::abs(value) >= std::pow(10.0, digits - 1) && std::abs(value) < 1e9;
-    return QString::fromStdString(isWhole ? formatFixed(value, 0) : formatSignificant(value, digits));
 }
 
 double labelWidth(const QString& text)
@@ -147,37 +112,6 @@ void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot,
         canvas.drawText({rect.left() + kFigureFontSize,
                          centerWithin(plot.center().y(), labelWidth(shown), rect.top(), rect.bottom())},
                         shown, {kFigureFontSize, QStringLiteral("muted"), false, Qt::AlignHCenter, true});
-    }
-}
-
-std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, const TextOf& text)
-{
-    const int most = std::clamp(int(std::abs(map.to - map.from) / 14.0), 3, 6);
-    std::vector<double> values =
-        map.scale == AxisScale::logarithmic ? logTicks(map.low, map.high, most + 3) : std::vector<double>();
-    if (values.size() < 2) {
-        values = linearTicks(map.low, map.high, most);
-    }
-    std::vector<TickLabel> ticks;
-    for (const double value : values) {
-        ticks.push_back({value, axisValueText(axis, value, 6, text)});
-    }
-    return ticks;
-}
-
-void drawTicksBelow(const std::vector<TickLabel>& ticks, const AxisMap& map, double y, const QRectF& bounds,
-                    Canvas& canvas)
-{
-    double freeFrom = bounds.left() - 1.0;
-    for (const TickLabel& tick : ticks) {
-        const double x = map.position(tick.value);
-        canvas.drawPolyline({{x, y}, {x, y + 2.0}}, {QStringLiteral("border"), 0.5});
-        const double width = labelWidth(tick.text);
-        const double center = centerWithin(x, width, bounds.left(), bounds.right());
-        if (center - width / 2.0 >= freeFrom) {
-            drawLabel({center, y + 7.0}, tick.text, width, Qt::AlignHCenter, canvas, "muted");
-            freeFrom = center + width / 2.0 + 4.0;
-        }
     }
 }
 

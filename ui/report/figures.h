@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/report/figure.h"
+#include "ui/report/axes.h"
 #include "ui/report/canvas.h"
 #include "ui/report/report_language.h"
 
@@ -18,19 +19,8 @@ struct FigureContext {
     int highlightedLine = -1;  ///< The other lines are faded.
 };
 
-/// Converts between the values of an axis and positions on the canvas.
-struct AxisMap {
-    report::Axis::Scale scale = report::Axis::Scale::linear;
-    double low = 0.0;
-    double high = 1.0;
-    double from = 0.0;  ///< The position of `low`.
-    double to = 1.0;
-
-    [[nodiscard]] double position(double value) const;  ///< Values outside the range map to its ends.
-};
-
 /// Where the parts of a figure were drawn.
-struct FigureLayout {
+struct FigureLayout : Axes {
     struct Area {
         QRectF rect;
         int id = 0;
@@ -40,9 +30,6 @@ struct FigureLayout {
         std::size_t line = 0;
         std::size_t point = 0;
     };
-    QRectF plot;  ///< The area inside the axes, or the cells of a heat map.
-    AxisMap x;
-    AxisMap y;
     std::vector<Area> items;
     std::vector<Area> labels;     ///< The labels of the lines, by the index of the line.
     std::vector<Sample> samples;  ///< The points of the labeled lines.
@@ -58,9 +45,6 @@ FigureHeight figureHeight(const report::Figure& figure, double width, const Text
 FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const FigureContext& context);
 /// Returns what drawFigure() would, without drawing.
 FigureLayout layoutFigure(const report::Figure& figure, const QSizeF& size, const TextOf& text);
-
-/// Formats a value of an axis with its unit, to \p digits significant digits or as a whole number.
-QString axisValueText(const report::Axis& axis, double value, int digits, const TextOf& text);
 
 /// Shortens \p text to fit into \p width, with "…" in place of what was removed.
 QString elideToWidth(const QString& text, double size, double width);

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/figure_parts.h"
 
-#include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <numbers>
 
 namespace gossip::ui {
@@ -31,30 +29,6 @@ std::vector<std::size_t> labeledLines(const report::LineFigure& figure)
     return labeled;
 }
 
-/// Returns the range of an axis that has to show \p values.
-AxisMap rangeOf(const report::Axis& axis, const std::vector<double>& values, bool hasRoundEnds)
-{
-    const bool isLogarithmic = axis.scale == report::Axis::Scale::logarithmic;
-    AxisMap map{axis.scale, isLogarithmic ? std::numeric_limits<double>::max() : 0.0, axis.isPercent ? 1.0 : 0.0};
-    for (const double value : values) {
-        if (std::isfinite(value) && !axis.isPercent && (!isLogarithmic || value > 0.0)) {
-            map.low = std::min(map.low, value);
-            map.high = std::max(map.high, value);
-        }
-    }
-    if (isLogarithmic && map.low >= map.high) {
-        map = {.high = map.high};
-    }
-    if (hasRoundEnds && !isLogarithmic && !axis.isPercent && map.high > map.low) {
-        const auto [low, high] = roundedRange(map.low, map.high);
-        map = {axis.scale, low, high};
-    }
-    map.low = axis.minimum.value_or(map.low);
-    map.high = axis.maximum.value_or(map.high);
-    map.high = map.high > map.low ? map.high : map.low + 1.0;
-    return map;
-}
-
 std::vector<QPointF> circleAround(const QPointF& center, double radius)
 {
     constexpr int kCorners = 20;
@@ -76,29 +50,17 @@ public:
           m_rect(rect),
           m_labeled(labeledLines(figure))
     {
-        std::vector<double> xs;
-        std::vector<double> ys;
-        for (const report::Line& line : figure.lines) {
-            for (const report::Point& point : line.points) {
-                xs.push_back(point.x);
-                // A very wide interval is cut off, so that it does not flatten the lines.
-                ys.push_back(point.interval ? std::min(point.interval->high, 2.0 * point.y) : point.y);
-            }
-        }
-        m_layout.x = rangeOf(figure.x, xs, false);
-        m_layout.y = rangeOf(figure.y, ys, true);
+        m_layout.fit(figure);
     }
 
     FigureLayout draw()
     {
         QRectF area =
             m_rect.adjusted(rowFor(m_figure.y.title), 4.0, -4.0, -rowFor(m_figure.x.title) - kFigureTextRow - 1.0);
-        setPlot(area);
+        m_layout.place(area);
         // Titled axes leave room for "100 %", so that charts below one another start at the same place.
-        double ticks = m_figure.y.title.text.empty() ? 12.0 : 22.0;
-        for (const TickLabel& tick : ticksOf(m_figure.y, m_layout.y, m_context.text)) {
-            ticks = std::max(ticks, labelWidth(tick.text));
-        }
+        const double ticks =
+            std::max(m_figure.y.title.text.empty() ? 12.0 : 22.0, widestTick(m_figure.y, m_layout.y, m_context.text));
         area.setLeft(area.left() + ticks + 5.0);
         m_labeled.size() > kMaxLinesPerPanel ? drawPanels(area) : drawSinglePanel(area);
         drawTitleLeft(m_context.text(m_figure.y.title), m_rect, m_layout.plot, m_canvas);
@@ -107,17 +69,6 @@ public:
     }
 
 private:
-    void setPlot(const QRectF& plot)
-    {
-        m_layout.plot = {plot.topLeft(), plot.size().expandedTo({1.0, 1.0})};
-        m_layout.x.from = m_layout.plot.left();
-        m_layout.x.to = m_layout.plot.right();
-        m_layout.y.from = m_layout.plot.bottom();
-        m_layout.y.to = m_layout.plot.top();
-    }
-
-    [[nodiscard]] QPointF at(double x, double y) const { return {m_layout.x.position(x), m_layout.y.position(y)}; }
-
     void drawSinglePanel(const QRectF& area)
     {
         double labels = 0.0;
@@ -126,10 +77,10 @@ private:
         }
         const std::vector<std::size_t> rows = faultRows();
         const std::size_t rowCount = rows.empty() ? 0 : std::min(std::ranges::max(rows) + 1, kMaxFaultRows);
-        setPlot(area.adjusted(0.0, kFigureTextRow * double(rowCount),
-                              -std::min(labels, kMaxLabelShare * m_rect.width()), 0.0));
+        m_layout.place(area.adjusted(0.0, kFigureTextRow * double(rowCount),
+                                     -std::min(labels, kMaxLabelShare * m_rect.width()), 0.0));
         drawFaultNames(rows, rowCount);
-        drawBackground(true, true);
+        drawAxes(m_figure, m_layout, {}, m_context.text, m_canvas);
         for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
             drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
         }
@@ -153,11 +104,11 @@ private:
             const std::size_t row = i / columns;
             const QPointF corner(double(i % columns) * size.width(), double(row) * size.height());
             const QRectF name(area.topLeft() + corner, QSizeF(size.width() - 8.0, kFigureTextRow + 2.0));
-            setPlot({name.bottomLeft(), QSizeF(name.width(), size.height() - name.height())});
+            m_layout.place({name.bottomLeft(), QSizeF(name.width(), size.height() - name.height())});
             drawLabel({name.left(), name.center().y() + 1.0}, m_context.text(m_figure.lines[m_labeled[i]].name),
                       name.width(), Qt::AlignLeft, m_canvas);
             m_layout.labels.push_back({name, int(m_labeled[i])});
-            drawBackground(row + 1 == rows, i % columns == 0);
+            drawAxes(m_figure, m_layout, {.hasX = row + 1 == rows, .hasY = i % columns == 0}, m_context.text, m_canvas);
             for (const report::Line& other : m_figure.lines) {
                 drawPath(other, {QStringLiteral("border"), 0.5, {}, 0.45}, 3.0);
             }
@@ -193,51 +144,16 @@ private:
         }
     }
 
-    void drawBackground(bool hasXTicks, bool hasYTicks)
-    {
-        const QRectF& plot = m_layout.plot;
-        for (const report::FaultSpan& span : m_figure.faultSpans) {
-            m_canvas.fillRect({at(span.from, m_layout.y.high), at(span.to, m_layout.y.low)}, colorName(span.colorRole),
-                              0.09);
-        }
-        const auto drawAcross = [&](double y, const Stroke& stroke) {
-            m_canvas.drawPolyline({{plot.left(), y}, {plot.right(), y}}, stroke);
-        };
-        double freeBelow = plot.bottom() + 1.0;
-        for (const TickLabel& tick : ticksOf(m_figure.y, m_layout.y, m_context.text)) {
-            const double y = m_layout.y.position(tick.value);
-            drawAcross(y, {QStringLiteral("grid"), 0.5});
-            if (hasYTicks && y <= freeBelow) {
-                drawLabel({plot.left() - 4.0, y}, tick.text, m_rect.width(), Qt::AlignRight, m_canvas, "muted");
-                freeBelow = y - kFigureFontSize;
-            }
-        }
-        drawAcross(plot.bottom(), {QStringLiteral("border"), 0.5});
-        if (hasXTicks) {
-            drawTicksBelow(ticksOf(m_figure.x, m_layout.x, m_context.text), m_layout.x, plot.bottom(),
-                           plot.adjusted(-4.0, 0.0, 3.0, 0.0), m_canvas);
-        }
-        if (m_figure.targetLine) {
-            drawAcross(m_layout.y.position(m_figure.targetLine->at), {QStringLiteral("ink"), 0.6, {2.0, 2.0}});
-        }
-    }
-
-    /// A logarithmic axis has no place for zero.
-    [[nodiscard]] bool isVisible(const report::Point& point) const
-    {
-        return std::isfinite(point.y) && (point.x > 0.0 || m_layout.x.scale != report::Axis::Scale::logarithmic);
-    }
-
     /// \param spacing Points that are closer to the previous one than this are left out.
     void drawPath(const report::Line& line, const Stroke& stroke, double spacing)
     {
         std::vector<QPointF> path;
         for (std::size_t i = 0; i < line.points.size(); ++i) {
-            if (!isVisible(line.points[i])) {
+            if (!m_layout.canShow(line.points[i])) {
                 continue;
             }
-            const QPointF next = at(line.points[i].x, line.points[i].y);
-            const bool isLast = i + 1 == line.points.size() || !isVisible(line.points[i + 1]);
+            const QPointF next = m_layout.at(line.points[i].x, line.points[i].y);
+            const bool isLast = i + 1 == line.points.size() || !m_layout.canShow(line.points[i + 1]);
             if (path.empty() || isLast || (next - path.back()).manhattanLength() >= spacing) {
                 path.push_back(next);
             }
@@ -251,31 +167,26 @@ private:
     void drawLine(std::size_t index, bool isFaded)
     {
         const report::Line& line = m_figure.lines[index];
+        Stroke stroke = strokeOf(line);
         // In a panel of its own a line needs no dashes, which would hide it among the gray ones.
-        const bool hasOwnPanel = m_labeled.size() > kMaxLinesPerPanel;
-        Stroke stroke = strokeOf(line.colorRole, hasOwnPanel ? std::vector<double>() : line.dashes);
+        if (m_labeled.size() > kMaxLinesPerPanel) {
+            stroke.dashes.clear();
+        }
         stroke.opacity = isFaded ? 0.2 : 1.0;
-        std::vector<QPointF> band;
-        std::vector<QPointF> lower;
         for (std::size_t i = 0; i < line.points.size(); ++i) {
             const report::Point& point = line.points[i];
-            if (isVisible(point) && point.interval) {
-                band.push_back(at(point.x, point.interval->high));
-                lower.push_back(at(point.x, point.interval->low));
-            }
-            if (isVisible(point) && !line.name.text.empty()) {
-                m_layout.samples.push_back({at(point.x, point.y), index, i});
+            if (m_layout.canShow(point) && !line.name.text.empty()) {
+                m_layout.samples.push_back({m_layout.at(point.x, point.y), index, i});
             }
         }
-        if (!band.empty() && !isFaded) {
-            band.insert(band.end(), lower.rbegin(), lower.rend());
-            m_canvas.fillPolygon(band, stroke.color, 0.16);
+        if (!isFaded) {
+            drawBand(line, m_layout, m_canvas);
         }
         drawPath(line, stroke, 0.5);
         if (line.points.size() <= kMaxDottedPoints && !isFaded) {
             for (const report::Point& point : line.points) {
-                if (isVisible(point) && point.y <= m_layout.y.high) {
-                    m_canvas.fillPolygon(circleAround(at(point.x, point.y), 1.9), stroke.color);
+                if (m_layout.canShow(point) && point.y <= m_layout.y.high) {
+                    m_canvas.fillPolygon(circleAround(m_layout.at(point.x, point.y), 1.9), stroke.color);
                 }
             }
         }
@@ -287,14 +198,14 @@ private:
         std::vector<double> wanted;
         for (const std::size_t line : m_labeled) {
             const report::Point& last = m_figure.lines[line].points.back();
-            ends.push_back(at(last.x, std::isfinite(last.y) ? last.y : 0.0));
+            ends.push_back(m_layout.at(last.x, std::isfinite(last.y) ? last.y : 0.0));
             wanted.push_back(ends.back().y());
         }
         const std::vector<double> places = placeLabels(wanted, kLabelGap, m_layout.plot.top(), m_layout.plot.bottom());
         const double left = m_layout.plot.right() + 8.0;
         for (std::size_t i = 0; i < places.size(); ++i) {
             const report::Line& line = m_figure.lines[m_labeled[i]];
-            const Stroke stroke = strokeOf(line.colorRole, line.dashes);
+            const Stroke stroke = strokeOf(line);
             // A line that ends early gets a dot, because a leader across other lines would confuse.
             if (m_layout.plot.right() - ends[i].x() > 2.0 || line.points.size() == 1) {
                 m_canvas.fillPolygon(circleAround(ends[i], 1.9), stroke.color);

@@ -43,7 +43,7 @@ std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images,
     const double side = (width - kBetweenImages * double(kImagesPerRow - 1)) / double(kImagesPerRow);
     std::vector<LayoutItem> items;
     for (std::size_t first = 0; first < images.images.size(); first += kImagesPerRow) {
-        const auto draw = [&images, &language, first, side](const QRectF& rect, PainterCanvas& canvas) {
+        const auto draw = [&images, &language, first, side](const QRectF& rect, Canvas& canvas) {
             const std::size_t end = std::min(first + kImagesPerRow, images.images.size());
             for (std::size_t i = first; i < end; ++i) {
                 const QImage image = planarImage(images.images[i].pixels, images.shape);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/report/painter_canvas.h"
+#include "ui/report/text_layout.h"
 
 #include <QString>
 
@@ -16,9 +16,9 @@ struct LayoutItem {
     double minHeight = 0.0;  ///< Height to which it may shrink on a nearly full page; 0 if it cannot shrink.
     double gap = 0.0;        ///< Space above it, omitted at the top of a page.
     bool keepWithNext = false;
-    std::function<void(const QRectF& rect, PainterCanvas& canvas)> draw = {};
+    std::function<void(const QRectF& rect, Canvas& canvas)> draw = {};
     /// Draws the table header that is repeated above this item when it begins a page. Empty if there is none.
-    std::function<void(const QRectF& rect, PainterCanvas& canvas)> drawHeader = {};
+    std::function<void(const QRectF& rect, Canvas& canvas)> drawHeader = {};
     double headerHeight = 0.0;
     QString bookmark = {};  ///< If not empty, the item begins a section with this title.
 };

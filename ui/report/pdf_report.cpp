@@ -101,7 +101,7 @@ private:
         for (const LayoutItem& item : m_items) {
             rest -= item.gap + item.height;
         }
-        m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, PainterCanvas&) {}});
+        m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, Canvas&) {}});
     }
 
     void addTitle()
@@ -134,7 +134,7 @@ private:
         m_items.push_back({.height = layout.height(),
                            .gap = gap,
                            .keepWithNext = keepWithNext,
-                           .draw = [layout, indent](const QRectF& rect, PainterCanvas& canvas) {
+                           .draw = [layout, indent](const QRectF& rect, Canvas& canvas) {
                                layout.draw(rect.topLeft() + QPointF(indent, 0.0), canvas);
                            }});
     }
@@ -157,7 +157,7 @@ private:
                                TextLayout::Style{.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.35});
             noteHeight = std::max(noteHeight, texts.back().height());
         }
-        const auto draw = [texts, width](const QRectF& rect, PainterCanvas& canvas) {
+        const auto draw = [texts, width](const QRectF& rect, Canvas& canvas) {
             canvas.drawPolyline({rect.topLeft(), rect.topRight()}, {QStringLiteral("ink"), 0.7});
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("grid"), 0.7});
             for (std::size_t i = 0; i < texts.size(); i += 3) {
@@ -206,7 +206,7 @@ private:
         addText(text, {.boldPrefixLength = hasHeading ? int(m_language.text(paragraph.sentences.front()).size()) : 0},
                 6.0, false, kBulletIndent);
         const auto inner = m_items.back().draw;
-        m_items.back().draw = [inner](const QRectF& rect, PainterCanvas& canvas) {
+        m_items.back().draw = [inner](const QRectF& rect, Canvas& canvas) {
             canvas.fillRect(QRectF(rect.left() + 1.0, rect.top() + 4.2, 3.2, 3.2), QStringLiteral("primary"));
             inner(rect, canvas);
         };
@@ -215,7 +215,7 @@ private:
     void addRuled(const QString& text)
     {
         m_items.push_back(
-            {.height = 24.0, .gap = 0.0, .draw = [text](const QRectF& rect, PainterCanvas& canvas) {
+            {.height = 24.0, .gap = 0.0, .draw = [text](const QRectF& rect, Canvas& canvas) {
                  canvas.drawText(rect.bottomLeft() - QPointF(0.0, 4.0), text, {8.0, QStringLiteral("muted")});
                  canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("border"), 0.5});
              }});
@@ -227,7 +227,7 @@ private:
         const TextLayout layout(text, kPageContentWidth - 24.0, style);
         m_items.push_back({.height = layout.height() + 15.0,
                            .gap = 10.0,
-                           .draw = [layout, color](const QRectF& rect, PainterCanvas& canvas) {
+                           .draw = [layout, color](const QRectF& rect, Canvas& canvas) {
                                canvas.fillRect(rect, QStringLiteral("background"));
                                canvas.fillRect(QRectF(rect.left(), rect.top(), 2.5, rect.height()), color);
                                layout.draw(rect.topLeft() + QPointF(13.0, 7.5), canvas);
@@ -257,18 +257,17 @@ private:
                 const FigureHeight own = figureHeight(figures.figures[i], width, m_language.textFunction());
                 height = {std::max(height.preferred, own.preferred), std::max(height.minimum, own.minimum)};
             }
-            m_items.push_back({.height = height.preferred,
-                               .minHeight = height.minimum,
-                               .gap = 16.0,
-                               .draw = [&language = m_language, &figures, first, end, width](const QRectF& rect,
-                                                                                             PainterCanvas& canvas) {
-                                   for (std::size_t i = first; i < end; ++i) {
-                                       const double left = rect.left() + double(i - first) * (width + kBetweenFigures);
-                                       gossip::ui::drawFigure(figures.figures[i],
-                                                              QRectF(left, rect.top(), width, rect.height()),
-                                                              {canvas, language.textFunction()});
-                                   }
-                               }});
+            m_items.push_back(
+                {.height = height.preferred,
+                 .minHeight = height.minimum,
+                 .gap = 16.0,
+                 .draw = [&language = m_language, &figures, first, end, width](const QRectF& rect, Canvas& canvas) {
+                     for (std::size_t i = first; i < end; ++i) {
+                         const double left = rect.left() + double(i - first) * (width + kBetweenFigures);
+                         gossip::ui::drawFigure(figures.figures[i], QRectF(left, rect.top(), width, rect.height()),
+                                                {canvas, language.textFunction()});
+                     }
+                 }});
         }
         if (!figures.note.text.empty()) {
             m_items.back().keepWithNext = true;
@@ -291,7 +290,7 @@ private:
 
 /// Draws the header and footer of a page.
 void drawHeaderAndFooter(const rep::Document& document, const ReportLanguage& language, int page, int pages,
-                         PainterCanvas& canvas)
+                         Canvas& canvas)
 {
     const TextStyle small{7.5, QStringLiteral("muted")};
     TextStyle right = small;
@@ -329,7 +328,7 @@ QByteArray renderPdf(const rep::Document& document, const ReportLanguage& langua
     if (!painter.begin(&writer)) {
         return {};
     }
-    PainterCanvas canvas(painter);
+    Canvas canvas(painter);
     std::vector<Bookmark> bookmarks;
     for (std::size_t page = 0; page < pages.size(); ++page) {
         if (page > 0 && !writer.newPage()) {

@@ -11,6 +11,7 @@
 #include <QLoggingCategory>
 #include <QSaveFile>
 
+#include <functional>
 #include <memory>
 
 namespace gossip::ui {
@@ -48,6 +49,27 @@ Result<void> checkFontFor(const std::string& path, bool hasJapanese)
     return {};
 }
 
+using RenderFile = std::function<QByteArray(const ReportLanguage& texts, const std::string& provenance)>;
+
+Result<void> writeRendered(const report::Document& document, const std::string& path, const std::string& language,
+                           const RenderFile& render)
+{
+    const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
+    QSaveFile file(QString::fromStdString(path));
+    if (file.open(QIODevice::WriteOnly)) {
+        const ReportLanguage texts(language);
+        const std::string folder = QFileInfo(file.fileName()).absolutePath().toStdString();
+        const QByteArray bytes = render(texts, provenanceJson(document.scenario, folder));
+        GOSSIP_TRY(checkFontFor(path, texts.hasReturnedJapanese()));
+        // Without commit(), the old file is kept.
+        if (!bytes.isEmpty() && file.write(bytes) == bytes.size() && file.commit()) {
+            return {};
+        }
+    }
+    return error(QT_TRANSLATE_NOOP("engine", "Cannot write %1: %2. Choose a writable folder."),
+                 {path, file.errorString().toStdString()});
+}
+
 }  // namespace
 
 TextTranslator translatorFor(const std::string& language)
@@ -68,41 +90,18 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
     if (charts.empty()) {
         return error(QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run or comparison."));
     }
-    const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
-    GOSSIP_TRY(checkFontFor(path, language == "ja"));
-    const ReportLanguage texts(language);
-    QString caption = texts.text(document.conditions);
-    for (const LocalizedText& part : document.chartContext) {
-        caption += QStringLiteral(" · ") + texts.text(part);
-    }
-    const Slide slide = slideOf(charts, texts.textFunction(), caption, document.scenario);
-    const QString name = QString::fromStdString(path);
-    if (!(endsWith(path, ".svg") ? slide.saveSvg(name) : slide.savePng(name))) {
-        return error(QT_TRANSLATE_NOOP("engine", "Cannot write %1. Check that its folder exists and is writable."),
-                     {path});
-    }
-    return {};
+    return writeRendered(document, path, language, [&](const ReportLanguage& texts, const std::string& provenance) {
+        Slide slide{charts, texts.textFunction(), texts.text(document.conditions)};
+        for (const LocalizedText& part : document.chartContext) {
+            slide.conditions += QStringLiteral(" · ") + texts.text(part);
+        }
+        return endsWith(path, ".svg") ? renderSvg(slide, provenance) : renderPng(slide, provenance);
+    });
 }
 
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)
 {
-    const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
-    const QString name = QString::fromStdString(path);
-    QSaveFile file(name);
-    bool written = file.open(QIODevice::WriteOnly);
-    if (written) {
-        const ReportLanguage reportLanguage(language);
-        const std::string provenance = provenanceJson(document.scenario, QFileInfo(name).absolutePath().toStdString());
-        const QByteArray bytes = renderPdf(document, reportLanguage, provenance);
-        GOSSIP_TRY(checkFontFor(path, reportLanguage.hasReturnedJapanese()));
-        written = !bytes.isEmpty() && file.write(bytes) == bytes.size();
-        written = written && file.commit();  // Without commit(), the old file is kept.
-    }
-    if (!written) {
-        return error(QT_TRANSLATE_NOOP("engine", "Cannot write %1: %2. Choose a writable folder."),
-                     {path, file.errorString().toStdString()});
-    }
-    return {};
+    return writeRendered(document, path, language, std::bind_front(renderPdf, std::cref(document)));
 }
 
 }  // namespace gossip::ui

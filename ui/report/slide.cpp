@@ -3,24 +3,23 @@
 
 #include "engine/run/scenario/provenance.h"
 #include "ui/report/figures.h"
-#include "ui/report/painter_canvas.h"
-#include "ui/report/pdf_updates.h"
 
 #include <QBuffer>
-#include <QFileInfo>
-#include <QPageSize>
+#include <QImage>
 #include <QPainter>
-#include <QPdfWriter>
-#include <QSaveFile>
 #include <QtSvg/QSvgGenerator>
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 
 namespace gossip::ui {
 
 namespace {
 
+constexpr QSize kSlideSize(1280, 720);
+constexpr double kSlidePixelsPerPoint = 2.3;
+constexpr double kSlideFigureGap = 10.0;  // In points.
 constexpr int kPngScale = 2;
 constexpr double kSlideMargin = 32.0;  // px
 constexpr int kSlideConditionsFontPx = 16;
@@ -55,94 +54,75 @@ std::vector<double> alignedWidths(const std::vector<report::Figure>& figures, co
     return widths;
 }
 
-}  // namespace
-
-Slide slideOf(const std::vector<report::Figure>& figures, const TextOf& text, const QString& conditions,
-              const gossip::Scenario& scenario)
+/// Returns the height that each figure prefers, with the gap below it, in points.
+std::vector<double> preferredHeights(const Slide& slide)
 {
-    constexpr double kPixelsPerPoint = 2.3;
-    constexpr double kGap = 10.0;  // Points.
-    Slide slide{conditions, {}, scenario};
+    const double width = (kSlideSize.width() - 2.0 * kSlideMargin) / kSlidePixelsPerPoint;
     std::vector<double> heights;
-    double total = 0.0;
-    for (const report::Figure& figure : figures) {
-        const double width = (slide.size.width() - 2.0 * kSlideMargin) / kPixelsPerPoint;
-        total += heights.emplace_back(figureHeight(figure, width, text).preferred + kGap);
+    for (const report::Figure& figure : slide.figures) {
+        heights.push_back(figureHeight(figure, width, slide.text).preferred + kSlideFigureGap);
     }
-    const int needed = int(total * kPixelsPerPoint + 3.0 * kSlideMargin);
-    slide.size.setHeight(std::max(slide.size.height(), needed));
-    slide.draw = [figures, text, heights, total](QPainter& painter, const QSizeF& pixels) {
-        painter.scale(kPixelsPerPoint / kUnitsPerPoint, kPixelsPerPoint / kUnitsPerPoint);
-        PainterCanvas canvas(painter);
-        const QSizeF room = pixels / kPixelsPerPoint;
-        const std::vector<double> widths = alignedWidths(figures, room, text);
-        double top = 0.0;
-        for (std::size_t i = 0; i < figures.size(); ++i) {
-            const double height = room.height() * heights[i] / total;
-            drawFigure(figures[i], {0.0, top, widths[i], height - kGap}, {canvas, text});
-            top += height;
-        }
-    };
-    return slide;
+    return heights;
 }
 
-void Slide::paint(QPainter& painter) const
+QSize slideSize(const Slide& slide)
 {
+    const std::vector<double> heights = preferredHeights(slide);
+    const double needed = std::reduce(heights.begin(), heights.end()) * kSlidePixelsPerPoint + 3.0 * kSlideMargin;
+    return kSlideSize.expandedTo({0, int(needed)});
+}
+
+void paintSlide(const Slide& slide, QPaintDevice& device)
+{
+    QPainter painter(&device);
     painter.setRenderHint(QPainter::Antialiasing);
-    QRectF area(QPointF(), size);
+    QRectF area(QPointF(), slideSize(slide));
     painter.fillRect(area, reportColor(QStringLiteral("panel")));
     area.adjust(kSlideMargin, kSlideMargin / 2.0, -kSlideMargin, -kSlideMargin / 2.0);
     painter.setPen(reportColor(QStringLiteral("ink")));
     painter.setFont(reportFont(kSlideConditionsFontPx));
-    area.setBottom(area.bottom() - drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignBottom), conditions));
+    area.setBottom(area.bottom() -
+                   drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignBottom), slide.conditions));
+
     painter.translate(area.topLeft());
-    draw(painter, area.size());
+    painter.scale(kSlidePixelsPerPoint / kUnitsPerPoint, kSlidePixelsPerPoint / kUnitsPerPoint);
+    Canvas canvas(painter);
+    const QSizeF room = area.size() / kSlidePixelsPerPoint;
+    const std::vector<double> widths = alignedWidths(slide.figures, room, slide.text);
+    const std::vector<double> heights = preferredHeights(slide);
+    const double stretch = room.height() / std::reduce(heights.begin(), heights.end());
+    double top = 0.0;
+    for (std::size_t i = 0; i < slide.figures.size(); ++i) {
+        drawFigure(slide.figures[i], {0.0, top, widths[i], stretch * heights[i] - kSlideFigureGap},
+                   {canvas, slide.text});
+        top += stretch * heights[i];
+    }
 }
 
-std::string Slide::provenanceFor(const QString& path) const
-{
-    return gossip::provenanceJson(scenario, QFileInfo(path).absolutePath().toStdString());
-}
+}  // namespace
 
-QImage Slide::toImage() const
+QByteArray renderPng(const Slide& slide, const std::string& provenance)
 {
-    QImage image(size * kPngScale, QImage::Format_RGB32);
+    QImage image(slideSize(slide) * kPngScale, QImage::Format_RGB32);
     image.setDevicePixelRatio(kPngScale);
-    QPainter painter(&image);
-    paint(painter);
-    return image;
+    paintSlide(slide, image);
+    image.setText(QLatin1String(kProvenanceName), QString::fromStdString(provenance));
+    QBuffer buffer;
+    return image.save(&buffer, "PNG") ? buffer.data() : QByteArray();
 }
 
-bool Slide::savePng(const QString& path) const
-{
-    QImage image = toImage();
-    image.setText(QLatin1String(gossip::kProvenanceName), QString::fromStdString(provenanceFor(path)));
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    return image.save(&buffer, "PNG") && saveFileAtomically(path, bytes);
-}
-
-bool Slide::saveSvg(const QString& path) const
+QByteArray renderSvg(const Slide& slide, const std::string& provenance)
 {
     QByteArray bytes;
     QBuffer buffer(&bytes);
     QSvgGenerator generator;
     generator.setOutputDevice(&buffer);
-    generator.setSize(size);
-    generator.setViewBox(QRect(QPoint(), size));
-    generator.setTitle(conditions);
-    QPainter painter(&generator);
-    paint(painter);
-    painter.end();
-    bytes.replace(bytes.indexOf("<defs>"), 0,
-                  "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(provenanceFor(path)) + "</metadata>\n");
-    return saveFileAtomically(path, bytes);
-}
-
-bool saveFileAtomically(const QString& path, const QByteArray& content)
-{
-    QSaveFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.commit();
+    generator.setSize(slideSize(slide));
+    generator.setViewBox(QRect(QPoint(), generator.size()));
+    generator.setTitle(slide.conditions);
+    paintSlide(slide, generator);
+    return bytes.replace(bytes.indexOf("<defs>"), 0,
+                         "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(provenance) + "</metadata>\n");
 }
 
 }  // namespace gossip::ui

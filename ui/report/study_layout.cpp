@@ -28,7 +28,7 @@ struct StudyPanel {
 void paintSiteTable(QPainter& painter, const QRectF& rect, const StudyPage& page, const ReportLanguage& language)
 {
     painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
-    PainterCanvas canvas(painter);
+    Canvas canvas(painter);
     QPointF at = rect.topLeft() + QPointF(0.0, kPanelTextSize);
     const auto drawSiteRow = [&](const std::array<LocalizedText, 3>& cells, const TextStyle& style) {
         for (std::size_t i = 0; i < cells.size(); ++i) {
@@ -43,7 +43,7 @@ void paintSiteTable(QPainter& painter, const QRectF& rect, const StudyPage& page
     }
 }
 
-void drawStudyPanel(const StudyPanel& panel, const QRectF& rect, PainterCanvas& canvas)
+void drawStudyPanel(const StudyPanel& panel, const QRectF& rect, Canvas& canvas)
 {
     canvas.drawText(rect.topLeft() + QPointF(0.0, 10.0), panel.title, {.size = 10.5, .isBold = true});
     canvas.drawText(rect.topLeft() + QPointF(0.0, 24.0), panel.caption, {.color = QStringLiteral("muted")});
@@ -54,7 +54,7 @@ void drawStudyPanel(const StudyPanel& panel, const QRectF& rect, PainterCanvas& 
 }
 
 /// Draws an arrow along the middle part of \p line, a little to its side, so that the opposite arrow has room.
-void drawModelArrow(const QLineF& line, PainterCanvas& canvas)
+void drawModelArrow(const QLineF& line, Canvas& canvas)
 {
     const QPointF along = (line.p2() - line.p1()) / line.length();
     const QPointF across(-4.0 * along.y(), 4.0 * along.x());
@@ -94,7 +94,7 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImag
     const QSizeF size((width - kBetweenPanels) / 2.0, kPanelHeight);
     std::vector<LayoutItem> items;
     for (std::size_t first = 0; first < panels.size(); first += 2) {
-        const auto draw = [panels, first, size](const QRectF& rect, PainterCanvas& canvas) {
+        const auto draw = [panels, first, size](const QRectF& rect, Canvas& canvas) {
             drawStudyPanel(panels[first], {rect.topLeft(), size}, canvas);
             if (first + 1 < panels.size()) {
                 drawStudyPanel(panels[first + 1], {rect.topRight() - QPointF(size.width(), 0.0), size}, canvas);
@@ -107,7 +107,7 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImag
 
 LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language)
 {
-    const auto draw = [&drawing, &language](const QRectF& rect, PainterCanvas& canvas) {
+    const auto draw = [&drawing, &language](const QRectF& rect, Canvas& canvas) {
         const auto write = [&](const QPointF& at, const LocalizedText& text, const char* color, bool isBold) {
             canvas.drawText(at, elideToWidth(language.text(text), 10.0, 110.0),
                             {10.0, QLatin1String(color), isBold, Qt::AlignHCenter});

@@ -24,7 +24,7 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
-    PainterCanvas canvas(painter, style.isDark);
+    Canvas canvas(painter, style.isDark);
     const double rowHeight = rect.height() / double(kStudyArms.size());
     for (const StudyPage::Bar& bar : chart.bars) {
         const bool isRecommended = bar.arm == recommended;

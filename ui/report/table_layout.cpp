@@ -103,7 +103,7 @@ TableRowLayout layoutTableRow(const rep::Table& table, const TableColumnLayout& 
 
 /// \param alignBottom Aligns the texts with the bottom of the row, as in the header.
 void drawRow(const TableRowLayout& row, const TableColumnLayout& layout, const QRectF& rect, bool alignBottom,
-             PainterCanvas& canvas)
+             Canvas& canvas)
 {
     for (std::size_t column = 0; column < row.cells.size(); ++column) {
         const double top = alignBottom ? rect.bottom() - kPadding - row.cells[column].height() : rect.top() + kPadding;
@@ -119,7 +119,7 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
     const TableRowLayout head =
         layoutTableRow(table, layout, table.header(), language,
                        {.size = kTableHeaderFontSize, .color = QStringLiteral("muted"), .leading = 1.3});
-    const auto drawHead = [head, layout, width](const QRectF& rect, PainterCanvas& canvas) {
+    const auto drawHead = [head, layout, width](const QRectF& rect, Canvas& canvas) {
         drawRow(head, layout, rect, true, canvas);
         canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)}, {QStringLiteral("ink"), 0.7});
     };
@@ -128,7 +128,7 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const TableRowLayout row =
             layoutTableRow(table, layout, table.rows[i].cells, language, {.size = kTableFontSize, .leading = 1.4});
-        const auto draw = [row, layout, width](const QRectF& rect, PainterCanvas& canvas) {
+        const auto draw = [row, layout, width](const QRectF& rect, Canvas& canvas) {
             drawRow(row, layout, rect, false, canvas);
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)},
                                 {QStringLiteral("grid"), 0.5});

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/engine_text.h"
 #include "ui/common/plot/plot_view.h"
 #include "ui/common/theme/theme.h"
 
@@ -6,6 +7,7 @@
 #include <QMouseEvent>
 #include <QTest>
 
+#include <cmath>
 #include <memory>
 
 namespace test_plot_view {
@@ -48,6 +50,8 @@ private Q_SLOTS:
     void initTestCase() { m_store = std::make_unique<ThemeStore>(); }
     void everyLineHasALabelOfItsOwn();
     void pointingAtALineHighlightsAndNamesIt();
+    void aLineInTheBackgroundDoesNotFlattenTheOthers();
+    void aLogarithmicAxisStaysFinite();
     void axisValuesAreWrittenPlainly();
 
 private:
@@ -89,6 +93,30 @@ void TestPlotView::pointingAtALineHighlightsAndNamesIt()
              QStringLiteral("Line 5\nAccuracy: 20 %\n95 % confidence interval: 0 % to 90 %\nTime [s]: 5"));
 }
 
+void TestPlotView::aLineInTheBackgroundDoesNotFlattenTheOthers()
+{
+    report::LineFigure figure;
+    figure.lines = {{.name = {}, .points = {{0.0, 0.03}, {1.0, 2.0}}},
+                    {.name = {}, .points = {{1.0, 1e30}}, .isBackground = true}};
+    Axes axes;
+    axes.fit(figure);
+    QCOMPARE(axes.y.high, 6.0);
+    figure.y.scale = report::Axis::Scale::logarithmic;
+    axes.fit(figure);
+    QCOMPARE(axes.y.low, 0.01);
+    QCOMPARE(axes.y.high, 1000.0);
+    QCOMPARE(axes.y.share(1.0), 0.4);
+}
+
+void TestPlotView::aLogarithmicAxisStaysFinite()
+{
+    for (const double value : {5e-324, 1.7e308}) {
+        Axes axes;
+        axes.fit({{}, {}, {.scale = report::Axis::Scale::logarithmic}, {{.name = {}, .points = {{1.0, value}}}}});
+        QVERIFY(std::isnormal(axes.y.low) && std::isnormal(axes.y.high));
+    }
+}
+
 void TestPlotView::axisValuesAreWrittenPlainly()
 {
     const TextOf japanese = [](const LocalizedText& text) {
@@ -105,4 +133,3 @@ QTEST_MAIN(TestPlotView)
 }  // namespace test_plot_view
 
 #include "test_plot_view.moc"
-#include "ui/common/engine_text.h"

@@ -40,9 +40,9 @@ class TestLabPage : public QObject {
     Q_OBJECT
 
     [[nodiscard]] const RunStatus& status() const { return m_lab->runs().back()->latest().status; }
-    [[nodiscard]] const ChartContent& chart(const char* name) const
+    [[nodiscard]] const report::LineFigure& chart(const char* name) const
     {
-        return user::control<TimeChart>(*m_page, name).content();
+        return user::control<TimeChart>(*m_page, name).figure();
     }
     [[nodiscard]] ClusterMap& map() const { return user::control<ClusterMap>(*m_page, "Map of the workers"); }
     [[nodiscard]] QTableWidget& runs() const { return user::control<QTableWidget>(*m_page, "Runs"); }
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"), Qt::Key_End);
         QTRY_COMPARE_WITH_TIMEOUT(status().network.loss, 1.0, kPatienceMs);
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
-            QTRY_COMPARE(chart(name).marks.size(), std::size_t{1});
+            QTRY_COMPARE(chart(name).faultSpans.size(), std::size_t{1});
         }
         QVERIFY(!user::control<QAbstractButton>(*m_page, "Restore all").isEnabled());  // A setting is not a fault.
         stop();
@@ -187,10 +187,10 @@ private Q_SLOTS:
         startAndWaitForAScore();
         QTRY_COMPARE(runs().item(0, 1)->text(), "Local only");
         QCOMPARE(runs().item(1, 1)->text(), "No changes");
-        QCOMPARE(chart("Accuracy").lines.front().pen.color(), theme().resting);
+        QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
         runs().selectRow(1);
         QCOMPARE(m_lab->selected()->number, 1);
-        QCOMPARE(chart("Accuracy").lines.front().label, "#2 Local only");
+        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2 Local only"));
     }
 
     void anExperimentThatWasSetAsideKeepsItsRuns()
@@ -255,7 +255,7 @@ private Q_SLOTS:
         m_lab->openFolder(folder);
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
         QCOMPARE(runs().item(0, 2)->text(), score);
-        QCOMPARE(chart("Accuracy").marks.size(), std::size_t{1});
+        QCOMPARE(chart("Accuracy").faultSpans.size(), std::size_t{1});
         QCOMPARE(m_lab->settings().name, "small");
     }
 

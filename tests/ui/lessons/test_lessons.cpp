@@ -95,15 +95,15 @@ struct LessonRig {
     }
 
     [[nodiscard]] ClusterMap& map() const { return user::control<ClusterMap>(*page, "Map of the workers"); }
-    [[nodiscard]] const ChartContent& chart(const QString& name) const
+    [[nodiscard]] const report::LineFigure& chart(const QString& name) const
     {
-        return user::control<TimeChart>(*page, name).content();
+        return user::control<TimeChart>(*page, name).figure();
     }
     [[nodiscard]] QStringList labelsOf(const QString& chartName) const
     {
         QStringList labels;
-        for (const ChartContent::Line& line : chart(chartName).lines) {
-            labels << line.label;
+        for (const report::Line& line : chart(chartName).lines) {
+            labels << QString::fromStdString(line.name.str());
         }
         labels.removeAll(QString());
         return labels;
@@ -298,9 +298,10 @@ void TestLessons::everyStepStaysOnTheChart()
     rig.click("Back");
     QCOMPARE(rig.labelsOf("Steps per worker"),
              QStringList({"Step 1", "Step 2", "Step 3", "Step 4", "Step 5", "Step 6"}));
-    const std::vector<ChartContent::Line> lines = rig.chart("Steps per worker").lines;
-    for (const ChartContent::Line& line : lines) {
-        QVERIFY(std::ranges::count(lines, line.pen, &ChartContent::Line::pen) == 1);
+    const std::vector<report::Line> lines = rig.chart("Steps per worker").lines;
+    const auto styleOf = [](const report::Line& line) { return penOf(strokeOf(line), 1.0, false); };
+    for (const report::Line& line : lines) {
+        QVERIFY(std::ranges::count(lines, styleOf(line), styleOf) == 1);
     }
 
     rig.lab.control().setPace(0.1);
@@ -388,9 +389,9 @@ void TestLessons::overlappingFaultsAreShadedOnce()
     const auto pictureWith = [](std::size_t faults) {
         TimeChart chart("Accuracy", 0);
         chart.resize(300, 200);
-        ChartContent content;
-        content.marks.assign(faults, RunMark{0.25, 0.75, QString()});
-        chart.setContent(content);
+        report::LineFigure content;
+        content.faultSpans.assign(faults, {{}, report::ColorRole::cut, 0.25, 0.75});
+        chart.setFigure(content);
         const QImage image = chart.grab().toImage();
         return image.copy(image.width() / 2, image.height() / 4, 1, image.height() / 2);
     };

@@ -5,7 +5,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
-#include "ui/report/painter_canvas.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -105,7 +104,7 @@ void PlotView::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
-    PainterCanvas canvas(painter, theme().dark);
+    Canvas canvas(painter, theme().dark);
     draw(canvas);
 }
 

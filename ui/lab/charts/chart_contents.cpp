@@ -2,11 +2,10 @@
 #include "ui/lab/charts/chart_contents.h"
 
 #include "engine/exchange/protocols/catalog.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
-#include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/plot_layout/axis_steps.h"
-#include "ui/report/canvas.h"
 
 #include <algorithm>
 #include <array>
@@ -18,20 +17,37 @@ namespace {
 
 constexpr int kMaxCurvePoints = 300;  // The cost of Qt Charts grows with every point.
 
-QPen curvePen(const QColor& color, double width, Qt::PenStyle style = Qt::SolidLine)
-{
-    return {color, width, style, Qt::FlatCap, Qt::BevelJoin};
-}
+// The widths of lines, in points.
+constexpr double kMainCurveWidth = 1.65;
+constexpr double kSmallChartCurveWidth = 1.25;
+constexpr double kMinorCurveWidth = 0.8;
+constexpr double kHairlineWidth = 0.65;
 
-/// No two of the first twenty steps have the same pen, and neighbors differ in their dashes as well as in color.
-QPen lessonStepPen(int step)
+/// No two of the first twenty steps have the same style, and neighbors differ in their dashes as well as in color.
+report::Line lessonStepLine(int step)
 {
     const std::array colors = {report::ColorRole::allReduce, report::ColorRole::server, report::ColorRole::localSgd,
                                report::ColorRole::isolated, report::ColorRole::pooled};
-    const std::array styles = {Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};
+    const std::vector<std::vector<double>> dashes = {{4, 2}, {1, 2}, {4, 2, 1, 2}, {4, 2, 1, 2, 1, 2}};
     const auto index = std::size_t(step - 1);
-    const QColor color = reportColor(colorName(colors[index % colors.size()]), theme().dark);
-    return curvePen(color, 1.6, styles[index % styles.size()]);
+    return {{}, colors[index % colors.size()], {}, dashes[index % dashes.size()], 1.1};
+}
+
+/// Gives each point the range from the worst worker to the best. It covers the time since the previous point, so that
+/// downsampling hides no dip.
+void addWorkerRange(const LabCurves& curves, report::Line& meanScore)
+{
+    double previousS = -1.0;
+    for (report::Point& point : meanScore.points) {
+        ConfidenceInterval range{point.y, point.y};
+        for (const SeriesBuffer* edge : {&curves.lowestScore, &curves.highestScore}) {
+            for (const QPointF& score : edge->between(previousS, point.x)) {
+                range = {std::min(range.low, score.y()), std::max(range.high, score.y())};
+            }
+        }
+        point.interval = range;
+        previousS = point.x;
+    }
 }
 
 /// Returns the duration of a run that is limited only by time, and otherwise 0.
@@ -46,17 +62,30 @@ ChartContents::ChartContents(const LabSession& lab) : m_lab(lab), m_selected(lab
 {
     constexpr double kLongestPlannedAxisS = 120.0;  // On a longer axis, the start of a run would be too small to see.
     const double plannedS = plannedSeconds(lab.shownScenario());
-    m_common.endS = plannedS <= kLongestPlannedAxisS ? plannedS : 0.0;
+    double endS = plannedS <= kLongestPlannedAxisS ? plannedS : 0.0;
     for (const LabRunPtr& run : lab.runs()) {
         const double timeS = run->latest().status.timeS;
-        if (timeS > 1.01 * m_common.endS) {
-            m_common.endS = axisEndAfter(timeS);
+        if (timeS > 1.01 * endS) {
+            endS = axisEndAfter(timeS);
         }
     }
-    m_common.endS = m_common.endS > 0.0 ? m_common.endS : 10.0;
-    if (m_selected) {
-        m_common.marks = RunTexts::marks(*m_selected);
+    m_common = timeFigure(endS > 0.0 ? endS : 10.0, m_selected ? RunTexts::marks(*m_selected) : std::vector<RunMark>());
+}
+
+report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunMark>& marks)
+{
+    report::LineFigure figure;
+    figure.x = {.maximum = endS, .lastTick = QT_TRANSLATE_NOOP("engine", "%1 s")};
+    for (const RunMark& mark : marks) {
+        figure.faultSpans.push_back(
+            {literalText(mark.label), report::ColorRole::cut, mark.fromS, mark.untilS.value_or(mark.fromS)});
     }
+    return figure;
+}
+
+report::Line ChartContents::primaryLine(double width, const QString& name)
+{
+    return {literalText(name), report::ColorRole::primary, {}, {}, width};
 }
 
 double ChartContents::axisEndAfter(double timeS)
@@ -65,11 +94,15 @@ double ChartContents::axisEndAfter(double timeS)
     return (std::floor(timeS / stepS) + 1.0) * stepS;
 }
 
-void ChartContents::addCurve(ChartContent& content, const SeriesBuffer& curve, const QPen& pen, const QString& label)
+void ChartContents::addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style)
 {
-    const std::vector<QList<QPointF>> stretches = curve.window(0.0, content.endS, kMaxCurvePoints);
+    const std::vector<QList<QPointF>> stretches = curve.window(0.0, *figure.x.maximum, kMaxCurvePoints);
     for (const QList<QPointF>& points : stretches) {
-        content.lines.push_back({points, pen, &points == &stretches.back() ? label : QString()});
+        report::Line& line = figure.lines.emplace_back(style);
+        line.name = &points == &stretches.back() ? style.name : LocalizedText();
+        for (const QPointF& point : points) {
+            line.points.push_back({point.x(), point.y()});
+        }
     }
 }
 
@@ -83,102 +116,95 @@ QString ChartContents::labelOf(const LabRun& run) const
                : tr("#%1 %2").arg(run.number).arg(RunTexts::shortDifference(run, m_lab.experiment()));
 }
 
-ChartContent ChartContents::withOtherRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve,
-                                          bool isLabeled) const
+report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve,
+                                                bool isLabeled) const
 {
-    ChartContent content = m_common;
-    content.scale = scale;
+    report::LineFigure figure = m_common;
+    figure.y.scale = scale;
     for (const LabRunPtr& run : m_lab.runs()) {
         if (run != m_selected) {
-            const QPen pen = m_lab.isInLesson() ? lessonStepPen(run->number) : curvePen(theme().resting, 1.2);
-            addCurve(content, run->curves().*curve, pen, isLabeled ? labelOf(*run) : QString());
+            report::Line style = m_lab.isInLesson()
+                                     ? lessonStepLine(run->number)
+                                     : report::Line{{}, report::ColorRole::resting, {}, {}, kMinorCurveWidth};
+            style.name = literalText(isLabeled ? labelOf(*run) : QString());
+            style.isBackground = !(isLabeled && m_lab.isInLesson());
+            addCurve(figure, run->curves().*curve, style);
         }
     }
-    for (ChartContent::Line& line : content.lines) {
-        line.hasKey = isLabeled && m_lab.isInLesson();
-        line.isBackground = !line.hasKey;
-    }
-    return content;
+    return figure;
 }
 
-ChartContent ChartContents::allRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve) const
+report::LineFigure ChartContents::allRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve) const
 {
-    ChartContent content = withOtherRuns(scale, curve, true);
+    report::LineFigure figure = withOtherRuns(scale, curve, true);
     if (m_selected) {
-        addCurve(content, m_selected->curves().*curve, curvePen(theme().primary, 2.4), labelOf(*m_selected));
+        addCurve(figure, m_selected->curves().*curve, primaryLine(kMainCurveWidth, labelOf(*m_selected)));
     }
-    return content;
+    return figure;
 }
 
-ChartContent ChartContents::scores() const
+report::LineFigure ChartContents::scores() const
 {
-    ChartContent content = withOtherRuns(ChartContent::Scale::percent, &LabCurves::score, true);
-    content.emptyText = m_selected ? QString() : tr("Press Start to train.");
+    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, true);
+    figure.y.maximum = 100.0;
     if (!m_selected) {
-        return content;
+        return figure;
     }
     const LabCurves& curves = m_selected->curves();
-    for (const QList<QPointF>& points : curves.lowestScore.window(0.0, content.endS, kMaxCurvePoints)) {
-        content.band << points;
-    }
-    std::reverse(content.band.begin(), content.band.end());
-    for (const QList<QPointF>& points : curves.highestScore.window(0.0, content.endS, kMaxCurvePoints)) {
-        content.band << points;
-    }
     if (effectiveWorkerCount(m_selected->scenario) > 1) {
         const bool hasServer = m_selected->latest().status.server.has_value();
         const QString label = hasServer ? tr("server’s model") : tr("averaged model");
-        addCurve(content, curves.averagedScore, curvePen(theme().primary, 0.8),
-                 curves.averagedScore.newest() ? label : QString());
+        addCurve(figure, curves.averagedScore,
+                 primaryLine(kHairlineWidth, curves.averagedScore.newest() ? label : QString()));
     }
-    addCurve(content, curves.score, curvePen(theme().primary, 2.4), labelOf(*m_selected));
-    return content;
+    addCurve(figure, curves.score, primaryLine(kMainCurveWidth, labelOf(*m_selected)));
+    if (curves.score.newest()) {
+        addWorkerRange(curves, figure.lines.back());
+    }
+    return figure;
 }
 
-void ChartContents::addTarget(ChartContent& content) const
+void ChartContents::addTarget(report::LineFigure& figure) const
 {
     const double target = m_lab.shownScenario().effectiveTargetAccuracy();
-    const QList<QPointF> ends = {{0.0, 100.0 * target}, {content.endS, 100.0 * target}};
-    ChartContent::Line& line =
-        content.lines.emplace_back(ChartContent::Line{ends, curvePen(theme().ink, 1.0), percentText(target, 0)});
-    line.hasKey = true;
+    const std::vector<report::Point> ends = {{0.0, 100.0 * target}, {*figure.x.maximum, 100.0 * target}};
+    figure.lines.push_back({literalText(percentText(target, 0)), report::ColorRole::ink, ends, {}, kHairlineWidth});
 }
 
-ChartContent ChartContents::values() const
+report::LineFigure ChartContents::values() const
 {
-    ChartContent content = m_common;
-    content.emptyText = m_selected ? QString() : tr("Press Start to run.");
+    report::LineFigure figure = m_common;
     if (m_selected) {
         for (const SeriesBuffer& curve : m_selected->curves().values) {
-            addCurve(content, curve, curvePen(theme().primary, 1.0));
+            addCurve(figure, curve, primaryLine(kHairlineWidth));
         }
         if (const std::optional<double> mean = m_selected->curves().trueMean) {
-            content.lines.push_back(
-                {{{0.0, *mean}, {content.endS, *mean}}, curvePen(theme().ink, 1.2, Qt::DashLine), tr("true mean")});
+            const std::vector<report::Point> ends = {{0.0, *mean}, {*figure.x.maximum, *mean}};
+            figure.lines.push_back(
+                {literalText(tr("true mean")), report::ColorRole::ink, ends, {3, 1.5}, kMinorCurveWidth});
         }
     }
-    return content;
+    return figure;
 }
 
-ChartContent ChartContents::losses() const
+report::LineFigure ChartContents::losses() const
 {
-    ChartContent content = withOtherRuns(ChartContent::Scale::linear, &LabCurves::trainLoss, false);
+    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::trainLoss, false);
     if (m_selected) {
-        addCurve(content, m_selected->curves().testLoss, curvePen(theme().primary, 1.2, Qt::DashLine));
-        addCurve(content, m_selected->curves().trainLoss, curvePen(theme().primary, 1.8));
+        addCurve(figure, m_selected->curves().testLoss,
+                 {{}, report::ColorRole::primary, {}, {3, 1.5}, kMinorCurveWidth});
+        addCurve(figure, m_selected->curves().trainLoss, primaryLine(kSmallChartCurveWidth));
     }
-    return content;
+    return figure;
 }
 
-ChartContent ChartContents::divergences() const
+report::LineFigure ChartContents::divergences() const
 {
-    ChartContent content = withOtherRuns(ChartContent::Scale::logarithmic, &LabCurves::divergence, false);
+    report::LineFigure figure = withOtherRuns(report::Axis::Scale::logarithmic, &LabCurves::divergence, false);
     if (m_selected) {
-        addCurve(content, m_selected->curves().divergence, curvePen(theme().primary, 1.8));
-        content.emptyText =
-            m_selected->curves().divergence.size() > 1 ? tr("All workers hold the same model.") : QString();
+        addCurve(figure, m_selected->curves().divergence, primaryLine(kSmallChartCurveWidth));
     }
-    return content;
+    return figure;
 }
 
 }  // namespace gossip::ui

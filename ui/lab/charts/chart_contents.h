@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/lab/charts/time_chart.h"
+#include "engine/report/figure.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QCoreApplication>
 
@@ -16,28 +17,32 @@ class ChartContents {
 public:
     explicit ChartContents(const LabSession& lab);
 
-    [[nodiscard]] ChartContent scores() const;
-    [[nodiscard]] ChartContent values() const;  ///< Takes the place of the scores for workloads without data.
-    [[nodiscard]] ChartContent losses() const;
-    [[nodiscard]] ChartContent divergences() const;
+    [[nodiscard]] report::LineFigure scores() const;
+    [[nodiscard]] report::LineFigure values() const;  ///< Takes the place of the scores for workloads without data.
+    [[nodiscard]] report::LineFigure losses() const;
+    [[nodiscard]] report::LineFigure divergences() const;
     /// Returns one labeled line per run.
-    [[nodiscard]] ChartContent allRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve) const;
+    [[nodiscard]] report::LineFigure allRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve) const;
     /// Adds a horizontal line at the target accuracy to a chart of scores.
-    void addTarget(ChartContent& content) const;
+    void addTarget(report::LineFigure& figure) const;
 
-    /// Appends one line for each unbroken stretch of \p curve. The last gets the label.
-    static void addCurve(ChartContent& content, const SeriesBuffer& curve, const QPen& pen, const QString& label = {});
+    /// Returns a figure without lines, with a time axis up to \p endS and a fault span for each mark.
+    static report::LineFigure timeFigure(double endS, const std::vector<RunMark>& marks);
+    /// Returns a line without points in the color of the selected run. Its \p width is in points.
+    static report::Line primaryLine(double width, const QString& name = {});
+    /// Appends a line like \p style for each unbroken stretch of \p curve. Only the last keeps the name.
+    static void addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style);
     /// Returns a round time that is a little later than \p timeS.
     static double axisEndAfter(double timeS);
 
 private:
     [[nodiscard]] QString labelOf(const LabRun& run) const;
-    [[nodiscard]] ChartContent withOtherRuns(ChartContent::Scale scale, SeriesBuffer LabCurves::*curve,
-                                             bool isLabeled) const;
+    [[nodiscard]] report::LineFigure withOtherRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve,
+                                                   bool isLabeled) const;
 
     const LabSession& m_lab;
     LabRunPtr m_selected;
-    ChartContent m_common;  ///< The time axis and the marks.
+    report::LineFigure m_common;  ///< The time axis and the faults.
 };
 
 }  // namespace gossip::ui

@@ -6,6 +6,7 @@
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
+#include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
 
 #include <QBoxLayout>
@@ -94,13 +95,15 @@ void LabCharts::refresh(std::optional<double> momentS)
     m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss) + mutedHtml(tr("- - test loss")));
     m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance));
     m_lossPanel->setVisible(isTraining);
-    ChartContent upper = isTraining ? contents.scores() : contents.values();
+    report::LineFigure upper = isTraining ? contents.scores() : contents.values();
     if (m_observedMetric == "time_to_target") {
         contents.addTarget(upper);
     }
-    m_main->setContent(std::move(upper));
-    m_loss->setContent(contents.losses());
-    m_divergence->setContent(contents.divergences());
+    const QString invitation = isTraining ? tr("Press Start to train.") : tr("Press Start to run.");
+    m_main->setFigure(std::move(upper), run ? QString() : invitation);
+    m_loss->setFigure(contents.losses());
+    const bool isMeasured = run && run->curves().divergence.size() > 1;
+    m_divergence->setFigure(contents.divergences(), isMeasured ? tr("All workers hold the same model.") : QString());
     refreshObserved(contents);
     for (TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
         chart->setCursorTime(momentS);
@@ -109,7 +112,7 @@ void LabCharts::refresh(std::optional<double> momentS)
 
 void LabCharts::refreshObserved(const ChartContents& contents)
 {
-    using Scale = ChartContent::Scale;
+    using Scale = report::Axis::Scale;
     struct Course {
         QString title;
         Scale scale;
@@ -128,7 +131,7 @@ void LabCharts::refreshObserved(const ChartContents& contents)
         const Course& course = courses.at(m_observedMetric);
         m_observed->setAccessibleName(course.title);
         m_observedTitle->setText(titleHtml(*m_observed, std::nullopt));
-        m_observed->setContent(contents.allRuns(course.scale, course.curve));
+        m_observed->setFigure(contents.allRuns(course.scale, course.curve));
     }
 }
 

@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/time_chart.h"
 
-#include "ui/common/format.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/theme/theme.h"
-#include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"
+#include "ui/report/figure_parts.h"
 
 #include <QGraphicsLayout>
 #include <QKeyEvent>
 #include <QLineSeries>
-#include <QPainterPath>
 #include <QValueAxis>
 
 #include <algorithm>
-#include <cmath>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -22,13 +21,9 @@ namespace {
 constexpr int kChartTextSize = 11;
 constexpr double kChartRowHeight = 17.0;
 constexpr double kValueLabelWidth = 38.0;
-constexpr double kMaxDecades = 8.0;
+constexpr double kHeadroom = 2.0;  // In pixels, for a line at the very top.
 
-QColor translucent(QColor color, float alpha)
-{
-    color.setAlphaF(alpha);
-    return color;
-}
+const TextOf kWindowText = [](const LocalizedText& text) { return engineText(text); };
 
 }  // namespace
 
@@ -57,10 +52,11 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     viewport()->setAcceptDrops(false);  // Otherwise the view would swallow files that are dropped on the window.
 }
 
-void TimeChart::setContent(ChartContent content)
+void TimeChart::setFigure(report::LineFigure figure, const QString& emptyText)
 {
-    m_content = std::move(content);
-    fitRange();
+    m_figure = std::move(figure);
+    m_emptyText = emptyText;
+    m_axes.fit(m_figure);
     updateSeries();
     viewport()->update();
 }
@@ -71,39 +67,25 @@ void TimeChart::setCursorTime(std::optional<double> timeS)
     viewport()->update();
 }
 
-void TimeChart::fitRange()
+/// The margins depend on the labels only if these are very long, so that the chart stands still while its lines grow.
+void TimeChart::placeAxes()
 {
-    const bool isLogarithmic = m_content.scale == ChartContent::Scale::logarithmic;
-    double low = isLogarithmic ? INFINITY : 0.0;
-    double high = 0.0;
-    double highInFront = 0.0;
-    for (const ChartContent::Line& line : m_content.lines) {
-        for (const QPointF& point : line.points) {
-            low = std::min(low, point.y());
-            high = std::max(high, point.y());
-            highInFront = line.isBackground ? highInFront : std::max(highInFront, point.y());
-        }
-    }
-    if (highInFront > 0.0) {
-        high = std::min(high, highInFront * (isLogarithmic ? 100.0 : 3.0));
-    }
-    if (m_content.scale == ChartContent::Scale::percent) {
-        m_low = 0.0;
-        m_high = 100.0;
-    } else if (isLogarithmic) {
-        m_high = high > 0.0 ? std::ceil(std::log10(high)) : 1.0;
-        m_low = std::clamp(high > 0.0 ? std::floor(std::log10(low)) : -1.0, m_high - kMaxDecades, m_high - 1.0);
-    } else {
-        std::tie(m_low, m_high) = roundedRange(low, high > low ? high : 1.0);
-    }
+    const double tickWidth = widestTick(m_figure.y, m_axes.y, kWindowText) * pixelsPerPoint() + scaled(6.0);
+    const QMarginsF margins(std::max(scaled(kValueLabelWidth), tickWidth),
+                            scaled(m_labelWidth > 0 ? kChartRowHeight : 7.0), scaled(m_labelWidth + 14.0),
+                            scaled(kChartRowHeight + 3.0));
+    m_axes.place(QRectF(QPointF(), QSizeF(viewport()->size()) / pixelsPerPoint()) - margins / pixelsPerPoint());
+    m_axes.x.maxTicks = std::clamp(int(plotRect().width() / scaled(50.0)), 2, 6);
+    m_axes.y.maxTicks = std::clamp(int(plotRect().height() / scaled(2.0 * kChartRowHeight)), 3, 5);
 }
 
 void TimeChart::updateSeries()
 {
-    chart()->setPlotArea(plotRect().adjusted(0.0, -2.0, 0.0, 0.0));  // Leaves room for a line at the very top.
-    m_timeAxis->setRange(0.0, m_content.endS);
-    m_valueAxis->setRange(m_low, m_high + (m_high - m_low) * 2.0 / plotRect().height());
-    while (m_series.size() < m_content.lines.size()) {
+    placeAxes();
+    chart()->setPlotArea(plotRect().adjusted(0.0, -kHeadroom, 0.0, 0.0));
+    m_timeAxis->setRange(m_axes.x.low, m_axes.x.high);
+    m_valueAxis->setRange(0.0, 1.0 + kHeadroom / plotRect().height());
+    while (m_series.size() < m_figure.lines.size()) {
         QLineSeries* series = m_series.emplace_back(new QLineSeries);
         chart()->addSeries(series);
         series->attachAxis(m_timeAxis);
@@ -111,12 +93,13 @@ void TimeChart::updateSeries()
     }
     for (std::size_t i = 0; i < m_series.size(); ++i) {
         QList<QPointF> points;
-        if (i < m_content.lines.size()) {
-            QPen pen = m_content.lines[i].pen;
-            pen.setWidthF(scaled(pen.widthF()));
+        if (i < m_figure.lines.size()) {
+            QPen pen = penOf(strokeOf(m_figure.lines[i]), pixelsPerPoint(), theme().dark);
+            pen.setJoinStyle(Qt::BevelJoin);  // Round joins are slower.
             m_series[i]->setPen(pen);
-            for (const QPointF& point : m_content.lines[i].points) {
-                points.append({point.x(), axisValue(point.y())});
+            for (const report::Point& point : m_figure.lines[i].points) {
+                constexpr double kFarAbove = 2.0;
+                points.append({point.x, std::min(m_axes.y.share(point.y), kFarAbove)});
             }
         }
         if (points != m_series[i]->points()) {  // Replacing the points is expensive, and most lines do not change.
@@ -130,25 +113,14 @@ double TimeChart::scaled(double pixels) const
     return pixels * m_magnification * textScale();
 }
 
+double TimeChart::pixelsPerPoint() const
+{
+    return scaled(kChartTextSize / kFigureFontSize);
+}
+
 QRectF TimeChart::plotRect() const
 {
-    const QMarginsF margins(scaled(kValueLabelWidth), scaled(m_labelWidth > 0 ? kChartRowHeight : 7.0),
-                            scaled(m_labelWidth + 14.0), scaled(kChartRowHeight + 3.0));
-    const QRectF inner = QRectF(viewport()->rect()).marginsRemoved(margins);
-    return {inner.topLeft(), inner.size().expandedTo({1.0, 1.0})};
-}
-
-double TimeChart::axisValue(double value) const
-{
-    const double farAbove = 2.0 * m_high - m_low;
-    return std::clamp(m_content.scale == ChartContent::Scale::logarithmic ? std::log10(value) : value, m_low, farAbove);
-}
-
-QPointF TimeChart::positionOf(const QPointF& point) const
-{
-    const QRectF plot = plotRect();
-    return {plot.left() + plot.width() * point.x() / m_content.endS,
-            plot.bottom() - plot.height() * (axisValue(point.y()) - m_low) / (m_high - m_low)};
+    return {m_axes.plot.topLeft() * pixelsPerPoint(), m_axes.plot.size() * pixelsPerPoint()};
 }
 
 void TimeChart::resizeEvent(QResizeEvent* event)
@@ -160,79 +132,42 @@ void TimeChart::resizeEvent(QResizeEvent* event)
 void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
 {
     painter->fillRect(exposed, theme().panel);
-    painter->setFont(uiFont(int(kChartTextSize * m_magnification)));
-    drawAxes(*painter);
-    drawMarks(*painter);
-    QPolygonF band;
-    for (const QPointF& point : m_content.band) {
-        band << positionOf(point);
+    painter->save();
+    painter->scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
+    Canvas canvas(*painter, theme().dark);
+    canvas.setSharp(true);
+    drawAxes(m_figure, m_axes, {.overhang = viewport()->width() / pixelsPerPoint() - m_axes.plot.right()}, kWindowText,
+             canvas);
+    canvas.setSharp(false);
+    for (const report::Line& line : m_figure.lines) {
+        drawBand(line, m_axes, canvas);
     }
-    painter->setPen(Qt::NoPen);
-    painter->setBrush(translucent(theme().primary, 0.14F));
-    painter->drawPolygon(band);
-    if (m_content.lines.empty()) {
+    painter->restore();
+    painter->setFont(uiFont(int(kChartTextSize * m_magnification)));
+    if (m_labelWidth > 0) {
+        drawFaultNames(*painter);
+    }
+    if (m_figure.lines.empty()) {
         painter->setPen(theme().muted);
         const QRectF upperHalf = plotRect().adjusted(0.0, 0.0, 0.0, -plotRect().height() / 2.0);
-        painter->drawText(upperHalf, Qt::AlignCenter | Qt::TextWordWrap, m_content.emptyText);
+        painter->drawText(upperHalf, Qt::AlignCenter | Qt::TextWordWrap, m_emptyText);
     }
 }
 
-void TimeChart::drawAxes(QPainter& painter) const
+void TimeChart::drawFaultNames(QPainter& painter) const
 {
-    const QRectF plot = plotRect();
-    const double row = scaled(kChartRowHeight);
-    const int maxLines = std::clamp(int(plot.height() / (2.0 * row)), 3, 5);
-    std::vector<double> ticks = linearTicks(m_low, m_high, maxLines);
-    if (m_content.scale == ChartContent::Scale::percent) {
-        ticks = {0.0, 50.0, 100.0};
-    } else if (m_content.scale == ChartContent::Scale::logarithmic) {
-        ticks.clear();
-        for (double decade = m_high; decade >= m_low; decade -= std::ceil((m_high - m_low + 1.0) / maxLines)) {
-            ticks.push_back(std::pow(10.0, decade));
+    double limit = viewport()->width();
+    for (auto span = m_figure.faultSpans.rbegin(); span != m_figure.faultSpans.rend(); ++span) {
+        const QString name = engineText(span->name);
+        const double start = m_axes.x.position(span->from) * pixelsPerPoint();
+        const double room = painter.fontMetrics().horizontalAdvance(name) + scaled(8.0);
+        const double left = std::min(start, limit - room);
+        if (left + room - scaled(8.0) >= start && left >= 0.0) {
+            painter.setPen(reportColor(colorName(span->colorRole), theme().dark));
+            painter.drawText(QRectF(left, 0.0, room, plotRect().top()), Qt::AlignVCenter, name);
+            limit = left;
         }
     }
-    for (const double value : ticks) {
-        const double y = std::floor(positionOf({0.0, value}).y()) + 0.5;
-        painter.setPen(theme().grid);
-        painter.drawLine(QLineF(plot.left(), y, plot.right(), y));
-        painter.setPen(theme().muted);
-        const bool isLong = value != 0.0 && (std::abs(value) < 0.0005 || std::abs(value) >= 1e4);
-        painter.drawText(QRectF(0.0, y - row / 2.0, plot.left() - scaled(5.0), row), Qt::AlignRight | Qt::AlignVCenter,
-                         isLong ? QString::number(value, 'e', 0) : numberText(value));
-    }
-    const std::vector<double> times =
-        linearTicks(0.0, m_content.endS, std::clamp(int(plot.width() / scaled(50)), 2, 6));
-    for (const double timeS : times) {
-        const QRectF place(positionOf({timeS, 1.0}).x() - 2.0 * row, plot.bottom() + scaled(3.0), 4.0 * row, row);
-        painter.drawText(place, Qt::AlignCenter,
-                         timeS == times.back() ? tr("%1 s").arg(numberText(timeS, 5)) : numberText(timeS, 5));
-    }
-}
-
-void TimeChart::drawMarks(QPainter& painter) const
-{
-    const QRectF plot = plotRect();
-    double labelLimit = viewport()->width();
-    QPainterPath periods;  // They are filled together, so that overlapping faults do not darken the chart.
-    periods.setFillRule(Qt::WindingFill);
-    // The latest marks come first, because they keep their labels if there is not room for all.
-    for (auto mark = m_content.marks.rbegin(); mark != m_content.marks.rend(); ++mark) {
-        const double left = positionOf({mark->fromS, 1.0}).x();
-        const double width = mark->untilS ? positionOf({*mark->untilS, 1.0}).x() - left : 0.0;
-        if (width > 1.0) {
-            periods.addRect(left, plot.top(), width, plot.height());
-        } else {
-            painter.fillRect(QRectF(left, plot.top(), 1.0, plot.height()), translucent(theme().cut, 0.55F));
-        }
-        const double labelWidth = painter.fontMetrics().horizontalAdvance(mark->label) + scaled(8.0);
-        const double labelLeft = std::min(left, labelLimit - labelWidth);
-        if (m_labelWidth > 0 && labelLeft + labelWidth - scaled(8.0) >= left && labelLeft >= 0.0) {
-            painter.setPen(theme().cut);
-            painter.drawText(QRectF(labelLeft, 0.0, labelWidth, plot.top()), Qt::AlignVCenter, mark->label);
-            labelLimit = labelLeft;
-        }
-    }
-    painter.fillPath(periods, translucent(theme().cut, 0.10F));
 }
 
 void TimeChart::drawForeground(QPainter* painter, const QRectF&)
@@ -241,7 +176,7 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
         drawLineLabels(*painter);
     }
     if (m_cursorS) {
-        const double x = positionOf({*m_cursorS, 1.0}).x();
+        const double x = m_axes.x.position(*m_cursorS) * pixelsPerPoint();
         painter->setPen(theme().ink);
         painter->drawLine(QLineF(x, plotRect().top(), x, plotRect().bottom()));
     }
@@ -254,29 +189,32 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
 
 void TimeChart::drawLineLabels(QPainter& painter) const
 {
-    std::vector<const ChartContent::Line*> labeled;
+    std::vector<const report::Line*> labeled;
     std::vector<double> wanted;
-    for (auto line = m_content.lines.rbegin(); line != m_content.lines.rend(); ++line) {
-        if (!line->label.isEmpty() && !line->points.isEmpty()) {
+    for (auto line = m_figure.lines.rbegin(); line != m_figure.lines.rend(); ++line) {
+        if (!line->name.text.empty() && !line->points.empty()) {
             labeled.push_back(&*line);
-            wanted.push_back(positionOf(line->points.back()).y());
+            wanted.push_back(m_axes.y.position(line->points.back().y) * pixelsPerPoint());
         }
     }
     const double row = scaled(kChartRowHeight - 3.0);
     const std::vector<double> centers = placeLabels(wanted, row, plotRect().top() + row / 3.0, plotRect().bottom());
     for (std::size_t i = 0; i < centers.size(); ++i) {
-        const QPen& pen = labeled[i]->pen;
-        double left = positionOf(labeled[i]->points.back()).x() + scaled(6.0);
-        if (labeled[i]->hasKey) {
-            painter.setPen(QPen(pen.color(), scaled(pen.widthF()), pen.style(), Qt::FlatCap));
+        const report::Line& line = *labeled[i];
+        const QPen pen = penOf(strokeOf(line), pixelsPerPoint(), theme().dark);
+        const bool isPrimary = line.colorRole == report::ColorRole::primary;
+        double left = m_axes.x.position(line.points.back().x) * pixelsPerPoint() + scaled(6.0);
+        // A name that does not have the color of its line needs a sample of the line.
+        if (!isPrimary && line.colorRole != report::ColorRole::resting) {
+            painter.setPen(pen);
             painter.drawLine(QLineF(left, centers[i], left + scaled(20.0), centers[i]));
             left += scaled(23.0);
         }
         const QRectF place(left, centers[i] - row, viewport()->width() - left, 2.0 * row);
-        painter.setFont(uiFont(int(kChartTextSize * m_magnification), pen.widthF() > 1.0));
-        painter.setPen(pen.color() == theme().primary ? theme().primary : theme().muted);
+        painter.setFont(uiFont(int(kChartTextSize * m_magnification), pen.widthF() > scaled(1.0)));
+        painter.setPen(isPrimary ? theme().primary : theme().muted);
         painter.drawText(place, Qt::AlignVCenter,
-                         painter.fontMetrics().elidedText(labeled[i]->label, Qt::ElideRight, int(place.width())));
+                         painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, int(place.width())));
     }
 }
 
@@ -289,7 +227,7 @@ void TimeChart::mouseMoveEvent(QMouseEvent* event)
 {
     if (event->buttons().testFlag(Qt::LeftButton)) {
         const QRectF plot = plotRect();
-        Q_EMIT timePicked(m_content.endS * std::clamp((event->position().x() - plot.left()) / plot.width(), 0.0, 1.0));
+        Q_EMIT timePicked(m_axes.x.high * std::clamp((event->position().x() - plot.left()) / plot.width(), 0.0, 1.0));
     }
 }
 
@@ -302,8 +240,8 @@ void TimeChart::keyPressEvent(QKeyEvent* event)
 {
     constexpr double kKeyStepsPerAxis = 40.0;
     if (event->key() == Qt::Key_Left || event->key() == Qt::Key_Right) {
-        const double stepS = m_content.endS / kKeyStepsPerAxis * (event->key() == Qt::Key_Left ? -1.0 : 1.0);
-        Q_EMIT timePicked(std::clamp(m_cursorS.value_or(m_content.endS) + stepS, 0.0, m_content.endS));
+        const double stepS = m_axes.x.high / kKeyStepsPerAxis * (event->key() == Qt::Key_Left ? -1.0 : 1.0);
+        Q_EMIT timePicked(std::clamp(m_cursorS.value_or(m_axes.x.high) + stepS, 0.0, m_axes.x.high));
     } else if (event->key() == Qt::Key_Escape && m_cursorS) {
         Q_EMIT timePicked(std::nullopt);
     } else {

@@ -8,10 +8,12 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
+#include "ui/lab/charts/time_chart.h"
 #include "ui/lab/demo/problem_view.h"
 #include "ui/lab/map/cluster_map.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
@@ -249,28 +251,28 @@ void DemoPage::refreshResult()
 void DemoPage::refreshChart()
 {
     constexpr double kShortestAxisS = 40.0;
-    ChartContent content;
-    content.scale = ChartContent::Scale::percent;
-    content.endS = kShortestAxisS;
-    if (const LabRunPtr& run = m_demo.lab().selected()) {
-        content.endS = std::max(kShortestAxisS, ChartContents::axisEndAfter(run->latest().status.timeS));
-        content.marks = RunTexts::marks(*run);
-        for (RunMark& mark : content.marks) {
-            mark.label = mark.untilS ? mark.label : tr("Models start to travel");
-        }
+    const LabRunPtr& run = m_demo.lab().selected();
+    const double endS = std::max(kShortestAxisS, run ? ChartContents::axisEndAfter(run->latest().status.timeS) : 0.0);
+    std::vector<RunMark> marks = run ? RunTexts::marks(*run) : std::vector<RunMark>();
+    for (RunMark& mark : marks) {
+        mark.label = mark.untilS ? mark.label : tr("Models start to travel");
+    }
+    report::LineFigure figure = ChartContents::timeFigure(endS, marks);
+    figure.y.maximum = 100.0;
+    if (run) {
         const auto labeled = [](const QString& text, double score) { return text.arg(percentText(score / 100.0, 0)); };
         const bool isTogether = m_demo.scene() > DemoScene::alone;
         if (const std::optional<QPointF> level = m_demo.levelAlone(); level && isTogether) {
-            content.lines.push_back({{*level, {content.endS, level->y()}},
-                                     QPen(theme().resting, 1.2, Qt::DashLine),
-                                     labeled(tr("Alone %1"), level->y())});
+            const std::vector<report::Point> ends = {{level->x(), level->y()}, {endS, level->y()}};
+            figure.lines.push_back(
+                {literalText(labeled(tr("Alone %1"), level->y())), report::ColorRole::resting, ends, {3, 1.5}, 0.8});
         }
         if (const std::optional<QPointF> now = run->curves().score.newest()) {
-            ChartContents::addCurve(content, run->curves().score, QPen(theme().primary, 2.6),
-                                    labeled(isTogether ? tr("Together %1") : tr("Alone %1"), now->y()));
+            const QString name = labeled(isTogether ? tr("Together %1") : tr("Alone %1"), now->y());
+            ChartContents::addCurve(figure, run->curves().score, ChartContents::primaryLine(1.8, name));
         }
     }
-    m_chart->setContent(std::move(content));
+    m_chart->setFigure(std::move(figure));
 }
 
 }  // namespace gossip::ui

@@ -102,6 +102,12 @@ QList<QPointF> SeriesBuffer::downsampled(Span segment, std::size_t budget) const
     return kept;
 }
 
+std::span<const QPointF> SeriesBuffer::between(double afterS, double untilS) const
+{
+    const auto first = std::ranges::upper_bound(m_points, afterS, {}, &QPointF::x);
+    return {first, std::ranges::upper_bound(first, m_points.end(), untilS, {}, &QPointF::x)};
+}
+
 std::optional<QPointF> SeriesBuffer::newest() const
 {
     if (m_points.empty() || std::isnan(m_points.back().y())) {

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -28,6 +29,8 @@ public:
     /// Returns the points between two times, plus one on each side, in order and split into segments at gaps. More than
     /// \p maxPoints points are downsampled, keeping each bucket's minimum and maximum and each segment's end points.
     [[nodiscard]] std::vector<QList<QPointF>> window(double fromS, double toS, int maxPoints = kMaxPoints) const;
+    /// Returns all points that are later than \p afterS but not later than \p untilS. append() invalidates the result.
+    [[nodiscard]] std::span<const QPointF> between(double afterS, double untilS) const;
     /// Returns the last point, or nullopt if there is none or it is a gap.
     [[nodiscard]] std::optional<QPointF> newest() const;
 

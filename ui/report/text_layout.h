@@ -3,37 +3,12 @@
 
 #include "ui/report/canvas.h"
 
-#include <QHash>
 #include <QString>
 #include <QTextLayout>
 
 #include <memory>
 
-class QPainter;
-
 namespace gossip::ui {
-
-/// QPainter units per point; fine enough that rounding is invisible.
-inline constexpr int kUnitsPerPoint = 20;
-
-/// A Canvas that draws with a QPainter. Text remains searchable text in the PDF.
-class PainterCanvas : public Canvas {
-public:
-    explicit PainterCanvas(QPainter& painter, bool isDark = false) : m_painter(painter), m_isDark(isDark) {}
-
-    void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) override;
-    void fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity = 1.0) override;
-    void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) override;
-    void drawText(const QPointF& at, const QString& text, const TextStyle& style) override;
-    [[nodiscard]] QPainter& painter() { return m_painter; }
-
-private:
-    QColor colorOf(const QString& name, double opacity = 1.0);
-
-    QPainter& m_painter;
-    bool m_isDark;
-    QHash<QString, QColor> m_colors;  ///< Saves parsing a color for each cell of a heat map.
-};
 
 /// A paragraph broken into lines of a given width. Lengths are in points.
 class TextLayout {
@@ -51,7 +26,7 @@ public:
     TextLayout(const QString& text, double width, const Style& style);
 
     [[nodiscard]] double height() const;
-    void draw(const QPointF& topLeft, PainterCanvas& canvas) const;
+    void draw(const QPointF& topLeft, Canvas& canvas) const;
 
 private:
     void breakLines(double width);

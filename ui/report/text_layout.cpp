@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/report/painter_canvas.h"
+#include "ui/report/text_layout.h"
 
 #include <QFontDatabase>
-#include <QPaintEngine>
 #include <QPainter>
 #include <QTextOption>
 
@@ -15,97 +14,7 @@ namespace {
 constexpr double kBaseLine = 0.88;  // Baseline below the top of a line without leading, as a fraction of the font size.
 constexpr double kSecondaryTextScale = 0.85;  // For the text after a line feed in a table cell.
 
-/// Draws a range of \p text, with runs of digits drawn separately. Next to Latin letters, multilingual fonts substitute
-/// look-alike digit glyphs that cannot be searched for or copied from a PDF.
-/// \param xOf Returns the x position at which a character begins.
-template <class Place>
-void drawWithSeparateDigits(QPainter& painter, const QString& text, int begin, int end, const Place& xOf,
-                            double baseLine)
-{
-    while (begin < end) {
-        int next = begin + 1;
-        while (next < end && text[next].isDigit() == text[begin].isDigit()) {
-            ++next;
-        }
-        painter.drawText(QPointF(xOf(begin), baseLine), text.mid(begin, next - begin));
-        begin = next;
-    }
-}
-
-QPolygonF toPainterUnits(const std::vector<QPointF>& points)
-{
-    QPolygonF polygon;
-    for (const QPointF& point : points) {
-        polygon << kUnitsPerPoint * point;
-    }
-    return polygon;
-}
-
 }  // namespace
-
-QColor PainterCanvas::colorOf(const QString& name, double opacity)
-{
-    QColor& known = m_colors[name];
-    if (!known.isValid()) {
-        known = reportColor(name, m_isDark);
-    }
-    QColor color = known;
-    color.setAlphaF(float(opacity));
-    return color;
-}
-
-void PainterCanvas::drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke)
-{
-    QPen pen(colorOf(stroke.color, stroke.opacity), stroke.width * kUnitsPerPoint);
-    pen.setJoinStyle(Qt::RoundJoin);
-    pen.setCapStyle(Qt::FlatCap);
-    if (!stroke.dashes.empty()) {
-        QList<qreal> pattern;
-        for (const double dash : stroke.dashes) {
-            pattern << dash / stroke.width;
-        }
-        pen.setDashPattern(pattern);
-    }
-    m_painter.setPen(pen);
-    m_painter.setBrush(Qt::NoBrush);
-    m_painter.drawPolyline(toPainterUnits(points));
-}
-
-void PainterCanvas::fillPolygon(const std::vector<QPointF>& points, const QString& color, double opacity)
-{
-    m_painter.setPen(Qt::NoPen);
-    m_painter.setBrush(colorOf(color, opacity));
-    m_painter.drawPolygon(toPainterUnits(points));
-}
-
-void PainterCanvas::fillRect(const QRectF& box, const QString& color, double opacity)
-{
-    m_painter.fillRect(QRectF(kUnitsPerPoint * box.topLeft(), kUnitsPerPoint * box.size()), colorOf(color, opacity));
-}
-
-void PainterCanvas::drawText(const QPointF& at, const QString& text, const TextStyle& style)
-{
-    m_painter.save();
-    m_painter.setFont(reportFont(style.size * kUnitsPerPoint, style.isBold));
-    m_painter.setPen(colorOf(style.color));
-    m_painter.translate(kUnitsPerPoint * at);
-    if (style.isVertical) {
-        m_painter.rotate(-90.0);
-    }
-    const double width = reportTextWidth(text, style.size, style.isBold) * kUnitsPerPoint;
-    const double left = style.alignment == Qt::AlignRight     ? -width
-                        : style.alignment == Qt::AlignHCenter ? -width / 2.0
-                                                              : 0.0;
-    const auto xOf = [&](int character) {
-        return left + reportTextWidth(text.left(character), style.size, style.isBold) * kUnitsPerPoint;
-    };
-    if (m_painter.paintEngine()->type() == QPaintEngine::Pdf) {
-        drawWithSeparateDigits(m_painter, text, 0, int(text.size()), xOf, 0.0);
-    } else {
-        m_painter.drawText(QPointF(left, 0.0), text);
-    }
-    m_painter.restore();
-}
 
 TextLayout::TextLayout(const QString& text, double width, const Style& style)
     : m_layout(std::make_shared<QTextLayout>(QString(text).replace(QLatin1Char('\n'), QChar::LineSeparator))),
@@ -219,7 +128,7 @@ double TextLayout::height() const
     return m_style.size * (1.15 + m_style.leading * double(std::max(1, m_layout->lineCount()) - 1));
 }
 
-void TextLayout::draw(const QPointF& topLeft, PainterCanvas& canvas) const
+void TextLayout::draw(const QPointF& topLeft, Canvas& canvas) const
 {
     QPainter& painter = canvas.painter();
     const QString text = m_layout->text();
