@@ -131,8 +131,12 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     std::string text =
         paragraphText(titleText(first) + (first.clock == Clock::simulated ? ", simulated time" : ", live clock") +
                       ", seeds: " + std::to_string(result.plan.seeds.size()));
+    // The verdict follows the table, which could otherwise push it off the screen.
+    report::Blocks blocks{report::armTable(result)};
+    report::addParagraph(blocks, report::Paragraph::Kind::headline, {result.verdict});
+    report::addParagraph(blocks, report::Paragraph::Kind::warning, report::armWarnings(result));
     // The names of variants stay whole, because they can differ anywhere.
-    text += blocksText(report::comparisonOverview(result), std::numeric_limits<int>::max());
+    text += blocksText(blocks, std::numeric_limits<int>::max());
     if (!result.isComplete) {
         text += "To continue: gossiplab-cli compare " + folder + " --resume\n";
     }
