@@ -16,8 +16,8 @@
 #include <QPdfWriter>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
-#include <type_traits>
 #include <utility>
 
 namespace gossip::ui {
@@ -43,8 +43,11 @@ bool belongTogether(const rep::Block& block, const rep::Block& next)
         const auto* text = std::get_if<rep::Paragraph>(&each);
         return text != nullptr ? std::optional(text->kind) : std::nullopt;
     };
-    return (kindOf(block) && kindOf(block) != rep::Paragraph::Kind::listItem) ||
-           (!kindOf(block) && kindOf(next) == rep::Paragraph::Kind::note);
+    using Kind = rep::Paragraph::Kind;
+    if (!kindOf(block)) {
+        return kindOf(next) == Kind::note;
+    }
+    return kindOf(block) != Kind::listItem && kindOf(block) != Kind::warning && kindOf(next) != Kind::heading;
 }
 
 /// Converts a document into layout items.
@@ -60,16 +63,12 @@ public:
         if (m_document.studyPage) {
             addStudyPage(*m_document.studyPage);
         } else {
-            addSummary();
+            addTitle();
         }
-        for (const rep::Section& section : m_document.sections) {
-            addText(m_language.text(section.title), {.size = 14.0, .isBold = true, .leading = 1.3}, 24.0, true);
-            m_items.back().bookmark = m_language.text(section.title);
-            for (std::size_t i = 0; i < section.blocks.size(); ++i) {
-                std::visit([this](const auto& each) { add(each); }, section.blocks[i]);
-                m_items.back().keepWithNext =
-                    i + 1 < section.blocks.size() && belongTogether(section.blocks[i], section.blocks[i + 1]);
-            }
+        const rep::Blocks& blocks = m_document.blocks;
+        for (std::size_t i = 0; i < blocks.size(); ++i) {
+            std::visit([this](const auto& each) { add(each); }, blocks[i]);
+            m_items.back().keepWithNext = i + 1 < blocks.size() && belongTogether(blocks[i], blocks[i + 1]);
         }
         return std::move(m_items);
     }
@@ -88,9 +87,8 @@ private:
         if (!page.status.text.empty()) {
             addText(m_language.text(page.status), {.color = QStringLiteral("slowText")}, 5.0);
         }
-        for (LayoutItem& item : layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language)) {
-            m_items.push_back(std::move(item));
-        }
+        std::ranges::move(layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language),
+                          std::back_inserter(m_items));
         if (!page.nextStep.text.empty()) {
             const LocalizedText heading{QT_TRANSLATE_NOOP("engine", "Next step."), {}};
             addFramed(m_language.text(std::vector{heading, page.nextStep}),
@@ -103,30 +101,29 @@ private:
         for (const LayoutItem& item : m_items) {
             rest -= item.gap + item.height;
         }
-        m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, PainterCanvas&) {}});
+        m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, Canvas&) {}});
     }
 
-    void addSummary()
+    void addTitle()
     {
         addText(m_language.text(m_document.kind), {.size = 9.5, .color = QStringLiteral("muted")}, 0.0, true);
         addText(m_language.text(m_document.title), {.size = 23.0, .isBold = true, .leading = 1.25}, 5.0, true);
         addText(m_language.text(m_document.conditions), {.size = 8.5, .color = QStringLiteral("muted")}, 8.0);
-        if (!m_document.warnings.empty()) {
-            add(rep::Paragraph{rep::Paragraph::Kind::warning, m_document.warnings});
+    }
+
+    void addHeadline(const std::vector<LocalizedText>& sentences)
+    {
+        addText(m_language.text(sentences.front()), {.size = 13.0, .isBold = true, .leading = 1.45, .isBalanced = true},
+                7.0);
+        if (sentences.size() > 1) {
+            addText(m_language.text(std::vector(sentences.begin() + 1, sentences.end())), {.size = 10.0}, 7.0);
         }
-        addText(m_language.text(m_document.question),
-                {.size = 12.0, .color = QStringLiteral("primary"), .isBalanced = true}, 18.0, true);
-        if (!m_document.answer.empty()) {
-            addText(m_language.text(m_document.answer.front()),
-                    {.size = 13.0, .isBold = true, .leading = 1.45, .isBalanced = true}, 7.0);
-            const std::vector<gossip::LocalizedText> rest(m_document.answer.begin() + 1, m_document.answer.end());
-            if (!rest.empty()) {
-                addText(m_language.text(rest), {.size = 10.0}, 7.0);
-            }
-        }
-        addKeyMetrics();
-        if (const QString background = m_language.text(m_document.background); !background.isEmpty()) {
-            addText(background, {.size = 9.0, .color = QStringLiteral("muted")}, 12.0);
+    }
+
+    void add(const rep::Description& description)
+    {
+        if (const QString text = m_language.text(description.text); !text.isEmpty()) {
+            addText(text, {.size = 9.0, .color = QStringLiteral("muted")}, 12.0);
         }
     }
 
@@ -137,22 +134,21 @@ private:
         m_items.push_back({.height = layout.height(),
                            .gap = gap,
                            .keepWithNext = keepWithNext,
-                           .draw = [layout, indent](const QRectF& rect, PainterCanvas& canvas) {
+                           .draw = [layout, indent](const QRectF& rect, Canvas& canvas) {
                                layout.draw(rect.topLeft() + QPointF(indent, 0.0), canvas);
                            }});
     }
 
-    /// Adds the key metrics side by side.
-    void addKeyMetrics()
+    void add(const rep::MetricGroup& group)
     {
-        const std::size_t count = m_document.keyMetrics.size();
+        const std::size_t count = group.items.size();
         if (count == 0) {
             return;
         }
         const double width = kPageContentWidth / double(count);
         std::vector<TextLayout> texts;
         double noteHeight = 0.0;
-        for (const rep::KeyMetric& metric : m_document.keyMetrics) {
+        for (const rep::MetricGroup::Item& metric : group.items) {
             texts.emplace_back(m_language.text(metric.name), width - 14.0,
                                TextLayout::Style{.size = 8.5, .color = QStringLiteral("muted")});
             texts.emplace_back(m_language.text(metric.value), width - 14.0,
@@ -161,7 +157,7 @@ private:
                                TextLayout::Style{.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.35});
             noteHeight = std::max(noteHeight, texts.back().height());
         }
-        const auto draw = [texts, width](const QRectF& rect, PainterCanvas& canvas) {
+        const auto draw = [texts, width](const QRectF& rect, Canvas& canvas) {
             canvas.drawPolyline({rect.topLeft(), rect.topRight()}, {QStringLiteral("ink"), 0.7});
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("grid"), 0.7});
             for (std::size_t i = 0; i < texts.size(); i += 3) {
@@ -179,11 +175,20 @@ private:
     {
         const QString text = m_language.text(paragraph.sentences);
         switch (paragraph.kind) {
+        case rep::Paragraph::Kind::heading:
+            addText(text, {.size = 14.0, .isBold = true, .leading = 1.3}, 24.0);
+            m_items.back().bookmark = text;
+            return;
+        case rep::Paragraph::Kind::question:
+            return addText(text, {.size = 12.0, .color = QStringLiteral("primary"), .isBalanced = true}, 18.0);
+        case rep::Paragraph::Kind::headline:
+            return addHeadline(paragraph.sentences);
         case rep::Paragraph::Kind::note:
             return addText(text, {.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.45}, 6.0);
         case rep::Paragraph::Kind::listItem:
             return addListItem(paragraph, text);
         case rep::Paragraph::Kind::warning:
+        case rep::Paragraph::Kind::alert:
             return addFramed(text, {.size = 9.5}, QStringLiteral("slow"));
         case rep::Paragraph::Kind::command:
             return addFramed(text, {.size = 8.0, .isMonospace = true}, QStringLiteral("border"));
@@ -201,7 +206,7 @@ private:
         addText(text, {.boldPrefixLength = hasHeading ? int(m_language.text(paragraph.sentences.front()).size()) : 0},
                 6.0, false, kBulletIndent);
         const auto inner = m_items.back().draw;
-        m_items.back().draw = [inner](const QRectF& rect, PainterCanvas& canvas) {
+        m_items.back().draw = [inner](const QRectF& rect, Canvas& canvas) {
             canvas.fillRect(QRectF(rect.left() + 1.0, rect.top() + 4.2, 3.2, 3.2), QStringLiteral("primary"));
             inner(rect, canvas);
         };
@@ -210,7 +215,7 @@ private:
     void addRuled(const QString& text)
     {
         m_items.push_back(
-            {.height = 24.0, .gap = 0.0, .draw = [text](const QRectF& rect, PainterCanvas& canvas) {
+            {.height = 24.0, .gap = 0.0, .draw = [text](const QRectF& rect, Canvas& canvas) {
                  canvas.drawText(rect.bottomLeft() - QPointF(0.0, 4.0), text, {8.0, QStringLiteral("muted")});
                  canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("border"), 0.5});
              }});
@@ -222,7 +227,7 @@ private:
         const TextLayout layout(text, kPageContentWidth - 24.0, style);
         m_items.push_back({.height = layout.height() + 15.0,
                            .gap = 10.0,
-                           .draw = [layout, color](const QRectF& rect, PainterCanvas& canvas) {
+                           .draw = [layout, color](const QRectF& rect, Canvas& canvas) {
                                canvas.fillRect(rect, QStringLiteral("background"));
                                canvas.fillRect(QRectF(rect.left(), rect.top(), 2.5, rect.height()), color);
                                layout.draw(rect.topLeft() + QPointF(13.0, 7.5), canvas);
@@ -234,9 +239,7 @@ private:
         if (!table.title.text.empty()) {
             addText(m_language.text(table.title), {.size = 9.0, .isBold = true}, 16.0, true);
         }
-        for (LayoutItem& item : layoutTable(table, kPageContentWidth, m_language)) {
-            m_items.push_back(std::move(item));
-        }
+        std::ranges::move(layoutTable(table, kPageContentWidth, m_language), std::back_inserter(m_items));
         if (!table.note.text.empty()) {
             m_items.back().keepWithNext = true;
             add(rep::Paragraph{rep::Paragraph::Kind::note, {table.note}});
@@ -254,18 +257,17 @@ private:
                 const FigureHeight own = figureHeight(figures.figures[i], width, m_language.textFunction());
                 height = {std::max(height.preferred, own.preferred), std::max(height.minimum, own.minimum)};
             }
-            m_items.push_back({.height = height.preferred,
-                               .minHeight = height.minimum,
-                               .gap = 16.0,
-                               .draw = [&language = m_language, &figures, first, end, width](const QRectF& rect,
-                                                                                             PainterCanvas& canvas) {
-                                   for (std::size_t i = first; i < end; ++i) {
-                                       const double left = rect.left() + double(i - first) * (width + kBetweenFigures);
-                                       gossip::ui::drawFigure(figures.figures[i],
-                                                              QRectF(left, rect.top(), width, rect.height()),
-                                                              {canvas, language.textFunction()});
-                                   }
-                               }});
+            m_items.push_back(
+                {.height = height.preferred,
+                 .minHeight = height.minimum,
+                 .gap = 16.0,
+                 .draw = [&language = m_language, &figures, first, end, width](const QRectF& rect, Canvas& canvas) {
+                     for (std::size_t i = first; i < end; ++i) {
+                         const double left = rect.left() + double(i - first) * (width + kBetweenFigures);
+                         gossip::ui::drawFigure(figures.figures[i], QRectF(left, rect.top(), width, rect.height()),
+                                                {canvas, language.textFunction()});
+                     }
+                 }});
         }
         if (!figures.note.text.empty()) {
             m_items.back().keepWithNext = true;
@@ -276,9 +278,7 @@ private:
     void add(const rep::ImageGrid& images)
     {
         addText(m_language.text(images.title), {.size = 9.0, .isBold = true}, 16.0, true);
-        for (LayoutItem& item : layoutImageGrid(images, kPageContentWidth, m_language)) {
-            m_items.push_back(std::move(item));
-        }
+        std::ranges::move(layoutImageGrid(images, kPageContentWidth, m_language), std::back_inserter(m_items));
     }
 
     void add(const rep::GossipDrawing& drawing) { m_items.push_back(layoutGossipDrawing(drawing, m_language)); }
@@ -290,7 +290,7 @@ private:
 
 /// Draws the header and footer of a page.
 void drawHeaderAndFooter(const rep::Document& document, const ReportLanguage& language, int page, int pages,
-                         PainterCanvas& canvas)
+                         Canvas& canvas)
 {
     const TextStyle small{7.5, QStringLiteral("muted")};
     TextStyle right = small;
@@ -328,7 +328,7 @@ QByteArray renderPdf(const rep::Document& document, const ReportLanguage& langua
     if (!painter.begin(&writer)) {
         return {};
     }
-    PainterCanvas canvas(painter);
+    Canvas canvas(painter);
     std::vector<Bookmark> bookmarks;
     for (std::size_t page = 0; page < pages.size(); ++page) {
         if (page > 0 && !writer.newPage()) {

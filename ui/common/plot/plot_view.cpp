@@ -5,7 +5,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
-#include "ui/report/painter_canvas.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -43,11 +42,6 @@ int areaAt(const std::vector<FigureLayout::Area>& areas, const QPointF& at)
 }
 
 }  // namespace
-
-LocalizedText literalText(const QString& text)
-{
-    return text.isEmpty() ? LocalizedText() : LocalizedText{"%1", {text.toStdString()}};
-}
 
 PlotView::PlotView(QWidget* parent, Height height) : QWidget(parent), m_figure(report::HeatMap()), m_height(height)
 {
@@ -110,7 +104,7 @@ void PlotView::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
-    PainterCanvas canvas(painter, theme().dark);
+    Canvas canvas(painter, theme().dark);
     draw(canvas);
 }
 
