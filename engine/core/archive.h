@@ -33,7 +33,7 @@ inline constexpr double kMaxTimeS = 1e12;
 ///     void Example::serialize(Archive& archive)
 ///     {
 ///         archive(m_round, m_waiting);
-///         archive.node(m_partner);
+///         archive.replica(m_partner);
 ///         archive.parameters(m_anchor);
 ///         archive.require(!m_waiting || !m_anchor.empty());
 ///     }
@@ -77,8 +77,8 @@ public:
             value = T{};
         }
     }
-    /// Saves or loads the number of a worker or of the server. Loading fails unless it is below nodeCount().
-    void node(int& number) { bounded(number, 0, m_nodeCount - 1); }
+    /// Saves or loads the number of a worker or of the server. Loading fails unless it is below replicaCount().
+    void replica(int& number) { bounded(number, 0, m_replicaCount - 1); }
     /// Saves or loads times or durations [s]. Loading fails unless they are in [0, kMaxTimeS].
     void seconds(std::same_as<double> auto&... values) { (bounded(values, 0.0, kMaxTimeS), ...); }
     /// Saves or loads floats or doubles that may be NaN or infinite. Each is stored as a double.
@@ -133,8 +133,8 @@ public:
     /// Returns the pool, which must have been set. Its arrays have the size of the parameters.
     [[nodiscard]] ArrayPool& arrayPool() const { return *m_arrayPool; }
     /// Sets the number of workers, including a server. The engine does so before it calls Protocol::serialize().
-    void setNodeCount(int nodes) { m_nodeCount = nodes; }
-    [[nodiscard]] int nodeCount() const { return m_nodeCount; }
+    void setReplicaCount(int replicas) { m_replicaCount = replicas; }
+    [[nodiscard]] int replicaCount() const { return m_replicaCount; }
 
     /// Ends saving: appends the checksum and hands over the bytes.
     [[nodiscard]] std::string finish();
@@ -203,7 +203,7 @@ private:
     std::string m_section;
     std::optional<Error> m_failure;
     ArrayPool* m_arrayPool = nullptr;
-    int m_nodeCount = 0;
+    int m_replicaCount = 0;
 };
 
 template <class Container, class Function>

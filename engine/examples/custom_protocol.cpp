@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Adds a protocol and compares it with GoSGD at equal traffic, on non-IID data: each worker sees only a few digits.
+#include "datasets/catalog/catalog.h"
 #include "engine/core/system/process.h"
 #include "engine/exchange/protocols/registration.h"
 #include "engine/experiment/comparison/comparison_result.h"
 #include "engine/experiment/experiment.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/scenario/parser.h"
-
-#include <datasets/catalog/catalog.h>
 
 #include <cstdio>
 
@@ -46,7 +45,7 @@ public:
     void serialize(Archive& archive) override
     {
         archive(m_steps, m_inbox);
-        archive.bounded(m_hop, 1, archive.nodeCount());
+        archive.bounded(m_hop, 1, archive.replicaCount());
     }
 
 private:

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs a scenario and reads its metrics: eight workers learn handwritten digits with GoSGD over a lossy network.
+#include "datasets/catalog/catalog.h"
 #include "engine/core/system/process.h"
 #include "engine/run/run.h"
 #include "engine/run/scenario/parser.h"
-
-#include <datasets/catalog/catalog.h>
 
 #include <cstdio>
 

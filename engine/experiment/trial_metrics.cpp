@@ -45,17 +45,17 @@ std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
     return seconds && timeS > 0.0 ? std::optional(*seconds / timeS) : std::nullopt;
 }
 
-/// Returns the name of the node with the largest value, and that value.
+/// Returns the name of the replica with the largest value, and that value.
 template <class Value>
-std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>& byNode, const Scenario& scenario)
+std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>& byReplica, const Scenario& scenario)
 {
-    if (byNode.empty()) {
+    if (byReplica.empty()) {
         return {};
     }
-    const auto most = std::ranges::max_element(byNode);
-    const auto node = most - byNode.begin();
-    const bool isServer = findProtocol(scenario.protocol.id)->hasServer && node == scenario.workers.count;
-    return {isServer ? "server" : std::to_string(node), double(*most)};
+    const auto most = std::ranges::max_element(byReplica);
+    const auto replica = most - byReplica.begin();
+    const bool isServer = findProtocol(scenario.protocol.id)->hasServer && replica == scenario.workers.count;
+    return {isServer ? "server" : std::to_string(replica), double(*most)};
 }
 
 }  // namespace
@@ -94,7 +94,7 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
         if (run.learningRate) {
             csv.field(*run.learningRate);
         }
-        csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestNode).field(row.bottleneckNode);
+        csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestReplica).field(row.bottleneckReplica);
         for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
             const std::optional<double> value = column.of(row);
             const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
@@ -172,9 +172,9 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
         }
     }
     row.data = summary.data;
-    std::tie(row.busiestNode, row.busiestNodeBytes) = busiestOf(summary.bytesByNode, scenario);
-    const auto [bottleneck, busyS] = busiestOf(summary.busySByNode, scenario);
-    row.bottleneckNode = bottleneck;
+    std::tie(row.busiestReplica, row.busiestReplicaBytes) = busiestOf(summary.bytesByReplica, scenario);
+    const auto [bottleneck, busyS] = busiestOf(summary.busySByReplica, scenario);
+    row.bottleneckReplica = bottleneck;
     row.bottleneckShare = shareOfTime(busyS, last.timeS);
 }
 

@@ -47,7 +47,7 @@ inline constexpr std::array kMetricColumns = {
     MetricColumn{"waited_s", columnValue<&TrialResult::waitedS>},
     MetricColumn{"waited_share", columnValue<&TrialResult::waitedShare>},
     MetricColumn{"bottleneck_share", columnValue<&TrialResult::bottleneckShare>},
-    MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestNodeBytes>}};
+    MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestReplicaBytes>}};
 
 /// Returns a row that has no measurements yet.
 TrialResult emptyRow(const ExperimentPlan& plan, std::size_t run, TrialResult::State state);

@@ -68,10 +68,10 @@ struct TrialResult {
     bool hasNotLearned = false;             ///< RunWarning::notLearned
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::string data;                       ///< Summary::data
-    std::string busiestNode;                ///< The node that handled the most bytes: a worker's index or "server".
-    std::optional<double> busiestNodeBytes;
-    /// The node whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
-    std::string bottleneckNode;
+    std::string busiestReplica;             ///< The replica that handled the most bytes: a worker's index or "server".
+    std::optional<double> busiestReplicaBytes;
+    /// The replica whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
+    std::string bottleneckReplica;
     std::optional<double> bottleneckShare;  ///< Fraction of the training time for which that resource was in use.
 
     /// Returns true if the run has ended by itself, and was not stopped by the user.

@@ -15,7 +15,7 @@ namespace {
 
 constexpr double kFullStepRateRatio = 0.9;
 constexpr double kStalledStepRateRatio = 0.1;
-constexpr double kHotSpotFactor = 2.0;  // Multiple of a node's share under evenly spread traffic.
+constexpr double kHotSpotFactor = 2.0;  // Multiple of a replica's share under evenly spread traffic.
 constexpr std::uint64_t kSmallTestSetSize = 300;
 
 }  // namespace
@@ -68,12 +68,12 @@ std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
     return LocalizedText{GOSSIP_TEXT("slowed from %1 to %2 steps/s"), {before, during}};
 }
 
-LocalizedText describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)
+LocalizedText describeBusiestReplica(const BusiestReplica& busiest, int replicas, const Scenario& scenario)
 {
-    const TextArgument name = nodeName(scenario, busiest.node);
+    const TextArgument name = replicaName(scenario, busiest.replica);
     const std::string share = formatCompactPercent(busiest.share);
-    const double even = 2.0 / double(std::max(nodes, 2));  // Every message involves two nodes.
-    if (busiest.node == kServerNode) {
+    const double even = 2.0 / double(std::max(replicas, 2));  // Every message involves two replicas.
+    if (busiest.replica == kServer) {
         return {GOSSIP_TEXT("Traffic goes through the server, which sends or receives %1 of all messages."), {share}};
     }
     if (busiest.share >= kHotSpotFactor * even) {

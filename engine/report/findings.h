@@ -22,13 +22,13 @@ std::optional<LocalizedText> describeFaults(const std::vector<FaultImpact>& effe
 /// Describes one fault's impact on the unaffected workers for a table cell, such as "did not wait".
 std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect);
 
-/// The node that sent and received the most messages.
-struct BusiestNode {
-    int node = 0;
-    double share = 0.0;  ///< Fraction of all messages that this node sent or received.
+/// The replica that sent and received the most messages.
+struct BusiestReplica {
+    int replica = 0;
+    double share = 0.0;  ///< Fraction of all messages that this replica sent or received.
 };
-/// States whether the busiest node is a bottleneck.
-LocalizedText describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario);
+/// States whether the busiest replica is a bottleneck.
+LocalizedText describeBusiestReplica(const BusiestReplica& busiest, int replicas, const Scenario& scenario);
 
 /// States the 95 % confidence interval of a score that was measured on the given number of test images.
 LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval);

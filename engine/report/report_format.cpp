@@ -83,22 +83,22 @@ TextArgument classLabel(const std::string& name, bool isBuiltIn)
     return isBuiltIn ? translatable(name) : name;
 }
 
-TextArgument nodeName(const Scenario& scenario, int node)
+TextArgument replicaName(const Scenario& scenario, int replica)
 {
-    return node == kServerNode ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(node);
+    return replica == kServer ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(replica);
 }
 
-TextArgument formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario)
+TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario& scenario)
 {
-    if (nodes.size() == 1) {
-        return nodeName(scenario, nodes.front());
+    if (replicas.size() == 1) {
+        return replicaName(scenario, replicas.front());
     }
     constexpr std::size_t kShown = 4;
     std::string names;
-    for (std::size_t i = 0; i < std::min(nodes.size(), kShown); ++i) {
-        names += (i == 0 ? "" : ", ") + nodeName(scenario, nodes[i]).text;
+    for (std::size_t i = 0; i < std::min(replicas.size(), kShown); ++i) {
+        names += (i == 0 ? "" : ", ") + replicaName(scenario, replicas[i]).text;
     }
-    return nodes.size() > kShown ? names + " … (" + std::to_string(nodes.size()) + ")" : names;
+    return replicas.size() > kShown ? names + " … (" + std::to_string(replicas.size()) + ")" : names;
 }
 
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
@@ -106,7 +106,7 @@ LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
     const FaultKindInfo& info = faultKindInfo(fault.kind);
     return {info.texts.band,
             {info.takes(FaultField::probability) ? TextArgument(formatCompactPercent(fault.probability))
-                                                 : formatNodeNames(fault.workers, scenario)}};
+                                                 : formatReplicaNames(fault.workers, scenario)}};
 }
 
 ColorRole colorRoleOf(FaultKind kind)

@@ -37,9 +37,9 @@ TextArgument protocolLabel(const std::string& protocol);
 TextArgument classLabel(const std::string& name, bool isBuiltIn);
 
 /// Returns a worker's name, or the translatable name of the server.
-TextArgument nodeName(const Scenario& scenario, int node);
-/// Formats node names as "2, 5". A long list is cut short and followed by its length.
-TextArgument formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario);
+TextArgument replicaName(const Scenario& scenario, int replica);
+/// Formats replica names as "2, 5". A long list is cut short and followed by its length.
+TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario& scenario);
 /// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario);
 ColorRole colorRoleOf(FaultKind kind);

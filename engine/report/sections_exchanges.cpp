@@ -11,27 +11,27 @@ namespace gossip::report {
 
 namespace {
 
-constexpr int kMaxMatrixNodes = 65;              // 64 workers and a server; smaller cells would be illegible in print.
+constexpr int kMaxMatrixReplicas = 65;           // 64 workers and a server; smaller cells would be illegible in print.
 constexpr std::size_t kMaxExchangeMatrices = 6;  // Matrices shown side by side.
 
 /// Returns the number of delivered messages, indexed by sender and receiver. The server has the last index.
-std::vector<std::vector<std::uint64_t>> deliveredMessageCounts(const RunReportData& run, int nodes)
+std::vector<std::vector<std::uint64_t>> deliveredMessageCounts(const RunReportData& run, int replicas)
 {
-    const auto size = std::size_t(nodes);
+    const auto size = std::size_t(replicas);
     std::vector<std::vector<std::uint64_t>> counts(size, std::vector<std::uint64_t>(size));
     const int workers = run.scenario().workers.count;
-    const auto indexOfNode = [workers](int node) { return node == kServerNode ? workers : node; };
+    const auto indexOfReplica = [workers](int replica) { return replica == kServer ? workers : replica; };
     for (const ExchangeRow& row : run.files.exchanges) {
-        const int from = indexOfNode(row.from);
-        const int to = row.to == kAllPeers ? nodes : indexOfNode(row.to);
-        if (from < nodes && to < nodes) {
+        const int from = indexOfReplica(row.from);
+        const int to = row.to == kAllPeers ? replicas : indexOfReplica(row.to);
+        if (from < replicas && to < replicas) {
             counts[std::size_t(from)][std::size_t(to)] += row.delivered;
         }
     }
     return counts;
 }
 
-BusiestNode findBusiestNode(const std::vector<std::vector<std::uint64_t>>& counts, int workers)
+BusiestReplica findBusiestReplica(const std::vector<std::vector<std::uint64_t>>& counts, int workers)
 {
     std::vector<std::uint64_t> handled(counts.size());
     std::uint64_t all = 0;
@@ -43,8 +43,8 @@ BusiestNode findBusiestNode(const std::vector<std::vector<std::uint64_t>>& count
         }
     }
     const auto most = std::max_element(handled.begin(), handled.end());
-    const int node = int(most - handled.begin());
-    return {node == workers ? kServerNode : node, all > 0 ? double(*most) / double(all) : 0.0};
+    const int replica = int(most - handled.begin());
+    return {replica == workers ? kServer : replica, all > 0 ? double(*most) / double(all) : 0.0};
 }
 
 HeatMap exchangeMatrixOf(const RunReportData& run, const std::vector<std::vector<std::uint64_t>>& counts)
@@ -55,9 +55,9 @@ HeatMap exchangeMatrixOf(const RunReportData& run, const std::vector<std::vector
                    .rowNames = {},
                    .columnNames = {},
                    .cells = {}};
-    for (int node = 0; node < int(counts.size()); ++node) {
-        const bool isServer = node == run.scenario().workers.count;
-        matrix.rowNames.push_back(nameMessage(nodeName(run.scenario(), isServer ? kServerNode : node)));
+    for (int replica = 0; replica < int(counts.size()); ++replica) {
+        const bool isServer = replica == run.scenario().workers.count;
+        matrix.rowNames.push_back(nameMessage(replicaName(run.scenario(), isServer ? kServer : replica)));
     }
     fillWithCounts(matrix, counts, false);
     return matrix;
@@ -72,16 +72,16 @@ Section exchangesSection(const std::vector<RunReportData>& runs)
     for (const RunReportData& run : runs) {
         const ProtocolInfo* protocol = findProtocol(run.scenario().protocol.id);
         const int workers = run.scenario().workers.count;
-        const int nodes = workers + (protocol != nullptr && protocol->hasServer ? 1 : 0);
-        if (run.files.exchanges.empty() || nodes > kMaxMatrixNodes || nodes < 2 ||
+        const int replicas = workers + (protocol != nullptr && protocol->hasServer ? 1 : 0);
+        if (run.files.exchanges.empty() || replicas > kMaxMatrixReplicas || replicas < 2 ||
             figures.figures.size() == kMaxExchangeMatrices) {
             continue;
         }
-        std::vector<std::vector<std::uint64_t>> counts = deliveredMessageCounts(run, nodes);
+        std::vector<std::vector<std::uint64_t>> counts = deliveredMessageCounts(run, replicas);
         if (runs.size() == 1) {
             section.blocks.emplace_back(
                 Paragraph{Paragraph::Kind::plain,
-                          {describeBusiestNode(findBusiestNode(counts, workers), nodes, run.scenario())}});
+                          {describeBusiestReplica(findBusiestReplica(counts, workers), replicas, run.scenario())}});
         }
         figures.figures.emplace_back(exchangeMatrixOf(run, counts));
     }

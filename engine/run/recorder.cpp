@@ -110,7 +110,7 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 
 Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder)
     : m_scenario(setup.scenario),
-      m_cluster(scheduler.cluster()),
+      m_group(scheduler.group()),
       m_scheduler(scheduler),
       m_net(setup.net),
       m_data(setup.data),
@@ -137,7 +137,7 @@ bool Recorder::isEvaluationDue(double nowS) const
     const bool evaluationRuns = std::any_of(m_pending.begin(), m_pending.end(),
                                             [](const PendingRecord& p) { return p.job && !p.job->isDone(); });
     const bool mayEvaluate = m_scheduler.isCallerDriven() || (nowS >= m_cooldownUntilS && !evaluationRuns);
-    return m_scheduler.endReason() == ClusterEnd::none && nowS >= m_nextEvaluationS && mayEvaluate;
+    return m_scheduler.endReason() == EndReason::none && nowS >= m_nextEvaluationS && mayEvaluate;
 }
 
 void Recorder::poll(DueEvaluation action, const std::optional<RemoteSnapshot>& remote)
@@ -147,7 +147,7 @@ void Recorder::poll(DueEvaluation action, const std::optional<RemoteSnapshot>& r
     const bool evaluate = isDue && action == DueEvaluation::start;
     const bool waits = isDue && action == DueEvaluation::postpone;
     // finish() takes the last record, with an evaluation.
-    const bool isLast = m_scheduler.endReason() != ClusterEnd::none;
+    const bool isLast = m_scheduler.endReason() != EndReason::none;
     if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
         takeRecord(nowS, evaluate ? Scope::subset : Scope::none, remote);
         // Missed records are skipped, because their instants have passed.
@@ -176,7 +176,7 @@ std::pair<Record, FinalModels> Recorder::finish(std::optional<FlatArray> outputM
     }
     publish(true);
     if (isTaken) {  // The record may come from the files of a run killed at its end, which lack waiting times.
-        const std::vector<WorkerRow> rows = m_cluster.snapshot(nowS).rows;
+        const std::vector<WorkerRow> rows = m_group.snapshot(nowS).rows;
         for (std::size_t i = 0; i < m_lastRecord->workers.size(); ++i) {
             m_lastRecord->workers[i].waitedS = rows[i].waitedS;
         }
@@ -193,14 +193,14 @@ void Recorder::resume(const std::vector<Record>& past)
     }
 }
 
-ClusterSnapshot Recorder::snapshotAt(double nowS)
+GroupSnapshot Recorder::snapshotAt(double nowS)
 {
     if (m_net || isDistributed()) {
-        return m_cluster.snapshot(nowS);
+        return m_group.snapshot(nowS);
     }
-    ClusterSnapshot taken;
+    GroupSnapshot taken;
     m_scheduler.runQuiesced([&] {  // Otherwise the mean could miss or double-count values in transit.
-        taken = m_cluster.snapshot(nowS);
+        taken = m_group.snapshot(nowS);
         if (!taken.living.empty()) {
             taken.metrics.valueMean = conservedMean(taken);
         }
@@ -209,7 +209,7 @@ ClusterSnapshot Recorder::snapshotAt(double nowS)
 }
 
 /// Returns the conserved mean of the workers' first values; see MetricsRow::valueMean.
-double Recorder::conservedMean(const ClusterSnapshot& taken) const
+double Recorder::conservedMean(const GroupSnapshot& taken) const
 {
     double mean = 0.0;
     SumWeight total;
@@ -229,12 +229,12 @@ double Recorder::conservedMean(const ClusterSnapshot& taken) const
             toCome += double(x.front());
         }
     };
-    m_cluster.visitWeights(addWaiting);
-    std::vector<const ModelMessage*> inFlight;
-    m_scheduler.visitMessages([&](const ModelMessage& message) { inFlight.push_back(&message); });
+    m_group.visitWeights(addWaiting);
+    std::vector<const RoutedMessage*> inFlight;
+    m_scheduler.visitMessages([&](const RoutedMessage& message) { inFlight.push_back(&message); });
     // Floating-point sums depend on the order, which the calendar of a resumed run does not preserve.
     std::sort(inFlight.begin(), inFlight.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
-    for (const ModelMessage* message : inFlight) {
+    for (const RoutedMessage* message : inFlight) {
         addWaiting(message->mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message->weight, message->values());
     }
     if (!isWeighted) {
@@ -248,7 +248,7 @@ double Recorder::conservedMean(const ClusterSnapshot& taken) const
 void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote,
                           std::optional<FlatArray> finalOutput)
 {
-    const ClusterSnapshot snapshot = snapshotAt(nowS);
+    const GroupSnapshot snapshot = snapshotAt(nowS);
     PendingRecord pending;
     pending.record.metrics = snapshot.metrics;
     pending.record.workers = snapshot.rows;
@@ -299,7 +299,7 @@ Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, Pen
 }
 
 /// Plans the output model as it would be if the run ended now, and lists the islands if there are several.
-void Recorder::planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& pending) const
+void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
     std::vector<std::size_t> largest;  // Indices into snapshot.living.
     for (const std::vector<int>& island : snapshot.islands) {
@@ -317,7 +317,7 @@ void Recorder::planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& p
     if (largest.empty()) {  // On the live clock, all workers may have restarted since the islands were computed.
         return;
     }
-    const bool isAlone = m_cluster.isTrainingAlone();
+    const bool isAlone = m_group.isTrainingAlone();
     FlatArray model =
         snapshot.server && !isAlone ? *snapshot.server : metrics::averageModels(snapshot.parameters, largest);
     if (m_usesValidation && (pending.record.averagedModelAttainable || isAlone)) {
@@ -329,7 +329,7 @@ void Recorder::planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& p
     }
 }
 
-void Recorder::planWorkers(const ClusterSnapshot& snapshot, PendingRecord& pending) const
+void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
     const std::size_t living = snapshot.living.size();
     const std::size_t count =
@@ -489,7 +489,7 @@ void Recorder::write(const Record& record, bool evaluated)
     }
     // The totals are rewritten periodically, so that a killed run leaves recent values.
     if (m_folder && m_writeStatus && evaluated) {
-        m_writeStatus = m_folder->writeExchanges(m_cluster.network().exchanges());
+        m_writeStatus = m_folder->writeExchanges(m_group.network().exchanges());
     }
 }
 
@@ -518,7 +518,7 @@ void Recorder::serialize(Archive& archive)
     archive.optional(kept, [&](BestModel& model) {
         archive.require(m_usesValidation);
         if (archive.isLoading()) {
-            model.parameters = FlatArray(m_cluster.work().flatSize());
+            model.parameters = FlatArray(m_group.work().flatSize());
         }
         archive.bounded(model.score, 0.0, 1.0);
         archive.floats(model.parameters);

@@ -18,10 +18,11 @@
 
 namespace gossip {
 
-/// Measures a running cluster. It takes a record every `recording.every_s` and at each evaluation, and publishes the
-/// records in time order to the UpdateQueue and the run folder. On the live clock, evaluations run as jobs alongside
-/// the workers' steps, one at a time, each followed by an equally long break; an evaluation that falls due meanwhile is
-/// skipped. The simulated clock waits for each evaluation. All models of one evaluation are scored on the same samples.
+/// Measures a running worker group. It takes a record every `recording.every_s` and at each evaluation, and publishes
+/// the records in time order to the UpdateQueue and the run folder. On the live clock, evaluations run as jobs
+/// alongside the workers' steps, one at a time, each followed by an equally long break; an evaluation that falls due
+/// meanwhile is skipped. The simulated clock waits for each evaluation. All models of one evaluation are scored on the
+/// same samples.
 ///
 /// Threading: used by the thread that calls Scheduler::advance(), which must call poll() after each advance.
 class Recorder {
@@ -29,7 +30,7 @@ public:
     /// \param folder  If null, nothing is written.
     Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder);
 
-    /// Takes the record at time 0. Call it before the cluster starts.
+    /// Takes the record at time 0. Call it before the worker group starts.
     void recordStart();
     /// What poll() does with an evaluation that is due.
     enum class DueEvaluation { start, postpone, skip };
@@ -48,8 +49,8 @@ public:
     void serialize(Archive& archive);
     /// Continues after \p past, the records up to the checkpoint, of which there must be at least one.
     void resume(const std::vector<Record>& past);
-    /// Takes the final record, with an evaluation on all samples, and blocks until it is done. The cluster must have
-    /// ended. \return The record, and the models that it scores, with their probabilities.
+    /// Takes the final record, with an evaluation on all samples, and blocks until it is done. The worker group must
+    /// have ended. \return The record, and the models that it scores, with their probabilities.
     std::pair<Record, FinalModels> finish(std::optional<FlatArray> outputModel,
                                           const std::optional<RemoteSnapshot>& remote);
     /// Returns the first write error, or success if everything so far was written.
@@ -83,20 +84,20 @@ private:
         Record record;
         Scope scope = Scope::none;
         std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
-        bool isComplete = true;              ///< See ClusterSnapshot::isComplete.
+        bool isComplete = true;              ///< See GroupSnapshot::isComplete.
         std::vector<PlannedModel> workers;
         std::optional<PlannedModel> output;
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
     };
-    [[nodiscard]] ClusterSnapshot snapshotAt(double nowS);
-    [[nodiscard]] double conservedMean(const ClusterSnapshot& taken) const;
+    [[nodiscard]] GroupSnapshot snapshotAt(double nowS);
+    [[nodiscard]] double conservedMean(const GroupSnapshot& taken) const;
     [[nodiscard]] bool isDistributed() const { return m_scenario.clock == Clock::distributed; }
     void takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote = {},
                     std::optional<FlatArray> finalOutput = {});
     void scheduleEvaluation(const MetricsRow& latest);
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
-    void planOutputModel(const ClusterSnapshot& snapshot, PendingRecord& pending) const;
-    void planWorkers(const ClusterSnapshot& snapshot, PendingRecord& pending) const;
+    void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;
+    void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     void complete(PendingRecord& pending);
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
@@ -106,7 +107,7 @@ private:
     [[nodiscard]] std::string nameOfIsland(const std::vector<int>& island) const;
 
     const Scenario& m_scenario;
-    ClusterView& m_cluster;
+    GroupView& m_group;
     Scheduler& m_scheduler;
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;

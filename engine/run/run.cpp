@@ -101,7 +101,7 @@ void Run::setPace(double timesRealTime)
 void Run::post(const Fault& command)
 {
     if (const std::optional<Fault> fitted =
-            m_engine->scheduler().cluster().activeFaults()->restrictedToExistingNodes(command)) {
+            m_engine->scheduler().group().activeFaults()->restrictedToExistingReplicas(command)) {
         submit(*fitted);
     }
 }
@@ -117,7 +117,7 @@ void Run::drain(RunUpdate& update)
     const RunState state = m_engine->state();
     m_engine->updates().drain(update);
     const double nowS = m_engine->scheduler().now();
-    update.status = m_engine->scheduler().cluster().status(nowS);
+    update.status = m_engine->scheduler().group().status(nowS);
     update.status.state = state;
     update.status.timeS = nowS;
 }

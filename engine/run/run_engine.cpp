@@ -37,7 +37,7 @@ RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, c
       m_scheduler(
           makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
                         {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->archive() : nullptr})),
-      m_cluster(m_scheduler->cluster()),
+      m_group(m_scheduler->group()),
       m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get()),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
       m_horizonS(options.horizonS)
@@ -148,7 +148,7 @@ double RunEngine::waitAtHorizon()
     const Lock lock(m_mutex);
     m_settledS = m_scheduler->now();
     m_changed.notifyAll();
-    while (m_settledS >= m_horizonS && m_scheduler->isCallerDriven() && m_scheduler->endReason() == ClusterEnd::none) {
+    while (m_settledS >= m_horizonS && m_scheduler->isCallerDriven() && m_scheduler->endReason() == EndReason::none) {
         m_changed.wait(m_mutex);
     }
     return m_horizonS;
@@ -190,7 +190,7 @@ bool RunEngine::prepareCheckpoint()
     // The last checkpoint precedes the final record, so that a resumed run looks as if it had never stopped. That of a
     // simulated run even precedes any effect of the step limit, so resuming with a higher limit gives the same result
     // as having used that limit from the start.
-    m_hasLastCheckpoint = m_isHalted || (m_scheduler->isCallerDriven() && m_cluster.isInLastSteps());
+    m_hasLastCheckpoint = m_isHalted || (m_scheduler->isCallerDriven() && m_group.isInLastSteps());
     return (m_hasLastCheckpoint || m_checkpointer.isDue()) && check(m_checkpointer.finish());
 }
 
@@ -241,28 +241,28 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.wallSeconds = m_checkpointer.wallSeconds();
     history.evaluationCpuSeconds = m_recorder.evaluationCpuSeconds();
 
-    const auto faults = m_cluster.activeFaults();
-    history.workers = m_cluster.workers();
-    for (const std::vector<int>& island : m_cluster.islands()) {
+    const auto faults = m_group.activeFaults();
+    history.workers = m_group.workers();
+    for (const std::vector<int>& island : m_group.islands()) {
         history.largestIsland = std::max(history.largestIsland, int(island.size()));
     }
     history.divergedWorkers = m_models.countDivergedWorkers();
     history.hasOutputModelDiverged =
-        history.end == ClusterEnd::diverged || m_models.hasOutputModelDiverged(history.final.metrics, ending.models);
+        history.end == EndReason::diverged || m_models.hasOutputModelDiverged(history.final.metrics, ending.models);
     history.wasAttacked = std::ranges::any_of(
         faults->all(), [](const FaultInstance& each) { return each.fault.kind == FaultKind::corrupt; });
-    history.needsAveraging = !m_cluster.isTrainingAlone() && !m_cluster.server();
+    history.needsAveraging = !m_group.isTrainingAlone() && !m_group.server();
 
     history.network = faults->network();
-    history.exchanges = m_cluster.network().exchanges();
-    history.bytesByNode = m_cluster.network().bytesByNode();
-    history.busySByNode = m_cluster.network().busyByNode(history.final.metrics.timeS);
-    history.rejectedMessages = m_cluster.rejectedCount();
-    history.halfExchanges = m_cluster.incompleteExchanges();
-    history.altered = m_cluster.robustnessTotals();
-    history.meanMoved = m_cluster.meanDrift();
+    history.exchanges = m_group.network().exchanges();
+    history.bytesByReplica = m_group.network().bytesByReplica();
+    history.busySByReplica = m_group.network().busyByReplica(history.final.metrics.timeS);
+    history.rejectedMessages = m_group.rejectedCount();
+    history.halfExchanges = m_group.incompleteExchanges();
+    history.altered = m_group.robustnessTotals();
+    history.meanMoved = m_group.meanDrift();
     history.sumWeightLost = m_ledger.lostWeight();
-    history.sumWeightWaiting = m_cluster.weightAwaitingResend();
+    history.sumWeightWaiting = m_group.weightAwaitingResend();
     return ending;
 }
 
@@ -326,7 +326,7 @@ void RunEngine::apply(const RunCommand& command, std::optional<double> atS)
     if (const Command* posted = std::get_if<Command>(&command)) {
         const Fault* fault = std::get_if<Fault>(posted);
         const std::optional<Fault> fitted =
-            fault ? m_cluster.activeFaults()->restrictedToExistingNodes(*fault) : std::nullopt;
+            fault ? m_group.activeFaults()->restrictedToExistingReplicas(*fault) : std::nullopt;
         if (fitted || !fault) {
             m_scheduler->post({fitted ? *fitted : *posted, atS});
         }
@@ -370,7 +370,7 @@ RunState RunEngine::state() const
     if (m_hasEnded) {
         return m_summary.outcome;
     }
-    if (m_scheduler->endReason() != ClusterEnd::none) {
+    if (m_scheduler->endReason() != EndReason::none) {
         return RunState::stopping;
     }
     if (m_scheduler->isPaused()) {

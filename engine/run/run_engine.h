@@ -101,10 +101,10 @@ private:
     UpdateQueue m_updates;
     LostWeightLedger m_ledger;
     std::unique_ptr<Scheduler> m_scheduler;
-    ClusterView& m_cluster;
+    GroupView& m_group;
     Recorder m_recorder;
     Checkpointer m_checkpointer;
-    RunModels m_models{m_setup, m_cluster, m_recorder};
+    RunModels m_models{m_setup, m_group, m_recorder};
     std::vector<std::uint64_t> m_savedCommandIds;
     std::optional<Error> m_failure;
     bool m_isHalted = false;

@@ -45,9 +45,9 @@ void RunModels::setShared(SharedModel shared)
 
 Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
 {
-    if (choice.worker >= m_cluster.workers()) {
+    if (choice.worker >= m_group.workers()) {
         return error(GOSSIP_TEXT("There is no worker %1; the workers are numbered 0 to %2"),
-                     {std::to_string(choice.worker), std::to_string(m_cluster.workers() - 1)});
+                     {std::to_string(choice.worker), std::to_string(m_group.workers() - 1)});
     }
     if (choice.worker == ModelChoice::kBest) {
         if (!m_recorder.usesValidation()) {
@@ -60,11 +60,11 @@ Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
     if (const Lock lock(m_mutex); m_shared && m_shared->parameters && choice.worker < 0) {
         return *m_shared->parameters;
     }
-    const bool isAlone = m_cluster.isTrainingAlone();
-    const std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_cluster.workersOfOutputModel();
+    const bool isAlone = m_group.isTrainingAlone();
+    const std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_group.workersOfOutputModel();
     FlatArray model;
-    if (choice.worker < 0 && !isAlone && m_cluster.server()) {
-        m_cluster.copyParameters(*m_cluster.server(), model);
+    if (choice.worker < 0 && !isAlone && m_group.server()) {
+        m_group.copyParameters(*m_group.server(), model);
     } else if (!workers.empty()) {
         model = averageOf(isAlone ? std::vector{workers.front()} : workers);
     }
@@ -76,28 +76,28 @@ FlatArray RunModels::averageOf(const std::vector<int>& workers) const
 {
     std::vector<std::size_t> all(workers.size());
     std::iota(all.begin(), all.end(), std::size_t{0});
-    return metrics::averageModels(m_cluster.modelsOf(workers), all);
+    return metrics::averageModels(m_group.modelsOf(workers), all);
 }
 
 std::optional<FlatArray> RunModels::finalOutputModel() const
 {
-    if (!m_setup.net || m_cluster.isTrainingAlone()) {
+    if (!m_setup.net || m_group.isTrainingAlone()) {
         return std::nullopt;
     }
     // A PC may have got the common model although none of its own workers is left.
     const bool hasSurvivor =
-        !m_cluster.islands().empty() || m_cluster.server() || m_setup.scenario.clock == Clock::distributed;
+        !m_group.islands().empty() || m_group.server() || m_setup.scenario.clock == Clock::distributed;
     Result<FlatArray> model = parametersOf({});
     return model && hasSurvivor ? std::optional(std::move(*model)) : std::nullopt;
 }
 
 int RunModels::countDivergedWorkers() const
 {
-    const std::vector<WorkerStatus> workers = m_cluster.statuses();
+    const std::vector<WorkerStatus> workers = m_group.statuses();
     int count = 0;
     FlatArray parameters;
     for (int worker = 0; worker < int(workers.size()); ++worker) {
-        m_cluster.copyParameters(worker, parameters);
+        m_group.copyParameters(worker, parameters);
         const bool isMarked = workers[std::size_t(worker)].state == WorkerState::diverged;
         count += isMarked || (m_setup.net && !allFinite(parameters)) ? 1 : 0;
     }
@@ -106,7 +106,7 @@ int RunModels::countDivergedWorkers() const
 
 bool RunModels::hasOutputModelDiverged(const MetricsRow& end, const FinalModels& models) const
 {
-    if (m_cluster.allDiverged()) {
+    if (m_group.allDiverged()) {
         return true;
     }
     if (!m_setup.net) {
@@ -149,8 +149,8 @@ Result<void> RunModels::exportModel(const std::string& path, ModelChoice choice)
     const Result<FlatArray> parameters = parametersOf(choice);
     GOSSIP_TRY(parameters);
     const bool isMarked = choice.worker >= 0
-                              ? m_cluster.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged
-                              : choice.worker != ModelChoice::kBest && m_cluster.allDiverged();
+                              ? m_group.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged
+                              : choice.worker != ModelChoice::kBest && m_group.allDiverged();
     if (isMarked || !allFinite(*parameters)) {
         return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
     }

@@ -25,9 +25,9 @@ struct SharedModel {
 class RunModels {
 public:
     /// All arguments must outlive this object.
-    RunModels(const RunSetup& setup, const ClusterView& cluster, const Recorder& recorder)
+    RunModels(const RunSetup& setup, const GroupView& group, const Recorder& recorder)
         : m_setup(setup),
-          m_cluster(cluster),
+          m_group(group),
           m_recorder(recorder)
     {}
 
@@ -57,7 +57,7 @@ private:
     [[nodiscard]] io::TrainedModel withParameters(io::TrainedModel model, const FlatArray& parameters) const;
 
     const RunSetup& m_setup;
-    const ClusterView& m_cluster;
+    const GroupView& m_group;
     const Recorder& m_recorder;
     mutable Mutex m_mutex;
     std::optional<SharedModel> m_shared GOSSIP_GUARDED_BY(m_mutex);

@@ -254,7 +254,7 @@ std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scen
     const ActiveFaults none(running, findProtocol(running.protocol.id)->hasServer);
     std::vector<Fault> fitted;
     for (const Fault& fault : faults) {
-        if (auto kept = none.restrictedToExistingNodes(fault)) {
+        if (auto kept = none.restrictedToExistingReplicas(fault)) {
             fitted.push_back(std::move(*kept));
         }
     }

@@ -76,14 +76,14 @@ void setOutcome(const RunSetup& setup, const History& history, Summary& summary)
         return;
     }
     switch (history.end) {
-    case ClusterEnd::stalled:
+    case EndReason::stalled:
         assign(RunState::stalled, "stall",
                {GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}});
         break;
-    case ClusterEnd::seconds:
+    case EndReason::seconds:
         assign(RunState::finished, "seconds", {GOSSIP_TEXT("The time limit was reached."), {}});
         break;
-    case ClusterEnd::limit:
+    case EndReason::limit:
         if (stop.steps > 0 && history.final.metrics.steps >= stop.steps) {
             assign(RunState::finished, "steps", {GOSSIP_TEXT("The step limit was reached."), {}});
         } else {
@@ -110,8 +110,8 @@ void setOutcome(const RunSetup& setup, const History& history, Summary& summary)
 void addCommunication(const RunSetup& setup, const History& history, Summary& summary)
 {
     summary.exchanges = history.exchanges;
-    summary.bytesByNode = history.bytesByNode;
-    summary.busySByNode = history.busySByNode;
+    summary.bytesByReplica = history.bytesByReplica;
+    summary.busySByReplica = history.busySByReplica;
     summary.rejectedMessages = history.rejectedMessages;
     summary.halfExchanges = history.halfExchanges;
     summary.alteredMessages = history.altered.messages;

@@ -18,8 +18,8 @@ enum class StopCause { target, user, left };
 /// What happened in a run that has ended, as plain values. A field that Summary also has is described there.
 struct History {
     Record final;
-    ClusterEnd end = ClusterEnd::none;
-    StopCause stopCause = StopCause::target;  ///< Meaningful only for ClusterEnd::requested.
+    EndReason end = EndReason::none;
+    StopCause stopCause = StopCause::target;  ///< Meaningful only for EndReason::requested.
     std::optional<Error> failure;             ///< Why the run could not be recorded.
     double target = 0.0;
     std::optional<MetricsRow> atTarget;  ///< Unset if the target was not reached.
@@ -36,11 +36,11 @@ struct History {
 
     NetworkSpec network;  ///< As the faults had left it at the end.
     std::vector<ExchangeRow> exchanges;
-    std::vector<std::uint64_t> bytesByNode;
-    std::vector<double> busySByNode;
+    std::vector<std::uint64_t> bytesByReplica;
+    std::vector<double> busySByReplica;
     std::uint64_t rejectedMessages = 0;
     std::uint64_t halfExchanges = 0;
-    ClusterView::RobustnessTotals altered;
+    GroupView::RobustnessTotals altered;
     std::optional<double> meanMoved;
     double sumWeightLost = 0.0;  ///< In this process.
     double sumWeightWaiting = 0.0;

@@ -3,7 +3,7 @@
 
 #include "engine/core/mutex.h"
 #include "engine/run/metrics/run_status.h"
-#include "engine/run/workers/cluster_host.h"
+#include "engine/run/workers/group_driver.h"
 
 #include <vector>
 
@@ -12,7 +12,7 @@ namespace gossip {
 /// Buffers the engine's output until a consumer drains it. Records and events are always kept. Message traces are
 /// bounded: when the buffer is full, new ones are dropped.
 /// Threading: thread-safe; no call waits for training.
-class UpdateQueue : public ClusterListener {
+class UpdateQueue : public GroupListener {
 public:
     void onEvent(const Event& event) override;
     void onMessage(const MessageTrace& trace) override;

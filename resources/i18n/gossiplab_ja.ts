@@ -64,7 +64,7 @@
     </message>
 </context>
 <context>
-    <name>NodePainter</name>
+    <name>ReplicaPainter</name>
     <message>
         <source>Has all classes</source>
         <translation>全クラスを保有</translation>
@@ -7003,7 +7003,7 @@ gossiplab-cli cluster node --join PC名.member --data フォルダー</translati
     </message>
 </context>
 <context>
-    <name>gossip::ui::ClusterMap</name>
+    <name>gossip::ui::WorkerMap</name>
     <message>
         <source>Map of the workers</source>
         <translation>ネットワーク図</translation>

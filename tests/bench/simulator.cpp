@@ -4,7 +4,7 @@
 // Also measures the steps per second of simulated training; the arguments are the numbers of workers and threads.
 #include "engine/run/run.h"
 #include "tests/bench/engine/bench_case.h"
-#include "tests/bench/engine/vector_cluster.h"
+#include "tests/bench/engine/vector_group.h"
 
 #include <benchmark/benchmark.h>
 #include <malloc.h>
@@ -24,13 +24,13 @@ void simulate(benchmark::State& state, Workload workload)
 {
     const auto workers = int(state.range(0));
     const std::size_t bytesBefore = bytesInUse();
-    bench::VectorCluster cluster(workload, workers, int(state.range(1)));
-    cluster.runFor(0.2);  // Warm up until all workers have started and the pools have grown.
-    const std::uint64_t before = cluster.events();
+    bench::VectorGroup group(workload, workers, int(state.range(1)));
+    group.runFor(0.2);  // Warm up until all workers have started and the pools have grown.
+    const std::uint64_t before = group.events();
     for (auto _ : state) {
-        cluster.runFor(200.0 / double(workers));
+        group.runFor(200.0 / double(workers));
     }
-    state.SetItemsProcessed(std::int64_t(cluster.events() - before));
+    state.SetItemsProcessed(std::int64_t(group.events() - before));
     state.counters["bytes_per_worker"] = double(bytesInUse() - bytesBefore) / double(workers);
 }
 

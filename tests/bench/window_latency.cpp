@@ -7,11 +7,10 @@
 // SCENARIO is a file or the name of a bundled scenario. It runs in real time, without its stop limits.
 
 #include "tests/bench/stage.h"
-
 #include "tests/ui/support/user.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/session/scenario_io.h"
-#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/map/worker_map.h"
 #include "ui/lab/run_bar.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/shell/main_window.h"
@@ -213,7 +212,7 @@ int main(int argc, char** argv)
     }
     window.resize(1280, 776);
     window.showNormal();
-    auto* map = window.findChild<ClusterMap*>();
+    auto* map = window.findChild<WorkerMap*>();
     auto* button = &user::control<QAbstractButton>(window, RunBar::tr("Start"));
     Observer observer(map, button);
     wait(std::chrono::milliseconds(500));

@@ -4,7 +4,7 @@
 // time is the round-trip latency.
 #include "engine/remote/session/reliable_channel.h"
 #include "engine/remote/transport/encrypted_mesh.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 
 #include <benchmark/benchmark.h>
 #include <zmq.hpp>
@@ -89,14 +89,13 @@ struct Pc {
     {
         const auto arrivals = mesh->receive(0.02);
         Outbox none;
-        const distributed::ReliableChannel::CallContext now{serial.cluster(), codec, 0.0, none};
+        const remote::ReliableChannel::CallContext now{serial.cluster(), codec, 0.0, none};
         if (const auto contacts = mesh->connectedPeers(); !contacts.empty() && !std::exchange(isUp, true)) {
             reliableChannel.onHostUp(other, contacts.begin()->first, now);
         }
         for (const auto& [from, message] : arrivals) {
             reliableChannel.handleMessage(
-                other, from.process,
-                std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(message.header)->payload),
+                other, from.process, std::get<remote::ChannelMessage>(remote::decodeEnvelope(message.header)->payload),
                 message.body, now);
         }
         reliableChannel.processOutgoing(now);
@@ -105,8 +104,8 @@ struct Pc {
     int other;
     bool isUp = false;
     std::unique_ptr<EncryptedMesh> mesh;
-    distributed::ModelCodec codec;
-    distributed::ReliableChannel reliableChannel;
+    remote::ModelCodec codec;
+    remote::ReliableChannel reliableChannel;
     test::Listener listener;
     test::FullLedger ledger{0};
     test::SerialScheduler serial;
@@ -176,7 +175,7 @@ void push(benchmark::State& state)
     std::uint64_t arrived = 0;
     timeModels(state, [&] {
         for (; sent < arrived + std::uint64_t(state.range(1)); ++sent) {
-            ModelMessage message;
+            RoutedMessage message;
             message.to = 1;
             message.parameters = cluster.arrays().acquire();
             message.count = message.parameters->size();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/run/clocks/simulated_scheduler.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/run_files.h"
 
 namespace gossip::test {

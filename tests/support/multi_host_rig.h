@@ -3,13 +3,13 @@
 
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/remote/session/reliable_channel.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 
 #include <set>
 
 namespace gossip::test {
 
-/// A cluster with a vector workload that is split over several hosts. Each host has its own scheduler and
+/// A worker group with a vector workload that is split over several hosts. Each host has its own scheduler and
 /// ReliableChannel. They are joined by a loopback that can lose, delay and duplicate wire messages. Single-threaded and
 /// deterministic.
 class SplitRig {
@@ -34,7 +34,7 @@ public:
                       listener,
                       ledger,
                       {rig.m_hostOf, host, &reliableChannel, rig.m_privateSteps}}),
-              cluster(serial.cluster())
+              group(serial.group())
         {}
         ~Process() override { reliableChannel.close(); }
         void send(ProcessId to, transport::Lane, transport::WireMessage wireMessage) override
@@ -46,14 +46,15 @@ public:
         void withCallContext(const Act& act)
         {
             serial.intervene([&](Outbox& outbox) {
-                act(distributed::ReliableChannel::CallContext{cluster, rig.codec, serial.now(), outbox});
+                act(remote::ReliableChannel::CallContext{group, rig.codec, serial.now(), outbox});
             });
         }
         /// Visits the weights in workers, inboxes and the modeled network.
         void visitWeights(const WeightVisitor& visit) const
         {
-            cluster.visitWeights(visit);
-            serial.visitMessagesInFlight([&](const ModelMessage& message) { visit(message.weight, message.values()); });
+            group.visitWeights(visit);
+            serial.visitMessagesInFlight(
+                [&](const RoutedMessage& message) { visit(message.weight, message.values()); });
         }
 
         SplitRig& rig;
@@ -61,9 +62,9 @@ public:
         const ProcessId id;
         Listener listener;
         FullLedger ledger;
-        distributed::ReliableChannel reliableChannel;
+        remote::ReliableChannel reliableChannel;
         SerialScheduler serial;
-        Cluster& cluster;
+        WorkerGroup& group;
         double initial = 0.0;
         std::map<int, ProcessId> knownProcesses;
     };
@@ -124,14 +125,14 @@ public:
             Archive in = Archive::forLoading(state);
             in(part.serial);
         }
-        part.withCallContext([](const auto& turn) { turn.cluster.lifecycle().setAway(true, turn.nowS, turn.outbox); });
+        part.withCallContext([](const auto& turn) { turn.group.lifecycle().setAway(true, turn.nowS, turn.outbox); });
         part.ledger.weight = 0.0;
     }
     void join(int host)
     {
         exchangeHostStatus();
         parts[std::size_t(host)]->withCallContext(
-            [](const auto& turn) { turn.cluster.lifecycle().setAway(false, turn.nowS, turn.outbox); });
+            [](const auto& turn) { turn.group.lifecycle().setAway(false, turn.nowS, turn.outbox); });
     }
     /// Repairs the links and delivers all messages without running another step.
     void rest()
@@ -147,12 +148,12 @@ public:
         } while (!inTransit.empty());
     }
 
-    [[nodiscard]] WeightAccount account() const { return distributed::computeWeightAccount(balances()); }
-    [[nodiscard]] std::map<ProcessId, distributed::WeightBalance> balances() const
+    [[nodiscard]] WeightAccount account() const { return remote::computeWeightAccount(balances()); }
+    [[nodiscard]] std::map<ProcessId, remote::WeightBalance> balances() const
     {
-        std::map<ProcessId, distributed::WeightBalance> all;
+        std::map<ProcessId, remote::WeightBalance> all;
         for (const auto& part : parts) {
-            distributed::WeightBalance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
+            remote::WeightBalance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
             part->visitWeights([&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
             part->reliableChannel.addToBalance(balance);
         }
@@ -167,10 +168,13 @@ public:
         }
         return all;
     }
-    [[nodiscard]] Cluster& holderOf(int node) const { return parts[std::size_t(m_hostOf[std::size_t(node)])]->cluster; }
+    [[nodiscard]] WorkerGroup& holderOf(int node) const
+    {
+        return parts[std::size_t(m_hostOf[std::size_t(node)])]->group;
+    }
 
     const Scenario scenario;
-    const distributed::ModelCodec codec;
+    const remote::ModelCodec codec;
     std::vector<InTransit> inTransit;
     std::vector<std::unique_ptr<Process>> parts;
     double faultProbability = 0.0;  ///< Probability of each of loss, delay and duplication of a wire message.
@@ -195,22 +199,22 @@ private:
             }
         }
     }
-    void receiveHostStatus(Process& part, Process& other, const distributed::ReliableChannel::CallContext& turn) const
+    void receiveHostStatus(Process& part, Process& other, const remote::ReliableChannel::CallContext& turn) const
     {
         if (part.host == cutOff || other.host == cutOff) {
             part.knownProcesses.erase(other.host);
-            part.cluster.directory().markHostDown(other.host);
+            part.group.directory().markHostDown(other.host);
             return part.reliableChannel.onHostDown(other.host, turn);
         }
         if (std::exchange(part.knownProcesses[other.host], other.id) != other.id) {
             part.reliableChannel.onHostUp(other.host, other.id, turn);
         }
-        for (const NodeReport& report : other.cluster.directory().localReports(turn.nowS)) {
-            part.cluster.directory().updateProxy(report, 0, turn.nowS);
+        for (const ReplicaReport& report : other.group.directory().localReports(turn.nowS)) {
+            part.group.directory().updateProxy(report, 0, turn.nowS);
         }
-        const std::vector<std::uint64_t> steps = other.cluster.directory().steps();
+        const std::vector<std::uint64_t> steps = other.group.directory().steps();
         for (std::size_t node = 0; node < steps.size(); ++node) {
-            part.cluster.directory().updateSteps(int(node), steps[node], turn.nowS);
+            part.group.directory().updateSteps(int(node), steps[node], turn.nowS);
         }
     }
     void deliverInTransit()
@@ -245,7 +249,7 @@ private:
     {
         beforeDelivery(each);
         const auto dispatch =
-            std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(each.wireMessage.header)->payload);
+            std::get<remote::ChannelMessage>(remote::decodeEnvelope(each.wireMessage.header)->payload);
         to.withCallContext([&](const auto& turn) {
             if (const char* why =
                     to.reliableChannel.handleMessage(each.host, each.from, dispatch, each.wireMessage.body, turn)) {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/exchange/protocols/catalog.h"
-#include "tests/support/cluster_rig.h"
 #include "tests/support/faults.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/random_fault.h"
 
 #include <QString>
@@ -35,9 +35,9 @@ inline Scenario scenarioOf(const std::string& id, const std::map<std::string, do
 
 inline std::vector<FlatArray> models(const SerialRig& rig)
 {
-    std::vector<FlatArray> all(std::size_t(rig.cluster.workers()) + (rig.cluster.server() ? 1 : 0));
+    std::vector<FlatArray> all(std::size_t(rig.group.workers()) + (rig.group.server() ? 1 : 0));
     for (std::size_t node = 0; node < all.size(); ++node) {
-        rig.cluster.copyParameters(int(node), all[node]);
+        rig.group.copyParameters(int(node), all[node]);
     }
     return all;
 }
@@ -94,15 +94,15 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
     RandomStream random(scenario.seed, RandomPurpose::link, 1000);
     for (int round = 0; round < rounds; ++round) {
         if (random.below(8) == 0) {
-            rig.serial.applyCommand(randomFault(random, true, rig.cluster.server().has_value()));
+            rig.serial.applyCommand(randomFault(random, true, rig.group.server().has_value()));
         }
         rig.serial.round(nullptr);
-        const Network::Totals totals = rig.cluster.network().totals();
+        const Network::Totals totals = rig.group.network().totals();
         if (totals.sent != totals.delivered + totals.lost + rig.serial.inFlight()) {
             return QStringLiteral("round %1: messages are missing").arg(round);
         }
     }
-    std::vector<Fault> mending = recoveryFaults(kWorkers, rig.cluster.server().has_value());
+    std::vector<Fault> mending = recoveryFaults(kWorkers, rig.group.server().has_value());
     mending.push_back(faultOf(FaultKind::probability));
     mending.back().probability = 0.5;
     // The faults are ended twice, because the end of a timed fault may bring back an earlier one.
@@ -115,14 +115,14 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
             rig.serial.round(nullptr);
         }
         stepsBefore.clear();
-        for (const WorkerStatus& status : rig.cluster.statuses()) {
+        for (const WorkerStatus& status : rig.group.statuses()) {
             stepsBefore.push_back(status.steps);
         }
     }
     for (int round = 0; round < 40; ++round) {
         rig.serial.round(nullptr);
     }
-    const std::vector<WorkerStatus> after = rig.cluster.statuses();
+    const std::vector<WorkerStatus> after = rig.group.statuses();
     for (std::size_t worker = 0; worker < after.size(); ++worker) {
         if (after[worker].steps < stepsBefore[worker] + 10) {
             return QStringLiteral("worker %1 made %2 steps in 40 rounds")

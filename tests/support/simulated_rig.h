@@ -2,18 +2,18 @@
 #pragma once
 
 #include "engine/run/clocks/simulated_scheduler.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 
 namespace gossip::test {
 
-/// A cluster with a vector workload on the simulated clock, without a recorder.
+/// A worker group with a vector workload on the simulated clock, without a recorder.
 struct SimulatedRig {
     explicit SimulatedRig(const Scenario& wanted)
         : scenario(wanted),
           work(makeWorkFactory(scenario, nullptr, nullptr)),
           ledger(work->flatSize()),
           simulated({scenario, work, listener, ledger}, nullptr, {.threads = 1}),
-          cluster(simulated.cluster())
+          group(simulated.group())
     {}
     void runTo(double timeS)
     {
@@ -22,14 +22,14 @@ struct SimulatedRig {
             simulated.advance(timeS);
         }
     }
-    [[nodiscard]] std::uint64_t stepsOf(int worker) const { return cluster.statuses()[std::size_t(worker)].steps; }
+    [[nodiscard]] std::uint64_t stepsOf(int worker) const { return group.statuses()[std::size_t(worker)].steps; }
 
     Scenario scenario;
     std::shared_ptr<const WorkFactory> work;
     Listener listener;
     FullLedger ledger;
     SimulatedScheduler simulated;
-    Cluster& cluster;
+    WorkerGroup& group;
 };
 
 }  // namespace gossip::test

@@ -18,7 +18,8 @@ struct FaultDetail {
 
 /// Returns the JSON object that a scenario has for the fault, with the id in place of `at_s` and `kind`.
 std::string formatFaultDetail(const FaultDetail& detail);
-/// Reads the untrusted \p json as a fault of this \p kind, or returns nullopt. The nodes that it names may not exist.
+/// Reads the untrusted \p json as a fault of this \p kind, or returns nullopt. The replicas that it names may not
+/// exist.
 std::optional<FaultDetail> parseFaultDetail(FaultKind kind, std::string_view json);
 
 }  // namespace gossip

@@ -15,18 +15,18 @@ constexpr std::size_t kMaxFaults = 10000;
 constexpr double kMaxDelayMs = 60000;
 constexpr const char* kNoNumbersMessage = GOSSIP_TEXT("%1: the list is empty; it must contain at least one number");
 
-/// The nodes that a fault may name.
+/// The replicas that a fault may name.
 struct FaultScope {
     int lastWorker;
     ValueFormat<std::vector<std::vector<int>>> sides;
 };
 
-ValueFormat<int> nodeFormat(int lastWorker)
+ValueFormat<int> replicaFormat(int lastWorker)
 {
     return {[index = numberIn<int>(0, lastWorker)](const Json& json, const std::string& path) {
-                return json == "server" || json == kServerNode ? Result<int>(kServerNode) : index.read(json, path);
+                return json == "server" || json == kServer ? Result<int>(kServer) : index.read(json, path);
             },
-            [](int node) { return node == kServerNode ? Json("server") : Json(node); }};
+            [](int replica) { return replica == kServer ? Json("server") : Json(replica); }};
 }
 
 /// Reads one side of a partition: a list of workers or the name of a site.
@@ -82,11 +82,11 @@ ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, con
     switch (field) {
     case FaultField::workers:
         // A required list is written even if it is empty, so that the reader reports the error.
-        return {
-            {"workers", &Fault::workers, info.needs(field) ? nodesFormat(last) : nodesFormat(last).omittedIfEmpty()}};
+        return {{"workers", &Fault::workers,
+                 info.needs(field) ? replicasFormat(last) : replicasFormat(last).omittedIfEmpty()}};
     case FaultField::direction:
-        return {{"from", &Fault::from, nodeFormat(last).omittedAt(kNoNode)},
-                {"to", &Fault::to, nodeFormat(last).omittedAt(kNoNode)}};
+        return {{"from", &Fault::from, replicaFormat(last).omittedAt(kNoReplica)},
+                {"to", &Fault::to, replicaFormat(last).omittedAt(kNoReplica)}};
     case FaultField::groups:
         return {{"groups", &Fault::groups, scope.sides}};
     case FaultField::factor:
@@ -121,16 +121,16 @@ ObjectFields<Fault> faultFields(const FaultKindInfo& info, const FaultScope& sco
 
 Result<void> requireFaultyLink(const Fault& fault, const std::string& path)
 {
-    if (fault.from == kNoNode && fault.to == kNoNode) {
+    if (fault.from == kNoReplica && fault.to == kNoReplica) {
         return fault.workers.empty() ? error(GOSSIP_TEXT("%1: a link fault requires from and to, or workers"), {path})
                                      : Result<void>();
     }
-    if (fault.from == kNoNode || fault.to == kNoNode || !fault.workers.empty()) {
+    if (fault.from == kNoReplica || fault.to == kNoReplica || !fault.workers.empty()) {
         return error(GOSSIP_TEXT("%1: specify a link either with both from and to, or with workers alone"), {path});
     }
     if (fault.from == fault.to) {
         return error(GOSSIP_TEXT("%1: from and to are both %2; a link must connect two different workers"),
-                     {path, formatForError(nodeFormat(kMaxWorkers).write(fault.from))});
+                     {path, formatForError(replicaFormat(kMaxWorkers).write(fault.from))});
     }
     return {};
 }
@@ -157,14 +157,14 @@ Result<Fault> readFault(const Json& json, const std::string& path, const FaultSc
             GOSSIP_TEXT("%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss"),
             {path, info.name});
     }
-    std::stable_partition(fault.workers.begin(), fault.workers.end(), [](int node) { return node != kServerNode; });
+    std::stable_partition(fault.workers.begin(), fault.workers.end(), [](int replica) { return replica != kServer; });
     return fault;
 }
 
 ObjectFields<Fault> eventFaultFields(FaultKind kind)
 {
     // Unlike a scheduled fault, a command may put the server on one side of a partition.
-    const auto sides = listOf(listOf(nodeFormat(kMaxWorkers - 1), kMaxWorkers), kMaxWorkers);
+    const auto sides = listOf(listOf(replicaFormat(kMaxWorkers - 1), kMaxWorkers), kMaxWorkers);
     ObjectFields<Fault> fields = faultFields(faultKindInfo(kind), {kMaxWorkers - 1, sides});
     std::erase_if(fields, [](const auto& field) { return field.key == "at_s" || field.key == "kind"; });
     return fields;
@@ -177,9 +177,9 @@ ValueFormat<std::vector<int>> indicesFormat(int maximum)
     return distinctListOf(numberIn<int>(0, maximum), kMaxWorkers).nonEmpty(kNoNumbersMessage);
 }
 
-ValueFormat<std::vector<int>> nodesFormat(int lastWorker)
+ValueFormat<std::vector<int>> replicasFormat(int lastWorker)
 {
-    return distinctListOf(nodeFormat(lastWorker), kMaxWorkers).nonEmpty(kNoNumbersMessage);
+    return distinctListOf(replicaFormat(lastWorker), kMaxWorkers).nonEmpty(kNoNumbersMessage);
 }
 
 Result<double> readBandwidth(const Json& json, const std::string& path)

@@ -12,11 +12,11 @@ namespace gossip {
 enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 
-/// The node index that denotes the server of a centralized protocol in a Fault. In message traces, the server's index
-/// is the number of workers instead.
-inline constexpr int kServerNode = -1;
-/// Marks a node number of a Fault as not set.
-inline constexpr int kNoNode = -2;
+/// The replica index that denotes the server of a centralized protocol in a Fault. In message traces, the server's
+/// index is the number of workers instead.
+inline constexpr int kServer = -1;
+/// Marks a replica number of a Fault as not set.
+inline constexpr int kNoReplica = -2;
 
 /// An injected fault: an entry of the scenario's fault schedule, or a command given during the run. For a command,
 /// `atS` is the time at which it took effect. FaultKindInfo says which of the other members a kind uses.
@@ -26,8 +26,8 @@ struct Fault {
     std::optional<double> forS;  ///< Duration after which the fault ends automatically.
     /// The affected workers. For `probability`, empty means all; for `link`, all their links are affected.
     std::vector<int> workers;
-    int from = kNoNode;  ///< For `link`: the single direction from → to.
-    int to = kNoNode;
+    int from = kNoReplica;  ///< For `link`: the single direction from → to.
+    int to = kNoReplica;
     /// For `partition`: the sets of workers that stay connected. Unlisted workers form one more set.
     std::vector<std::vector<int>> groups;
     double factor = 1.0;              ///< For `slow`: the slowdown factor; 1 restores normal speed.

@@ -27,7 +27,7 @@ enum class FaultField {
 /// What a fault acts on. The window lists the kinds in this order.
 enum class FaultTarget {
     workers,       ///< The listed workers themselves.
-    connectivity,  ///< Which nodes can reach each other. A later fault replaces an earlier one completely.
+    connectivity,  ///< Which replicas can reach each other. A later fault replaces an earlier one completely.
     links,         ///< The settings of links. Faults of different kinds with this target override each other.
     protocol       ///< A protocol setting of the listed workers, or else of all. Charts do not show it as a failure.
 };

@@ -26,12 +26,12 @@ struct TopologyChange {
     TopologySpec topology;
 };
 
-/// The modeled network between the nodes (`network`).
+/// The modeled network between the replicas (`network`).
 struct NetworkSpec {
     double latencyMs = 0.0;
     /// The scale j of the extra delay |N(0, j²)|, which has mean 0.80 j and standard deviation 0.60 j.
     double jitterMs = 0.0;
-    double bandwidthMbps = 0.0;  ///< Of each node's uplink and downlink, in 10^6 bit/s; 0 is unlimited.
+    double bandwidthMbps = 0.0;  ///< Of each replica's uplink and downlink, in 10^6 bit/s; 0 is unlimited.
     double loss = 0.0;           ///< Probability that a message is lost.
     Delivery delivery = Delivery::protocolDefault;
     /// Applies to all parameters in transit. Sum-weights are not compressed.

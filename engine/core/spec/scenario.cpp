@@ -32,7 +32,7 @@ std::size_t Scenario::topologyChangeCountAt(double timeS) const
 
 std::string Scenario::workerName(int worker) const
 {
-    if (worker == kServerNode) {
+    if (worker == kServer) {
         return "server";
     }
     const bool named = worker >= 0 && std::size_t(worker) < workers.names.size();

@@ -32,9 +32,9 @@ bool affectsLinks(FaultKind kind)
     return faultKindInfo(kind).target == FaultTarget::links;
 }
 
-bool containsNode(const std::vector<int>& nodes, int node)
+bool containsReplica(const std::vector<int>& replicas, int replica)
 {
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+    return std::find(replicas.begin(), replicas.end(), replica) != replicas.end();
 }
 
 /// Returns true for a change of a protocol setting that lists no workers.
@@ -43,9 +43,9 @@ bool affectsAllWorkers(const Fault& fault)
     return faultKindInfo(fault.kind).target == FaultTarget::protocol && fault.workers.empty();
 }
 
-bool affectsNode(const Fault& fault, int node)
+bool affectsReplica(const Fault& fault, int replica)
 {
-    return containsNode(fault.workers, node) || affectsAllWorkers(fault);
+    return containsReplica(fault.workers, replica) || affectsAllWorkers(fault);
 }
 
 /// Returns true if \p before has no visible effect while \p later is active.
@@ -64,8 +64,9 @@ bool fullyOverrides(const Fault& later, const Fault& before)
                });
     }
     return affectsAllWorkers(later) ||
-           (!before.workers.empty() && std::all_of(before.workers.begin(), before.workers.end(),
-                                                   [&](int node) { return containsNode(later.workers, node); }));
+           (!before.workers.empty() && std::all_of(before.workers.begin(), before.workers.end(), [&](int replica) {
+               return containsReplica(later.workers, replica);
+           }));
 }
 
 }  // namespace
@@ -85,7 +86,7 @@ ActiveFaults::ActiveFaults(const NetworkSpec& network, int workers, bool hasServ
       m_probability(probability),
       m_workers(workers),
       m_hasServer(hasServer),
-      m_nodes(std::size_t(workers) + 1),
+      m_replicas(std::size_t(workers) + 1),
       m_sides(std::size_t(workers) + (hasServer ? 1 : 0), 0)
 {
     refresh();
@@ -150,9 +151,9 @@ bool ActiveFaults::isRedundant(const Fault& fault) const
     if (fault.kind == FaultKind::network) {
         return !hasLinkFaults() && !changesLinkSettings(fault, m_globalSpec);
     }
-    const auto everyNode = [this](const auto& isSo) {
-        for (int node = 0; node < int(m_sides.size()); ++node) {
-            if (!isSo(node)) {
+    const auto everyReplica = [this](const auto& isSo) {
+        for (int replica = 0; replica < int(m_sides.size()); ++replica) {
+            if (!isSo(replica)) {
                 return false;
             }
         }
@@ -163,14 +164,14 @@ bool ActiveFaults::isRedundant(const Fault& fault) const
     }
     if (fault.kind == FaultKind::link) {
         return std::all_of(fault.workers.begin(), fault.workers.end(), [&](int worker) {
-            return everyNode([&](int node) {
-                return !changesLinkSettings(fault, link(worker, node)) &&
-                       !changesLinkSettings(fault, link(node, worker));
+            return everyReplica([&](int replica) {
+                return !changesLinkSettings(fault, link(worker, replica)) &&
+                       !changesLinkSettings(fault, link(replica, worker));
             });
         });
     }
-    return fault.kind == FaultKind::probability && everyNode([&](int node) {
-               return !affectsNode(fault, scenarioId(node)) || probability(node) == fault.probability;
+    return fault.kind == FaultKind::probability && everyReplica([&](int replica) {
+               return !affectsReplica(fault, scenarioId(replica)) || probability(replica) == fault.probability;
            });
 }
 
@@ -197,14 +198,14 @@ ActiveFaults::Change ActiveFaults::replay(const Event& event)
     if (event.phase == Event::Phase::ends) {
         return end({event.id}, event.timeS);
     }
-    const std::optional<Fault> fault = restrictedToExistingNodes(*event.fault);
+    const std::optional<Fault> fault = restrictedToExistingReplicas(*event.fault);
     return fault ? apply(*fault, event.timeS) : Change();
 }
 
-std::optional<Fault> ActiveFaults::restrictedToExistingNodes(const Fault& fault) const
+std::optional<Fault> ActiveFaults::restrictedToExistingReplicas(const Fault& fault) const
 {
-    const auto missing = [this](int node) {
-        return node >= m_workers || (node < 0 && !(m_hasServer && node == kServerNode));
+    const auto missing = [this](int replica) {
+        return replica >= m_workers || (replica < 0 && !(m_hasServer && replica == kServer));
     };
     Fault fitted = fault;
     std::erase_if(fitted.workers, missing);
@@ -242,7 +243,7 @@ void ActiveFaults::endFor(FaultKind kind, const std::vector<int>& workers, doubl
         }
         std::vector<int>& touched = instance.fault.workers;
         const auto over =
-            std::stable_partition(touched.begin(), touched.end(), [&](int w) { return !containsNode(workers, w); });
+            std::stable_partition(touched.begin(), touched.end(), [&](int w) { return !containsReplica(workers, w); });
         if (over == touched.end()) {
             continue;
         }
@@ -278,9 +279,9 @@ void ActiveFaults::restore(std::vector<FaultInstance> all)
 /// Recomputes the cached values used by the queries.
 void ActiveFaults::refresh()
 {
-    Node baseline;
+    ReplicaFaults baseline;
     baseline.probability = m_probability;
-    std::fill(m_nodes.begin(), m_nodes.end(), baseline);
+    std::fill(m_replicas.begin(), m_replicas.end(), baseline);
     std::fill(m_sides.begin(), m_sides.end(), 0);
     m_globalOverrides = {};
     m_links.clear();
@@ -295,36 +296,36 @@ void ActiveFaults::refresh()
     m_globalSpec = networkWith(m_network, m_globalOverrides);
 }
 
-/// Applies one fault on top of the cached node and link state.
+/// Applies one fault on top of the cached replica and link state.
 void ActiveFaults::overlay(const Fault& fault)
 {
     const auto each = [&](const auto& change) {
         for (const int worker : fault.workers) {
-            change(m_nodes[std::size_t(worker == kServerNode ? m_workers : worker)]);
+            change(m_replicas[std::size_t(worker == kServer ? m_workers : worker)]);
         }
     };
     switch (fault.kind) {
     case FaultKind::crash:
-        return each([](Node& node) { node.isDown = true; });
+        return each([](ReplicaFaults& replica) { replica.isDown = true; });
     case FaultKind::slow:
-        return each([&](Node& node) { node.slowFactor = fault.factor; });
+        return each([&](ReplicaFaults& replica) { replica.slowFactor = fault.factor; });
     case FaultKind::corrupt:
-        return each([&](Node& node) { node.corruption = fault.mode; });
+        return each([&](ReplicaFaults& replica) { replica.corruption = fault.mode; });
     case FaultKind::probability:
-        for (Node& node : fault.workers.empty() ? std::span(m_nodes) : std::span<Node>()) {
-            node.probability = fault.probability;
+        for (ReplicaFaults& replica : fault.workers.empty() ? std::span(m_replicas) : std::span<ReplicaFaults>()) {
+            replica.probability = fault.probability;
         }
-        return each([&](Node& node) { node.probability = fault.probability; });
+        return each([&](ReplicaFaults& replica) { replica.probability = fault.probability; });
     case FaultKind::partition:
         return applyPartition(fault);
     case FaultKind::network:
         return set(m_globalOverrides, fault);
     case FaultKind::link:
         for (const int worker : fault.workers) {
-            set(m_links[keyOf(nodeOf(worker), kAnyNode)], fault);
+            set(m_links[keyOf(replicaOf(worker), kAnyReplica)], fault);
         }
         if (fault.workers.empty()) {
-            set(m_links[keyOf(nodeOf(fault.from), nodeOf(fault.to))], fault);
+            set(m_links[keyOf(replicaOf(fault.from), replicaOf(fault.to))], fault);
         }
         return;
     case FaultKind::rejoin:
@@ -339,9 +340,9 @@ void ActiveFaults::applyPartition(const Fault& partition)
     std::fill(m_sides.begin(), m_sides.end(), 0);
     bool serverListed = false;
     for (std::size_t side = 0; side < partition.groups.size(); ++side) {
-        for (const int node : partition.groups[side]) {
-            serverListed = serverListed || node == kServerNode;
-            m_sides[std::size_t(node == kServerNode ? m_workers : node)] = int(side) + 1;
+        for (const int replica : partition.groups[side]) {
+            serverListed = serverListed || replica == kServer;
+            m_sides[std::size_t(replica == kServer ? m_workers : replica)] = int(side) + 1;
         }
     }
     if (m_hasServer && !serverListed) {
@@ -389,8 +390,8 @@ NetworkSpec ActiveFaults::link(int from, int to) const
         return m_globalSpec;
     }
     LinkSettings latest = m_globalOverrides;
-    for (const std::uint64_t key :
-         {keyOf(nodeOf(from), nodeOf(to)), keyOf(nodeOf(from), kAnyNode), keyOf(nodeOf(to), kAnyNode)}) {
+    for (const std::uint64_t key : {keyOf(replicaOf(from), replicaOf(to)), keyOf(replicaOf(from), kAnyReplica),
+                                    keyOf(replicaOf(to), kAnyReplica)}) {
         const auto found = m_links.find(key);
         for (std::size_t i = 0; found != m_links.end() && i < latest.size(); ++i) {
             latest[i] = found->second[i].since > latest[i].since ? found->second[i] : latest[i];

@@ -12,8 +12,8 @@
 #include <unordered_map>
 #include <vector>
 
-/// The single source of truth for which faults are active in a run. The cluster acts on it, run updates carry it, and
-/// replaying the events of a run folder reproduces it.
+/// The single source of truth for which faults are active in a run. The worker group acts on it, run updates carry it,
+/// and replaying the events of a run folder reproduces it.
 namespace gossip {
 
 /// One occurrence of a fault, from its start to its end.
@@ -29,7 +29,7 @@ struct FaultInstance {
     bool operator==(const FaultInstance&) const = default;
 };
 
-/// The active and past faults of a run, and their combined effect on nodes and links.
+/// The active and past faults of a run, and their combined effect on replicas and links.
 ///
 /// One rule applies to every kind: among the active faults that affect the same worker or link, the latest wins, and
 /// when it ends the previous state returns. Link and network settings are overlaid key by key. `rejoin` ends the
@@ -37,9 +37,9 @@ struct FaultInstance {
 /// without a duration ends earlier such faults that it completely overrides, so that moving a slider does not pile them
 /// up, and it is not recorded if it changes nothing.
 ///
-/// Workers are numbered as in Fault (kServerNode is the server); queries by node also accept the server's node number,
-/// which follows the workers'. This is a plain value type without synchronization. Queries by node or link take
-/// constant time.
+/// Workers are numbered as in Fault (kServer is the server); queries by replica also accept the server's replica
+/// number, which follows the workers'. This is a plain value type without synchronization. Queries by replica or link
+/// take constant time.
 ///
 /// To observe a run in progress, use the instance in RunStatus. To reconstruct the past, construct one from the
 /// scenario and replay the events in order:
@@ -61,7 +61,7 @@ public:
         [[nodiscard]] bool isEmpty() const { return begun.empty() && ended.empty(); }
     };
     /// Applies a fault at time \p nowS.
-    /// \param fault  Must name only existing nodes; see restrictedToExistingNodes().
+    /// \param fault  Must name only existing replicas; see restrictedToExistingReplicas().
     Change apply(const Fault& fault, double nowS);
     /// Ends those of \p ids that are still active.
     Change end(const std::vector<std::uint64_t>& ids, double nowS);
@@ -69,8 +69,8 @@ public:
     /// reproduces its faults.
     Change replay(const Event& event);
 
-    /// Returns \p fault without the nodes that do not exist, or nullopt if none of its targets exists.
-    [[nodiscard]] std::optional<Fault> restrictedToExistingNodes(const Fault& fault) const;
+    /// Returns \p fault without the replicas that do not exist, or nullopt if none of its targets exists.
+    [[nodiscard]] std::optional<Fault> restrictedToExistingReplicas(const Fault& fault) const;
 
     /// Returns all instances in ascending precedence. Of the ended ones, only the most recent kMaxEnded are kept.
     [[nodiscard]] const std::vector<FaultInstance>& all() const { return m_all; }
@@ -79,10 +79,10 @@ public:
 
     // --- Combined effect ---
 
-    [[nodiscard]] bool isDown(int node) const { return at(node).isDown; }            ///< True if the node is crashed.
-    [[nodiscard]] double slowFactor(int node) const { return at(node).slowFactor; }  ///< 1 means no slowdown.
-    [[nodiscard]] bool isSlowed(int node) const { return slowFactor(node) > 1.0; }
-    [[nodiscard]] std::optional<CorruptMode> corruption(int node) const { return at(node).corruption; }
+    [[nodiscard]] bool isDown(int replica) const { return at(replica).isDown; }  ///< True if the replica is crashed.
+    [[nodiscard]] double slowFactor(int replica) const { return at(replica).slowFactor; }  ///< 1 means no slowdown.
+    [[nodiscard]] bool isSlowed(int replica) const { return slowFactor(replica) > 1.0; }
+    [[nodiscard]] std::optional<CorruptMode> corruption(int replica) const { return at(replica).corruption; }
     /// Returns the worker's exchange probability, or 0 if the protocol has none.
     [[nodiscard]] double probability(int worker) const { return at(worker).probability; }
     [[nodiscard]] double highestProbability() const;  ///< The maximum over all workers.
@@ -90,14 +90,14 @@ public:
     [[nodiscard]] const NetworkSpec& network() const { return m_globalSpec; }
     /// Returns the current settings of the link from \p from to \p to.
     [[nodiscard]] NetworkSpec link(int from, int to) const;
-    /// Returns each node's side of the network partition, with the server last. All are 0 if there is no partition.
+    /// Returns each replica's side of the network partition, with the server last. All are 0 if there is no partition.
     [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
     [[nodiscard]] bool isPartitioned() const;
     [[nodiscard]] bool isPartitionedBetween(int a, int b) const
     {
         return m_sides[std::size_t(a)] != m_sides[std::size_t(b)];
     }
-    /// Returns true if a message could arrive: the nodes are not partitioned and the loss rate is below 1.
+    /// Returns true if a message could arrive: the replicas are not partitioned and the loss rate is below 1.
     [[nodiscard]] bool canDeliver(int from, int to) const
     {
         return !isPartitionedBetween(from, to) && link(from, to).loss < 1.0;
@@ -111,15 +111,15 @@ public:
     void restore(std::vector<FaultInstance> all);
 
 private:
-    /// The cached effect of the active faults on one node.
-    struct Node {
+    /// The cached effect of the active faults on one replica.
+    struct ReplicaFaults {
         double slowFactor = 1.0;
         double probability = 0.0;
         std::optional<CorruptMode> corruption;
         bool isDown = false;
     };
-    [[nodiscard]] const Node& at(int node) const { return m_nodes[std::size_t(nodeOf(node))]; }
-    [[nodiscard]] int scenarioId(int node) const { return node == m_workers ? kServerNode : node; }
+    [[nodiscard]] const ReplicaFaults& at(int replica) const { return m_replicas[std::size_t(replicaOf(replica))]; }
+    [[nodiscard]] int scenarioId(int replica) const { return replica == m_workers ? kServer : replica; }
     /// One link setting. `since` is the 1-based position of the active fault that set it, or 0 if the scenario's value
     /// applies.
     struct LinkSetting {
@@ -127,13 +127,13 @@ private:
         double value = 0.0;
     };
     using LinkSettings = std::array<LinkSetting, 4>;  ///< Latency, jitter, bandwidth, loss.
-    static constexpr int kAnyNode = -1;
-    /// Returns the map key of one link or, if \p to is kAnyNode, of all links to and from a node.
+    static constexpr int kAnyReplica = -1;
+    /// Returns the map key of one link or, if \p to is kAnyReplica, of all links to and from a replica.
     static std::uint64_t keyOf(int from, int to)
     {
         return std::uint64_t(std::uint32_t(from)) << 32 | std::uint32_t(to);
     }
-    [[nodiscard]] int nodeOf(int name) const { return name == kServerNode ? m_workers : name; }
+    [[nodiscard]] int replicaOf(int name) const { return name == kServer ? m_workers : name; }
     void set(LinkSettings& settings, const Fault& fault) const;
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Fault& fault) const;
@@ -155,10 +155,10 @@ private:
 
     // The fields below are derived from those above by refresh().
     std::vector<std::size_t> m_activeIndices;  ///< Indices into m_all, ascending.
-    std::vector<Node> m_nodes;                 ///< The server is last.
+    std::vector<ReplicaFaults> m_replicas;     ///< The server is last.
     LinkSettings m_globalOverrides{};
     NetworkSpec m_globalSpec;  ///< m_network with m_globalOverrides applied.
-    /// Overrides for individual links and nodes, keyed by keyOf().
+    /// Overrides for individual links and replicas, keyed by keyOf().
     std::unordered_map<std::uint64_t, LinkSettings> m_links;
     std::vector<int> m_sides;
 };

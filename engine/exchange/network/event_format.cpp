@@ -14,7 +14,7 @@ namespace gossip {
 
 namespace {
 
-constexpr int kNodeIndexLimit = 1'000'000;
+constexpr int kReplicaIndexLimit = 1'000'000;
 constexpr std::string_view kServerSubject = "server";
 constexpr std::string_view kNetworkSubject = "network";
 constexpr std::string_view kFaultEndSuffix = "-end";
@@ -36,26 +36,26 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 15> kEventKindNames
      {EventKind::pcCut, "pc-cut"},
      {EventKind::pcHealed, "pc-healed"}}};
 
-std::string nodeText(int node)
+std::string replicaText(int replica)
 {
-    return node == kServerNode ? std::string(kServerSubject) : std::to_string(node);
+    return replica == kServer ? std::string(kServerSubject) : std::to_string(replica);
 }
 
-std::string joinNodes(const std::vector<int>& nodes)
+std::string joinReplicas(const std::vector<int>& replicas)
 {
     std::string text;
-    for (const int node : nodes) {
-        text += (text.empty() ? "" : " ") + nodeText(node);
+    for (const int replica : replicas) {
+        text += (text.empty() ? "" : " ") + replicaText(replica);
     }
     return text;
 }
 
 std::string subjectOf(const Fault& fault)
 {
-    if (fault.from >= kServerNode) {
-        return nodeText(fault.from) + ">" + nodeText(fault.to);
+    if (fault.from >= kServer) {
+        return replicaText(fault.from) + ">" + replicaText(fault.to);
     }
-    return fault.workers.empty() ? std::string(kNetworkSubject) : joinNodes(fault.workers);
+    return fault.workers.empty() ? std::string(kNetworkSubject) : joinReplicas(fault.workers);
 }
 
 Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id)
@@ -63,14 +63,15 @@ Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::
     return {timeS, EventKind::fault, subjectOf(fault), formatFaultDetail({fault, id}), fault, phase, id};
 }
 
-std::optional<int> parseEventNode(std::string_view text)
+std::optional<int> parseEventReplica(std::string_view text)
 {
     if (text == kServerSubject) {
-        return kServerNode;
+        return kServer;
     }
-    int node = -1;
-    const char* end = std::from_chars(text.data(), text.data() + text.size(), node).ptr;
-    return end == text.data() + text.size() && node >= 0 && node < kNodeIndexLimit ? std::optional(node) : std::nullopt;
+    int replica = -1;
+    const char* end = std::from_chars(text.data(), text.data() + text.size(), replica).ptr;
+    return end == text.data() + text.size() && replica >= 0 && replica < kReplicaIndexLimit ? std::optional(replica)
+                                                                                            : std::nullopt;
 }
 
 /// Returns \p event as a fault event, or nullopt if \p name is not that of a fault event or its detail is malformed.
@@ -137,9 +138,9 @@ Event makeFaultEndEvent(const FaultInstance& fault)
 
 Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int> from)
 {
-    Event event{nowS, kind, nodeText(worker), {}};
+    Event event{nowS, kind, replicaText(worker), {}};
     if (from) {
-        event.detail = R"({"from":)" + (*from == kServerNode ? R"("server")" : nodeText(*from)) + "}";
+        event.detail = R"({"from":)" + (*from == kServer ? R"("server")" : replicaText(*from)) + "}";
     }
     event.worker = worker;
     event.from = from;
@@ -150,7 +151,7 @@ Event parseEvent(double timeS, const std::string& kind, std::string subject, std
 {
     Event event{timeS, parseEventKind(kind), std::move(subject), std::move(detail)};
     if (event.kind == EventKind::rejoined || event.kind == EventKind::diverged || event.kind == EventKind::rejected) {
-        event.worker = parseEventNode(event.subject);
+        event.worker = parseEventReplica(event.subject);
     } else if (event.kind == EventKind::unknown) {
         if (std::optional<Event> faultEvent = parseFaultEvent(event, kind)) {
             return *std::move(faultEvent);

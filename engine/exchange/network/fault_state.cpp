@@ -7,27 +7,28 @@
 
 namespace gossip {
 
-void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer)
+void serializeFault(Archive& archive, Fault& fault, int replicas, bool hasServer)
 {
-    const int least = hasServer ? kServerNode : 0;
+    const int least = hasServer ? kServer : 0;
     archive.seconds(fault.atS);
     archive.enumeration(fault.kind, faultKinds().back().kind);
     for (std::optional<double>* setting :
          {&fault.forS, &fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.loss}) {
         archive.paddedOptional(*setting, [&](double& value) { archive.bounded(value, 0.0, kMaxTimeS); });
     }
-    archive.boundedSequence(fault.workers, least, nodes - 1);
+    archive.boundedSequence(fault.workers, least, replicas - 1);
     for (int* end : {&fault.from, &fault.to}) {
-        archive.bounded(*end, kNoNode, nodes - 1);
-        archive.require(*end != kServerNode || hasServer);
+        archive.bounded(*end, kNoReplica, replicas - 1);
+        archive.require(*end != kServer || hasServer);
     }
-    archive.sequence(fault.groups, [&](std::vector<int>& group) { archive.boundedSequence(group, least, nodes - 1); });
+    archive.sequence(fault.groups,
+                     [&](std::vector<int>& group) { archive.boundedSequence(group, least, replicas - 1); });
     archive.bounded(fault.factor, 0.0, kMaxTimeS);
     archive.bounded(fault.probability, 0.0, 1.0);
     archive.enumeration(fault.mode, CorruptMode::labelFlip);
 }
 
-void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int nodes, bool hasServer)
+void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int replicas, bool hasServer)
 {
     archive.sequence(instances, [&](FaultInstance& each) {
         archive(each.id);
@@ -37,7 +38,7 @@ void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& insta
         if (archive.isLoading() && !isActive) {
             each.endedS = endedS;
         }
-        serializeFault(archive, each.fault, nodes, hasServer);
+        serializeFault(archive, each.fault, replicas, hasServer);
     });
 }
 

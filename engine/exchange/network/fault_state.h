@@ -8,11 +8,11 @@
 
 namespace gossip {
 
-/// Saves or loads a fault for a checkpoint. Loading fails if it names a node that does not exist.
-/// \param nodes  Number of nodes, including the server.
-void serializeFault(Archive& archive, Fault& fault, int nodes, bool hasServer);
+/// Saves or loads a fault for a checkpoint. Loading fails if it names a replica that does not exist.
+/// \param replicas  Number of replicas, including the server.
+void serializeFault(Archive& archive, Fault& fault, int replicas, bool hasServer);
 
 /// Saves or loads what ActiveFaults::all() returns and ActiveFaults::restore() takes.
-void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int nodes, bool hasServer);
+void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& instances, int replicas, bool hasServer);
 
 }  // namespace gossip

@@ -10,7 +10,7 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kMaxNodesForPairCounts = 1024;  ///< Above this, a table of all pairs would be too large.
+constexpr std::size_t kMaxReplicasForPairCounts = 1024;  ///< Above this, a table of all pairs would be too large.
 constexpr double kMinRetryS = 0.01;
 
 double durationOn(const NetworkSpec& link, std::size_t bytes)
@@ -24,13 +24,13 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
     : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
       m_serverS(base.serverMs * 1e-3),
       m_server(hasServer ? workers : -1),
-      m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMaxNodesForPairCounts)
+      m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMaxReplicasForPairCounts)
 {
-    const int nodes = workers + (hasServer ? 1 : 0);
-    m_nodes.reserve(std::size_t(nodes));
-    for (int node = 0; node < nodes; ++node) {
-        m_nodes.push_back(
-            {{seed, RandomPurpose::link, std::uint32_t(node)}, {}, {}, 0, {}, {.from = node, .to = kAllPeers}});
+    const int replicas = workers + (hasServer ? 1 : 0);
+    m_replicas.reserve(std::size_t(replicas));
+    for (int replica = 0; replica < replicas; ++replica) {
+        m_replicas.push_back(
+            {{seed, RandomPurpose::link, std::uint32_t(replica)}, {}, {}, 0, {}, {.from = replica, .to = kAllPeers}});
     }
 }
 
@@ -40,7 +40,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     const NetworkSpec link = m_activeFaults->link(from, to);
     // Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's
     // draws.
-    Node& sender = m_nodes[std::size_t(from)];
+    ReplicaLinks& sender = m_replicas[std::size_t(from)];
     RandomStream& random = sender.random;
     bool isDropped = false;
     if (link.loss > 0.0) {
@@ -81,7 +81,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
 double Network::arrive(int from, int to, const Departure& departure)
 {
     const Lock lock(m_mutex);
-    SerialResource& downlink = m_nodes[std::size_t(to)].downlink;
+    SerialResource& downlink = m_replicas[std::size_t(to)].downlink;
     downlink.serve(departure.firstBitS, departure.durationS);
     double deliveredS = downlink.freeS;
     if (to == m_server) {
@@ -95,7 +95,7 @@ double Network::arrive(int from, int to, const Departure& departure)
         m_serverDueS.push_back(deliveredS);
     }
     if (deliveredS > departure.firstBitS) {
-        std::vector<double>& occupied = m_nodes[std::size_t(from)].occupiedUntilS;
+        std::vector<double>& occupied = m_replicas[std::size_t(from)].occupiedUntilS;
         // Erase only one entry: synchronous workers may have several messages that leave at the same instant.
         const auto uplink = std::find(occupied.begin(), occupied.end(), departure.leftS);
         if (uplink != occupied.end()) {
@@ -106,10 +106,10 @@ double Network::arrive(int from, int to, const Departure& departure)
     return deliveredS;
 }
 
-int Network::messagesInFlight(int node, double nowS) const
+int Network::messagesInFlight(int replica, double nowS) const
 {
     const Lock lock(m_mutex);
-    const std::vector<double>& untilS = m_nodes[std::size_t(node)].occupiedUntilS;
+    const std::vector<double>& untilS = m_replicas[std::size_t(replica)].occupiedUntilS;
     return int(std::count_if(untilS.begin(), untilS.end(), [nowS](double endS) { return endS > nowS; }));
 }
 
@@ -120,10 +120,10 @@ int Network::waitingAtServer(double nowS) const
     return int(m_serverDueS.end() - handled);
 }
 
-double Network::uplinkBusyS(int node, double nowS) const
+double Network::uplinkBusyS(int replica, double nowS) const
 {
     const Lock lock(m_mutex);
-    return std::max(0.0, m_nodes[std::size_t(node)].uplink.freeS - nowS);
+    return std::max(0.0, m_replicas[std::size_t(replica)].uplink.freeS - nowS);
 }
 
 bool Network::deliver(int from, int to, std::size_t bytes)
@@ -132,7 +132,7 @@ bool Network::deliver(int from, int to, std::size_t bytes)
     if (m_activeFaults->isPartitionedBetween(from, to)) {
         return false;
     }
-    m_nodes[std::size_t(to)].bytes += bytes;
+    m_replicas[std::size_t(to)].bytes += bytes;
     ++m_totals.delivered;
     ++row(from, to).delivered;
     return true;
@@ -156,10 +156,10 @@ void Network::add(const ExchangeRow& more)
     raise(row(more.from, more.to));
 }
 
-void Network::addBytes(int node, std::uint64_t bytes)
+void Network::addBytes(int replica, std::uint64_t bytes)
 {
     const Lock lock(m_mutex);
-    m_nodes[std::size_t(node)].bytes += bytes;
+    m_replicas[std::size_t(replica)].bytes += bytes;
 }
 
 void Network::setActiveFaults(std::shared_ptr<const ActiveFaults> active)
@@ -177,7 +177,7 @@ bool Network::connected(int a, int b) const
 ExchangeRow& Network::row(int from, int to)
 {
     if (!m_countsPairs) {
-        return m_nodes[std::size_t(from)].sent;
+        return m_replicas[std::size_t(from)].sent;
     }
     ExchangeRow& found = m_byPair[(std::uint64_t(std::uint32_t(from)) << 32) | std::uint32_t(to)];
     found.from = from;
@@ -196,23 +196,23 @@ std::vector<ExchangeRow> Network::exchanges() const
     const Lock lock(m_mutex);
     std::vector<ExchangeRow> rows = countedRows();
     for (ExchangeRow& row : rows) {
-        for (int* node : {&row.from, &row.to}) {
-            *node = m_server >= 0 && *node == m_server ? kServerNode : *node;
+        for (int* replica : {&row.from, &row.to}) {
+            *replica = m_server >= 0 && *replica == m_server ? kServer : *replica;
         }
     }
     return rows;
 }
 
-/// In these rows the server still has its node number rather than kServerNode.
+/// In these rows the server still has its replica number rather than kServer.
 std::vector<ExchangeRow> Network::countedRows() const
 {
     std::vector<ExchangeRow> rows;
     for (const auto& [key, pair] : m_byPair) {
         rows.push_back(pair);
     }
-    for (const Node& node : m_nodes) {
-        if (node.sent.sent > 0) {
-            rows.push_back(node.sent);
+    for (const ReplicaLinks& replica : m_replicas) {
+        if (replica.sent.sent > 0) {
+            rows.push_back(replica.sent);
         }
     }
     std::sort(rows.begin(), rows.end(), [](const ExchangeRow& a, const ExchangeRow& b) {
@@ -221,20 +221,21 @@ std::vector<ExchangeRow> Network::countedRows() const
     return rows;
 }
 
-std::vector<std::uint64_t> Network::bytesByNode() const
+std::vector<std::uint64_t> Network::bytesByReplica() const
 {
     const Lock lock(m_mutex);
-    std::vector<std::uint64_t> bytes(m_nodes.size());
-    std::transform(m_nodes.begin(), m_nodes.end(), bytes.begin(), [](const Node& node) { return node.bytes; });
+    std::vector<std::uint64_t> bytes(m_replicas.size());
+    std::transform(m_replicas.begin(), m_replicas.end(), bytes.begin(),
+                   [](const ReplicaLinks& replica) { return replica.bytes; });
     return bytes;
 }
 
-std::vector<double> Network::busyByNode(double nowS) const
+std::vector<double> Network::busyByReplica(double nowS) const
 {
     const Lock lock(m_mutex);
-    std::vector<double> busy(m_nodes.size());
-    std::transform(m_nodes.begin(), m_nodes.end(), busy.begin(), [nowS](const Node& node) {
-        return std::max(node.uplink.busyUntil(nowS), node.downlink.busyUntil(nowS));
+    std::vector<double> busy(m_replicas.size());
+    std::transform(m_replicas.begin(), m_replicas.end(), busy.begin(), [nowS](const ReplicaLinks& replica) {
+        return std::max(replica.uplink.busyUntil(nowS), replica.downlink.busyUntil(nowS));
     });
     if (m_server >= 0) {
         busy.back() = std::max(busy.back(), m_handling.busyUntil(nowS));

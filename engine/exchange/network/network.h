@@ -18,18 +18,18 @@ namespace gossip {
 /// The per-message overhead on the wire [bytes].
 inline constexpr std::size_t kHeaderBytes = 64;
 
-/// The modeled network between the nodes: links with latency, jitter, bandwidth and loss, network partitions, and
+/// The modeled network between the replicas: links with latency, jitter, bandwidth and loss, network partitions, and
 /// traffic counters.
 ///
-/// Every node has one uplink and one downlink, each of which carries one message at a time. A message leaves when the
-/// uplink is free, its first bit arrives after latency and jitter, and it is delivered once it has occupied the
+/// Every replica has one uplink and one downlink, each of which carries one message at a time. A message leaves when
+/// the uplink is free, its first bit arrives after latency and jitter, and it is delivered once it has occupied the
 /// downlink for its serialization time. The caller passes in times in seconds of the run's clock, so both clocks share
 /// this class. Random draws are keyed by sender and message count, so a fault of strength 0 is exactly equivalent to no
 /// fault.
 /// Threading: thread-safe.
 class Network {
 public:
-    /// \param hasServer  Adds a node numbered \p workers that handles one message at a time (`server_ms`).
+    /// \param hasServer  Adds a replica numbered \p workers that handles one message at a time (`server_ms`).
     Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false);
 
     /// The timing and outcome of one transmission.
@@ -49,35 +49,35 @@ public:
     /// Calls must be made in order of first-bit time.
     /// \return The delivery time.
     double arrive(int from, int to, const Departure& departure);
-    /// Returns how long the node's uplink remains busy with messages already sent [s].
-    [[nodiscard]] double uplinkBusyS(int node, double nowS) const;
-    /// Returns the number of the node's messages that occupy a bandwidth-limited link, or are queued for one or for the
-    /// server.
-    [[nodiscard]] int messagesInFlight(int node, double nowS) const;
+    /// Returns how long the replica's uplink remains busy with messages already sent [s].
+    [[nodiscard]] double uplinkBusyS(int replica, double nowS) const;
+    /// Returns the number of the replica's messages that occupy a bandwidth-limited link, or are queued for one or for
+    /// the server.
+    [[nodiscard]] int messagesInFlight(int replica, double nowS) const;
     /// Returns the number of messages whose first bit has reached the server but which it has not handled by \p nowS.
     /// For display only; it does not affect the run.
     [[nodiscard]] int waitingAtServer(double nowS) const;
-    /// Counts a message as delivered. Returns false, and counts nothing, if a partition separates the nodes.
+    /// Counts a message as delivered. Returns false, and counts nothing, if a partition separates the replicas.
     bool deliver(int from, int to, std::size_t bytes);
     void countLost(int from, int to);
-    /// Adds traffic that occurred on real links to the counters. The server is identified by its node number.
+    /// Adds traffic that occurred on real links to the counters. The server is identified by its replica number.
     void add(const ExchangeRow& more);
-    void addBytes(int node, std::uint64_t bytes);  ///< Adds to bytesByNode().
+    void addBytes(int replica, std::uint64_t bytes);  ///< Adds to bytesByReplica().
 
     /// Sets the faults that apply to links and partitions from now on. Initially only the constructor's base settings
     /// apply.
     void setActiveFaults(std::shared_ptr<const ActiveFaults> active);
-    [[nodiscard]] bool connected(int a, int b) const;  ///< True unless a partition separates the nodes.
+    [[nodiscard]] bool connected(int a, int b) const;  ///< True unless a partition separates the replicas.
 
     struct Totals {
         std::uint64_t sent = 0, delivered = 0, lost = 0, bytes = 0;
     };
     [[nodiscard]] Totals totals() const;
-    [[nodiscard]] std::vector<ExchangeRow> exchanges() const;      ///< Ordered by (from, to), with the server last.
-    [[nodiscard]] std::vector<std::uint64_t> bytesByNode() const;  ///< Bytes sent plus bytes received, per node.
-    /// Returns, per node, how long its busiest resource (uplink, downlink or server handling) was in use up to \p nowS
-    /// [s].
-    [[nodiscard]] std::vector<double> busyByNode(double nowS) const;
+    [[nodiscard]] std::vector<ExchangeRow> exchanges() const;         ///< Ordered by (from, to), with the server last.
+    [[nodiscard]] std::vector<std::uint64_t> bytesByReplica() const;  ///< Bytes sent plus bytes received, per replica.
+    /// Returns, per replica, how long its busiest resource (uplink, downlink or server handling) was in use up to \p
+    /// nowS [s].
+    [[nodiscard]] std::vector<double> busyByReplica(double nowS) const;
 
     /// Saves the state, or loads that of a network with the same worker count and seed. Faults are restored separately
     /// with setActiveFaults().
@@ -100,21 +100,21 @@ private:
     mutable Mutex m_mutex;
     std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_mutex);
     double m_serverS;                                      ///< The server's handling time per message.
-    int m_server;                                          ///< The server's node number, or −1.
+    int m_server;                                          ///< The server's replica number, or −1.
     SerialResource m_handling GOSSIP_GUARDED_BY(m_mutex);  ///< The server's message processing.
     std::deque<double>
         m_serverDueS GOSSIP_GUARDED_BY(m_mutex);  ///< Completion time of each message at the server, ascending.
-    /// The per-node state, kept together for cache locality.
-    struct Node {
+    /// The per-replica state, kept together for cache locality.
+    struct ReplicaLinks {
         RandomStream random;
         SerialResource uplink;
         SerialResource downlink;
         std::uint64_t bytes = 0;  ///< Bytes sent plus bytes received.
         /// For each of its messages, the time at which it leaves its current link.
         std::vector<double> occupiedUntilS;
-        ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many nodes to count per pair.
+        ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many replicas to count per pair.
     };
-    std::vector<Node> m_nodes GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<ReplicaLinks> m_replicas GOSSIP_GUARDED_BY(m_mutex);
     bool m_countsPairs;
     std::unordered_map<std::uint64_t, ExchangeRow> m_byPair GOSSIP_GUARDED_BY(m_mutex);
     Totals m_totals GOSSIP_GUARDED_BY(m_mutex);

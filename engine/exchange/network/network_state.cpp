@@ -14,17 +14,17 @@ void Network::serialize(Archive& archive)
 {
     archive.section("network");
     const Lock lock(m_mutex);
-    const int nodes = int(m_nodes.size());
+    const int replicas = int(m_replicas.size());
     archive(m_handling);
-    for (Node& node : m_nodes) {
-        archive(node.random, node.uplink, node.downlink, node.bytes);
-        archive.boundedSequence(node.occupiedUntilS, 0.0, kMaxTimeS);
+    for (ReplicaLinks& replica : m_replicas) {
+        archive(replica.random, replica.uplink, replica.downlink, replica.bytes);
+        archive.boundedSequence(replica.occupiedUntilS, 0.0, kMaxTimeS);
     }
     archive.boundedSequence(m_serverDueS, 0.0, kMaxTimeS);
     std::vector<ExchangeRow> rows = countedRows();
     archive.sequence(rows, [&](ExchangeRow& pair) {
-        archive.bounded(pair.from, 0, nodes - 1);
-        archive.bounded(pair.to, kAllPeers, nodes - 1);
+        archive.bounded(pair.from, 0, replicas - 1);
+        archive.bounded(pair.to, kAllPeers, replicas - 1);
         archive(pair.sent, pair.delivered, pair.lost, pair.bytes);
     });
     archive(m_totals.sent, m_totals.delivered, m_totals.lost, m_totals.bytes);

@@ -16,7 +16,7 @@ enum class ProtocolFamily {
     gossip,     ///< Decentralized exchange between neighbors.
     allReduce,  ///< Global average after every step.
     localSgd,   ///< Periodic global average.
-    server,     ///< Exchange through a central server node.
+    server,     ///< Exchange through a central server.
     isolated,   ///< Local training only, without communication.
     pooled      ///< Centralized training: one worker trains on all data, regardless of the scenario's worker count.
 };
@@ -40,7 +40,7 @@ struct ProtocolInfo {
     bool exchanges = true;   ///< False if no worker ever sends (isolated and pooled).
     bool reliable = false;   ///< Lost messages are retransmitted unless the scenario says otherwise.
     bool barrier = false;    ///< Workers wait for each other indefinitely unless the scenario sets a timeout.
-    bool hasServer = false;  ///< An extra node holds the output model.
+    bool hasServer = false;  ///< A server holds the output model.
     ProtocolFamily family = ProtocolFamily::gossip;
     MixingModel mixing = MixingModel::unpredicted;
     bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.

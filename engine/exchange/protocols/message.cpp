@@ -9,9 +9,9 @@
 
 namespace gossip {
 
-std::uint32_t Membership::rankOf(const WorkerSet& nodes)
+std::uint32_t Membership::rankOf(const WorkerSet& workers)
 {
-    return 2 * std::uint32_t(nodes.size()) + (nodes.contains(0) ? 1 : 0);
+    return 2 * std::uint32_t(workers.size()) + (workers.contains(0) ? 1 : 0);
 }
 
 void Message::dropValues()
@@ -37,8 +37,8 @@ void Message::merge(const Message& other, MergePolicy policy)
 
 void Message::serialize(Archive& archive)
 {
-    archive.node(from);
-    archive.node(to);
+    archive.replica(from);
+    archive.replica(to);
     const bool carriesValues = archive.flag(hasValues());
     if (archive.isLoading()) {
         parameters = carriesValues ? archive.arrayPool().acquire() : nullptr;
@@ -63,7 +63,7 @@ void serializeMembership(Archive& archive, std::shared_ptr<const Membership>& me
     std::optional<Membership> copy = members ? std::optional(*members) : std::nullopt;
     archive.optional(copy, [&](Membership& each) {
         archive(each.version, each.rank);
-        each.nodes.serialize(archive, archive.nodeCount());
+        each.workers.serialize(archive, archive.replicaCount());
     });
     if (archive.isLoading()) {
         members = copy ? std::make_shared<const Membership>(std::move(*copy)) : nullptr;

@@ -40,18 +40,18 @@ enum class MergePolicy : std::uint8_t {
 struct Membership {
     std::uint32_t version = 0;  ///< Increases with every change of the set.
     std::uint32_t rank = 0;     ///< Precedence of the sender's model state; the higher rank wins (see rankOf()).
-    WorkerSet nodes;            ///< Never empty.
+    WorkerSet workers;          ///< Never empty.
 
-    /// Returns the rank of a model state shared by \p nodes. Larger groups rank higher; between groups of equal size,
+    /// Returns the rank of a model state shared by \p workers. Larger groups rank higher; between groups of equal size,
     /// the one that contains worker 0 does.
-    [[nodiscard]] static std::uint32_t rankOf(const WorkerSet& nodes);
+    [[nodiscard]] static std::uint32_t rankOf(const WorkerSet& workers);
 };
 
 /// A message that a protocol passes to Worker::send(). It is meant for designated initializers:
 ///
 ///     worker.send({.to = neighbor, .values = worker.parameters()});
 struct OutgoingMessage {
-    int to = 0;                          ///< Node number of the receiver.
+    int to = 0;                          ///< Replica number of the receiver.
     std::span<const float> values = {};  ///< The payload, copied during send(). May be empty.
     SumWeight weight = {};               ///< Sum-weight that accompanies the values; zero if the protocol uses none.
     MessageContent content = MessageContent::model;

@@ -55,13 +55,13 @@ std::optional<int> randomNeighbor(Worker& worker, double probability)
 
 WorkerSet reachableWorkers(const Worker& worker)
 {
-    WorkerSet nodes;
-    for (int node = 0; node < worker.workers(); ++node) {
-        if (node == worker.id() || worker.canReach(node)) {
-            nodes.insert(node);
+    WorkerSet workers;
+    for (int peer = 0; peer < worker.workers(); ++peer) {
+        if (peer == worker.id() || worker.canReach(peer)) {
+            workers.insert(peer);
         }
     }
-    return nodes;
+    return workers;
 }
 
 }  // namespace gossip

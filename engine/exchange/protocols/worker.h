@@ -30,11 +30,11 @@ struct RunConstants {
 /// The parameters may be written whenever isStepping() is false, which includes Protocol::beforeStep() and
 /// Protocol::afterStep(). During a step another thread reads them, unless setGradientPoint() has given it a copy.
 ///
-/// A node number that does not exist, or breaking the rules of send() or the lengths of setGradientPoint(), is a
+/// A replica number that does not exist, or breaking the rules of send() or the lengths of setGradientPoint(), is a
 /// programming error: the engine prints what is wrong and aborts the process.
 class Worker {
 public:
-    /// Returns this node's number: 0 … workers() − 1 for a worker, workers() for the server.
+    /// Returns this replica's number: 0 … workers() − 1 for a worker, workers() for the server.
     [[nodiscard]] int id() const { return m_parts.id; }
     [[nodiscard]] const RunConstants& run() const { return *m_parts.run; }
     [[nodiscard]] int workers() const { return run().workers; }
@@ -61,23 +61,23 @@ public:
     [[nodiscard]] const Topology& topology() const { return *m_parts.topology; }
     /// Returns the workers to which the topology lets this one send at its current step, reachable or not.
     [[nodiscard]] Neighbors neighbors() const { return topology().out(id(), *m_parts.steps); }
-    /// Returns true if \p node is alive and not separated from this worker by a network partition. The model assumes
+    /// Returns true if \p replica is alive and not separated from this worker by a network partition. The model assumes
     /// that a failed connection is detected immediately.
-    [[nodiscard]] virtual bool canReach(int node) const = 0;
-    /// Returns true if the link has capacity for one more message to each of \p receivers nodes. Check this before
+    [[nodiscard]] virtual bool canReach(int replica) const = 0;
+    /// Returns true if the link has capacity for one more message to each of \p receivers replicas. Check this before
     /// starting an exchange: every queued message holds a copy of the parameters, so memory would otherwise grow
     /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check.
     [[nodiscard]] virtual bool linkIsFree(std::size_t receivers = 1) const = 0;
     /// Returns how long the uplink remains busy with messages already sent [s].
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
     /// Copies the message and returns immediately. The copy is handed to the network after the hook returns and is
-    /// later delivered, lost or rejected. The scenario's compression and any corruption fault of this node are applied
-    /// to the copy.
+    /// later delivered, lost or rejected. The scenario's compression and any corruption fault of this replica are
+    /// applied to the copy.
     ///
     /// The values must fit into the parameter array at their offset. A message with MessageContent::model or with a
     /// merge policy must carry the whole array.
     virtual void send(const OutgoingMessage& outgoing) = 0;
-    /// Applies this node's corruption fault, if it has one, to values that the protocol is about to encode itself.
+    /// Applies this replica's corruption fault, if it has one, to values that the protocol is about to encode itself.
     virtual void applyCorruption(std::span<float> values) = 0;
 
     // --- Receiving ---

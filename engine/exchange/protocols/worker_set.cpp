@@ -78,12 +78,12 @@ int WorkerSet::next(int worker) const
     return range == m_ranges.end() ? m_ranges.front().first : range->first;
 }
 
-void WorkerSet::serialize(Archive& archive, int nodes)
+void WorkerSet::serialize(Archive& archive, int replicas)
 {
     int least = 0;
     archive.sequence(m_ranges, [&](Range& range) {
-        archive.bounded(range.first, least, nodes - 1);
-        archive.bounded(range.end, range.first + 1, nodes);
+        archive.bounded(range.first, least, replicas - 1);
+        archive.bounded(range.end, range.first + 1, replicas);
         least = range.end + 1;
     });
     archive.require(!m_ranges.empty());

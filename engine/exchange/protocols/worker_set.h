@@ -26,8 +26,8 @@ public:
     /// A total order. Of two disjoint sets, the one with the lowest member comes first.
     auto operator<=>(const WorkerSet&) const = default;
 
-    /// \param nodes  Number of nodes, for validation. An empty set fails to load.
-    void serialize(Archive& archive, int nodes);
+    /// \param replicas  Number of replicas, for validation. An empty set fails to load.
+    void serialize(Archive& archive, int replicas);
 
 private:
     struct Range {

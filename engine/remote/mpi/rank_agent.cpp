@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 std::string rankName(int rank)
 {
@@ -180,4 +180,4 @@ void RankAgent::stopRun()
     }
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

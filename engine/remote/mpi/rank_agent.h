@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns the name of \p rank in `nodes.hosts`. The names sort like the ranks.
 std::string rankName(int rank);
@@ -72,4 +72,4 @@ private:
     double m_lastProgressS = 0.0;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -21,7 +21,7 @@ namespace {
 /// What each rank works out for itself before the run.
 struct RankPlan {
     Scenario scenario;  ///< Unlike the scenario in the manifest, it names the data.
-    distributed::RunManifest manifest;
+    remote::RunManifest manifest;
     std::string identity;  ///< Equal on ranks that can work together.
 };
 
@@ -34,14 +34,14 @@ Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const 
     RankPlan plan;
     std::vector<std::string> names;
     for (int rank = 0; rank < link.size(); ++rank) {
-        names.push_back(distributed::rankName(rank));
-        plan.manifest.initialNodes[names.back()] = distributed::processOfRank(rank);
+        names.push_back(remote::rankName(rank));
+        plan.manifest.initialNodes[names.back()] = remote::processOfRank(rank);
     }
     Scenario unplaced = given;
     unplaced.nodes.hosts.clear();
     unplaced.nodes.minPeers = 0;
     unplaced.dataset.import.list.clear();
-    const Result<Scenario> shared = distributed::makeDistributedScenario(unplaced, names);
+    const Result<Scenario> shared = remote::makeDistributedScenario(unplaced, names);
     GOSSIP_TRY(shared);
     plan.manifest.scenario = toJson(*shared);
     if (dataset && dataset->backbone) {
@@ -53,7 +53,7 @@ Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const 
     const Result<RunSetup> setup = prepareRun(plan.scenario, dataset, 1, NodeShare{std::vector<int>(1, 0)});
     GOSSIP_TRY(setup);
     plan.identity = plan.manifest.scenario + setup->fingerprint.str() +
-                    std::to_string(distributed::ModelCodec(setup->effective, setup->net).layout());
+                    std::to_string(remote::ModelCodec(setup->effective, setup->net).layout());
     return plan;
 }
 
@@ -65,7 +65,7 @@ Result<void> checkOnAllRanks(RankLink& link, const Result<T>& own)
     GOSSIP_TRY(own);
     for (int rank = 0; rank < link.size(); ++rank) {
         if (const std::string& text = errors[std::size_t(rank)]; !text.empty()) {
-            return error(GOSSIP_TEXT("%1: %2"), {distributed::rankName(rank), text});
+            return error(GOSSIP_TEXT("%1: %2"), {remote::rankName(rank), text});
         }
     }
     return {};
@@ -77,7 +77,7 @@ Result<void> checkRanksMatch(RankLink& link, const RankPlan& plan)
     const auto other = std::ranges::find_if(all, [&all](const std::string& each) { return each != all.front(); });
     if (other != all.end()) {
         return error(GOSSIP_TEXT("%1 and %2 differ in their settings, data or type of processor."),
-                     {distributed::rankName(0), distributed::rankName(int(other - all.begin()))});
+                     {remote::rankName(0), remote::rankName(int(other - all.begin()))});
     }
     return {};
 }
@@ -132,7 +132,7 @@ Result<std::unique_ptr<Run>> runOnRanks(RankLink& link, const Scenario& scenario
     const bool records = link.rank() == 0;
     GOSSIP_TRY(checkOnAllRanks(link, records && options.resume ? moveEarlierAttempt(plan->scenario, options)
                                                                : Result<void>()));
-    distributed::RankAgent agent(link, plan->manifest, options);
+    remote::RankAgent agent(link, plan->manifest, options);
     GOSSIP_TRY(checkOnAllRanks(link, records ? agent.startRecorder(plan->scenario, *dataset) : Result<void>()));
     GOSSIP_TRY(checkOnAllRanks(link, agent.startWorkers(plan->scenario, *dataset)));
     if (records) {

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <cstring>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -72,4 +72,4 @@ RankWire::Arrival RankWire::decode(std::string bytes)
     return arrival;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns the id under which the workers of \p rank take part in the run.
 transport::ProcessId processOfRank(int rank);
@@ -55,4 +55,4 @@ private:
     const std::shared_ptr<WakeSignal> m_wakeSignal;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -11,7 +11,7 @@
 #include <fstream>
 #include <limits>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -136,4 +136,4 @@ Result<void> AuditLog::flush()
     return {};
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -10,7 +10,7 @@
 #include <map>
 #include <string>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// One line of an AuditLog, without its time.
 struct AuditRecord {
@@ -71,4 +71,4 @@ private:
     std::map<std::string, Allowance> m_allowances GOSSIP_GUARDED_BY(m_mutex);
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -3,7 +3,7 @@
 
 #include "engine/core/text/string_utils.h"
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 void MemberProblems::update(const transport::EncryptedMesh& mesh)
 {
@@ -80,4 +80,4 @@ std::vector<LocalizedText> MemberProblems::ofMemberList(const std::vector<transp
     return notes;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// What keeps this member from working with the others, and how to explain it. Times are those of transport::steadyS().
 class MemberProblems {
@@ -32,4 +32,4 @@ private:
     std::pair<std::string, double> m_declinedIssuer;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

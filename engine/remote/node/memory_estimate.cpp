@@ -10,11 +10,11 @@
 #include <algorithm>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
-/// Returns the workers of the PC \p site, and kServerNode if it has the server.
+/// Returns the workers of the PC \p site, and kServer if it has the server.
 std::vector<int> nodesOfSite(const Scenario& scenario, const std::string& site)
 {
     const auto host = std::ranges::find(scenario.nodes.hosts, site, &Groups::value_type::first);
@@ -30,7 +30,7 @@ double protocolParameter(const Scenario& scenario, const char* key, double other
 /// Returns the number of peers with which \p node exchanges a model at the same time.
 double simultaneousPeers(const Scenario& scenario, int node)
 {
-    if (node == kServerNode) {
+    if (node == kServer) {
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
@@ -99,7 +99,7 @@ Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bo
                            const DatasetPtr& dataset)
 {
     NodeShare share{nodesOfSite(scenario, site), usesUserDataset};
-    std::erase(share.workers, kServerNode);
+    std::erase(share.workers, kServer);
     return prepareRun(scenario, dataset, 1, share);
 }
 
@@ -130,4 +130,4 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     return bytes;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

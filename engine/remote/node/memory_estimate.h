@@ -7,7 +7,7 @@
 #include <string>
 
 /// Estimates the memory that a node needs for its part of a distributed run. All sizes are in bytes.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns the memory that a loaded dataset and its indices occupy during a run; 0 for null.
 double datasetBytes(const DatasetPtr& dataset);
@@ -26,4 +26,4 @@ Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bo
 /// \param threads  0 means one per core.
 double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& site, int threads);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -17,7 +17,7 @@
 
 namespace gossip {
 
-using namespace distributed;
+using namespace remote;
 
 Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue, double timeoutS)
 {

@@ -9,7 +9,7 @@
 
 namespace gossip {
 
-using namespace distributed;
+using namespace remote;
 using transport::steadyS;
 
 namespace {

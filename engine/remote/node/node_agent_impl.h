@@ -23,15 +23,15 @@ namespace gossip {
 /// Threading: thread-safe. Its lock must be taken before that of a DistributedSession or of an exchange.
 class NodeAgent::Impl {
 public:
-    using CommandLogPtr = std::shared_ptr<distributed::CommandLog>;
+    using CommandLogPtr = std::shared_ptr<remote::CommandLog>;
 
     explicit Impl(std::shared_ptr<transport::EncryptedMesh> mesh);
     ~Impl();
 
     [[nodiscard]] ClusterStatus status() const;
-    [[nodiscard]] distributed::ProposalExchange& proposals() { return m_proposals; }
-    [[nodiscard]] distributed::ResultExchange& results() { return m_results; }
-    [[nodiscard]] distributed::StudyExchange& studies() { return m_studies; }
+    [[nodiscard]] remote::ProposalExchange& proposals() { return m_proposals; }
+    [[nodiscard]] remote::ResultExchange& results() { return m_results; }
+    [[nodiscard]] remote::StudyExchange& studies() { return m_studies; }
     /// Returns the process that was last heard as the node of the member \p name, or 0.
     [[nodiscard]] transport::ProcessId nodeProcess(const std::string& name) const;
     /// Returns the log of the newest run, or null if no run is known.
@@ -41,7 +41,7 @@ public:
     void setNewestRun(const CommandLogPtr& runLog, bool announces = false);
     /// Returns true if all connected nodes have the same run and log entries as this process.
     [[nodiscard]] bool isSynchronized() const;
-    [[nodiscard]] distributed::NodeTable nodes() const;
+    [[nodiscard]] remote::NodeTable nodes() const;
     /// Returns the most steps that a connected node reports of the newest run, or nullopt if none is still running it.
     [[nodiscard]] std::optional<std::uint64_t> runningSteps() const;
     /// Returns the ids of the runs that a new run has to replace; see RunManifest::earlierRuns.
@@ -64,35 +64,34 @@ public:
     [[nodiscard]] double openedS() const { return m_openedS; }
 
     /// Creates the session for a run. It receives that run's messages until another session replaces it.
-    std::shared_ptr<distributed::DistributedSession> createSession(const CommandLogPtr& runLog, int host,
-                                                                   bool isController, std::uint64_t privateSteps = 0);
+    std::shared_ptr<remote::DistributedSession> createSession(const CommandLogPtr& runLog, int host, bool isController,
+                                                              std::uint64_t privateSteps = 0);
 
-    [[nodiscard]] distributed::RunManifest withSignature(std::uint64_t run, distributed::RunManifest manifest) const;
+    [[nodiscard]] remote::RunManifest withSignature(std::uint64_t run, remote::RunManifest manifest) const;
     /// For controllers: starts sending \p proposal to its hosts. Null withdraws the proposal.
     void propose(CommandLogPtr proposal);
 
     void setState(PcState state, LocalizedText problem = {});
     /// Counts a proposal or run that this node has refused in PcMetrics::refused.
-    void countRefusedRun(distributed::RejectReason why);
-    [[nodiscard]] distributed::AuditLog& auditLog() { return m_audit.log(); }
+    void countRefusedRun(remote::RejectReason why);
+    [[nodiscard]] remote::AuditLog& auditLog() { return m_audit.log(); }
 
 private:
     void poll();
-    distributed::RejectReason handleMessage(const transport::PeerInfo& from, const distributed::Envelope& envelope,
-                                            const distributed::MessageBody& body) GOSSIP_REQUIRES(m_mutex);
-    void handleHeartbeat(const distributed::ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
-    distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
-                                            const distributed::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
-    distributed::RejectReason handlePayload(const distributed::LogEntries& entries) GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isNewer(std::uint64_t run, const distributed::RunManifest& manifest) const
-        GOSSIP_REQUIRES(m_mutex);
+    remote::RejectReason handleMessage(const transport::PeerInfo& from, const remote::Envelope& envelope,
+                                       const remote::MessageBody& body) GOSSIP_REQUIRES(m_mutex);
+    void handleHeartbeat(const remote::ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
+    remote::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
+                                       const remote::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
+    remote::RejectReason handlePayload(const remote::LogEntries& entries) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isNewer(std::uint64_t run, const remote::RunManifest& manifest) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isRunActive() const GOSSIP_REQUIRES(m_mutex);
     void sendStops() GOSSIP_REQUIRES(m_mutex);
     void replaceRunIfNewer(const CommandLogPtr& runLog) GOSSIP_REQUIRES(m_mutex);
     bool admitToSession(const transport::PeerInfo& from) GOSSIP_REQUIRES(m_mutex);
     void sendHeartbeats() GOSSIP_REQUIRES(m_mutex);
-    void bringUpToDate(const distributed::ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
-    void send(transport::ProcessId to, const CommandLogPtr& about, distributed::Payload payload);
+    void bringUpToDate(const remote::ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
+    void send(transport::ProcessId to, const CommandLogPtr& about, remote::Payload payload);
     void requestHeartbeat() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isNewest(std::uint64_t run) const GOSSIP_REQUIRES(m_mutex)
     {
@@ -108,27 +107,27 @@ private:
     const std::shared_ptr<transport::EncryptedMesh> m_mesh;
     const transport::Member m_self;
     const std::string m_cluster;
-    const distributed::Issuer m_issuer;
+    const remote::Issuer m_issuer;
     const double m_openedS = transport::steadyS();
-    distributed::ProposalExchange m_proposals;
-    distributed::ResultExchange m_results;
-    distributed::StudyExchange m_studies;
-    distributed::RequestAudit m_audit;  ///< Only nodes use it.
+    remote::ProposalExchange m_proposals;
+    remote::ResultExchange m_results;
+    remote::StudyExchange m_studies;
+    remote::RequestAudit m_audit;  ///< Only nodes use it.
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
-    std::map<std::uint64_t, distributed::LogEntry> m_stops GOSSIP_GUARDED_BY(m_mutex);  ///< By run.
-    distributed::NodeTable m_nodes GOSSIP_GUARDED_BY(m_mutex);
-    distributed::MemberProblems m_problems GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::uint64_t, remote::LogEntry> m_stops GOSSIP_GUARDED_BY(m_mutex);  ///< By run.
+    remote::NodeTable m_nodes GOSSIP_GUARDED_BY(m_mutex);
+    remote::MemberProblems m_problems GOSSIP_GUARDED_BY(m_mutex);
     /// By member name: the node processes that have sent messages to m_session.
     std::map<std::string, std::set<transport::ProcessId>> m_sessionProcesses GOSSIP_GUARDED_BY(m_mutex);
-    distributed::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
+    remote::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
     std::map<std::string, std::uint64_t> m_refusedRuns GOSSIP_GUARDED_BY(m_mutex);
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_announcesUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     CommandLogPtr m_commandLog GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_entriesSent GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::shared_ptr<distributed::DistributedSession> m_session GOSSIP_GUARDED_BY(m_mutex);
+    std::shared_ptr<remote::DistributedSession> m_session GOSSIP_GUARDED_BY(m_mutex);
     std::jthread m_thread;
 };
 
@@ -143,7 +142,7 @@ Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredic
 /// Computes the profile of this PC's dataset as the run would use it. If the run has already started, fails unless the
 /// dataset is compatible with it.
 /// \param host  Index in `nodes.hosts`, or Placement::kObserver.
-Result<distributed::DatasetProfile> profileDatasetForRun(const distributed::CommandLog& runLog, const std::string& name,
-                                                         int host, DatasetPtr dataset);
+Result<remote::DatasetProfile> profileDatasetForRun(const remote::CommandLog& runLog, const std::string& name, int host,
+                                                    DatasetPtr dataset);
 
 }  // namespace gossip

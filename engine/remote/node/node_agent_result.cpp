@@ -15,7 +15,7 @@
 
 namespace gossip {
 
-using namespace distributed;
+using namespace remote;
 
 namespace {
 

@@ -21,7 +21,7 @@
 
 namespace gossip {
 
-using namespace distributed;
+using namespace remote;
 
 namespace {
 
@@ -352,8 +352,8 @@ void NodeService::poll()
     const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
     if (const CommandLogPtr proposal = m_agent.proposals().pending(); proposal && !isEnding) {
         const Result<DatasetProfile> profile = m_guard.audited(*proposal, prepare(*proposal));
-        m_agent.proposals().answer(profile ? distributed::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
-                                           : distributed::ProposalReply{profile.error().message});
+        m_agent.proposals().answer(profile ? remote::ProposalReply{*profile, m_guard.privateSteps(*proposal)}
+                                           : remote::ProposalReply{profile.error().message});
     }
     notifyChanges();
 }

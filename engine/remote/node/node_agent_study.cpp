@@ -104,7 +104,7 @@ Result<void> NodeAgent::runStudy(const SiteStudyOptions& options)
         options.newStudy ? planSiteStudy(*options.newStudy, now) : study::readSiteStudy(options.folder);
     GOSSIP_TRY(sites);
     GOSSIP_TRY(options.newStudy ? Result<Study>(Study()) : readStudy(options.folder));  // This checks the runs.
-    return distributed::StudyLeader(*this, *m_impl, options, std::move(*sites)).run();
+    return remote::StudyLeader(*this, *m_impl, options, std::move(*sites)).run();
 }
 
 }  // namespace gossip

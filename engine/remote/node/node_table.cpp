@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 bool isRunState(PcState state)
 {
@@ -50,4 +50,4 @@ std::optional<std::uint64_t> NodeTable::runningSteps(std::uint64_t run) const
     return steps;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

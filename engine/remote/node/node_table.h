@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns true for the states of a PC that is in a run.
 bool isRunState(PcState state);
@@ -39,4 +39,4 @@ struct NodeTable {
     [[nodiscard]] std::optional<std::uint64_t> runningSteps(std::uint64_t run) const;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -7,7 +7,7 @@
 #include <sstream>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -48,4 +48,4 @@ void PastRuns::add(const std::vector<std::uint64_t>& runs)
     (void)platform::writeFileAtomically(m_path, text);
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// The ids of the runs that a node knows to be over, kept in a file. A signature does not expire, so without them any
 /// member could start an old run again by sending its manifest to a node that has restarted.
@@ -23,4 +23,4 @@ private:
     std::vector<std::uint64_t> m_runs;  ///< The oldest first.
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/proposal_exchange.h"
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 void ProposalExchange::propose(std::shared_ptr<CommandLog> proposal)
 {
@@ -68,4 +68,4 @@ void ProposalExchange::sendReply(transport::Wire& wire)
     }
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Both ends of proposing a run. A controller repeats its proposal with every heartbeat, and a node answers each
 /// repetition once it has worked out its reply.
@@ -43,4 +43,4 @@ private:
     ProcessId m_proposer GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< The process that is waiting for a reply, or 0.
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -172,4 +172,4 @@ void RequestAudit::recordMeshState(const transport::MemberList& list,
     m_log.closeWindows(nowS);
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

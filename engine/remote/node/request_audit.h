@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Decides which of the messages that a node receives are requests, and describes them for its AuditLog. Models, status
 /// reports and heartbeats that nodes exchange in a run are not requests.
@@ -49,4 +49,4 @@ const char* requestKindOf(const RunManifest& manifest);
 /// Returns the id of a run, its issuer, and the settings that matter most to a site.
 nlohmann::ordered_json auditDetailsOf(const CommandLog& runLog);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -10,7 +10,7 @@
 #include <memory>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -155,4 +155,4 @@ std::size_t ResultExchange::maxBodyBytes() const
     return m_request ? m_request->modelBytes : 0;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns a hash by which nodes confirm that they hold the same model file.
 std::string hashOfModel(const std::string& onnx);
@@ -75,4 +75,4 @@ private:
     std::optional<Request> m_request GOSSIP_GUARDED_BY(m_mutex);
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -18,7 +18,7 @@
 #include <malloc.h>
 #endif
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -245,4 +245,4 @@ Result<void> SiteGuard::recordDecision(const CommandLog& runLog, const Result<vo
     return {};
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

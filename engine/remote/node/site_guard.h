@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Applies a node's SitePolicy to proposals and to signed runs alike, counts the refusals and writes the decisions to
 /// the audit log. All errors that concern a run can be sent to other PCs.
@@ -61,4 +61,4 @@ private:
     double m_runBytes = 0.0;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -15,7 +15,7 @@
 #include <iterator>
 #include <span>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -300,4 +300,4 @@ std::vector<std::string> oneWorkerPerPc(const Scenario& scenario)
     return settings;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -11,7 +11,7 @@
 
 /// The rules of a SitePolicy. Their errors are sent to other PCs, so they name keys, limits, columns and the --set
 /// options that help, but never a cell value or a file. \p site is the name of the PC whose policy applies.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Checks that the member \p issuer may start runs.
 Result<void> checkIssuer(const std::string& site, const SitePolicy& policy, const std::string& issuer);
@@ -37,4 +37,4 @@ Result<void> checkSamples(const std::string& site, const SitePolicy& policy, con
 /// Returns the settings (KEY=VALUE) that give each PC of \p scenario one worker.
 std::vector<std::string> oneWorkerPerPc(const Scenario& scenario);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -14,7 +14,7 @@
 #include <set>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -251,4 +251,4 @@ Error SiteTester::policyRefusal() const
                  {m_name});
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

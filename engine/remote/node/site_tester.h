@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// A node's part in a study: it tests the models of its last run, keeps their answers on disk, and reports counts.
 ///
@@ -61,4 +61,4 @@ private:
     std::optional<LastRun> m_last;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

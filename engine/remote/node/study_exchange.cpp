@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 std::string proofOfTestSamples(const std::string& site, const Dataset& data)
 {
@@ -122,4 +122,4 @@ void StudyExchange::tick(transport::Wire& wire, const std::map<ProcessId, transp
     }
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// The body of the reply to StudyQuestion::describe.
 struct RunDescription {
@@ -101,4 +101,4 @@ private:
     std::size_t m_maxBodyBytes GOSSIP_GUARDED_BY(m_mutex) = 0;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -10,7 +10,7 @@
 #include <limits>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -373,4 +373,4 @@ Result<std::vector<std::string>> StudyLeader::askAll(StudyQuestion question,
     return bodies;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

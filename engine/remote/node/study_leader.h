@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Leads a study on several PCs. It starts one ordinary run after another. After each, it chooses the thresholds from
 /// the sites' validation counts and has the sites test the models. After each seed, it collects their paired counts.
@@ -55,4 +55,4 @@ private:
     std::size_t m_fewestRuns = 0;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

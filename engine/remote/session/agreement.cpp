@@ -20,7 +20,7 @@
 #include <iterator>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -318,11 +318,11 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
         hosts = assignWorkersToPcs(scenario, pcs);
     }
     const auto holdsServer = [](const auto& host) {
-        return std::count(host.second.begin(), host.second.end(), kServerNode) > 0;
+        return std::count(host.second.begin(), host.second.end(), kServer) > 0;
     };
     if (findProtocol(scenario.protocol.id)->hasServer && !hosts.empty() &&
         std::none_of(hosts.begin(), hosts.end(), holdsServer)) {
-        hosts.front().second.push_back(kServerNode);
+        hosts.front().second.push_back(kServer);
     }
     return checkScenario(scenario);
 }
@@ -451,7 +451,7 @@ Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool
     return proposal;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote
 
 namespace gossip {
 
@@ -470,7 +470,7 @@ std::vector<LocalizedText> startNotes(const Scenario& scenario, const ClusterSta
 {
     std::vector<LocalizedText> notes;
     Scenario real = scenario;
-    if (const std::vector<std::string> keys = distributed::dropSimulatedSettings(real); !keys.empty()) {
+    if (const std::vector<std::string> keys = remote::dropSimulatedSettings(real); !keys.empty()) {
         notes.push_back({GOSSIP_TEXT("On several PCs the real network and clock replace these settings: %1."),
                          {formatNameList(keys)}});
     }

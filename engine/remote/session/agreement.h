@@ -10,7 +10,7 @@
 #include <vector>
 
 /// Negotiation before a distributed run: assigns workers to PCs and agrees on one preprocessing for all of them.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns the scenario in the form that is sent to the nodes: on the distributed clock, without a simulated network,
 /// with `nodes.hosts` filled in, and with everything that names a file removed. If its protocol runs on one PC only,
@@ -43,4 +43,4 @@ using AskNodes =
 /// \param unitesClasses  See StartOptions.
 Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool unitesClasses = false);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

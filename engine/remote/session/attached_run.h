@@ -8,7 +8,7 @@
 #include <functional>
 #include <string>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// The local run as the parts of a DistributedSession see it, with the codec for its models.
 struct AttachedRun {
@@ -16,17 +16,17 @@ struct AttachedRun {
     LiveScheduler& scheduler = static_cast<LiveScheduler&>(engine.scheduler());
     ModelCodec codec{engine.setup().effective, engine.setup().net};
 
-    [[nodiscard]] Cluster& cluster() const { return scheduler.cluster(); }
-    [[nodiscard]] bool isEnding() const { return scheduler.endReason() != ClusterEnd::none; }
+    [[nodiscard]] WorkerGroup& group() const { return scheduler.group(); }
+    [[nodiscard]] bool isEnding() const { return scheduler.endReason() != EndReason::none; }
     void logEvent(EventKind kind, const std::string& subject) const
     {
         engine.updates().onEvent({scheduler.now(), kind, subject, {}});
     }
-    /// Calls \p act on the cluster, and sends the messages that result.
+    /// Calls \p act on the worker group, and sends the messages that result.
     void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act) const
     {
-        scheduler.runOnCluster([&](Outbox& outbox) { act({cluster(), codec, scheduler.now(), outbox}); });
+        scheduler.runOnGroup([&](Outbox& outbox) { act({group(), codec, scheduler.now(), outbox}); });
     }
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

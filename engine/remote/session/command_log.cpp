@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -43,13 +43,13 @@ std::optional<int> CommandLog::findHost(const std::string& name) const
     return found == hosts.end() ? std::nullopt : std::optional(int(found - hosts.begin()));
 }
 
-std::vector<int> CommandLog::hostByNode() const
+std::vector<int> CommandLog::hostByReplica() const
 {
     const Scenario& scenario = run.scenario;
     std::vector<int> hosts(std::size_t(scenario.workers.count) + 1, 0);
     for (std::size_t host = 0; host < scenario.nodes.hosts.size(); ++host) {
-        for (const int node : scenario.nodes.hosts[host].second) {
-            hosts[std::size_t(node == kServerNode ? scenario.workers.count : node)] = int(host);
+        for (const int replica : scenario.nodes.hosts[host].second) {
+            hosts[std::size_t(replica == kServer ? scenario.workers.count : replica)] = int(host);
         }
     }
     if (!findProtocol(scenario.protocol.id)->hasServer) {
@@ -64,7 +64,7 @@ NodeShare CommandLog::shareOf(int host) const
         {}, manifest.usesUserDataset, manifest.data.scaling, manifest.data.samples, manifest.data.pixelStatistics};
     if (host != Placement::kObserver) {
         share.workers = run.scenario.nodes.hosts[std::size_t(host)].second;
-        std::erase(share.workers, kServerNode);
+        std::erase(share.workers, kServer);
     }
     return share;
 }
@@ -181,4 +181,4 @@ std::uint64_t CommandLog::digest() const
     return m_digest;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -8,7 +8,7 @@
 
 #include <set>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// The manifest of a distributed run and the commands issued since it started. A process that joins late or was
 /// disconnected reconstructs the current state (active faults, pause) from these two.
@@ -30,8 +30,8 @@ public:
     /// Returns the workers and data settings of one host.
     /// \param host  Index in `nodes.hosts`, or Placement::kObserver.
     [[nodiscard]] NodeShare shareOf(int host) const;
-    /// Returns the host index of each node (the workers, then the server if there is one); see Placement.
-    [[nodiscard]] std::vector<int> hostByNode() const;
+    /// Returns the host index of each replica (the workers, then the server if there is one); see Placement.
+    [[nodiscard]] std::vector<int> hostByReplica() const;
 
     /// Sets the member who signs the entries of issue(). Without one, no other process accepts them.
     void setIssuer(const Issuer& issuer);
@@ -73,4 +73,4 @@ private:
     std::uint64_t m_digest GOSSIP_GUARDED_BY(m_mutex) = 0;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

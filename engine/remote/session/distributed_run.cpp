@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -144,7 +144,7 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
         site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);
     }
     if (!sites.empty()) {
-        const bool isAlone = m_engine->scheduler().cluster().isTrainingAlone();
+        const bool isAlone = m_engine->scheduler().group().isTrainingAlone();
         const ClusterResult result{
             setup.scenario.name, setup.classNames(), good, m_session->share().usesLocalDataset, isAlone,
             std::move(sites)};
@@ -170,4 +170,4 @@ Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<Distribut
     });
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -6,7 +6,7 @@
 
 #include <memory>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Starts this process's part of a run on several PCs: its own workers or, for an observer, none. Commands given to the
 /// result apply to all PCs, if this member may issue them. Fails as Run::start() does.
@@ -14,4 +14,4 @@ namespace gossip::distributed {
 Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<DistributedSession>& session,
                                                  const Scenario& scenario, DatasetPtr dataset, RunOptions options);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

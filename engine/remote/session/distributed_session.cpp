@@ -13,7 +13,7 @@
 #include <numeric>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 using transport::steadyS;
 
@@ -29,7 +29,7 @@ struct DistributedSession::Parts : AttachedRun {
           synchronizer(roster, *this),
           reports(roster, *this),
           recovery(roster, *this),
-          snapshots(sender, cluster(), codec, evaluationIntervalS(roster.log.run.scenario, {}, 0.0) / 2),
+          snapshots(sender, group(), codec, evaluationIntervalS(roster.log.run.scenario, {}, 0.0) / 2),
           finalRound(roster, *this, sender)
     {}
 
@@ -45,7 +45,7 @@ DistributedSession::DistributedSession(std::shared_ptr<transport::Wire> wire, st
     : m_wire(std::move(wire)),
       m_commandLog(std::move(commandLog)),
       m_role(role),
-      m_channel({*m_wire, m_commandLog->run.id}, m_commandLog->hostByNode(), spec().inboxModels),
+      m_channel({*m_wire, m_commandLog->run.id}, m_commandLog->hostByReplica(), spec().inboxModels),
       m_sender{*m_wire, m_commandLog->run.id},
       m_roster{*m_commandLog, role}
 {}
@@ -66,7 +66,7 @@ void DistributedSession::attach(RunEngine& engine)
     m_run = std::make_unique<Parts>(engine, m_roster, m_sender);
     const bool isLate = !m_roster.isInitialNode();
     m_run->withChannelContext([isLate](const ReliableChannel::CallContext& context) {
-        context.cluster.lifecycle().setAway(isLate, context.nowS, context.outbox);
+        context.group.lifecycle().setAway(isLate, context.nowS, context.outbox);
     });
     const WeightBalance first = computeBalance();
     m_initialWeight = first.held.weight + first.gone;
@@ -92,7 +92,7 @@ void DistributedSession::join()
     }
     if (!m_run->isEnding()) {
         m_run->withChannelContext([](const ReliableChannel::CallContext& context) {
-            context.cluster.lifecycle().setAway(false, context.nowS, context.outbox);
+            context.group.lifecycle().setAway(false, context.nowS, context.outbox);
         });
     }
     setPhase(SessionPhase::running);
@@ -159,7 +159,7 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
     } else if (report && m_run->reports.isValid(*host, *report)) {
         handleReport(*host, from.process, *report);
     } else if (const auto* reply = std::get_if<SnapshotReply>(&payload);
-               reply && (!reply->node || m_roster.holds(*host, *reply->node))) {
+               reply && (!reply->replica || m_roster.holds(*host, *reply->replica))) {
         refusal = m_run->snapshots.handleReply(from.process, *reply, body);
     } else if (const auto* channelMessage = std::get_if<ChannelMessage>(&payload)) {
         if (const auto* push = std::get_if<Push>(channelMessage)) {
@@ -280,7 +280,7 @@ void DistributedSession::setHostState(int hostIndex, PcState state)
     host.state = state;
     m_run->withChannelContext([&](const ReliableChannel::CallContext& context) {
         if (!host.isUp()) {
-            context.cluster.directory().markHostDown(hostIndex);
+            context.group.directory().markHostDown(hostIndex);
             m_channel.onHostDown(hostIndex, context);
         } else if (!isObserver()) {
             m_channel.onHostUp(hostIndex, host.process, context);
@@ -356,10 +356,10 @@ WeightBalance DistributedSession::computeBalance()
     WeightBalance balance;
     const AttachedRun& run = *m_run;
     run.scheduler.runFrozen([&] {
-        run.scheduler.cluster().visitWeights(
+        run.scheduler.group().visitWeights(
             [&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
         run.scheduler.visitMessages(
-            [&](const ModelMessage& each) { balance.held.add(each.weight.value(), each.values()); });
+            [&](const RoutedMessage& each) { balance.held.add(each.weight.value(), each.values()); });
         m_channel.addToBalance(balance);
         balance.gone = run.engine.ledger().lostWeight();
     });
@@ -416,7 +416,7 @@ double DistributedSession::finalTimeoutS() const
 std::optional<FlatArray> DistributedSession::averageFinalModels()
 {
     const Lock lock(m_mutex);
-    if (m_run->cluster().isTrainingAlone() || (isObserver() && spec().evaluation == Evaluator::local)) {
+    if (m_run->group().isTrainingAlone() || (isObserver() && spec().evaluation == Evaluator::local)) {
         m_run->finalRound.averaging.finishAlone();
         return std::nullopt;
     }
@@ -480,8 +480,7 @@ void DistributedSession::fillHeartbeat(Heartbeat& heartbeat) const
 {
     const Lock lock(m_mutex);
     heartbeat.timeS = m_run ? m_run->scheduler.now() : 0.0;
-    const std::vector<std::uint64_t> steps =
-        m_run ? m_run->cluster().directory().steps() : std::vector<std::uint64_t>();
+    const std::vector<std::uint64_t> steps = m_run ? m_run->group().directory().steps() : std::vector<std::uint64_t>();
     heartbeat.steps = std::accumulate(steps.begin(), steps.end(), std::uint64_t{0});
     heartbeat.metrics.exchangeBytes = m_channel.bytesSent();
     heartbeat.metrics.measuringBytes = m_sender.bytes;
@@ -529,7 +528,7 @@ bool DistributedSession::hasTakenPrivateSteps() const
     const Lock lock(m_mutex);
     bool hasTaken = m_run != nullptr;
     for (const int worker : share().workers) {
-        hasTaken = hasTaken && !m_run->cluster().isPrivate(worker);
+        hasTaken = hasTaken && !m_run->group().isPrivate(worker);
     }
     return hasTaken;
 }
@@ -546,4 +545,4 @@ SessionPhase DistributedSession::phase() const
     return m_phase;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

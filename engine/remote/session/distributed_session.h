@@ -9,7 +9,7 @@
 #include <memory>
 #include <set>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
 /// none, to its NodeAgent, which delivers messages. It goes through the phases of the run, decides who may send what,
@@ -28,10 +28,10 @@ public:
     [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.host); }
     /// Returns the scenario as all processes received it, without anything that is local to this PC.
     [[nodiscard]] const Scenario& sharedScenario() const { return m_commandLog->run.scenario; }
-    /// Returns which host holds each node, and the transport to the other hosts.
+    /// Returns which host holds each replica, and the transport to the other hosts.
     [[nodiscard]] Placement placement()
     {
-        return {m_commandLog->hostByNode(), m_role.host, &m_channel, m_role.privateSteps};
+        return {m_commandLog->hostByReplica(), m_role.host, &m_channel, m_role.privateSteps};
     }
     /// Returns true if this process holds no workers and only records the run.
     [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
@@ -134,4 +134,4 @@ private:
     std::vector<PcStatus> m_pcs GOSSIP_GUARDED_BY(m_mutex);
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

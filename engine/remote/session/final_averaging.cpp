@@ -8,7 +8,7 @@
 #include <bit>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -150,4 +150,4 @@ RejectReason FinalAveraging::handleMessage(int host, const CommonModel& common, 
     return nullptr;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Gives all PCs that reach each other at the end of a run the same model. The reachable host with the lowest index
 /// collects the others' contributions, averages them and sends the result back. Any host that has the result passes it
@@ -79,4 +79,4 @@ private:
     std::map<ProcessId, Transfer> m_transfers;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <bit>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -17,10 +17,10 @@ bool isOfSameModel(const FinalStatus& a, const FinalStatus& b)
 
 }  // namespace
 
-/// A partition that was injected as a fault also divides the final averaging. A host goes with its first node.
+/// A partition that was injected as a fault also divides the final averaging. A host goes with its first replica.
 int FinalRound::partitionSideOf(int host) const
 {
-    return m_run.cluster()
+    return m_run.group()
         .activeFaults()
         ->sides()[std::size_t(std::ranges::find(m_roster.hostOf, host) - m_roster.hostOf.begin())];
 }
@@ -40,23 +40,23 @@ std::vector<FinalAveraging::Peer> FinalRound::finalPeers() const
 
 void FinalRound::contribute(bool areOutdated)
 {
-    const auto counts = [&](int node) {
-        return m_run.cluster().isLocal(node) && m_run.cluster().isAlive(node) && !m_run.cluster().isPrivate(node) &&
+    const auto counts = [&](int replica) {
+        return m_run.group().isLocal(replica) && m_run.group().isAlive(replica) && !m_run.group().isPrivate(replica) &&
                !areOutdated &&
-               m_run.cluster().activeFaults()->sides()[std::size_t(node)] == partitionSideOf(m_roster.role.host);
+               m_run.group().activeFaults()->sides()[std::size_t(replica)] == partitionSideOf(m_roster.role.host);
     };
     Contribution own;
     FlatArray mean;
     FlatArray model;
-    for (int worker = 0; worker < m_run.cluster().workers(); ++worker) {
+    for (int worker = 0; worker < m_run.group().workers(); ++worker) {
         if (counts(worker)) {
-            m_run.cluster().copyParameters(worker, model);
+            m_run.group().copyParameters(worker, model);
             mean.resize(model.size());
             mixInto(mean, model, 1.0F / float(++own.workers));
         }
     }
-    if (const std::optional<int> server = m_run.cluster().server(); server && counts(*server)) {
-        m_run.cluster().copyParameters(*server, mean);
+    if (const std::optional<int> server = m_run.group().server(); server && counts(*server)) {
+        m_run.group().copyParameters(*server, mean);
         own.isServerModel = true;
     }
     averaging.setOwnContribution(own, mean);
@@ -83,7 +83,7 @@ RejectReason FinalRound::handleMessage(int host, const Payload& payload, const M
     const auto* contribution = std::get_if<Contribution>(&payload);
     const bool isPossible = contribution && !m_roster.isObserver() &&
                             contribution->workers <= m_roster.log.shareOf(host).workers.size() &&
-                            (!contribution->isServerModel || m_roster.holds(host, m_run.cluster().workers()));
+                            (!contribution->isServerModel || m_roster.holds(host, m_run.group().workers()));
     return isPossible ? averaging.handleMessage(host, *contribution, body) : kMalformed;
 }
 
@@ -118,7 +118,7 @@ std::vector<SiteResult> FinalRound::siteResults() const
         // Without a common model each PC has tested its own. That is of interest only if it was meant to train alone.
         const bool isComparable =
             host == m_roster.role.host ||
-            (isOfSameModel(status, reference) && (reference.contributors != 0 || m_run.cluster().isTrainingAlone()));
+            (isOfSameModel(status, reference) && (reference.contributors != 0 || m_run.group().isTrainingAlone()));
         const bool hasTested = isComparable && status.counts && status.counts->size() == classes;
         sites.push_back({m_roster.nameOf(host), (*reference.contributors >> host & 1U) != 0,
                          hasTested ? *status.counts : std::vector<ClassCounts>()});
@@ -126,4 +126,4 @@ std::vector<SiteResult> FinalRound::siteResults() const
     return sites;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

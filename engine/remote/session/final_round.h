@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// The end of a training run: decides who takes part in the FinalAveraging and with what, and gathers the sites' tests
 /// of its model.
@@ -44,4 +44,4 @@ private:
     double m_deadlineS = 0.0;  ///< 0 until begin().
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -51,4 +51,4 @@ SignedBy checkIssuer(std::uint64_t run, LogEntry entry, const std::vector<transp
     return findSigner({run, LogEntries{entry}}, entry.issuer, signature, members);
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -9,7 +9,7 @@
 #include <vector>
 
 /// Signatures of manifests and log entries. Nodes forward both, so the connection says nothing about who issued them.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// A member in the act of signing. Both functions fill in `issuer` and `signature`.
 struct Issuer {
@@ -29,4 +29,4 @@ enum class SignedBy : std::uint8_t {
 SignedBy checkIssuer(std::uint64_t run, RunManifest manifest, const std::vector<transport::Member>& members);
 SignedBy checkIssuer(std::uint64_t run, LogEntry entry, const std::vector<transport::Member>& members);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

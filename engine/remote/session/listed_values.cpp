@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <iterator>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -179,13 +179,13 @@ std::optional<Error> describeMisfit(const Error& why, const DatasetSpec& spec, c
     return std::nullopt;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote
 
 namespace gossip {
 
 DatasetSpec withValuesOf(DatasetSpec spec, const Dataset& data)
 {
-    using namespace distributed;
+    using namespace remote;
     if (!data.labelColumn.empty() || isTable(data)) {
         std::ranges::copy_if(data.classNames, std::back_inserter(spec.classes),
                              [&spec](const std::string& name) { return !isAmong(spec.classes, name); });

@@ -12,7 +12,7 @@
 
 /// Keeps the cells of a site's table on its PC. Class names, categories and column names, which are cells too if the
 /// first row is no header, come only from the scenario.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// A feature column of a loaded table.
 struct TableColumn {
@@ -38,4 +38,4 @@ Result<void> checkValuesAreListed(const DatasetSpec& spec, const std::string& pc
 /// says so with names from \p spec only, and can therefore be sent to other PCs.
 std::optional<Error> describeMisfit(const Error& why, const DatasetSpec& spec, const std::string& pc);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -7,16 +7,16 @@
 
 #include <algorithm>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
-/// Saves or loads the fields of a ModelMessage that its receiver needs.
-void serializeHeader(Archive& archive, ModelMessage& message, int nodes)
+/// Saves or loads the fields of a RoutedMessage that its receiver needs.
+void serializeHeader(Archive& archive, RoutedMessage& message, int replicas)
 {
-    archive.setNodeCount(nodes);
-    archive.node(message.from);
-    archive.node(message.to);
+    archive.setReplicaCount(replicas);
+    archive.replica(message.from);
+    archive.replica(message.to);
     archive(message.offset, message.count, message.weight);
     archive.enumeration(message.content, MessageContent::stateRequest);
     archive(message.kind, message.round, message.tag);
@@ -32,7 +32,7 @@ ModelCodec::ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> 
     : m_net(std::move(net)),
       m_flatSize(m_net ? m_net->flatSize() : std::size_t(scenario.dimension)),
       m_parameters(m_net ? m_net->parameterCount() : m_flatSize),
-      m_nodes(scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
+      m_replicas(scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
       m_seed(scenario.seed),
       m_compression(scenario.network.compression),
       m_usesMemoryLayout(findProtocol(scenario.protocol.id)->sendsFragments || m_compression == Compression::int8)
@@ -83,14 +83,14 @@ void ModelCodec::decodePlain(std::string_view bytes, Compression compression, st
         {unpacked.empty() ? reinterpret_cast<const float*>(bytes.data()) : unpacked.data(), m_parameters}, x);
 }
 
-std::string ModelCodec::encodeHeader(const ModelMessage& message)
+std::string ModelCodec::encodeHeader(const RoutedMessage& message)
 {
     Archive archive = Archive::forSaving();
-    serializeHeader(archive, const_cast<ModelMessage&>(message), 0);  // Saving only reads, and ignores the bounds.
+    serializeHeader(archive, const_cast<RoutedMessage&>(message), 0);  // Saving only reads, and ignores the bounds.
     return archive.finish();
 }
 
-MessageBody ModelCodec::encodeBody(const ModelMessage& message) const
+MessageBody ModelCodec::encodeBody(const RoutedMessage& message) const
 {
     if (!message.parameters) {
         return message.code;
@@ -99,12 +99,12 @@ MessageBody ModelCodec::encodeBody(const ModelMessage& message) const
                               : encodeModel(message.values(), m_compression);
 }
 
-std::optional<ModelMessage> ModelCodec::decodeMessage(std::string_view header, const MessageBody& body,
-                                                      ArrayPool& arrays) const
+std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, const MessageBody& body,
+                                                       ArrayPool& arrays) const
 {
-    ModelMessage message;
+    RoutedMessage message;
     Archive archive = Archive::forLoading(header);
-    serializeHeader(archive, message, m_nodes);
+    serializeHeader(archive, message, m_replicas);
     // The sender's array may be padded differently.
     message.count = m_usesMemoryLayout || message.count == 0 ? message.count : m_flatSize;
     const bool isWhole = message.count == m_flatSize;
@@ -114,7 +114,7 @@ std::optional<ModelMessage> ModelCodec::decodeMessage(std::string_view header, c
     const bool isEncoded = message.content == MessageContent::encoded;
     const bool hasItsBody = isEncoded ? values == 0 && body && body->size() <= maxBodyBytes()
                                       : (body ? body->size() : 0) == wireBytes(values, m_compression);
-    if (!archive.end() || !fits || message.weight.value() > m_nodes || !hasItsBody) {
+    if (!archive.end() || !fits || message.weight.value() > m_replicas || !hasItsBody) {
         return std::nullopt;
     }
     if (isEncoded) {  // The protocol validates the code. A copy does not keep the transport's large buffer in use.
@@ -143,7 +143,8 @@ FlatArray ModelCodec::sketch(std::span<const float> x) const
     FlatArray values(m_parameters);
     unpack(*encodeModel(x), Compression::none, values);
     FlatArray sums(kSketchSize, 0.0F);
-    RandomStream random(m_seed, RandomPurpose::noise, std::uint32_t(m_nodes));  // This stream index belongs to no node.
+    RandomStream random(m_seed, RandomPurpose::noise,
+                        std::uint32_t(m_replicas));  // This stream index belongs to no replica.
     for (std::size_t first = 0; first < values.size(); first += kSketchSize) {
         const std::size_t rotation = random.below(kSketchSize);
         std::uint32_t signs = 0;
@@ -155,4 +156,4 @@ FlatArray ModelCodec::sketch(std::span<const float> x) const
     return sums;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -5,7 +5,7 @@
 #include "engine/remote/session/wire_messages.h"
 #include "engine/remote/transport/buffer_pool.h"
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Encodes and decodes model parameters for transmission between PCs. Whole models are sent as plain tensors, whose
 /// layout is the same on every processor. Slices of the parameter array and int8 blocks are sent in their in-memory
@@ -24,11 +24,11 @@ public:
     /// Returns the size in bytes of the largest valid message body.
     [[nodiscard]] std::size_t maxBodyBytes() const;
 
-    [[nodiscard]] static std::string encodeHeader(const ModelMessage& message);
-    [[nodiscard]] MessageBody encodeBody(const ModelMessage& message) const;
+    [[nodiscard]] static std::string encodeHeader(const RoutedMessage& message);
+    [[nodiscard]] MessageBody encodeBody(const RoutedMessage& message) const;
     /// Decodes the output of encodeHeader() and encodeBody(). Returns nullopt if they do not form a valid message.
-    [[nodiscard]] std::optional<ModelMessage> decodeMessage(std::string_view header, const MessageBody& body,
-                                                            ArrayPool& arrays) const;
+    [[nodiscard]] std::optional<RoutedMessage> decodeMessage(std::string_view header, const MessageBody& body,
+                                                             ArrayPool& arrays) const;
 
     [[nodiscard]] MessageBody encodeValues(std::span<const float> values,
                                            Compression compression = Compression::none) const;
@@ -48,11 +48,11 @@ private:
     std::shared_ptr<const nn::Net> m_net;
     std::size_t m_flatSize;
     std::size_t m_parameters;
-    int m_nodes;
+    int m_replicas;
     std::uint64_t m_seed;
     Compression m_compression;
     bool m_usesMemoryLayout;
     transport::BufferPool m_buffers;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

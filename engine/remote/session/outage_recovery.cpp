@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 void OutageRecovery::handleReport(int hostIndex, ProcessId from, const StatusReport& report, double arrivedS)
 {
@@ -21,7 +21,7 @@ void OutageRecovery::handleReport(int hostIndex, ProcessId from, const StatusRep
         m_endsBehind = !adopts;
     }
     if (adopts) {
-        m_run.withChannelContext([&](const auto& turn) { turn.cluster.lifecycle().discardModels(ourSide, turn.nowS); });
+        m_run.withChannelContext([&](const auto& turn) { turn.group.lifecycle().discardModels(ourSide, turn.nowS); });
         m_outdatedHosts = ourSide;
     }
 }
@@ -42,13 +42,12 @@ void OutageRecovery::requestModelsIfDue()
     }
     if (const std::uint64_t changed = std::exchange(m_listeningHosts, listening) ^ listening; changed != 0) {
         m_run.withChannelContext([changed](const auto& turn) {
-            turn.cluster.lifecycle().repeatStateRequests(changed, turn.nowS, turn.outbox);
+            turn.group.lifecycle().repeatStateRequests(changed, turn.nowS, turn.outbox);
         });
     }
     if (m_outdatedHosts != 0 && ((listening & ~m_outdatedHosts) != 0 || (up & ~m_outdatedHosts) == 0)) {
         m_outdatedHosts = 0;
-        m_run.withChannelContext(
-            [](const auto& turn) { turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox); });
+        m_run.withChannelContext([](const auto& turn) { turn.group.lifecycle().adoptModels(turn.nowS, turn.outbox); });
     }
 }
 
@@ -62,21 +61,22 @@ bool OutageRecovery::hasFallenBehind(const RemoteProcess& host, std::uint64_t ou
     const Scenario& scenario = m_roster.log.run.scenario;
     // Workers that wait for each other indefinitely cannot get ahead.
     if (!m_run.engine.setup().net || m_roster.isObserver() || m_fellBehindS > host.lastReportS ||
-        effectiveTimeout(scenario.protocol) == 0.0 || m_run.cluster().isTrainingAlone() ||
-        std::ranges::none_of(report.nodes,
-                             [](const NodeReport& node) { return node.state == ReplicaState::running; })) {
+        effectiveTimeout(scenario.protocol) == 0.0 || m_run.group().isTrainingAlone() ||
+        std::ranges::none_of(report.replicas,
+                             [](const ReplicaReport& replica) { return replica.state == ReplicaState::running; })) {
         return false;
     }
-    const std::vector<std::uint64_t> known = m_run.cluster().directory().steps();
+    const std::vector<std::uint64_t> known = m_run.group().directory().steps();
     double ours = 0.0;
     double theirs = 0.0;
-    for (std::size_t node = 0; node < known.size(); ++node) {
-        const bool isOurSide = (ourSide >> m_roster.hostOf[node] & 1U) != 0;
-        const auto before =
-            double(host.stepsAtReport.empty() ? std::min(known[node], report.steps[node]) : host.stepsAtReport[node]);
-        (isOurSide ? ours : theirs) += std::max(0.0, double(isOurSide ? known[node] : report.steps[node]) - before);
+    for (std::size_t replica = 0; replica < known.size(); ++replica) {
+        const bool isOurSide = (ourSide >> m_roster.hostOf[replica] & 1U) != 0;
+        const auto before = double(host.stepsAtReport.empty() ? std::min(known[replica], report.steps[replica])
+                                                              : host.stepsAtReport[replica]);
+        (isOurSide ? ours : theirs) +=
+            std::max(0.0, double(isOurSide ? known[replica] : report.steps[replica]) - before);
     }
     return theirs > kClearlyMore * ours + scenario.workers.count;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

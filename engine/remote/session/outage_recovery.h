@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Replaces the local models with those of other PCs if an outage has left them far behind.
 /// Threading: one thread at a time.
@@ -35,4 +35,4 @@ private:
     std::uint64_t m_listeningHosts = 0;  ///< Bit mask of the hosts that hear this one.
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

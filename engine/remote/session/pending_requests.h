@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// One round of requests to other processes, with their replies. Any message may be lost, so each request is repeated
 /// until it is answered or withdrawn, and answering it twice must do no harm.
@@ -66,4 +66,4 @@ private:
     std::map<ProcessId, Reply> m_replies;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

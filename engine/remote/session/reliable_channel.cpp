@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 using transport::Lane;
 
@@ -15,7 +15,7 @@ ReliableChannel::ReliableChannel(MessageSender sender, std::vector<int> hostOf, 
       m_waiting(m_hostOf.size())
 {}
 
-void ReliableChannel::send(ModelMessage&& message)
+void ReliableChannel::send(RoutedMessage&& message)
 {
     const Lock lock(m_mutex);
     if (!m_isClosed) {
@@ -40,7 +40,7 @@ void ReliableChannel::onHostUp(int hostIndex, ProcessId process, const CallConte
     if (host.process != process && host.process != 0) {
         onHostDown(hostIndex, context);
         for (auto& [push, message] : std::exchange(m_links[host.process].unacknowledged, {})) {
-            context.cluster.router().onReceiverLost(std::move(message), context.nowS);
+            context.group.router().onReceiverLost(std::move(message), context.nowS);
         }
     }
     host.process = process;
@@ -66,9 +66,9 @@ void ReliableChannel::processOutgoing(const CallContext& context)
         const Lock lock(m_mutex);
         posted.swap(m_posted);
     }
-    for (ModelMessage& message : posted) {
+    for (RoutedMessage& message : posted) {
         Host& host = m_hosts[std::size_t(m_hostOf[std::size_t(message.to)])];
-        MessageRouter& router = context.cluster.router();
+        MessageRouter& router = context.group.router();
         if (router.isOutdated(message) ||
             (router.isWeightPerishable(message, context.nowS) && message.mergePolicy == MergePolicy::byWeight &&
              hasTooMuchUnsettled(host, message.from))) {
@@ -84,7 +84,7 @@ void ReliableChannel::processOutgoing(const CallContext& context)
 /// One queued push is already too much, because all later ones would be merged into it.
 bool ReliableChannel::hasTooMuchUnsettled(const Host& host, int sender)
 {
-    const auto isSendersWeight = [sender](const ModelMessage& each) {
+    const auto isSendersWeight = [sender](const RoutedMessage& each) {
         return each.from == sender && !each.weight.isZero();
     };
     return host.isUp && (std::ranges::any_of(host.queue, isSendersWeight) ||
@@ -93,9 +93,9 @@ bool ReliableChannel::hasTooMuchUnsettled(const Host& host, int sender)
                          }) >= kMaxUnsettledPushes);
 }
 
-void ReliableChannel::enqueue(Host& host, ModelMessage&& message, const CallContext& context)
+void ReliableChannel::enqueue(Host& host, RoutedMessage&& message, const CallContext& context)
 {
-    const auto earlier = std::find_if(host.queue.begin(), host.queue.end(), [&message](const ModelMessage& other) {
+    const auto earlier = std::find_if(host.queue.begin(), host.queue.end(), [&message](const RoutedMessage& other) {
         return message.mergePolicy != MergePolicy::never && other.mergePolicy == message.mergePolicy &&
                other.from == message.from && Replica::unsentKey(other) == Replica::unsentKey(message);
     });
@@ -106,26 +106,26 @@ void ReliableChannel::enqueue(Host& host, ModelMessage&& message, const CallCont
     earlier->merge(message);
     --m_waiting[std::size_t(message.from)];
     // It counts as a lost message, although its content was merged.
-    context.cluster.router().trace(message, MessageStatus::lost, context.nowS);
-    context.cluster.network().countLost(message.from, message.to);
+    context.group.router().trace(message, MessageStatus::lost, context.nowS);
+    context.group.network().countLost(message.from, message.to);
 }
 
 void ReliableChannel::flush(Host& host, const CallContext& context)
 {
     while (!host.queue.empty() && (!host.isUp || canSendNext(host, m_links[host.process]))) {
-        ModelMessage message = std::move(host.queue.front());
+        RoutedMessage message = std::move(host.queue.front());
         host.queue.pop_front();
         --m_waiting[std::size_t(message.from)];
         if (!host.isUp) {
-            context.cluster.router().onUndeliverable(std::move(message), context.nowS);
+            context.group.router().onUndeliverable(std::move(message), context.nowS);
             continue;
         }
         PeerState& link = m_links[host.process];
-        context.cluster.network().add(
+        context.group.network().add(
             {.from = message.from, .to = message.to, .bytes = message.payloadBytes + kHeaderBytes});
-        context.cluster.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
+        context.group.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
         link.netSent.add(message.weight.value(), message.values());
-        const ModelMessage& kept = link.unacknowledged[++link.sent] = std::move(message);
+        const RoutedMessage& kept = link.unacknowledged[++link.sent] = std::move(message);
         m_sender.send(host.process,
                       Push{link.sent, link.unacknowledged.begin()->first, ModelCodec::encodeHeader(kept), cutNumber},
                       Lane::bulk, context.codec.encodeBody(kept));
@@ -175,10 +175,10 @@ void ReliableChannel::handleAck(PeerState& link, const Ack& ack, const CallConte
     while (!link.unacknowledged.empty() && link.unacknowledged.begin()->first <= ack.seen) {
         auto push = link.unacknowledged.extract(link.unacknowledged.begin());
         if (std::find(ack.accepted.begin(), ack.accepted.end(), push.key()) != ack.accepted.end()) {
-            context.cluster.router().onDelivered(push.mapped(), context.nowS);
+            context.group.router().onDelivered(push.mapped(), context.nowS);
         } else {
             link.netSent.add(-push.mapped().weight.value(), push.mapped().values());
-            context.cluster.router().onUndeliverable(std::move(push.mapped()), context.nowS);
+            context.group.router().onUndeliverable(std::move(push.mapped()), context.nowS);
         }
     }
 }
@@ -225,16 +225,16 @@ RejectReason ReliableChannel::receivePush(int host, ProcessId from, const Push& 
     }
     link.ack.seen = push.number;
     std::erase_if(taken, [&push](std::uint64_t hostIndex) { return hostIndex < push.oldestUnacknowledged; });
-    std::optional<ModelMessage> message = context.codec.decodeMessage(push.message, body, context.cluster.arrays());
+    std::optional<RoutedMessage> message = context.codec.decodeMessage(push.message, body, context.group.arrays());
     if (!message || m_hostOf[std::size_t(message->from)] != host || taken.size() >= kWindowPushes ||
-        !context.cluster.isValidMessage(*message)) {
+        !context.group.isValidMessage(*message)) {
         return kMalformed;
     }
     message->sentS = std::clamp(message->sentS, 0.0, context.nowS);
-    context.cluster.directory().updateSteps(message->from, message->senderStep, context.nowS);
+    context.group.directory().updateSteps(message->from, message->senderStep, context.nowS);
     WeightMass given = link.netSent;
     given.add(-message->weight.value(), message->values());
-    if (context.cluster.receive(*message, context.nowS, context.outbox)) {
+    if (context.group.receive(*message, context.nowS, context.outbox)) {
         link.netSent = given;
         taken.push_back(push.number);
     }
@@ -261,7 +261,7 @@ bool ReliableChannel::isIdle() const
 
 void ReliableChannel::addToBalance(WeightBalance& balance) const
 {
-    const auto add = [&balance](const ModelMessage& message) {
+    const auto add = [&balance](const RoutedMessage& message) {
         balance.held.add(message.weight.value(), message.values());
     };
     const Lock lock(m_mutex);
@@ -304,4 +304,4 @@ std::optional<double> computeValueMean(const std::map<ProcessId, WeightBalance>&
     return weight > kMinWeight ? std::optional(sum / weight) : std::nullopt;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "engine/remote/session/model_codec.h"
-#include "engine/run/workers/cluster.h"
+#include "engine/run/workers/worker_group.h"
 
 #include <atomic>
 #include <deque>
 #include <map>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Implements Transport on top of a Wire. Even if the wire loses, duplicates or reorders data, each model message is
 /// either accepted exactly once or returned to its sender. The sender keeps the message until it knows which happened.
@@ -25,16 +25,16 @@ public:
     static constexpr std::size_t kWindowPushes = 64;
     static constexpr std::ptrdiff_t kMaxUnsettledPushes = 4;
 
-    /// \param hostOf  Host index of each node; see Placement.
+    /// \param hostOf  Host index of each replica; see Placement.
     /// \param inboxModels  Maximum number of large pushes that are granted at the same time.
     ReliableChannel(MessageSender sender, std::vector<int> hostOf, int inboxModels);
 
-    void send(ModelMessage&& message) override;
-    [[nodiscard]] int queuedCount(int node) const override { return m_waiting[std::size_t(node)]; }
+    void send(RoutedMessage&& message) override;
+    [[nodiscard]] int queuedCount(int replica) const override { return m_waiting[std::size_t(replica)]; }
 
     /// The objects that a call operates on. Valid only during that call.
     struct CallContext {
-        Cluster& cluster;
+        WorkerGroup& group;
         const ModelCodec& codec;
         double nowS;
         Outbox& outbox;
@@ -52,7 +52,7 @@ public:
     void processOutgoing(const CallContext& context);
     /// Repeats the fences, offers and grants that may have been lost. Called on every heartbeat.
     void resendControlMessages();
-    /// Releases all parameter arrays of the cluster and makes send() ignore further messages.
+    /// Releases all parameter arrays of the worker group and makes send() ignore further messages.
     void close();
 
     /// Returns true if no message to a reachable host is queued or unacknowledged.
@@ -67,7 +67,7 @@ private:
     /// State of the exchange with one process, in both directions.
     struct PeerState {
         std::uint64_t sent = 0;
-        std::map<std::uint64_t, ModelMessage> unacknowledged;
+        std::map<std::uint64_t, RoutedMessage> unacknowledged;
         std::uint64_t offered = 0;
         std::uint64_t granted = 0;
         Ack ack;
@@ -76,11 +76,11 @@ private:
     struct Host {
         ProcessId process = 0;
         bool isUp = false;
-        std::deque<ModelMessage> queue;
+        std::deque<RoutedMessage> queue;
     };
 
     [[nodiscard]] bool hasTooMuchUnsettled(const Host& host, int sender);
-    void enqueue(Host& host, ModelMessage&& message, const CallContext& context);
+    void enqueue(Host& host, RoutedMessage&& message, const CallContext& context);
     void flush(Host& host, const CallContext& context);
     bool canSendNext(const Host& host, PeerState& link);
     RejectReason receivePush(int host, ProcessId from, const Push& push, const MessageBody& body,
@@ -114,4 +114,4 @@ WeightAccount computeWeightAccount(const std::map<ProcessId, WeightBalance>& bal
 /// almost no weight is left.
 std::optional<double> computeValueMean(const std::map<ProcessId, WeightBalance>& balances);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
-bool Roster::holds(int host, int node) const
+bool Roster::holds(int host, int replica) const
 {
-    return std::size_t(node) < hostOf.size() && hostOf[std::size_t(node)] == host;
+    return std::size_t(replica) < hostOf.size() && hostOf[std::size_t(replica)] == host;
 }
 
 bool Roster::isInitialNode() const
@@ -105,4 +105,4 @@ void Roster::completePcStatus(std::vector<PcStatus>& pcs) const
     }
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

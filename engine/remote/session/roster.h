@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// The identity and permissions of this process in the run.
 struct SessionRole {
@@ -28,7 +28,7 @@ struct RemoteProcess {
     PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
     double lastReportS = 0.0;
     StatusReport report;
-    std::vector<std::uint64_t> stepsAtReport;  ///< By node: the steps that this process knew of after that report.
+    std::vector<std::uint64_t> stepsAtReport;  ///< By replica: the steps that this process knew of after that report.
     std::optional<ObserverDetails> lastDetails;
     ProcessId lastDetailsProcess = 0;
     /// Clock error and offset in seconds, from the newest reports.
@@ -37,12 +37,12 @@ struct RemoteProcess {
     [[nodiscard]] bool isUp() const { return state == PcState::running; }
 };
 
-/// The processes of one run: which nodes each holds, what it has reported last, and what follows from all reports.
+/// The processes of one run: which replicas each holds, what it has reported last, and what follows from all reports.
 /// Threading: one thread at a time.
 struct Roster {
     const CommandLog& log;
     const SessionRole role;
-    const std::vector<int> hostOf = log.hostByNode();
+    const std::vector<int> hostOf = log.hostByReplica();
     std::vector<RemoteProcess> hosts =
         std::vector<RemoteProcess>(spec().hosts.size());  ///< This host's own is never up.
     std::map<ProcessId, RemoteProcess> observers = {};
@@ -50,7 +50,7 @@ struct Roster {
     [[nodiscard]] const NodesSpec& spec() const { return log.run.scenario.nodes; }
     [[nodiscard]] bool isObserver() const { return role.host == Placement::kObserver; }
     [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
-    [[nodiscard]] bool holds(int host, int node) const;
+    [[nodiscard]] bool holds(int host, int replica) const;
     [[nodiscard]] bool isInitialNode() const;
 
     /// Returns the bit mask of the other hosts that this process does not hear from.
@@ -67,4 +67,4 @@ struct Roster {
     void completePcStatus(std::vector<PcStatus>& pcs) const;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

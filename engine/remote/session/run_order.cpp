@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 bool followsRun(const RunManifest& manifest, std::uint64_t earlier)
 {
@@ -31,4 +31,4 @@ bool replacesRun(RunReference offered, RunReference current, bool isCurrentActiv
     return isFromFuture(offered) == isFromFuture(current) ? isHigher : isFromFuture(current);
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

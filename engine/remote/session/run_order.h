@@ -6,7 +6,7 @@
 #include <cstdint>
 
 /// Which of two runs is the newer. A serial number alone cannot say, because it comes from one PC's clock.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Returns true if the issuer of \p manifest knew of the run \p earlier.
 bool followsRun(const RunManifest& manifest, std::uint64_t earlier);
@@ -22,4 +22,4 @@ struct RunReference {
 /// \param nowS  This PC's calendar time in seconds since 1970.
 bool replacesRun(RunReference offered, RunReference current, bool isCurrentActive, double nowS);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

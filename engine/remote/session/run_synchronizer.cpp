@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 void RunSynchronizer::applyNewEntries()
 {
@@ -20,7 +20,7 @@ void RunSynchronizer::applyNewEntries()
 
 bool RunSynchronizer::isLeaving() const
 {
-    return m_run.scheduler.endReason() == ClusterEnd::requested && !m_isStopped;
+    return m_run.scheduler.endReason() == EndReason::requested && !m_isStopped;
 }
 
 bool RunSynchronizer::catchUpWith(const StatusReport& report)
@@ -47,4 +47,4 @@ void RunSynchronizer::synchronizeClock(RemoteProcess& host, SessionPhase ownPhas
     }
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <set>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Keeps the local run in step with the other processes: applies the entries of the CommandLog, each at its own time,
 /// and lets no clock stay behind another.
@@ -37,4 +37,4 @@ private:
     std::set<std::uint64_t> m_appliedIds{m_run.engine.savedCommandIds().begin(), m_run.engine.savedCommandIds().end()};
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

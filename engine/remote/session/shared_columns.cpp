@@ -6,7 +6,7 @@
 #include <iterator>
 #include <numeric>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -89,4 +89,4 @@ double pooledFill(std::span<const ColumnSummary> all)
     return precise.count > 0 ? precise.mean : combineSummaries(all).mean;
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -7,7 +7,7 @@
 #include <vector>
 
 /// The statistics of a table's columns that a PC may tell the others, and their pooling.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Summarizes the numbers of a column. Exact statistics would give cells away: the mean of a constant column is a cell,
 /// and so is the difference between two runs whose training rows differ by one. Therefore the mean and the deviation
@@ -21,4 +21,4 @@ ColumnSummary poolColumn(std::span<const ColumnSummary> all);
 /// Returns the number that replaces missing cells on all PCs: the pooled mean, preferably of the precise summaries.
 double pooledFill(std::span<const ColumnSummary> all);
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

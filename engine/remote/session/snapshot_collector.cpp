@@ -3,15 +3,15 @@
 
 #include "engine/exchange/network/compression.h"
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 const std::map<int, FlatArray>& SnapshotCollector::sketches()
 {
     if (!m_sketchedS || transport::steadyS() - *m_sketchedS > m_sketchMaxAgeS) {
         FlatArray x;
-        for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-            if (m_cluster.isLocal(worker) && !m_cluster.isPrivate(worker)) {
-                m_cluster.copyParameters(worker, x);
+        for (int worker = 0; worker < m_group.workers(); ++worker) {
+            if (m_group.isLocal(worker) && !m_group.isPrivate(worker)) {
+                m_group.copyParameters(worker, x);
                 m_sketches[worker] = m_codec.sketch(x);
             }
         }
@@ -24,10 +24,10 @@ std::map<int, MessageBody> SnapshotCollector::models() const
 {
     std::map<int, MessageBody> all;
     FlatArray x;
-    for (int node = 0; node <= m_cluster.server().value_or(m_cluster.workers() - 1); ++node) {
-        if (m_cluster.isLocal(node) && !m_cluster.isPrivate(node)) {
-            m_cluster.copyParameters(node, x);
-            all[node] = m_codec.encodeModel(x);
+    for (int replica = 0; replica <= m_group.server().value_or(m_group.workers() - 1); ++replica) {
+        if (m_group.isLocal(replica) && !m_group.isPrivate(replica)) {
+            m_group.copyParameters(replica, x);
+            all[replica] = m_codec.encodeModel(x);
         }
     }
     return all;
@@ -44,9 +44,9 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
         std::erase_if(m_answered, [](const auto& each) { return each.second.lastBody.expired(); });
     }
     AnsweredRequest& answered = m_answered[to];
-    const auto send = [&](int node, MessageBody body) {
+    const auto send = [&](int replica, MessageBody body) {
         answered.lastBody = body;
-        m_sender.send(to, SnapshotReply{request.id, node}, transport::Lane::bulk, std::move(body));
+        m_sender.send(to, SnapshotReply{request.id, replica}, transport::Lane::bulk, std::move(body));
     };
     if (answered.requestId != request.id && !answered.lastBody.expired()) {
         return;  // The previous answer is still queued. The requester will ask again.
@@ -54,8 +54,9 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
     const bool isNew = std::exchange(answered.requestId, request.id) != request.id;
     const bool isOfCut = request.cut > m_cut.previousNumber && request.cut <= m_cut.number;
     if (isNew && request.wantsModels) {
-        for (const auto& [node, body] : isOfCut && !m_cut.models.empty() ? std::exchange(m_cut.models, {}) : models()) {
-            send(node, body);
+        for (const auto& [replica, body] :
+             isOfCut && !m_cut.models.empty() ? std::exchange(m_cut.models, {}) : models()) {
+            send(replica, body);
         }
     } else if (isNew && mayHaveSketches) {
         for (const auto& [worker, sketch] : sketches()) {
@@ -89,7 +90,7 @@ RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply&
     if (!m_request || reply.requestId != m_request->id) {
         return nullptr;  // The reply belongs to an earlier request.
     }
-    if (!reply.node) {
+    if (!reply.replica) {
         m_balances.accept(from, reply.balance);
         return nullptr;
     }
@@ -102,7 +103,7 @@ RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply&
     if (!values) {
         return kMalformed;
     }
-    m_collected[*reply.node] = std::move(*values);
+    m_collected[*reply.replica] = std::move(*values);
     return nullptr;
 }
 
@@ -127,11 +128,11 @@ std::map<ProcessId, WeightBalance> SnapshotCollector::balances() const
 std::map<int, FlatArray> SnapshotCollector::finish()
 {
     if (std::exchange(m_request, std::nullopt)->wantsModels) {
-        for (auto& [node, x] : std::exchange(m_collected, {})) {
-            m_cluster.directory().setRemoteModel(node, std::move(x));
+        for (auto& [replica, x] : std::exchange(m_collected, {})) {
+            m_group.directory().setRemoteModel(replica, std::move(x));
         }
     }
     return std::exchange(m_collected, {});
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

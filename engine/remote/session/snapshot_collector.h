@@ -3,12 +3,12 @@
 
 #include "engine/remote/session/model_codec.h"
 #include "engine/remote/session/pending_requests.h"
-#include "engine/run/workers/cluster.h"
+#include "engine/run/workers/worker_group.h"
 
 #include <map>
 #include <set>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 /// Exchanges model snapshots for evaluation. It answers requests for the models of this process and collects the models
 /// of other processes, either whole or as sketches.
@@ -16,9 +16,9 @@ namespace gossip::distributed {
 class SnapshotCollector {
 public:
     /// \param sketchMaxAgeS  Time in seconds for which computed sketches are reused for all requests.
-    SnapshotCollector(MessageSender& sender, Cluster& cluster, const ModelCodec& codec, double sketchMaxAgeS)
+    SnapshotCollector(MessageSender& sender, WorkerGroup& group, const ModelCodec& codec, double sketchMaxAgeS)
         : m_sender(sender),
-          m_cluster(cluster),
+          m_group(group),
           m_codec(codec),
           m_sketchMaxAgeS(sketchMaxAgeS)
     {}
@@ -38,7 +38,7 @@ public:
     void beginCollecting(const std::set<ProcessId>& from, bool wantsModels, std::uint64_t cut, double repeatS);
     void sendRequests();
     /// Stores one reply. Returns the reason for rejecting it, or null.
-    /// \param reply  The caller must have checked that the sender holds the node named in the reply.
+    /// \param reply  The caller must have checked that the sender holds the replica named in the reply.
     RejectReason handleReply(ProcessId from, const SnapshotReply& reply, const MessageBody& body);
     /// Stops waiting for a process that is gone and drops its state.
     void removeProcess(ProcessId process);
@@ -47,7 +47,7 @@ public:
     /// Returns the balance of every connected process that was asked, all taken at the same consistent cut. Returns an
     /// empty map if any of them is missing.
     [[nodiscard]] std::map<ProcessId, WeightBalance> balances() const;
-    /// Ends the collection. Whole models are passed to the cluster's directory of remote nodes.
+    /// Ends the collection. Whole models are passed to the worker group's directory of remote replicas.
     /// \return The sketches by worker, including those of this process; empty if whole models were collected.
     std::map<int, FlatArray> finish();
 
@@ -56,7 +56,7 @@ private:
     [[nodiscard]] std::map<int, MessageBody> models() const;
 
     MessageSender& m_sender;
-    Cluster& m_cluster;
+    WorkerGroup& m_group;
     const ModelCodec& m_codec;
     const double m_sketchMaxAgeS;
     std::map<int, FlatArray> m_sketches;
@@ -78,4 +78,4 @@ private:
     PendingRequests<std::optional<WeightBalance>> m_balances{0.0, 0.0};  ///< The final replies to m_request.
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

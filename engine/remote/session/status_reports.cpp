@@ -7,7 +7,7 @@
 #include <bit>
 #include <utility>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 namespace {
 
@@ -59,22 +59,22 @@ ObserverDetails StatusReports::takeDetails()
 {
     ObserverDetails details = std::exchange(m_pendingDetails, {});
     m_pendingDetails.accuracies = details.accuracies;
-    details.exchanges = m_run.cluster().network().exchanges();
+    details.exchanges = m_run.group().network().exchanges();
     for (ExchangeRow& row : details.exchanges) {
-        for (int* node : {&row.from, &row.to}) {
-            *node = *node == kServerNode ? m_run.cluster().workers() : *node;
+        for (int* replica : {&row.from, &row.to}) {
+            *replica = *replica == kServer ? m_run.group().workers() : *replica;
         }
     }
-    details.bytesByNode = m_run.cluster().network().bytesByNode();
-    details.rejected = m_run.cluster().rejectedCount();
+    details.bytesByReplica = m_run.group().network().bytesByReplica();
+    details.rejected = m_run.group().rejectedCount();
     return details;
 }
 
 StatusReport StatusReports::makeReport() const
 {
     StatusReport report;
-    report.nodes = m_run.cluster().directory().localReports(m_run.scheduler.now());
-    report.steps = m_run.cluster().directory().steps();
+    report.replicas = m_run.group().directory().localReports(m_run.scheduler.now());
+    report.steps = m_run.group().directory().steps();
     report.timeS = m_run.scheduler.now();
     report.stampS = transport::steadyS();
     report.logDigest = m_roster.log.digest();
@@ -86,8 +86,8 @@ void StatusReports::sendReports(MessageSender& sender, const std::map<ProcessId,
                                 const std::function<void(StatusReport&)>& complete)
 {
     std::vector<bool> living(m_roster.hostOf.size());
-    for (std::size_t node = 0; node < living.size(); ++node) {
-        living[node] = m_run.cluster().isLocal(int(node)) && m_run.cluster().isAlive(int(node));
+    for (std::size_t replica = 0; replica < living.size(); ++replica) {
+        living[replica] = m_run.group().isLocal(int(replica)) && m_run.group().isAlive(int(replica));
     }
     const bool isForAll = std::exchange(m_reportedLiving, living) != living;
     if (!isForAll && (m_roster.observers.empty() || transport::steadyS() - m_lastDetailsS < kDetailsEveryS)) {
@@ -121,7 +121,8 @@ bool StatusReports::isValid(int host, const StatusReport& report) const
     using std::ranges::all_of;
     return isValidMessageTime(report.timeS) && report.steps.size() == m_roster.hostOf.size() &&
            all_of(report.steps, [](std::uint64_t steps) { return steps <= kMaxReportedSteps; }) &&
-           all_of(report.nodes, [&](const NodeReport& node) { return m_roster.holds(host, node.node); }) &&
+           all_of(report.replicas,
+                  [&](const ReplicaReport& replica) { return m_roster.holds(host, replica.replica); }) &&
            std::size_t(std::bit_width(report.final.contributors.value_or(0))) <= m_roster.hosts.size() &&
            (!report.details || (m_roster.isObserver() && isValid(host, *report.details)));
 }
@@ -130,15 +131,15 @@ bool StatusReports::isValid(int host, const ObserverDetails& details) const
 {
     using std::ranges::all_of;
     const int workers = m_roster.log.run.scenario.workers.count;
-    const auto isNode = [this](int node) { return std::size_t(node) < m_roster.hostOf.size(); };
-    const auto isNamed = [&](int node) {
-        return node == kServerNode ? isNode(workers) : isNode(node) && node < workers;
+    const auto isReplica = [this](int replica) { return std::size_t(replica) < m_roster.hostOf.size(); };
+    const auto isNamed = [&](int replica) {
+        return replica == kServer ? isReplica(workers) : isReplica(replica) && replica < workers;
     };
-    const auto isItsWorker = [&](int node) { return m_roster.holds(host, node) && node < workers; };
+    const auto isItsWorker = [&](int replica) { return m_roster.holds(host, replica) && replica < workers; };
     const auto isScore = [](double value) { return value >= 0.0 && value <= 1.0; };
-    return details.bytesByNode.size() == m_roster.hostOf.size() &&
+    return details.bytesByReplica.size() == m_roster.hostOf.size() &&
            all_of(details.exchanges,
-                  [&](const ExchangeRow& row) { return m_roster.holds(host, row.from) && isNode(row.to); }) &&
+                  [&](const ExchangeRow& row) { return m_roster.holds(host, row.from) && isReplica(row.to); }) &&
            all_of(details.accuracies,
                   [&](const auto& each) {
                       return isItsWorker(each.first) && isScore(each.second.plain) && isScore(each.second.balanced);
@@ -148,7 +149,7 @@ bool StatusReports::isValid(int host, const ObserverDetails& details) const
                       return isWorkerEvent(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));
                   }) &&
            all_of(details.messages, [&](const MessageTrace& trace) {
-               return isNode(trace.from) && isNode(trace.to) && isValidMessageTime(trace.sentS) &&
+               return isReplica(trace.from) && isReplica(trace.to) && isValidMessageTime(trace.sentS) &&
                       isValidMessageTime(trace.arrivesS);
            });
 }
@@ -157,15 +158,15 @@ void StatusReports::applyReport(RemoteProcess& host)
 {
     const StatusReport& report = host.report;
     m_run.withChannelContext([&](const ReliableChannel::CallContext& turn) {
-        for (const NodeReport& node : report.nodes) {
-            turn.cluster.directory().updateProxy(node, report.unreachableHosts, turn.nowS);
+        for (const ReplicaReport& replica : report.replicas) {
+            turn.group.directory().updateProxy(replica, report.unreachableHosts, turn.nowS);
         }
-        for (std::size_t node = 0; node < report.steps.size(); ++node) {
-            turn.cluster.directory().updateSteps(int(node), report.steps[node], turn.nowS);
+        for (std::size_t replica = 0; replica < report.steps.size(); ++replica) {
+            turn.group.directory().updateSteps(int(replica), report.steps[replica], turn.nowS);
         }
-        turn.cluster.lifecycle().repeatStateRequests(0, turn.nowS, turn.outbox);
+        turn.group.lifecycle().repeatStateRequests(0, turn.nowS, turn.outbox);
     });
-    host.stepsAtReport = m_run.cluster().directory().steps();
+    host.stepsAtReport = m_run.group().directory().steps();
     if (report.details) {
         addTrafficCounts(host, *report.details);
         forwardToListener(*report.details);
@@ -179,25 +180,25 @@ void StatusReports::addTrafficCounts(RemoteProcess& host, const ObserverDetails&
         host.lastDetails = details;
     }
     ObserverDetails before = std::exchange(host.lastDetails, details).value_or(ObserverDetails());
-    before.bytesByNode.resize(details.bytesByNode.size());
+    before.bytesByReplica.resize(details.bytesByReplica.size());
     std::map<std::pair<int, int>, ExchangeRow> rows;
     for (const ExchangeRow& row : before.exchanges) {
         rows[{row.from, row.to}] = row;
     }
-    Network& network = m_run.cluster().network();
+    Network& network = m_run.group().network();
     for (const ExchangeRow& now : details.exchanges) {
         const ExchangeRow& was = rows[{now.from, now.to}];
         network.add({now.from, now.to, now.sent - was.sent, now.delivered - was.delivered, now.lost - was.lost,
                      now.bytes - was.bytes});
     }
-    for (std::size_t node = 0; node < details.bytesByNode.size(); ++node) {
-        network.addBytes(int(node), details.bytesByNode[node] - before.bytesByNode[node]);
+    for (std::size_t replica = 0; replica < details.bytesByReplica.size(); ++replica) {
+        network.addBytes(int(replica), details.bytesByReplica[replica] - before.bytesByReplica[replica]);
     }
 }
 
 void StatusReports::forwardToListener(const ObserverDetails& details)
 {
-    ClusterListener& listener = m_run.engine.updates();
+    GroupListener& listener = m_run.engine.updates();
     const double nowS = m_run.scheduler.now();  // Use the time of arrival, so that events stay in order.
     for (const Event& event : details.events) {
         listener.onEvent(makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
@@ -207,4 +208,4 @@ void StatusReports::forwardToListener(const ObserverDetails& details)
     }
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

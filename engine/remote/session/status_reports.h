@@ -8,10 +8,10 @@
 #include <map>
 #include <vector>
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
-/// Both ends of the StatusReport: tells the other processes about the local nodes, and updates the proxies of theirs.
-/// Threading: one thread at a time.
+/// Both ends of the StatusReport: tells the other processes about the local replicas, and updates the proxies of
+/// theirs. Threading: one thread at a time.
 class StatusReports {
 public:
     /// Both arguments must outlive this object.
@@ -21,12 +21,12 @@ public:
     void forwardToObservers(const RunDelta& delta);
     /// Makes the next call of sendReports() report to all processes.
     void reportSoon() { m_reportedLiving.clear(); }
-    /// Reports to the other nodes after reportSoon() and whenever a local node comes or goes. Observers get reports
+    /// Reports to the other nodes after reportSoon() and whenever a local replica comes or goes. Observers get reports
     /// more often. \param complete  Fills in how far the session has got.
     void sendReports(MessageSender& sender, const std::map<ProcessId, transport::PeerInfo>& peers,
                      const std::function<void(StatusReport&)>& complete);
 
-    /// Returns true if every value of \p report is in its range, and \p host speaks only for its own nodes.
+    /// Returns true if every value of \p report is in its range, and \p host speaks only for its own replicas.
     [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
     /// Passes the newest report of \p host, which must be valid, on to the local run.
     void applyReport(RemoteProcess& host);
@@ -42,8 +42,8 @@ private:
     const AttachedRun& m_run;
     const double m_resumedS = m_run.scheduler.now();
     ObserverDetails m_pendingDetails;
-    std::vector<bool> m_reportedLiving;  ///< By node.
+    std::vector<bool> m_reportedLiving;  ///< By replica.
     double m_lastDetailsS = 0.0;
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -28,7 +28,7 @@ static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.wid
 static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request); }
-static void serialize(Archive& a, NodeReport& v) { a(v.node, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
+static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
     v.inbox, v.weight, v.probability); }
 static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes, v.refused); }
@@ -38,7 +38,7 @@ static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced);
 
 }  // namespace gossip
 
-namespace gossip::distributed {
+namespace gossip::remote {
 
 static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
 static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
@@ -60,7 +60,7 @@ static void serialize(Archive& a, Fence& v) { a(v.number); }
 static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
 static void serialize(Archive& a, Offer& v) { a(v.number); }
 static void serialize(Archive& a, Grant& v) { a(v.number); }
-static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByNode, v.accuracies, v.rejected,
+static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByReplica, v.accuracies, v.rejected,
     v.events, v.messages); }
 static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.contributors, v.modelChecksum,
     v.counts); }
@@ -73,9 +73,9 @@ static void serialize(Archive& a, TestedModelId& v) { a(v.run, v.host); }
 static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host, v.threshold, v.models, v.proof); }
 static void serialize(Archive& a, StudyReply& v) { a(v.id, v.problem); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
-    v.unreachableHosts, v.nodes, v.cut, v.steps, v.balance, v.details, v.final); }
+    v.unreachableHosts, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
-static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.node, v.balance); }
+static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.replica, v.balance); }
 static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }
 // clang-format on
 
@@ -96,4 +96,4 @@ void MessageSender::send(ProcessId to, Payload payload, transport::Lane lane, Me
     wire.send(to, lane, {std::move(header), std::move(body)});
 }
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

@@ -7,7 +7,7 @@
 #include "engine/run/remote_snapshot.h"
 #include "engine/run/run_command.h"
 #include "engine/run/workers/command.h"
-#include "engine/run/workers/node_directory.h"
+#include "engine/run/workers/replica_directory.h"
 
 #include <cmath>
 #include <map>
@@ -18,7 +18,7 @@
 #include <vector>
 
 /// All messages that PCs exchange. None of them has a field for a training sample, a file name or a path.
-namespace gossip::distributed {
+namespace gossip::remote {
 
 using transport::ProcessId;
 
@@ -111,7 +111,7 @@ using LogEntries = std::vector<LogEntry>;
 
 // --- Messages between reliable channels. Pushes are numbered from 1 for each pair of processes. ---
 
-/// Carries one ModelMessage. The parameter values are in the body of the wire message.
+/// Carries one RoutedMessage. The parameter values are in the body of the wire message.
 struct Push {
     std::uint64_t number = 0;
     std::uint64_t oldestUnacknowledged = 0;  ///< The receiver may forget all pushes before this one.
@@ -161,8 +161,8 @@ struct WeightBalance {
 
 /// The part of a StatusReport that is sent only to observers.
 struct ObserverDetails {
-    std::vector<ExchangeRow> exchanges;  ///< Cumulative traffic from the sender's nodes.
-    std::vector<std::uint64_t> bytesByNode;
+    std::vector<ExchangeRow> exchanges;  ///< Cumulative traffic from the sender's replicas.
+    std::vector<std::uint64_t> bytesByReplica;
     std::map<int, WorkerAccuracies> accuracies;  ///< For each of the sender's workers, on the sender's own test set.
     std::uint64_t rejected = 0;
     std::vector<Event> events;  ///< Events and messages cover the time since the last report.
@@ -205,14 +205,14 @@ struct StatusReport {
     std::optional<double> echoS;
     std::uint64_t unreachableHosts = 0;  ///< Bit mask of the hosts that the sender does not hear from.
     std::uint64_t cut = 0;
-    std::vector<NodeReport> nodes;
+    std::vector<ReplicaReport> replicas;
     std::vector<std::uint64_t> steps;
     std::optional<WeightBalance> balance;  ///< Set once the sender has ended.
     std::optional<ObserverDetails> details;
     FinalStatus final;
 };
 
-/// Requests the models of a process's nodes, or their sketches.
+/// Requests the models of a process's replicas, or their sketches.
 struct SnapshotRequest {
     std::uint64_t id = 0;
     bool wantsModels = false;
@@ -224,7 +224,7 @@ struct SnapshotRequest {
 /// Answers a SnapshotRequest. The body of the wire message holds one model or sketch.
 struct SnapshotReply {
     std::uint64_t requestId = 0;
-    std::optional<int> node;                    ///< Nullopt marks the final reply.
+    std::optional<int> replica;                 ///< Nullopt marks the final reply.
     std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
 };
 
@@ -278,7 +278,7 @@ struct Envelope {
     Payload payload;
 };
 std::string encodeEnvelope(const Envelope& header);
-/// Returns nullopt if \p bytes are not a valid envelope. The caller must still validate the values, such as node
+/// Returns nullopt if \p bytes are not a valid envelope. The caller must still validate the values, such as replica
 /// indices.
 std::optional<Envelope> decodeEnvelope(std::string_view bytes);
 
@@ -299,4 +299,4 @@ struct MessageSender {
     void send(ProcessId to, Payload payload, transport::Lane lane = transport::Lane::control, MessageBody body = {});
 };
 
-}  // namespace gossip::distributed
+}  // namespace gossip::remote

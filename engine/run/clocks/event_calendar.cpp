@@ -30,7 +30,7 @@ void EventCalendar::addLast(EventType kind, std::uint32_t subject)
 
 void EventCalendar::add(Ticks time, const TimerTicket& ticket)
 {
-    add(time, EventType::timer, std::uint32_t(ticket.node), ticket.incarnation << kTokenBits | ticket.token);
+    add(time, EventType::timer, std::uint32_t(ticket.replica), ticket.incarnation << kTokenBits | ticket.token);
 }
 
 TimerTicket timerOf(const SimEvent& entry)
@@ -48,7 +48,7 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     if (begun.empty()) {
         return;
     }
-    const std::shared_ptr<const ActiveFaults> active = m_cluster.activeFaults();
+    const std::shared_ptr<const ActiveFaults> active = m_group.activeFaults();
     for (const std::uint64_t id : begun) {
         if (const std::optional<double>& forS = active->find(id)->fault.forS) {
             m_queue.push({now + toTicks(*forS), kFirstExpiryOrder + id, std::uint32_t(EventType::expiry), 0, id});
@@ -103,7 +103,7 @@ std::uint32_t EventCalendar::storeFlight(Flight&& flight)
     return place;
 }
 
-ModelMessage EventCalendar::release(const SimEvent& entry)
+RoutedMessage EventCalendar::release(const SimEvent& entry)
 {
     m_freeFlights.push_back(entry.subject);
     return std::move(m_flights[entry.subject].message);
@@ -111,7 +111,7 @@ ModelMessage EventCalendar::release(const SimEvent& entry)
 
 bool EventCalendar::hasPendingFaultEvents() const
 {
-    const std::shared_ptr<const ActiveFaults> now = m_cluster.activeFaults();
+    const std::shared_ptr<const ActiveFaults> now = m_group.activeFaults();
     bool will = false;
     m_queue.visit([&](const SimEvent& entry) {
         // The expiry of a fault that was ended early has no effect.
@@ -127,9 +127,9 @@ bool EventCalendar::mayDeliverMessage() const
     m_queue.visit([&](const SimEvent& entry) {
         const EventType kind = EventType(entry.kind);
         may = may || kind == EventType::firstBit || kind == EventType::arrival ||
-              (kind == EventType::timer && m_cluster.isAlive(int(entry.subject))) ||
-              (kind == EventType::rejoinTimeout && !m_cluster.isAlive(int(entry.subject))) ||
-              (kind == EventType::resend && m_cluster.router().couldArrive(m_flights[entry.subject].message));
+              (kind == EventType::timer && m_group.isAlive(int(entry.subject))) ||
+              (kind == EventType::rejoinTimeout && !m_group.isAlive(int(entry.subject))) ||
+              (kind == EventType::resend && m_group.router().couldArrive(m_flights[entry.subject].message));
     });
     return may;
 }
@@ -147,15 +147,15 @@ void EventCalendar::serialize(Archive& archive)
         return std::pair(a.time, a.order) < std::pair(b.time, b.order);
     });
     std::vector<std::pair<Ticks, Fault>> timeline(m_timeline.begin(), m_timeline.end());
-    const int nodes = m_cluster.workers() + (m_cluster.server() ? 1 : 0);
+    const int replicas = m_group.workers() + (m_group.server() ? 1 : 0);
 
     archive.section("agenda");
     archive.bounded(m_order, 0, std::uint64_t{1} << 62U);
-    archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, nodes); });
+    archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, replicas); });
     archive.section("timeline");
     archive.sequence(timeline, [&](std::pair<Ticks, Fault>& timed) {
         archive.bounded(timed.first, 0, kNever);
-        serializeFault(archive, timed.second, nodes, m_cluster.server().has_value());
+        serializeFault(archive, timed.second, replicas, m_group.server().has_value());
     });
 
     if (archive.isLoading()) {
@@ -168,7 +168,7 @@ void EventCalendar::serialize(Archive& archive)
     }
 }
 
-void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int nodes)
+void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int replicas)
 {
     archive.bounded(entry.time, 0, kNever);
     archive(entry.order);
@@ -176,7 +176,7 @@ void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int nodes)
     if (!carriesMessage(entry)) {
         const EventType kind = EventType(entry.kind);
         const bool ofStep = kind == EventType::stepStart || kind == EventType::stepEnd;
-        const int subjects = kind == EventType::expiry ? 1 : ofStep ? m_cluster.workers() : nodes;
+        const int subjects = kind == EventType::expiry ? 1 : ofStep ? m_group.workers() : replicas;
         archive.require(kind != EventType::timeline && kind != EventType::stepDue);
         archive.bounded(entry.subject, 0, std::uint32_t(subjects - 1));
         archive(entry.detail);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/run/clocks/event_queue.h"
-#include "engine/run/workers/cluster.h"
+#include "engine/run/workers/worker_group.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -24,21 +24,20 @@ enum class EventType : std::uint32_t {
     resend,         ///< A lost message is retransmitted.
     timeline,       ///< A fault on the timeline starts.
     expiry,         ///< A timed fault ends.
-    rejoinTimeout,  ///< A rejoining node's state request has timed out.
+    rejoinTimeout,  ///< A rejoining replica's state request has timed out.
     timer,          ///< A protocol timer expires.
     timeLimit,      ///< The run's time limit is reached.
 };
 
-/// The future events of a cluster, ordered by (time, order): step starts and ends, messages in flight, timers, and the
-/// starts and ends of faults. Events at the same instant keep their insertion order, except that timeline entries and
-/// fault ends always come first and the time limit comes last.
-/// Threading: not thread-safe.
+/// The future events of a worker group, ordered by (time, order): step starts and ends, messages in flight, timers, and
+/// the starts and ends of faults. Events at the same instant keep their insertion order, except that timeline entries
+/// and fault ends always come first and the time limit comes last. Threading: not thread-safe.
 class EventCalendar {
 public:
     static constexpr Ticks kNever = std::numeric_limits<Ticks>::max();
 
-    /// \param cluster  The cluster to which the messages and faults belong.
-    explicit EventCalendar(const Cluster& cluster) : m_cluster(cluster) {}
+    /// \param worker group  The worker group to which the messages and faults belong.
+    explicit EventCalendar(const WorkerGroup& group) : m_group(group) {}
 
     /// Sets the current instant. Events added for this instant or earlier are queued at it. If it is never set, all
     /// events are ordered by their own time.
@@ -62,7 +61,7 @@ public:
     SimEvent pop() { return m_queue.take(); }
     /// Returns the message of a popped message event. It stays valid until release().
     [[nodiscard]] const Flight& flight(const SimEvent& entry) const { return m_flights[entry.subject]; }
-    ModelMessage release(const SimEvent& entry);
+    RoutedMessage release(const SimEvent& entry);
     /// Given a popped expiry event, pops all other expiries of the same instant and returns the IDs of all these
     /// faults.
     std::vector<std::uint64_t> popExpiries(const SimEvent& entry);
@@ -89,7 +88,7 @@ public:
     }
 
     /// Saves or loads all events except those that can be reconstructed from the scenario and the workers: the time
-    /// limit and EventType::stepDue. Must follow Cluster::serialize().
+    /// limit and EventType::stepDue. Must follow WorkerGroup::serialize().
     void serialize(Archive& archive);
 
 private:
@@ -104,9 +103,9 @@ private:
     }
     std::uint32_t storeFlight(Flight&& flight);
     void addTimelineEntry(Ticks time, const Fault& fault);
-    void serializeEntry(Archive& archive, SimEvent& entry, int nodes);
+    void serializeEntry(Archive& archive, SimEvent& entry, int replicas);
 
-    const Cluster& m_cluster;
+    const WorkerGroup& m_group;
     EventQueue m_queue;
     Ticks m_now = -1;
     std::uint64_t m_order = kFirstOrder;  ///< Order value of the next event.
@@ -131,15 +130,15 @@ struct UnlockedCalendarAccess {
 /// Applies a command and schedules the expiry of any timed faults that it starts.
 /// \param withCalendar  Calls its argument with exclusive access to the calendar and returns the result.
 template <class With>
-void apply(const PostedCommand& command, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
+void apply(const PostedCommand& command, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
 {
-    const ActiveFaults::Change change = cluster.lifecycle().apply(command.action, nowS, outbox);
+    const ActiveFaults::Change change = group.lifecycle().apply(command.action, nowS, outbox);
     withCalendar([&](EventCalendar& calendar) { calendar.scheduleExpiries(change.begun, toTicks(nowS)); });
 }
 
 /// Handles an event. Steps and the time limit are ignored, because the scheduler handles them itself.
 template <class With>
-void dispatch(const SimEvent& entry, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
+void dispatch(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
 {
     const auto message = [&] { return withCalendar([&](EventCalendar& calendar) { return calendar.release(entry); }); };
     switch (EventType(entry.kind)) {
@@ -148,33 +147,33 @@ void dispatch(const SimEvent& entry, Cluster& cluster, double nowS, Outbox& outb
             const Flight& flight = calendar.flight(entry);
             return std::tuple(flight.message.from, flight.message.to, flight.departure);
         });
-        const Ticks delivered = toTicks(cluster.network().arrive(from, to, departure));
+        const Ticks delivered = toTicks(group.network().arrive(from, to, departure));
         if (delivered > toTicks(nowS)) {
             withCalendar([&](EventCalendar& calendar) { calendar.add(delivered, EventType::arrival, entry.subject); });
         } else {
-            cluster.deliver(message(), nowS, outbox);
+            group.deliver(message(), nowS, outbox);
         }
         break;
     }
     case EventType::arrival:
-        cluster.deliver(message(), nowS, outbox);
+        group.deliver(message(), nowS, outbox);
         break;
     case EventType::resend:
         outbox.push_back(message());
         break;
     case EventType::timeline:
-        apply({withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); })}, cluster, nowS,
-              outbox, withCalendar);
+        apply({withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); })}, group, nowS, outbox,
+              withCalendar);
         break;
     case EventType::expiry:
-        cluster.lifecycle().expire(withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); }),
-                                   nowS, outbox);
+        group.lifecycle().expire(withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); }),
+                                 nowS, outbox);
         break;
     case EventType::rejoinTimeout:
-        cluster.lifecycle().retryRejoin({int(entry.subject), entry.detail}, nowS, outbox);
+        group.lifecycle().retryRejoin({int(entry.subject), entry.detail}, nowS, outbox);
         break;
     case EventType::timer:
-        cluster.fireTimer(timerOf(entry), nowS, outbox);
+        group.fireTimer(timerOf(entry), nowS, outbox);
         break;
     default:
         break;

@@ -16,14 +16,14 @@ constexpr double kMaxWaitS = std::chrono::duration<double>(RunClock::kMaxPollInt
 
 }  // namespace
 
-LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
+LiveScheduler::LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net,
                              const SchedulerOptions& options)
     : Scheduler(setup),
       m_stepS(setup.scenario.workers.stepMs * 1e-3),
       m_isDistributed(setup.scenario.clock == Clock::distributed),
       m_options(options),
-      m_schedules(std::size_t(m_cluster.workers())),
-      m_calendar(m_cluster),
+      m_schedules(std::size_t(m_group.workers())),
+      m_calendar(m_group),
       m_slots(std::move(net), options.threads),
       m_executor(options.threads)
 {
@@ -83,14 +83,14 @@ void LiveScheduler::resume()
 /// so that they precede any step.
 void LiveScheduler::finishInstant()
 {
-    while (isClockStopped() && m_end == ClusterEnd::none && (m_handlingEvent || m_calendar.nextTime() <= nowTicks())) {
+    while (isClockStopped() && m_end == EndReason::none && (m_handlingEvent || m_calendar.nextTime() <= nowTicks())) {
         m_wake.wait(m_mutex);
     }
 }
 
 void LiveScheduler::startRunning()
 {
-    if (m_end != ClusterEnd::none) {
+    if (m_end != EndReason::none) {
         return;
     }
     m_mode = Mode::running;
@@ -103,8 +103,8 @@ void LiveScheduler::startRunning()
 void LiveScheduler::requestStop()
 {
     const Lock lock(m_mutex);
-    if (m_end == ClusterEnd::none) {
-        m_end = ClusterEnd::requested;
+    if (m_end == EndReason::none) {
+        m_end = EndReason::requested;
     }
     m_wake.notifyAll();
 }
@@ -128,7 +128,7 @@ void LiveScheduler::enqueue(Job job)
     m_executor.enqueue([this] { runNextJob(); });
 }
 
-void LiveScheduler::runOnCluster(const std::function<void(Outbox&)>& action)
+void LiveScheduler::runOnGroup(const std::function<void(Outbox&)>& action)
 {
     const Lock lock(m_mutex);
     ++m_externalActions;
@@ -191,7 +191,7 @@ bool LiveScheduler::isPaused() const
     return m_mode == Mode::paused && m_running == 0;
 }
 
-ClusterEnd LiveScheduler::endReason() const
+EndReason LiveScheduler::endReason() const
 {
     const Lock lock(m_mutex);
     return m_end;
@@ -200,7 +200,7 @@ ClusterEnd LiveScheduler::endReason() const
 bool LiveScheduler::ended() const
 {
     const Lock lock(m_mutex);
-    return m_end != ClusterEnd::none && m_running == 0;
+    return m_end != EndReason::none && m_running == 0;
 }
 
 // --- Control thread: timed events ---
@@ -242,7 +242,7 @@ bool LiveScheduler::processNext()
         }
         m_handlingEvent = false;
     };
-    const bool hasFailed = m_end == ClusterEnd::diverged;  // A worker revived now would never step.
+    const bool hasFailed = m_end == EndReason::diverged;  // A worker revived now would never step.
     if (hasFailed) {
         m_commands.clear();
     }
@@ -254,7 +254,7 @@ bool LiveScheduler::processNext()
         m_commands.pop_front();
         unlocked([&] {
             Outbox outbox;
-            apply(command, m_cluster, command.atS.value_or(m_clock.now()), outbox,
+            apply(command, m_group, command.atS.value_or(m_clock.now()), outbox,
                   [this](const auto& use) { return withCalendar(use); });
             flushOutbox(outbox);
         });
@@ -282,18 +282,18 @@ void LiveScheduler::handleEvent(const SimEvent& entry)
         makeReady(int(entry.subject));
     } else if (EventType(entry.kind) == EventType::timeLimit) {
         const Lock lock(m_mutex);
-        m_end = m_end == ClusterEnd::none ? ClusterEnd::seconds : m_end;
+        m_end = m_end == EndReason::none ? EndReason::seconds : m_end;
     } else {
         Outbox outbox;
         const bool asPlanned = m_isDistributed && (EventType(entry.kind) == EventType::timeline ||
                                                    EventType(entry.kind) == EventType::expiry);
-        gossip::dispatch(entry, m_cluster, asPlanned ? toSeconds(entry.time) : m_clock.now(), outbox,
+        gossip::dispatch(entry, m_group, asPlanned ? toSeconds(entry.time) : m_clock.now(), outbox,
                          [this](const auto& use) { return withCalendar(use); });
         flushOutbox(outbox);
     }
 }
 
-// --- ClusterHost ---
+// --- GroupDriver ---
 
 void LiveScheduler::onRunnable(int worker)
 {
@@ -301,7 +301,7 @@ void LiveScheduler::onRunnable(int worker)
     schedule(worker);
 }
 
-void LiveScheduler::scheduleResend(ModelMessage message, double atS)
+void LiveScheduler::scheduleResend(RoutedMessage message, double atS)
 {
     withCalendar([&](EventCalendar& calendar) {
         calendar.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
@@ -316,7 +316,7 @@ void LiveScheduler::scheduleTimer(const TimerTicket& ticket, double atS)
 void LiveScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS)
 {
     withCalendar([&](EventCalendar& calendar) {
-        calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
+        calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.replica), ticket.incarnation);
     });
 }
 
@@ -324,20 +324,20 @@ void LiveScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, double unt
 
 void LiveScheduler::checkEnd()
 {
-    if (m_end == ClusterEnd::none && m_cluster.allDiverged()) {
-        m_end = ClusterEnd::diverged;
+    if (m_end == EndReason::none && m_group.allDiverged()) {
+        m_end = EndReason::diverged;
     }
-    if (m_end == ClusterEnd::none && m_cluster.reachedLimit()) {
-        m_end = ClusterEnd::limit;
+    if (m_end == EndReason::none && m_group.reachedLimit()) {
+        m_end = EndReason::limit;
     }
-    if (m_end == ClusterEnd::none && m_mode == Mode::running && !m_options.waitWhenStalled && cannotProgress()) {
-        m_end = ClusterEnd::stalled;
+    if (m_end == EndReason::none && m_mode == Mode::running && !m_options.waitWhenStalled && cannotProgress()) {
+        m_end = EndReason::stalled;
     }
 }
 
 bool LiveScheduler::cannotProgress() const
 {
-    return !m_handlingEvent && m_running == 0 && !m_cluster.anyWorkerCanStep() && !m_calendar.mayDeliverMessage() &&
+    return !m_handlingEvent && m_running == 0 && !m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage() &&
            !m_calendar.hasPendingFaultEvents();
 }
 
@@ -352,8 +352,8 @@ bool LiveScheduler::isStalled() const
 void LiveScheduler::schedule(int worker)
 {
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    if (entry.phase != WorkerPhase::idle || m_mode != Mode::running || m_quiescing || m_end != ClusterEnd::none ||
-        !m_cluster.isRunnable(worker)) {
+    if (entry.phase != WorkerPhase::idle || m_mode != Mode::running || m_quiescing || m_end != EndReason::none ||
+        !m_group.isRunnable(worker)) {
         return;
     }
     entry.phase = WorkerPhase::waiting;
@@ -379,7 +379,7 @@ void LiveScheduler::reschedulePacedWorkers()
 
 void LiveScheduler::scheduleAll()
 {
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+    for (int worker = 0; worker < m_group.workers(); ++worker) {
         schedule(worker);
     }
 }
@@ -392,7 +392,7 @@ void LiveScheduler::makeReady(int worker)
 
 double LiveScheduler::minStepInterval(int worker) const
 {
-    const double factor = m_cluster.slowFactor(worker);
+    const double factor = m_group.slowFactor(worker);
     if (factor <= 1.0) {
         return m_stepS;
     }
@@ -400,10 +400,10 @@ double LiveScheduler::minStepInterval(int worker) const
     // interval that the other workers actually achieve.
     double sum = 0.0;
     int count = 0;
-    for (int other = 0; other < m_cluster.workers(); ++other) {
+    for (int other = 0; other < m_group.workers(); ++other) {
         const double intervalS = m_schedules[std::size_t(other)].intervalS;
         if (intervalS > 0.0 && m_schedules[std::size_t(other)].phase != WorkerPhase::idle &&
-            m_cluster.slowFactor(other) <= 1.0) {
+            m_group.slowFactor(other) <= 1.0) {
             sum += intervalS;
             ++count;
         }
@@ -429,7 +429,7 @@ bool LiveScheduler::tryStartStep(int worker)
 {
     const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    if (m_mode != Mode::running || m_quiescing || m_end != ClusterEnd::none) {
+    if (m_mode != Mode::running || m_quiescing || m_end != EndReason::none) {
         entry.phase = WorkerPhase::idle;
         return false;
     }
@@ -454,11 +454,11 @@ void LiveScheduler::runStep(int worker)
     std::optional<StepTicket> ticket;
     attempt([&] {
         Outbox outbox;
-        ticket = m_cluster.beginStep(worker, m_clock.now(), outbox);
+        ticket = m_group.beginStep(worker, m_clock.now(), outbox);
         flushOutbox(outbox);
         if (ticket) {
             const float loss = compute(*ticket);
-            stepped = m_cluster.finishStep(*ticket, loss, m_clock.now(), outbox);
+            stepped = m_group.finishStep(*ticket, loss, m_clock.now(), outbox);
             flushOutbox(outbox);
         }
     });
@@ -471,7 +471,7 @@ void LiveScheduler::runStep(int worker)
     if (ticket && !stepped) {
         scheduleAll();  // Any worker may now take over the dropped step.
     }
-    const bool last = m_running == 0 && (m_quiescing || m_cluster.reachedLimit() || !m_cluster.anyWorkerCanStep());
+    const bool last = m_running == 0 && (m_quiescing || m_group.reachedLimit() || !m_group.anyWorkerCanStep());
     if (last || !stepped) {
         checkEnd();
         m_wake.notifyAll();
@@ -485,7 +485,7 @@ float LiveScheduler::compute(const StepTicket& ticket)
     float loss = std::numeric_limits<float>::quiet_NaN();  // A gradient that has failed must not be applied.
     {
         const ScopedUnlock meanwhile(m_mutex);
-        attempt([&] { loss = m_cluster.computeStep(ticket, m_slots.at(Executor::threadIndex())); });
+        attempt([&] { loss = m_group.computeStep(ticket, m_slots.at(Executor::threadIndex())); });
     }
     while (m_frozen) {
         m_wake.wait(m_mutex);
@@ -498,18 +498,18 @@ void LiveScheduler::flushOutbox(Outbox& outbox)
 {
     while (!outbox.empty()) {
         Outbox answers;
-        for (ModelMessage& message : outbox) {
+        for (RoutedMessage& message : outbox) {
             const double nowS = m_clock.now();
-            std::optional<Flight> flight = m_cluster.router().send(std::move(message), nowS);
+            std::optional<Flight> flight = m_group.router().send(std::move(message), nowS);
             if (!flight) {
                 continue;
             }
             const double firstBitS = flight->departure.firstBitS;
             const auto [from, to] = std::pair(flight->message.from, flight->message.to);
             const double deliveredS =
-                firstBitS <= nowS ? m_cluster.network().arrive(from, to, flight->departure) : firstBitS;
+                firstBitS <= nowS ? m_group.network().arrive(from, to, flight->departure) : firstBitS;
             if (deliveredS <= nowS) {
-                m_cluster.deliver(std::move(flight->message), nowS, answers);
+                m_group.deliver(std::move(flight->message), nowS, answers);
                 continue;
             }
             const bool isThere = firstBitS <= nowS;
@@ -542,7 +542,7 @@ void LiveScheduler::runQuiesced(const std::function<void()>& callback)
 void LiveScheduler::serialize(Archive& archive)
 {
     m_mutex.assertHeld();  // Locked by runQuiesced() or the constructor.
-    archive(m_cluster);
+    archive(m_group);
     archive.section("clock");
     double nowS = m_clock.now();
     archive.seconds(nowS);
@@ -552,10 +552,10 @@ void LiveScheduler::serialize(Archive& archive)
     archive(m_calendar);
 }
 
-void LiveScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
+void LiveScheduler::visitMessages(const std::function<void(const RoutedMessage&)>& visit) const
 {
     m_mutex.assertHeld();  // Locked by runQuiesced() or runFrozen().
-    m_calendar.visitMessages([&visit](EventType, const ModelMessage& message) { visit(message); });
+    m_calendar.visitMessages([&visit](EventType, const RoutedMessage& message) { visit(message); });
 }
 
 }  // namespace gossip

@@ -15,11 +15,11 @@
 
 namespace gossip {
 
-/// Runs a cluster in real time. Ready workers share TBB threads first come, first served, and other jobs take turns
-/// with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
+/// Runs a worker group in real time. Ready workers share TBB threads first come, first served, and other jobs take
+/// turns with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
 class LiveScheduler : public Scheduler {
 public:
-    LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
+    LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
     ~LiveScheduler() override;
 
     void start() override;
@@ -35,21 +35,21 @@ public:
 
     void runQuiesced(const std::function<void()>& callback) override;
     void serialize(Archive& archive) override;
-    void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
+    void visitMessages(const std::function<void(const RoutedMessage&)>& visit) const override;
 
     [[nodiscard]] bool isCallerDriven() const override { return false; }
     [[nodiscard]] double now() const override { return m_clock.now(); }
     [[nodiscard]] int threads() const override { return m_options.threads; }
     [[nodiscard]] bool isPaused() const override;
-    [[nodiscard]] ClusterEnd endReason() const override;
+    [[nodiscard]] EndReason endReason() const override;
     [[nodiscard]] bool isStalled() const override;
     [[nodiscard]] bool ended() const override;
 
     // --- Called by the Transport on its own thread ---
 
-    /// Runs \p action on the cluster and sends the resulting messages. The callback of runQuiesced() does not start
-    /// while an action is running.
-    void runOnCluster(const std::function<void(Outbox&)>& action);
+    /// Runs \p action on the worker group and sends the resulting messages. The callback of runQuiesced() does not
+    /// start while an action is running.
+    void runOnGroup(const std::function<void(Outbox&)>& action);
     /// Like runQuiesced(), but does not wait for gradient computations. While \p callback runs, no parameter, weight or
     /// message changes. Only one call may be active at a time.
     void runFrozen(const std::function<void()>& callback);
@@ -72,7 +72,7 @@ private:
         double computeS = 0.0;  ///< Duration of the latest step.
     };
     void onRunnable(int worker) override;
-    void scheduleResend(ModelMessage message, double atS) override;
+    void scheduleResend(RoutedMessage message, double atS) override;
     void scheduleTimer(const TimerTicket& ticket, double atS) override;
     void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
@@ -113,7 +113,7 @@ private:
     mutable Mutex m_mutex;
     ConditionVariable m_wake;
     Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
-    ClusterEnd m_end GOSSIP_GUARDED_BY(m_mutex) = ClusterEnd::none;
+    EndReason m_end GOSSIP_GUARDED_BY(m_mutex) = EndReason::none;
     std::vector<WorkerSchedule> m_schedules GOSSIP_GUARDED_BY(m_mutex);
     EventCalendar m_calendar GOSSIP_GUARDED_BY(m_mutex);
     std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);

@@ -8,7 +8,7 @@
 
 namespace gossip {
 
-std::unique_ptr<Scheduler> makeScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
+std::unique_ptr<Scheduler> makeScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net,
                                          const SchedulerOptions& options)
 {
     if (setup.scenario.clock == Clock::simulated) {

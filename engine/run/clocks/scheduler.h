@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/archive.h"
-#include "engine/run/workers/cluster.h"
+#include "engine/run/workers/worker_group.h"
 
 #include <functional>
 #include <memory>
@@ -10,7 +10,7 @@
 namespace gossip {
 
 /// Why a scheduler stopped stepping.
-enum class ClusterEnd { none, limit, seconds, stalled, diverged, requested };
+enum class EndReason { none, limit, seconds, stalled, diverged, requested };
 
 struct SchedulerOptions {
     int threads = 1;
@@ -19,21 +19,21 @@ struct SchedulerOptions {
     Archive* saved = nullptr;
 };
 
-/// Drives a cluster on one clock: decides when workers step, when messages arrive and when faults take effect.
+/// Drives a worker group on one clock: decides when workers step, when messages arrive and when faults take effect.
 ///
 /// An exception in a step, an event or a job, such as std::bad_alloc, comes out of advance(), runPendingWork(),
 /// runQuiesced() or, at the latest, waitUntilIdle(). The run cannot continue after that.
 ///
 /// Threading: a single thread calls advance(), runPendingWork() and runQuiesced() in turn until ended(). All other
 /// members are thread-safe and never wait for training. The destructor stops the run and may block for one mini-batch.
-class Scheduler : private ClusterHost {
+class Scheduler : private GroupDriver {
 public:
     /// A task that runs alongside the workers' steps. It receives the executing thread's slot, which is null for
     /// workloads without a neural network.
     using Job = std::function<void(nn::ExecutionSlot*)>;
 
     virtual ~Scheduler() = default;
-    [[nodiscard]] Cluster& cluster() { return m_cluster; }
+    [[nodiscard]] WorkerGroup& group() { return m_group; }
 
     /// Starts the run, unless it has already been paused.
     virtual void start() = 0;
@@ -48,39 +48,39 @@ public:
     virtual void enqueue(Job job) = 0;
 
     /// Lets the run proceed for about 10 ms of real time. A simulated clock advances at most to \p untilS, handling all
-    /// events due by then, and also returns when the run's last steps begin (Cluster::isInLastSteps()).
+    /// events due by then, and also returns when the run's last steps begin (WorkerGroup::isInLastSteps()).
     virtual void advance(double untilS) = 0;
     /// Runs some of the enqueued work, or waits briefly for the threads that are running it.
     virtual void runPendingWork() = 0;
     /// Waits until no other thread runs a step or a job. Call it after requestStop().
     virtual void waitUntilIdle() = 0;
-    /// Calls \p callback while the cluster is quiescent, then continues. Blocks for about one step. Of this class,
+    /// Calls \p callback while the worker group is quiescent, then continues. Blocks for about one step. Of this class,
     /// \p callback may call only serialize(), visitMessages() and now().
     virtual void runQuiesced(const std::function<void()>& callback) = 0;
-    /// Saves the cluster, the clock and all future events. Call only within runQuiesced(). The constructor uses it to
-    /// load them.
+    /// Saves the worker group, the clock and all future events. Call only within runQuiesced(). The constructor uses it
+    /// to load them.
     virtual void serialize(Archive& archive) = 0;
     /// Calls \p visit with every message in flight or awaiting retransmission. Call only within runQuiesced().
-    virtual void visitMessages(const std::function<void(const ModelMessage&)>& visit) const = 0;
+    virtual void visitMessages(const std::function<void(const RoutedMessage&)>& visit) const = 0;
     /// Returns true if time advances only inside advance(), as on the simulated clock.
     [[nodiscard]] virtual bool isCallerDriven() const = 0;
 
     [[nodiscard]] virtual double now() const = 0;
     [[nodiscard]] virtual int threads() const = 0;
     [[nodiscard]] virtual bool isPaused() const = 0;
-    [[nodiscard]] virtual ClusterEnd endReason() const = 0;
+    [[nodiscard]] virtual EndReason endReason() const = 0;
     /// Returns true if no worker can step and no message in flight or timeline entry would change that.
     [[nodiscard]] virtual bool isStalled() const = 0;
     [[nodiscard]] virtual bool ended() const = 0;  ///< True if endReason() is set and no step is in progress.
 
 protected:
-    explicit Scheduler(const ClusterSetup& setup) : m_cluster(setup, *this) {}
+    explicit Scheduler(const GroupSetup& setup) : m_group(setup, *this) {}
 
-    Cluster m_cluster;
+    WorkerGroup m_group;
 };
 
-/// Creates the scheduler for the scenario's clock, along with its cluster.
-std::unique_ptr<Scheduler> makeScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
+/// Creates the scheduler for the scenario's clock, along with its worker group.
+std::unique_ptr<Scheduler> makeScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net,
                                          const SchedulerOptions& options);
 
 }  // namespace gossip

@@ -15,17 +15,17 @@ constexpr double kMaxPaceLagS = 0.25;      ///< Beyond this lag, pacing restarts
 
 }  // namespace
 
-SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
+SimulatedScheduler::SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net,
                                        const SchedulerOptions& options)
     : Scheduler(setup),
       m_jitterSigma(setup.scenario.workers.stepJitter),
       m_waitWhenStalled(options.waitWhenStalled),
       m_stepS(setup.scenario.workers.stepMs * 1e-3 / maxWorkerSpeed(setup.scenario.workers)),
-      m_pool(m_cluster, std::move(net), options.threads),
-      m_calendar(m_cluster)
+      m_pool(m_group, std::move(net), options.threads),
+      m_calendar(m_group)
 {
-    m_schedules.reserve(std::size_t(m_cluster.workers()));
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+    m_schedules.reserve(std::size_t(m_group.workers()));
+    for (int worker = 0; worker < m_group.workers(); ++worker) {
         m_schedules.push_back(
             {.ticket = {worker, 0}, .jitter = {setup.scenario.seed, RandomPurpose::jitter, std::uint32_t(worker)}});
     }
@@ -69,7 +69,7 @@ bool SimulatedScheduler::processNext(Ticks until)
         if ((m_pendingCommands.empty() && endsNow()) || m_now.load(std::memory_order_relaxed) >= until) {
             return false;
         }
-        if (!m_inLastSteps && m_cluster.isInLastSteps()) {
+        if (!m_inLastSteps && m_group.isInLastSteps()) {
             m_inLastSteps = true;
             return false;
         }
@@ -99,10 +99,10 @@ bool SimulatedScheduler::endsNow()
     }
     m_mayHaveEnded = false;
     m_stalled = cannotProgress();
-    const ClusterEnd end = currentEndReason();
+    const EndReason end = currentEndReason();
     const Lock lock(m_mutex);
-    m_end = m_end == ClusterEnd::none ? end : m_end;
-    return m_end != ClusterEnd::none;
+    m_end = m_end == EndReason::none ? end : m_end;
+    return m_end != EndReason::none;
 }
 
 /// Returns true if time may advance to \p next, or to \p until if that is earlier.
@@ -116,24 +116,24 @@ bool SimulatedScheduler::mayAdvanceTime(Ticks next, Ticks until)
     return keepsPace(std::min(next, until));
 }
 
-ClusterEnd SimulatedScheduler::currentEndReason() const
+EndReason SimulatedScheduler::currentEndReason() const
 {
-    if (m_cluster.allDiverged()) {
-        return ClusterEnd::diverged;
+    if (m_group.allDiverged()) {
+        return EndReason::diverged;
     }
-    if (m_cluster.reachedLimit()) {
-        return ClusterEnd::limit;
+    if (m_group.reachedLimit()) {
+        return EndReason::limit;
     }
     if (m_timeIsOver) {
-        return ClusterEnd::seconds;
+        return EndReason::seconds;
     }
-    return m_stalled && !m_waitWhenStalled ? ClusterEnd::stalled : ClusterEnd::none;
+    return m_stalled && !m_waitWhenStalled ? EndReason::stalled : EndReason::none;
 }
 
 bool SimulatedScheduler::cannotProgress() const
 {
     const bool stuck = m_calendar.isIdle() && !m_clockStopped;
-    return (stuck || (!m_cluster.anyWorkerCanStep() && !m_calendar.mayDeliverMessage())) &&
+    return (stuck || (!m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage())) &&
            !m_calendar.hasPendingFaultEvents();
 }
 
@@ -158,22 +158,22 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
         applyCommand({m_calendar.takeTimelineFault()});
         break;
     case EventType::expiry:
-        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+        gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
         updateSlowFactors();
         m_mayHaveEnded = true;
         break;
     case EventType::rejoinTimeout:
     case EventType::resend:
     case EventType::timer:
-        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
-        m_mayHaveEnded = m_mayHaveEnded || !m_cluster.anyWorkerCanStep();
+        gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
+        m_mayHaveEnded = m_mayHaveEnded || !m_group.anyWorkerCanStep();
         break;
     case EventType::timeLimit:
         m_timeIsOver = true;
         m_mayHaveEnded = true;
         break;
     default:
-        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+        gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
     }
     flushOutbox();
 }
@@ -182,7 +182,7 @@ void SimulatedScheduler::startStep(int worker)
 {
     WorkerSchedule& slot = m_schedules[std::size_t(worker)];
     slot.phase = WorkerPhase::idle;
-    const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, now(), m_outbox);
+    const std::optional<StepTicket> ticket = m_group.beginStep(worker, now(), m_outbox);
     if (!ticket) {
         return;
     }
@@ -204,9 +204,9 @@ void SimulatedScheduler::endStep(int worker, bool dropped)
     } else {
         loss = m_pool.take(slot.ticket);
     }
-    const bool stepped = m_cluster.finishStep(slot.ticket, loss, now(), m_outbox);
+    const bool stepped = m_group.finishStep(slot.ticket, loss, now(), m_outbox);
     slot.phase = WorkerPhase::idle;
-    m_mayHaveEnded = m_mayHaveEnded || !stepped || m_cluster.reachedLimit() || !m_cluster.anyWorkerCanStep();
+    m_mayHaveEnded = m_mayHaveEnded || !stepped || m_group.reachedLimit() || !m_group.anyWorkerCanStep();
     if (!stepped) {
         schedule(worker);
         return scheduleAll();  // Any worker may now take over the dropped step.
@@ -221,12 +221,12 @@ void SimulatedScheduler::endStep(int worker, bool dropped)
 
 void SimulatedScheduler::applyCommand(const PostedCommand& command)
 {
-    apply(command, m_cluster, now(), m_outbox, m_withCalendar);
+    apply(command, m_group, now(), m_outbox, m_withCalendar);
     updateSlowFactors();
     // A crash takes effect immediately, so drop invalidated steps without waiting for their end.
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+    for (int worker = 0; worker < m_group.workers(); ++worker) {
         const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-        if (slot.phase == WorkerPhase::stepping && !m_cluster.isCurrent(slot.ticket)) {
+        if (slot.phase == WorkerPhase::stepping && !m_group.isCurrent(slot.ticket)) {
             endStep(worker, true);
         }
     }
@@ -236,8 +236,8 @@ void SimulatedScheduler::applyCommand(const PostedCommand& command)
 
 void SimulatedScheduler::flushOutbox()
 {
-    for (ModelMessage& message : m_outbox) {
-        std::optional<Flight> flight = m_cluster.router().send(std::move(message), now());
+    for (RoutedMessage& message : m_outbox) {
+        std::optional<Flight> flight = m_group.router().send(std::move(message), now());
         if (!flight) {
             continue;
         }
@@ -250,7 +250,7 @@ void SimulatedScheduler::flushOutbox()
 void SimulatedScheduler::schedule(int worker)
 {
     WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-    if (slot.phase == WorkerPhase::idle && m_cluster.isRunnable(worker)) {
+    if (slot.phase == WorkerPhase::idle && m_group.isRunnable(worker)) {
         slot.phase = WorkerPhase::starting;
         m_calendar.addLast(EventType::stepStart, std::uint32_t(worker));
     }
@@ -258,7 +258,7 @@ void SimulatedScheduler::schedule(int worker)
 
 void SimulatedScheduler::scheduleAll()
 {
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
+    for (int worker = 0; worker < m_group.workers(); ++worker) {
         schedule(worker);
     }
 }
@@ -266,8 +266,8 @@ void SimulatedScheduler::scheduleAll()
 /// Must be called after every change of the active faults.
 void SimulatedScheduler::updateSlowFactors()
 {
-    for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        m_schedules[std::size_t(worker)].slowFactor = m_cluster.slowFactor(worker);
+    for (int worker = 0; worker < m_group.workers(); ++worker) {
+        m_schedules[std::size_t(worker)].slowFactor = m_group.slowFactor(worker);
     }
 }
 
@@ -278,14 +278,14 @@ void SimulatedScheduler::drawJitter(WorkerSchedule& slot) const
     }
 }
 
-// --- ClusterHost ---
+// --- GroupDriver ---
 
 void SimulatedScheduler::onRunnable(int worker)
 {
     schedule(worker);
 }
 
-void SimulatedScheduler::scheduleResend(ModelMessage message, double atS)
+void SimulatedScheduler::scheduleResend(RoutedMessage message, double atS)
 {
     m_calendar.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
 }
@@ -297,7 +297,7 @@ void SimulatedScheduler::scheduleTimer(const TimerTicket& ticket, double atS)
 
 void SimulatedScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS)
 {
-    m_calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
+    m_calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.replica), ticket.incarnation);
 }
 
 // --- Requests from other threads, and pacing ---
@@ -333,7 +333,7 @@ void SimulatedScheduler::resume()
 void SimulatedScheduler::requestStop()
 {
     const Lock lock(m_mutex);
-    m_end = m_end == ClusterEnd::none ? ClusterEnd::requested : m_end;
+    m_end = m_end == EndReason::none ? EndReason::requested : m_end;
     m_hasRequests = true;
     m_wake.notifyAll();
 }
@@ -360,7 +360,7 @@ bool SimulatedScheduler::isPaused() const
     return m_mode == Mode::paused && m_stopAcknowledged;
 }
 
-ClusterEnd SimulatedScheduler::endReason() const
+EndReason SimulatedScheduler::endReason() const
 {
     const Lock lock(m_mutex);
     return m_end;
@@ -376,7 +376,7 @@ void SimulatedScheduler::pollRequests()
         const Lock lock(m_mutex);
         std::move(m_commands.begin(), m_commands.end(), std::back_inserter(m_pendingCommands));
         m_commands.clear();
-        m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != ClusterEnd::none;
+        m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != EndReason::none;
         m_paceNow = m_pace;
     }
     m_mayHaveEnded = m_mayHaveEnded || m_stalled;
@@ -428,7 +428,7 @@ void SimulatedScheduler::runQuiesced(const std::function<void()>& callback)
 
 void SimulatedScheduler::serialize(Archive& archive)
 {
-    archive(m_cluster);
+    archive(m_group);
     archive.section("virtual time");
     Ticks now = m_now;
     archive.bounded(now, 0, EventCalendar::kNever);
@@ -459,9 +459,9 @@ void SimulatedScheduler::serialize(Archive& archive)
     archive(m_calendar);
 }
 
-void SimulatedScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
+void SimulatedScheduler::visitMessages(const std::function<void(const RoutedMessage&)>& visit) const
 {
-    m_calendar.visitMessages([&visit](EventType, const ModelMessage& message) { visit(message); });
+    m_calendar.visitMessages([&visit](EventType, const RoutedMessage& message) { visit(message); });
 }
 
 }  // namespace gossip

@@ -13,16 +13,16 @@
 
 namespace gossip {
 
-/// Runs a cluster as a discrete-event simulation in virtual time. A step takes step_ms ÷ speed × the slowdown factor,
-/// with log-normal jitter of mean 1, and Network determines message delays. Gradients are really computed, in parallel,
-/// while a single thread applies the events in (time, sequence) order. The result is deterministic: it does not depend
-/// on the thread count, system load, pace or observers.
+/// Runs a worker group as a discrete-event simulation in virtual time. A step takes step_ms ÷ speed × the slowdown
+/// factor, with log-normal jitter of mean 1, and Network determines message delays. Gradients are really computed, in
+/// parallel, while a single thread applies the events in (time, sequence) order. The result is deterministic: it does
+/// not depend on the thread count, system load, pace or observers.
 ///
 /// A command takes effect one nanosecond after all past events and before all future ones, so a scenario with the same
 /// fault on its timeline at that time gives an identical run.
 class SimulatedScheduler : public Scheduler {
 public:
-    SimulatedScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
+    SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
 
     void start() override;
     void pause() override;
@@ -36,15 +36,15 @@ public:
     void waitUntilIdle() override { m_pool.waitUntilIdle(); }
     void runQuiesced(const std::function<void()>& callback) override;
     void serialize(Archive& archive) override;
-    void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
+    void visitMessages(const std::function<void(const RoutedMessage&)>& visit) const override;
 
     [[nodiscard]] bool isCallerDriven() const override { return true; }
     [[nodiscard]] double now() const override { return toSeconds(m_now.load()); }
     [[nodiscard]] int threads() const override { return m_pool.threads(); }
     [[nodiscard]] bool isPaused() const override;
-    [[nodiscard]] ClusterEnd endReason() const override;
-    [[nodiscard]] bool isStalled() const override { return m_stalled && !m_cluster.anyWorkerCanStep(); }
-    [[nodiscard]] bool ended() const override { return endReason() != ClusterEnd::none; }
+    [[nodiscard]] EndReason endReason() const override;
+    [[nodiscard]] bool isStalled() const override { return m_stalled && !m_group.anyWorkerCanStep(); }
+    [[nodiscard]] bool ended() const override { return endReason() != EndReason::none; }
     /// Returns the future events. Call only between calls of advance().
     [[nodiscard]] const EventCalendar& calendar() const { return m_calendar; }
 
@@ -59,7 +59,7 @@ private:
         /// Identifies the latest step, so that the end event of a dropped step is ignored.
         std::uint32_t stepNumber = 0;
         StepTicket ticket = {};
-        double slowFactor = 1.0;  ///< Cached Cluster::slowFactor().
+        double slowFactor = 1.0;  ///< Cached WorkerGroup::slowFactor().
         RandomStream jitter;
         /// Jitter factor of the next step's duration. It is drawn one step ahead, so that the processor can overlap it
         /// with other work.
@@ -67,7 +67,7 @@ private:
     };
 
     void onRunnable(int worker) override;
-    void scheduleResend(ModelMessage message, double atS) override;
+    void scheduleResend(RoutedMessage message, double atS) override;
     void scheduleTimer(const TimerTicket& ticket, double atS) override;
     void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
@@ -85,7 +85,7 @@ private:
     [[nodiscard]] bool isMidInstant() const { return m_calendar.nextTime() <= m_now.load(std::memory_order_relaxed); }
     void drawJitter(WorkerSchedule& slot) const;
     void updateSlowFactors();
-    [[nodiscard]] ClusterEnd currentEndReason() const;
+    [[nodiscard]] EndReason currentEndReason() const;
     [[nodiscard]] bool cannotProgress() const;
     void pollRequests();
     bool keepsPace(Ticks goal);
@@ -115,7 +115,7 @@ private:
     mutable Mutex m_mutex;
     ConditionVariable m_wake;
     Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
-    ClusterEnd m_end GOSSIP_GUARDED_BY(m_mutex) = ClusterEnd::none;
+    EndReason m_end GOSSIP_GUARDED_BY(m_mutex) = EndReason::none;
     bool m_stopAcknowledged GOSSIP_GUARDED_BY(m_mutex) =
         false;  // The advancing thread has seen that the clock is stopped.
     double m_pace GOSSIP_GUARDED_BY(m_mutex) = 0.0;

@@ -8,11 +8,11 @@
 
 namespace gossip {
 
-StepPool::StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads)
-    : m_cluster(cluster),
+StepPool::StepPool(WorkerGroup& group, std::shared_ptr<const nn::Net> net, int threads)
+    : m_group(group),
       m_hasNet(net != nullptr),
       m_threads(threads),
-      m_steps(std::size_t(cluster.workers())),
+      m_steps(std::size_t(group.workers())),
       m_slots(std::move(net), threads),
       m_helpers(m_hasNet ? threads - 1 : 0)
 {}
@@ -35,7 +35,7 @@ void StepPool::add(const StepTicket& ticket)
 float StepPool::take(const StepTicket& ticket)
 {
     if (!m_hasNet) {
-        return m_cluster.computeStep(ticket, nullptr);
+        return m_group.computeStep(ticket, nullptr);
     }
     const Lock lock(m_mutex);
     Step& step = stepOf(ticket);
@@ -139,7 +139,7 @@ void StepPool::compute(Step& step, nn::ExecutionSlot* slot)
     float loss = 0.0F;
     {
         const ScopedUnlock meanwhile(m_mutex);
-        m_helpers.attempt([&] { loss = m_cluster.computeStep(ticket, slot); });
+        m_helpers.attempt([&] { loss = m_group.computeStep(ticket, slot); });
     }
     step.loss = loss;
     step.stage = Stage::done;

@@ -21,7 +21,7 @@ namespace gossip {
 class StepPool {
 public:
     /// \param net  If null, steps are assumed to be cheap and are computed when they are taken.
-    StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads);
+    StepPool(WorkerGroup& group, std::shared_ptr<const nn::Net> net, int threads);
 
     void add(const StepTicket& ticket);
     /// Waits until the step's gradient is computed and returns its loss.
@@ -55,7 +55,7 @@ private:
     void enqueueHelperTask();
     nn::ExecutionSlot* ownSlot();
 
-    Cluster& m_cluster;
+    WorkerGroup& m_group;
     const bool m_hasNet;
     const int m_threads;
 

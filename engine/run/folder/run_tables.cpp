@@ -9,16 +9,16 @@ namespace gossip::io {
 
 namespace {
 
-/// Returns a column that holds a worker's index, "server" for kServerNode, or nothing for kAllPeers.
+/// Returns a column that holds a worker's index, "server" for kServer, or nothing for kAllPeers.
 template <class Row>
-CsvColumn<Row> nodeColumn(const char* name, int Row::*member)
+CsvColumn<Row> replicaColumn(const char* name, int Row::*member)
 {
     const auto write = [member](CsvBuilder& csv, const Row& row) {
-        const int node = row.*member;
-        csv.field(node == kAllPeers ? "" : node == kServerNode ? "server" : std::to_string(node));
+        const int replica = row.*member;
+        csv.field(replica == kAllPeers ? "" : replica == kServer ? "server" : std::to_string(replica));
     };
     const auto read = [member](const std::string& field, Row& row) {
-        row.*member = field.empty() ? kAllPeers : kServerNode;
+        row.*member = field.empty() ? kAllPeers : kServer;
         return field.empty() || field == "server" || parseCsvField(field, row.*member);
     };
     return {name, CsvConversion<Row>{write, read}};
@@ -135,8 +135,8 @@ const CsvSchema<LedgerRow>& ledgerTable()
 const CsvSchema<ExchangeRow>& exchangesTable()
 {
     static const CsvSchema<ExchangeRow> table{.fileName = "exchanges.csv",
-                                              .columns = {nodeColumn("from", &ExchangeRow::from),
-                                                          nodeColumn("to", &ExchangeRow::to),
+                                              .columns = {replicaColumn("from", &ExchangeRow::from),
+                                                          replicaColumn("to", &ExchangeRow::to),
                                                           {"sent", &ExchangeRow::sent},
                                                           {"delivered", &ExchangeRow::delivered},
                                                           {"lost", &ExchangeRow::lost},

@@ -210,8 +210,8 @@ void classFields(JsonArchive& json, SummaryFile& file)
 void diagnosticFields(JsonArchive& json, Summary& summary)
 {
     json.derived("exchanges", exchangeTotals(summary.exchanges));
-    json.field("bytes_by_node", summary.bytesByNode);
-    json.field("busy_s_by_node", summary.busySByNode);
+    json.field("bytes_by_node", summary.bytesByReplica);
+    json.field("busy_s_by_node", summary.busySByReplica);
     json.field("seen_test_images", summary.seenTestImages);
     json.field("dropped_classes", summary.droppedClasses);
     json.field("assumed_classes", summary.assumedClasses);

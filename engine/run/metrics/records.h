@@ -72,7 +72,7 @@ struct WorkerRow {
     double speed = 1.0;  ///< Relative speed; a straggler that is 4 times slower has 0.25.
     std::optional<double> log2SumWeight;
     std::optional<double> testAccuracy;      ///< Measured at evaluations, on evaluation.samples samples.
-    double waitedS = 0.0;                    ///< Cumulative time spent waiting for other nodes.
+    double waitedS = 0.0;                    ///< Cumulative time spent waiting for other replicas.
     std::optional<double> probability;       ///< Current exchange probability, if the protocol has one.
     std::optional<double> value;             ///< For workloads without data: the first element of the worker's vector.
     std::optional<double> balancedAccuracy;  ///< Like testAccuracy, but the mean of the per-class recalls.
@@ -103,7 +103,7 @@ struct Record {
     MetricsRow metrics;
     std::vector<WorkerRow> workers;
     std::vector<GroupRow> groups;         ///< Empty while all workers can reach each other.
-    bool averagedModelAttainable = true;  ///< False if no node could have computed the average over all workers.
+    bool averagedModelAttainable = true;  ///< False if no replica could have computed the average over all workers.
     /// One row of ledger.csv. Set in distributed runs, at an observer's evaluations and at the end.
     std::optional<WeightAccount> weights = {};
 };
@@ -165,10 +165,10 @@ struct Summary {
     std::vector<std::string> assumedClasses;
     Record final;
     std::vector<ExchangeRow> exchanges;
-    std::vector<std::uint64_t> bytesByNode;  ///< Bytes sent plus bytes received, per worker and then for the server.
-    /// In the same order: how long the node's busiest resource (uplink, downlink or the server's message handling) was
-    /// in use.
-    std::vector<double> busySByNode;
+    std::vector<std::uint64_t> bytesByReplica;  ///< Bytes sent plus bytes received, per worker and then for the server.
+    /// In the same order: how long the replica's busiest resource (uplink, downlink or the server's message handling)
+    /// was in use.
+    std::vector<double> busySByReplica;
     /// True if the evaluations included a validation set. The target is then judged on it, and there is a best model.
     bool usedValidation = false;
     double target = 0.0;  ///< The target accuracy that was timed; see TargetAccuracyMonitor.

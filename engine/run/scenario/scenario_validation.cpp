@@ -171,14 +171,14 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
 
 Result<void> checkHosts(const Scenario& s)
 {
-    std::multiset<int> assignedNodes;
+    std::multiset<int> assignedReplicas;
     for (const auto& [name, nodes] : s.nodes.hosts) {
-        assignedNodes.insert(nodes.begin(), nodes.end());
+        assignedReplicas.insert(nodes.begin(), nodes.end());
     }
-    const bool oneServer = assignedNodes.erase(kServerNode) <= 1;
-    const bool eachOnce = assignedNodes.size() == std::size_t(s.workers.count) &&
-                          *assignedNodes.rbegin() < s.workers.count &&
-                          std::adjacent_find(assignedNodes.begin(), assignedNodes.end()) == assignedNodes.end();
+    const bool oneServer = assignedReplicas.erase(kServer) <= 1;
+    const bool eachOnce =
+        assignedReplicas.size() == std::size_t(s.workers.count) && *assignedReplicas.rbegin() < s.workers.count &&
+        std::adjacent_find(assignedReplicas.begin(), assignedReplicas.end()) == assignedReplicas.end();
     if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMaxMembers)) {
         return {};
     }

@@ -14,14 +14,14 @@ namespace {
 /// Reachability between workers at one instant.
 class Reachability {
 public:
-    explicit Reachability(const Nodes& nodes)
-        : m_nodes(nodes),
-          m_topology(nodes.topologyAt(nodes.lastProgressS)),
-          m_faults(nodes.activeFaults()),
-          m_living(std::size_t(nodes.workers()))
+    explicit Reachability(const GroupState& shared)
+        : m_shared(shared),
+          m_topology(shared.topologyAt(shared.lastProgressS)),
+          m_faults(shared.activeFaults()),
+          m_living(std::size_t(shared.workers()))
     {
-        for (int worker = 0; worker < nodes.workers(); ++worker) {
-            m_living[std::size_t(worker)] = nodes.at(worker).isAlive();
+        for (int worker = 0; worker < shared.workers(); ++worker) {
+            m_living[std::size_t(worker)] = shared.at(worker).isAlive();
             m_aliveCountBySide[sideOf(worker)] += isAlive(worker) ? 1 : 0;
         }
     }
@@ -29,15 +29,15 @@ public:
     [[nodiscard]] bool isAlive(int worker) const { return m_living[std::size_t(worker)]; }
     [[nodiscard]] bool anyWorkerExchanges() const
     {
-        const bool always = !initialExchangeProbability(m_nodes.scenario.protocol);
-        return m_nodes.exchanges && (always || m_faults->highestProbability() > 0.0);
+        const bool always = !initialExchangeProbability(m_shared.scenario.protocol);
+        return m_shared.exchanges && (always || m_faults->highestProbability() > 0.0);
     }
     /// Returns, per worker, whether it both can be reached from \p start and can reach \p start.
     [[nodiscard]] std::vector<bool> mutuallyReachable(int start) const
     {
         std::vector<bool> there = search(start, false);
         // Links may be directed, so an island is a strongly connected component.
-        if (!m_nodes.server() && (!m_topology.isSymmetric() || m_faults->hasLinkFaults())) {
+        if (!m_shared.server() && (!m_topology.isSymmetric() || m_faults->hasLinkFaults())) {
             const std::vector<bool> back = search(start, true);
             std::transform(there.begin(), there.end(), back.begin(), there.begin(), std::logical_and<>());
         }
@@ -66,29 +66,29 @@ private:
     [[nodiscard]] int sideOf(int worker) const { return m_faults->sides()[std::size_t(worker)]; }
     [[nodiscard]] Neighbors partners(int worker, bool backwards) const
     {
-        if (m_nodes.server()) {
-            return isConnectedToServer(worker) ? Neighbors::allExcept(worker, m_nodes.workers()) : Neighbors();
+        if (m_shared.server()) {
+            return isConnectedToServer(worker) ? Neighbors::allExcept(worker, m_shared.workers()) : Neighbors();
         }
         return backwards ? m_topology.in(worker) : m_topology.out(worker);
     }
     [[nodiscard]] bool passes(int sender, int receiver) const
     {
-        return m_nodes.server() ? isConnectedToServer(receiver) : isOpen(sender, receiver);
+        return m_shared.server() ? isConnectedToServer(receiver) : isOpen(sender, receiver);
     }
     [[nodiscard]] bool isOpen(int from, int to) const
     {
         // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
         constexpr double kMaxUsableLoss = 0.958;
         return !m_faults->isPartitionedBetween(from, to) && m_faults->link(from, to).loss <= kMaxUsableLoss &&
-               m_nodes.receivesFrom(from, to) && m_nodes.receivesFrom(to, from);
+               m_shared.receivesFrom(from, to) && m_shared.receivesFrom(to, from);
     }
     [[nodiscard]] bool isConnectedToServer(int worker) const
     {
-        const int server = *m_nodes.server();
-        return m_nodes.at(server).isAlive() && isOpen(worker, server) && isOpen(server, worker);
+        const int server = *m_shared.server();
+        return m_shared.at(server).isAlive() && isOpen(worker, server) && isOpen(server, worker);
     }
 
-    const Nodes& m_nodes;
+    const GroupState& m_shared;
     const Topology& m_topology;
     std::shared_ptr<const ActiveFaults> m_faults;
     std::vector<bool> m_living;
@@ -97,13 +97,13 @@ private:
 
 }  // namespace
 
-std::vector<std::vector<int>> islandsOf(const Nodes& nodes)
+std::vector<std::vector<int>> islandsOf(const GroupState& shared)
 {
-    const Reachability reach(nodes);
+    const Reachability reach(shared);
     const bool exchanges = reach.anyWorkerExchanges();
     std::vector<std::vector<int>> islands;
-    std::vector<bool> placed(std::size_t(nodes.workers()), false);
-    for (int start = 0; start < nodes.workers(); ++start) {
+    std::vector<bool> placed(std::size_t(shared.workers()), false);
+    for (int start = 0; start < shared.workers(); ++start) {
         if (placed[std::size_t(start)] || !reach.isAlive(start)) {
             continue;
         }
@@ -112,7 +112,7 @@ std::vector<std::vector<int>> islandsOf(const Nodes& nodes)
             continue;
         }
         const std::vector<bool> reached = reach.mutuallyReachable(start);
-        for (int peer = start + 1; peer < nodes.workers(); ++peer) {
+        for (int peer = start + 1; peer < shared.workers(); ++peer) {
             if (reached[std::size_t(peer)]) {
                 island.push_back(peer);
                 placed[std::size_t(peer)] = true;

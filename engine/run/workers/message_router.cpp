@@ -16,17 +16,17 @@ constexpr double kMaxRetryDelayS = 2.0;  // Between two attempts to send a relia
 
 }  // namespace
 
-MessageRouter::MessageRouter(Nodes& nodes)
-    : m_nodes(nodes),
-      m_reliable(isReliable(nodes.scenario.network.delivery, nodes.scenario.protocol)),
-      m_isTraining(nodes.scenario.workload == Workload::training),
-      m_ids(nodes.scenario.clock == Clock::simulated)  // The simulated clock sends from a single thread.
+MessageRouter::MessageRouter(GroupState& shared)
+    : m_shared(shared),
+      m_reliable(isReliable(shared.scenario.network.delivery, shared.scenario.protocol)),
+      m_isTraining(shared.scenario.workload == Workload::training),
+      m_ids(shared.scenario.clock == Clock::simulated)  // The simulated clock sends from a single thread.
 {
     constexpr unsigned kCounterBits = 48;  // The high bits hold the host, so that IDs are unique across processes.
-    m_ids.set(std::uint64_t(nodes.placement.localHost) << kCounterBits);
+    m_ids.set(std::uint64_t(shared.placement.localHost) << kCounterBits);
 }
 
-std::optional<Flight> MessageRouter::send(ModelMessage&& message, double nowS)
+std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
 {
     if (message.attempts > 0) {
         if (!takeParked(message) || !mayRetry(message, nowS)) {  // The sender has crashed meanwhile.
@@ -37,8 +37,8 @@ std::optional<Flight> MessageRouter::send(ModelMessage&& message, double nowS)
     ++message.attempts;
     message.id = m_ids.add(1) + 1;
     message.sentS = nowS;
-    const Network::Departure departure = m_nodes.network.depart(
-        message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, !m_nodes.placement.isLocal(message.to));
+    const Network::Departure departure = m_shared.network.depart(
+        message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, !m_shared.placement.isLocal(message.to));
     message.retryS = departure.retryS;
     trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight,
           departure.firstBitS + departure.durationS);
@@ -49,9 +49,9 @@ std::optional<Flight> MessageRouter::send(ModelMessage&& message, double nowS)
     return Flight{std::move(message), departure};
 }
 
-void MessageRouter::onLost(ModelMessage&& message, double nowS)
+void MessageRouter::onLost(RoutedMessage&& message, double nowS)
 {
-    m_nodes.network.countLost(message.from, message.to);
+    m_shared.network.countLost(message.from, message.to);
     const double doubled = std::ldexp(message.retryS, int(std::min(message.attempts, 20U)) - 1);
     const double atS = std::max(nowS, message.sentS + std::max(message.retryS, std::min(doubled, kMaxRetryDelayS)));
     if (!message.weight.isZero() && message.deadlineS > 0.0 && atS > message.deadlineS) {
@@ -59,92 +59,92 @@ void MessageRouter::onLost(ModelMessage&& message, double nowS)
         message.mergePolicy = MergePolicy::byWeight;
     }
     const bool isCutOff =
-        !m_nodes.at(message.to).isAlive() || !m_nodes.activeFaults()->canDeliver(message.from, message.to);
+        !m_shared.at(message.to).isAlive() || !m_shared.activeFaults()->canDeliver(message.from, message.to);
     if (m_reliable && isCutOff && isWeightPerishable(message, nowS) && reclaim(message, nowS)) {
         return;
     }
     if (!m_reliable || !mayRetry(message, atS)) {
         drop(message);
     } else if (parkAtSender(message)) {
-        m_nodes.host.scheduleResend(std::move(message), atS);
+        m_shared.driver.scheduleResend(std::move(message), atS);
     }
 }
 
-void MessageRouter::onDelivered(const ModelMessage& message, double nowS)
+void MessageRouter::onDelivered(const RoutedMessage& message, double nowS)
 {
     trace(message, MessageStatus::delivered, nowS);
-    m_nodes.network.add({.from = message.from, .to = message.to, .delivered = 1});
-    m_nodes.network.addBytes(message.to, message.payloadBytes + kHeaderBytes);
+    m_shared.network.add({.from = message.from, .to = message.to, .delivered = 1});
+    m_shared.network.addBytes(message.to, message.payloadBytes + kHeaderBytes);
 }
 
-void MessageRouter::onUndeliverable(ModelMessage&& message, double nowS)
+void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)
 {
     trace(message, MessageStatus::lost, nowS);
     if (message.content == MessageContent::stateRequest) {
-        m_nodes.at(message.from).mayGetNoState = true;
+        m_shared.at(message.from).mayGetNoState = true;
     }
     if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message, nowS)) {
-        m_nodes.network.countLost(message.from, message.to);
+        m_shared.network.countLost(message.from, message.to);
     } else {
         onLost(std::move(message), nowS);
     }
 }
 
-bool MessageRouter::isWeightPerishable(const ModelMessage& message, double nowS) const
+bool MessageRouter::isWeightPerishable(const RoutedMessage& message, double nowS) const
 {
     const bool isAwaited =
-        message.mergePolicy == MergePolicy::never && (nowS <= message.deadlineS || m_nodes.constants.timeoutS == 0.0);
+        message.mergePolicy == MergePolicy::never && (nowS <= message.deadlineS || m_shared.constants.timeoutS == 0.0);
     return m_isTraining && !message.weight.isZero() && !isAwaited;
 }
 
-bool MessageRouter::isOutdated(const ModelMessage& message) const
+bool MessageRouter::isOutdated(const RoutedMessage& message) const
 {
-    return message.senderIncarnation < m_nodes.at(message.from).firstCurrentIncarnation;
+    return message.senderIncarnation < m_shared.at(message.from).firstCurrentIncarnation;
 }
 
 /// Gives the weight of a message back to its sender. In training it returns on the sender's current model. Otherwise
 /// nothing is learned meanwhile, and it returns with its own values, which keeps the weighted mean.
-bool MessageRouter::reclaim(ModelMessage& message, double nowS)
+bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
 {
-    Replica& sender = m_nodes.at(message.from);
+    Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     if (!m_isTraining || message.weight.isZero()) {
         return sender.isAlive() && sender.incarnation == message.senderIncarnation && !sender.corruption &&
-               m_nodes.returnMessage(sender, message, nowS);
+               m_shared.returnMessage(sender, message, nowS);
     }
     if (sender.keptWeight) {
-        m_nodes.ledger.add(message.weight, message.values());
+        m_shared.ledger.add(message.weight, message.values());
         *sender.keptWeight += message.weight.value();
         return true;
     }
-    return sender.isAlive() && m_nodes.returnWeight(sender, message.weight, nowS);
+    return sender.isAlive() && m_shared.returnWeight(sender, message.weight, nowS);
 }
 
-void MessageRouter::onReceiverLost(ModelMessage&& message, double nowS)
+void MessageRouter::onReceiverLost(RoutedMessage&& message, double nowS)
 {
     if (message.weight.isZero()) {
         return onUndeliverable(std::move(message), nowS);
     }
     trace(message, MessageStatus::lost, nowS);
-    m_nodes.network.countLost(message.from, message.to);
+    m_shared.network.countLost(message.from, message.to);
 }
 
 /// Parks a mergeable message at its sender and turns \p message into a placeholder. Merged weighted messages go to the
 /// newest one's receiver.
 /// \return False if it was merged into a parked message, whose retransmission is already scheduled.
-bool MessageRouter::parkAtSender(ModelMessage& message)
+bool MessageRouter::parkAtSender(RoutedMessage& message)
 {
     if (message.mergePolicy == MergePolicy::never) {
         return true;
     }
-    Replica& sender = m_nodes.at(message.from);
+    Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     const auto [waiting, isFirst] = sender.unsent.try_emplace(Replica::unsentKey(message));
-    ModelMessage& kept = waiting->second;
+    RoutedMessage& kept = waiting->second;
     if (!isFirst) {
         kept.merge(message);
         kept.to = message.to;
-        quantizeInPlace(*kept.parameters, m_nodes.scenario.network.compression);
+        quantizeInPlace(*kept.parameters, m_shared.scenario.network.compression);
         return false;
     }
     kept = std::exchange(message, {});
@@ -159,12 +159,12 @@ bool MessageRouter::parkAtSender(ModelMessage& message)
 
 /// Replaces a placeholder with the message parked at the sender.
 /// \return False if no message is parked there.
-bool MessageRouter::takeParked(ModelMessage& message)
+bool MessageRouter::takeParked(RoutedMessage& message)
 {
     if (message.mergePolicy == MergePolicy::never) {
         return true;
     }
-    Replica& sender = m_nodes.at(message.from);
+    Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     const auto waiting = sender.unsent.find(Replica::unsentKey(message));
     if (waiting == sender.unsent.end()) {
@@ -175,55 +175,55 @@ bool MessageRouter::takeParked(ModelMessage& message)
     return true;
 }
 
-void MessageRouter::drop(const ModelMessage& message)
+void MessageRouter::drop(const RoutedMessage& message)
 {
     if (message.parameters) {
         recordLoss(message);
     }
 }
 
-void MessageRouter::recordLoss(const ModelMessage& message)
+void MessageRouter::recordLoss(const RoutedMessage& message)
 {
-    m_nodes.ledger.add(message.weight, message.values());
-    m_nodes.lostExchangeReplies += message.mergePolicy == MergePolicy::bySum ? 1 : 0;
+    m_shared.ledger.add(message.weight, message.values());
+    m_shared.lostExchangeReplies += message.mergePolicy == MergePolicy::bySum ? 1 : 0;
 }
 
-bool MessageRouter::mayRetry(const ModelMessage& message, double atS) const
+bool MessageRouter::mayRetry(const RoutedMessage& message, double atS) const
 {
-    const Replica& sender = m_nodes.at(message.from);
+    const Replica& sender = m_shared.at(message.from);
     return sender.incarnation == message.senderIncarnation &&
            (message.deadlineS == 0.0 || atS <= message.deadlineS || !message.weight.isZero());
 }
 
-bool MessageRouter::couldArrive(const ModelMessage& message) const
+bool MessageRouter::couldArrive(const RoutedMessage& message) const
 {
     const int to = receiverOf(message);
-    return mayRetry(message, message.sentS) && m_nodes.at(to).isAlive() &&
-           m_nodes.activeFaults()->canDeliver(message.from, to);
+    return mayRetry(message, message.sentS) && m_shared.at(to).isAlive() &&
+           m_shared.activeFaults()->canDeliver(message.from, to);
 }
 
 /// The receiver in a placeholder may be outdated, so this looks up the parked message.
-int MessageRouter::receiverOf(const ModelMessage& message) const
+int MessageRouter::receiverOf(const RoutedMessage& message) const
 {
     if (message.mergePolicy == MergePolicy::never) {
         return message.to;
     }
-    const Replica& sender = m_nodes.at(message.from);
+    const Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     const auto waiting = sender.unsent.find(Replica::unsentKey(message));
     return waiting == sender.unsent.end() ? message.to : waiting->second.to;
 }
 
-void MessageRouter::trace(const ModelMessage& message, MessageStatus fate, double arrivesS)
+void MessageRouter::trace(const RoutedMessage& message, MessageStatus fate, double arrivesS)
 {
-    m_nodes.listener.onMessage({.id = message.id,
-                                .from = message.from,
-                                .to = message.to,
-                                .status = fate,
-                                .sentS = message.sentS,
-                                .arrivesS = arrivesS,
-                                .resent = message.attempts > 1,
-                                .request = !message.parameters && !message.code});
+    m_shared.listener.onMessage({.id = message.id,
+                                 .from = message.from,
+                                 .to = message.to,
+                                 .status = fate,
+                                 .sentS = message.sentS,
+                                 .arrivesS = arrivesS,
+                                 .resent = message.attempts > 1,
+                                 .request = !message.parameters && !message.code});
 }
 
 }  // namespace gossip

@@ -39,7 +39,7 @@ Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::uni
 
 void Replica::serialize(Archive& archive)
 {
-    const auto serializeMessage = [&](ModelMessage& message) {
+    const auto serializeMessage = [&](RoutedMessage& message) {
         message.serialize(archive);
         archive.require(message.parameters != nullptr);
     };
@@ -53,9 +53,9 @@ void Replica::serialize(Archive& archive)
     archive(suspended);
     archive.seconds(suspendedSinceS, waitedS);
     archive.optional(pendingRestore, serializeMessage);
-    archive.boundedSequence(rejectedFrom, 0, archive.nodeCount() - 1);
-    archive.boundedSequence(askedPeers, 0, archive.nodeCount() - 1);
-    archive.map(unsent, [&](std::pair<int, std::uint64_t>& key, ModelMessage& message) {
+    archive.boundedSequence(rejectedFrom, 0, archive.replicaCount() - 1);
+    archive.boundedSequence(askedPeers, 0, archive.replicaCount() - 1);
+    archive.map(unsent, [&](std::pair<int, std::uint64_t>& key, RoutedMessage& message) {
         serializeMessage(message);
         key = unsentKey(message);  // The key is not stored.
     });

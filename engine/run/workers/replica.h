@@ -7,7 +7,7 @@
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/common/robust_aggregator.h"
 #include "engine/exchange/protocols/protocol.h"
-#include "engine/run/workers/model_message.h"
+#include "engine/run/workers/routed_message.h"
 #include "engine/run/workers/work.h"
 
 #include <atomic>
@@ -37,8 +37,8 @@ struct StepStatistics {
     void serialize(Archive& archive);
 };
 
-/// The state of one node: a worker, the server (which has no work and never steps), or a proxy for a node in another
-/// process (see NodeDirectory). Aligned to a cache line so that a step touches as few lines as possible.
+/// The state of one replica: a worker, the server (which has no work and never steps), or a proxy for a replica in
+/// another process (see ReplicaDirectory). Aligned to a cache line so that a step touches as few lines as possible.
 struct alignas(64) Replica {
     Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
             std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
@@ -51,7 +51,7 @@ struct alignas(64) Replica {
     {
         return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
     }
-    /// Ends the node's suspension, for whatever reason, and records how long it waited.
+    /// Ends the replica's suspension, for whatever reason, and records how long it waited.
     void endWait(double nowS) GOSSIP_REQUIRES(mutex)
     {
         waitedS = waitedUntil(nowS);
@@ -59,7 +59,7 @@ struct alignas(64) Replica {
     }
     /// Returns the key in `unsent`; messages with equal keys are merged. Within one incarnation of the sender, all
     /// weighted messages share a key, and other messages share one per receiver.
-    static std::pair<int, std::uint64_t> unsentKey(const ModelMessage& message)
+    static std::pair<int, std::uint64_t> unsentKey(const RoutedMessage& message)
     {
         constexpr int kAnyReceiver = -1;
         return {message.mergePolicy == MergePolicy::byWeight ? kAnyReceiver : message.to, message.senderIncarnation};
@@ -68,11 +68,11 @@ struct alignas(64) Replica {
     const int id;
     /// Like `suspended` and `incarnation`, written under the lock but readable without it.
     std::atomic<ReplicaState> state{ReplicaState::running};
-    std::atomic<bool> suspended{false};  ///< True while the worker waits for other nodes and starts no step.
+    std::atomic<bool> suspended{false};  ///< True while the worker waits for other replicas and starts no step.
     bool stepping GOSSIP_GUARDED_BY(mutex) = false;
     mutable Mutex mutex;
     std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
-    std::atomic<std::uint64_t>& steps;          ///< An element of Nodes::stepsByNode; read by receivers.
+    std::atomic<std::uint64_t>& steps;          ///< An element of GroupState::stepsByReplica; read by receivers.
     std::atomic<std::uint64_t> privateStepsLeft{0};
 
     FlatArray x GOSSIP_GUARDED_BY(mutex);
@@ -91,18 +91,18 @@ struct alignas(64) Replica {
 
     // Rarely used fields follow, so that the fields above share few cache lines.
     FlatArray separatePoint GOSSIP_GUARDED_BY(mutex);      ///< See Worker::setGradientPoint().
-    SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);      ///< The node gets it back if it restarts without a peer.
+    SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);      ///< The replica gets it back if it restarts without a peer.
     StepStatistics earlierTally GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
-    /// One bit for each host from which this node's host receives nothing.
+    /// One bit for each host from which this replica's host receives nothing.
     std::atomic<std::uint64_t> unreachableHosts{0};
     bool hasFreshModel GOSSIP_GUARDED_BY(mutex) = false;  ///< For a proxy: x was received since the last snapshot.
     double suspendedSinceS GOSSIP_GUARDED_BY(mutex) = 0.0;
     double waitedS GOSSIP_GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
     /// A state reply that is deferred because the rejoining worker's dropped step is still computing.
-    std::optional<ModelMessage> pendingRestore GOSSIP_GUARDED_BY(mutex);
-    /// Messages of earlier incarnations carry a model that was discarded; see NodeLifecycle::discardModels().
+    std::optional<RoutedMessage> pendingRestore GOSSIP_GUARDED_BY(mutex);
+    /// Messages of earlier incarnations carry a model that was discarded; see ReplicaLifecycle::discardModels().
     std::atomic<std::uint64_t> firstCurrentIncarnation{0};
-    /// While the node replaces a discarded model: the sum-weight that it gets back afterward.
+    /// While the replica replaces a discarded model: the sum-weight that it gets back afterward.
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
     std::map<int, std::uint64_t> stepsAtStateReply GOSSIP_GUARDED_BY(mutex);  ///< By rejoiner, for the latest reply.
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
@@ -112,7 +112,7 @@ struct alignas(64) Replica {
     RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);
     /// Mergeable messages awaiting retransmission, keyed by unsentKey(). For each, the scheduler holds a placeholder
     /// without parameters that triggers the retransmission.
-    std::map<std::pair<int, std::uint64_t>, ModelMessage> unsent GOSSIP_GUARDED_BY(mutex);
+    std::map<std::pair<int, std::uint64_t>, RoutedMessage> unsent GOSSIP_GUARDED_BY(mutex);
     std::set<int> rejectedFrom GOSSIP_GUARDED_BY(mutex);  ///< Senders whose first rejected message has been logged.
 };
 

@@ -39,49 +39,50 @@ void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
 void ReplicaContext::require(bool condition, const char* violation) const
 {
     if (!condition) {
-        std::fprintf(stderr, "Protocol \"%s\" on node %d %s.\n", m_nodes.scenario.protocol.id.c_str(), id(), violation);
+        std::fprintf(stderr, "Protocol \"%s\" on node %d %s.\n", m_shared.scenario.protocol.id.c_str(), id(),
+                     violation);
         std::abort();
     }
 }
 
-void ReplicaContext::requireNode(int node) const
+void ReplicaContext::requireReplica(int replica) const
 {
-    require(node >= 0 && std::size_t(node) < m_nodes.replicas.size(), "named a node that does not exist");
+    require(replica >= 0 && std::size_t(replica) < m_shared.replicas.size(), "named a node that does not exist");
 }
 
 Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
 {
-    return outgoing.exact ? Compression::none : m_nodes.scenario.network.compression;
+    return outgoing.exact ? Compression::none : m_shared.scenario.network.compression;
 }
 
 std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
 {
     // The padding in the flat array does not count as payload.
-    const double share = double(outgoing.values.size()) / double(m_nodes.work->flatSize());
-    const auto count = std::size_t(std::llround(share * double(m_nodes.work->parameterCount())));
+    const double share = double(outgoing.values.size()) / double(m_shared.work->flatSize());
+    const auto count = std::size_t(std::llround(share * double(m_shared.work->parameterCount())));
     return outgoing.bytes.value_or(wireBytes(count, compressionOf(outgoing)) +
                                    (outgoing.code ? outgoing.code->size() : 0) +
                                    (outgoing.weight.isZero() ? 0 : kWeightBytes));
 }
 
-bool ReplicaContext::canReach(int node) const
+bool ReplicaContext::canReach(int replica) const
 {
-    requireNode(node);
-    return m_nodes.at(node).isAlive() && m_nodes.network.connected(m_replica.id, node);
+    requireReplica(replica);
+    return m_shared.at(replica).isAlive() && m_shared.network.connected(m_replica.id, replica);
 }
 
 bool ReplicaContext::linkIsFree(std::size_t receivers) const
 {
     constexpr std::size_t kMaxInFlight = 2;  // Per receiver: one message on the link and one queued behind it.
-    const Transport* transport = m_nodes.placement.transport;
+    const Transport* transport = m_shared.placement.transport;
     const int queued = transport ? transport->queuedCount(id()) : 0;
-    return std::size_t(m_nodes.network.messagesInFlight(id(), nowS()) + queued) < kMaxInFlight * receivers;
+    return std::size_t(m_shared.network.messagesInFlight(id(), nowS()) + queued) < kMaxInFlight * receivers;
 }
 
 void ReplicaContext::send(const OutgoingMessage& outgoing)
 {
     m_replica.mutex.assertHeld();
-    requireNode(outgoing.to);
+    requireReplica(outgoing.to);
     const std::size_t size = m_replica.x.size();
     require(outgoing.offset <= size && outgoing.values.size() <= size - outgoing.offset,
             "sent values that reach beyond the parameter array");
@@ -93,7 +94,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     if (m_replica.isPrivate() && (!outgoing.values.empty() || outgoing.code)) {
         return;  // Only a protocol that announces a restart gets here.
     }
-    ModelMessage& message = m_outbox.emplace_back();
+    RoutedMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
     message.to = outgoing.to;
     message.count = outgoing.values.size();
@@ -111,7 +112,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? nowS() + outgoing.deliveryTimeoutS : 0.0;
     if (!outgoing.values.empty()) {
         message.offset = outgoing.offset;
-        message.parameters = m_nodes.arrays.acquire();
+        message.parameters = m_shared.arrays.acquire();
         const auto carried = std::span<float>(*message.parameters).subspan(outgoing.offset, outgoing.values.size());
         std::copy(outgoing.values.begin(), outgoing.values.end(), carried.begin());
         applyCorruption(carried);
@@ -130,8 +131,8 @@ void ReplicaContext::applyCorruption(std::span<float> values)
 void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
 {
     m_replica.mutex.assertHeld();
-    requireNode(from);
-    const std::uint64_t now = m_nodes.stepsByNode[std::size_t(from)].load();
+    requireReplica(from);
+    const std::uint64_t now = m_shared.stepsByReplica[std::size_t(from)].load();
     m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
     m_replica.tally.stalenessShare += share;
 }
@@ -180,11 +181,11 @@ void ReplicaContext::startTimer(double delayS, std::uint32_t token)
 void ReplicaContext::notifyHost()
 {
     for (const auto& [atS, ticket] : m_timers) {
-        m_nodes.host.scheduleTimer(ticket, atS);
+        m_shared.driver.scheduleTimer(ticket, atS);
     }
     m_timers.clear();
-    if (m_runnable && m_replica.id < m_nodes.workers()) {
-        m_nodes.host.onRunnable(m_replica.id);
+    if (m_runnable && m_replica.id < m_shared.workers()) {
+        m_shared.driver.onRunnable(m_replica.id);
     }
     m_runnable = false;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/vector_ops.h"
 #include "tests/bench/engine/measurements.h"
-#include "tests/bench/engine/vector_cluster.h"
+#include "tests/bench/engine/vector_group.h"
 
 #include <algorithm>
 #include <vector>
@@ -17,14 +17,14 @@ public:
     BaselineOperations() : m_vectors(kWorkers, FlatArray(kVectorLength, 0.5F))
     {
         for (std::uint32_t worker = 0; worker < kWorkers; ++worker) {
-            m_events.push({toTicks(VectorCluster::kStepS * m_random.uniform()), worker, 0, worker, 0});
+            m_events.push({toTicks(VectorGroup::kStepS * m_random.uniform()), worker, 0, worker, 0});
         }
     }
     void cycleEvents()
     {
         for (int i = 0; i < kWorkers; ++i) {
             SimEvent event = m_events.take();
-            event.time += toTicks(VectorCluster::kStepS * (1.0 + VectorCluster::kJitter * m_random.uniform()));
+            event.time += toTicks(VectorGroup::kStepS * (1.0 + VectorGroup::kJitter * m_random.uniform()));
             m_events.push(event);
         }
     }
@@ -49,23 +49,23 @@ private:
 
 SimulatorThroughput measureSimulator(BenchSession& session, double seconds)
 {
-    constexpr double kStepS = VectorCluster::kStepS;
-    VectorCluster cluster(Workload::averaging, kWorkers, kVectorLength);
-    cluster.runFor(20.0 * kStepS);  // Warm up until all workers have started and the pools have grown.
+    constexpr double kStepS = VectorGroup::kStepS;
+    VectorGroup group(Workload::averaging, kWorkers, kVectorLength);
+    group.runFor(20.0 * kStepS);  // Warm up until all workers have started and the pools have grown.
     BaselineOperations bare;
     BestTime events;
     BestTime exchanges;
     SimulatorThroughput time{kWorkers, kVectorLength};
     session.runRounds(seconds, [&] {
-        const std::uint64_t before = cluster.events();
+        const std::uint64_t before = group.events();
         const auto start = Clock::now();
-        cluster.runFor(2.0 * kStepS);
-        time.rate = std::max(time.rate, double(cluster.events() - before) / secondsSince(start));
+        group.runFor(2.0 * kStepS);
+        time.rate = std::max(time.rate, double(group.events() - before) / secondsSince(start));
         events.time([&] { bare.cycleEvents(); });
         exchanges.time([&] { bare.exchange(); });
     });
     // Fraction of events.
-    constexpr double kMessages = VectorCluster::kProbability / (1.0 + VectorCluster::kProbability);
+    constexpr double kMessages = VectorGroup::kProbability / (1.0 + VectorGroup::kProbability);
     time.limit = kWorkers / (events.seconds() + kMessages * exchanges.seconds());
     return time;
 }

@@ -256,7 +256,7 @@ void TestComparisonRuns::aComparisonRunEqualsAStandaloneRun()
     QCOMPARE(summary.at("bytes_to_target").get<double>(), *row.bytesToTarget);
     QCOMPARE(summary.at("final").at("bytes_sent").get<double>(), *row.bytesSent);
     const auto bytes = summary.at("bytes_by_node").get<std::vector<double>>();
-    QCOMPARE(*row.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
+    QCOMPARE(*row.busiestReplicaBytes, *std::max_element(bytes.begin(), bytes.end()));
     QVERIFY(row.bottleneckShare > 0.0);
     QVERIFY(row.bottleneckShare <= 1.0);
 }

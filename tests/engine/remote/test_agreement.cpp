@@ -21,7 +21,7 @@
 namespace test_agreement {
 
 using namespace gossip;
-using namespace gossip::distributed;
+using namespace gossip::remote;
 
 namespace {
 

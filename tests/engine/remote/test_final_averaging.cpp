@@ -10,7 +10,7 @@
 namespace test_final_averaging {
 
 using namespace gossip;
-using namespace gossip::distributed;
+using namespace gossip::remote;
 
 namespace {
 

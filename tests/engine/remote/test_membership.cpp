@@ -17,7 +17,7 @@
 namespace test_membership {
 
 using namespace gossip;
-using namespace gossip::distributed;
+using namespace gossip::remote;
 using namespace gossip::test;
 using namespace gossip::transport;
 

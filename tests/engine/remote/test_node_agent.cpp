@@ -24,7 +24,7 @@
 namespace test_node_agent {
 
 using namespace gossip;
-using namespace gossip::distributed;
+using namespace gossip::remote;
 using namespace gossip::test;
 using namespace gossip::transport;
 
@@ -110,8 +110,8 @@ struct Insider {
         StatusReport statusReport;
         statusReport.stampS = steadyS();
         statusReport.steps.resize(4);
-        statusReport.nodes.emplace_back().node = 2;
-        statusReport.nodes.emplace_back().node = 3;
+        statusReport.replicas.emplace_back().replica = 2;
+        statusReport.replicas.emplace_back().replica = 3;
         return statusReport;
     }
 
@@ -210,7 +210,7 @@ private Q_SLOTS:
                 setting.c_str());
         }
         const Scenario sent = *makeDistributedScenario(endless({R"(protocol={"id": "easgd"})"}), {"A", "B", "C"});
-        QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServerNode}}, {"B", {2}}, {"C", {3}}}));
+        QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServer}}, {"B", {2}}, {"C", {3}}}));
         QVERIFY(!Run::start(sent, nullptr, {}));
         Scenario prying = sent;
         prying.dataset.path = "/home";
@@ -371,7 +371,7 @@ private Q_SLOTS:
         Insider b(site.file("B"), a, 0);
         QVERIFY(b.until([&] { return b.has(StatusReport()) && !b.mesh->connectedPeers().empty(); }));
         const ModelCodec codec(endless(), nullptr);
-        ModelMessage message;
+        RoutedMessage message;
         message.from = 2;
         message.count = std::size_t(endless().dimension);
         message.weight = SumWeight(0.125);

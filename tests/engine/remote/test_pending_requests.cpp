@@ -8,7 +8,7 @@
 
 namespace test_pending_requests {
 
-using namespace gossip::distributed;
+using namespace gossip::remote;
 using namespace gossip::transport;
 
 namespace {

@@ -17,7 +17,7 @@
 namespace test_site_policy {
 
 using namespace gossip;
-using namespace gossip::distributed;
+using namespace gossip::remote;
 using namespace gossip::test;
 
 namespace {

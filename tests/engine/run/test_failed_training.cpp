@@ -4,7 +4,7 @@
 #include "engine/run/clocks/simulated_scheduler.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/run_files.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/watched_run.h"
 
 #include <QFile>
@@ -161,8 +161,8 @@ void TestFailedTraining::parametersCannotHideBehindAFiniteLoss()
     while (!simulated.ended()) {
         simulated.advance(simulated.now() + 1.0);
     }
-    QVERIFY(simulated.endReason() == ClusterEnd::diverged);
-    for (const WorkerStatus& worker : simulated.cluster().statuses()) {
+    QVERIFY(simulated.endReason() == EndReason::diverged);
+    for (const WorkerStatus& worker : simulated.group().statuses()) {
         QCOMPARE(worker.steps, 2U);
     }
 }

@@ -312,12 +312,12 @@ private Q_SLOTS:
 
     void aNodeRefusesToReadAFile()
     {
-        distributed::RunManifest manifest;
+        remote::RunManifest manifest;
         manifest.scenario = R"({"clock": "distributed", "workers": {"count": 2},
             "nodes": {"hosts": {"A": [0, 1]}}, "model": {"init": ""}})";
-        QCOMPARE(refusalOf(distributed::CommandLog::create(1, manifest)), QStringLiteral("accepted"));
+        QCOMPARE(refusalOf(remote::CommandLog::create(1, manifest)), QStringLiteral("accepted"));
         manifest.scenario.insert(manifest.scenario.size() - 3, "/etc/passwd");
-        VERIFY_REFUSED(distributed::CommandLog::create(1, manifest), "model.init is not available on several PCs");
+        VERIFY_REFUSED(remote::CommandLog::create(1, manifest), "model.init is not available on several PCs");
     }
 };
 

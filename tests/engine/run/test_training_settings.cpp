@@ -3,7 +3,7 @@
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/run/run_setup.h"
 #include "engine/run/workers/lost_weight_ledger.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/run_files.h"
 #include "tests/support/serial_scheduler.h"
 

@@ -7,7 +7,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/lab_page.h"
-#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
 
@@ -44,7 +44,7 @@ class TestLabPage : public QObject {
     {
         return user::control<TimeChart>(*m_page, name).figure();
     }
-    [[nodiscard]] ClusterMap& map() const { return user::control<ClusterMap>(*m_page, "Map of the workers"); }
+    [[nodiscard]] WorkerMap& map() const { return user::control<WorkerMap>(*m_page, "Map of the workers"); }
     [[nodiscard]] QTableWidget& runs() const { return user::control<QTableWidget>(*m_page, "Runs"); }
     [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*m_page).contains(text); }
 
@@ -159,7 +159,7 @@ private Q_SLOTS:
     void aClickOnAWorkerOffersItsFaults()
     {
         startAndWaitForAScore();
-        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().nodeRect(0).center().toPoint());
+        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().replicaRect(0).center().toPoint());
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu != nullptr && user::visibleText(*menu).contains("Steps: "));
         QCOMPARE(menu->actions().back()->text(), "Disconnect");
@@ -172,7 +172,7 @@ private Q_SLOTS:
     {
         startAndWaitForAScore();
         const auto& crash = user::control<QAbstractButton>(*m_page, "Crash");
-        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().nodeRect(1).center().toPoint());
+        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().replicaRect(1).center().toPoint());
         QWidget* menu = QApplication::activePopupWidget();  // It receives all clicks while it is open.
         QVERIFY(menu != nullptr);
         QTest::mouseClick(menu, Qt::LeftButton, {}, menu->mapFromGlobal(crash.mapToGlobal(crash.rect().center())));
@@ -236,8 +236,9 @@ private Q_SLOTS:
                 user::control<QSpinBox>(*m_page, "Workers").setValue(count);
                 QVERIFY2(failed.isEmpty(), qPrintable(failed.value(0).value(0).toString()));
                 for (int worker = 0; worker < count; ++worker) {
-                    QVERIFY(QRectF(map().rect()).contains(map().nodeRect(worker)));
-                    QVERIFY(worker == 0 || !map().nodeRect(worker).intersects(map().nodeRect(0)) || !map().hasCards());
+                    QVERIFY(QRectF(map().rect()).contains(map().replicaRect(worker)));
+                    QVERIFY(worker == 0 || !map().replicaRect(worker).intersects(map().replicaRect(0)) ||
+                            !map().hasCards());
                 }
             }
         }

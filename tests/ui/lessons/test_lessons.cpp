@@ -10,7 +10,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/lab_page.h"
-#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lessons/lesson_session.h"
 #include "ui/lessons/lesson_strip.h"
@@ -94,7 +94,7 @@ struct LessonRig {
         return user::control<QAbstractButton>(*page, name).isEnabled();
     }
 
-    [[nodiscard]] ClusterMap& map() const { return user::control<ClusterMap>(*page, "Map of the workers"); }
+    [[nodiscard]] WorkerMap& map() const { return user::control<WorkerMap>(*page, "Map of the workers"); }
     [[nodiscard]] const report::LineFigure& chart(const QString& name) const
     {
         return user::control<TimeChart>(*page, name).figure();
@@ -111,7 +111,7 @@ struct LessonRig {
     void clickWorkers(const std::vector<int>& workers) const
     {
         for (const int worker : workers) {
-            QTest::mouseClick(&map(), Qt::LeftButton, {}, map().nodeRect(worker).center().toPoint());
+            QTest::mouseClick(&map(), Qt::LeftButton, {}, map().replicaRect(worker).center().toPoint());
         }
     }
 

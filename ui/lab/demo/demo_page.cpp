@@ -10,7 +10,7 @@
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/demo/problem_view.h"
-#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/run_texts.h"
@@ -50,7 +50,7 @@ DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* par
       m_chartTitle(new QLabel(tr("Test images classified correctly [%]"))),
       m_scenes(new QLabel),
       m_views(new QStackedWidget),
-      m_map(new ClusterMap(m_demo.lab())),
+      m_map(new WorkerMap(m_demo.lab())),
       m_chart(new TimeChart(m_chartTitle->text(), kDemoLabelWidth, kDemoMagnification))
 {
     setRole(this, "sheet");
@@ -187,7 +187,7 @@ void DemoPage::refresh()
     m_map->refresh();
 
     const LabRunPtr run = m_demo.lab().runInProgress();
-    const auto name = [this](int worker) { return RunTexts::nodeTitle(m_demo.lab().shownScenario(), worker); };
+    const auto name = [this](int worker) { return RunTexts::replicaTitle(m_demo.lab().shownScenario(), worker); };
     const bool isCut = run && isAffected(run->latest().status, LabFault::disconnect, kDisconnectedFactory);
     const bool isDown = run && isAffected(run->latest().status, LabFault::crash, kStoppedFactory);
     m_disconnect->setText((isCut ? tr("Reconnect %1") : tr("Cut the link to %1")).arg(name(kDisconnectedFactory)));

@@ -13,7 +13,7 @@ class QStackedWidget;
 
 namespace gossip::ui {
 
-class ClusterMap;
+class WorkerMap;
 class StudyView;
 class TimeChart;
 enum class LabFault;
@@ -53,7 +53,7 @@ private:
     QLabel* m_chartTitle;
     QLabel* m_scenes;
     QStackedWidget* m_views;
-    ClusterMap* m_map;
+    WorkerMap* m_map;
     TimeChart* m_chart;
     StudyView* m_result = nullptr;
     QPushButton* m_disconnect = nullptr;

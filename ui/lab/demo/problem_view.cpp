@@ -65,7 +65,7 @@ void ProblemView::paintEvent(QPaintEvent*)
         painter.setFont(uiFont(19, true));
         painter.setPen(theme().ink);
         painter.drawText(QRectF(0.0, top, left - Px(18), cell), Qt::AlignRight | Qt::AlignVCenter,
-                         RunTexts::nodeTitle(m_lab.shownScenario(), int(worker)));
+                         RunTexts::replicaTitle(m_lab.shownScenario(), int(worker)));
         painter.setFont(uiFont(15));
         for (std::size_t label = 0; label < classes.size(); ++label) {
             const QRectF place = QRectF(left + double(label) * cell, top, cell, cell).adjusted(6.0, 6.0, -6.0, -6.0);

@@ -28,14 +28,14 @@ ExchangeMatrix::ExchangeMatrix(const std::vector<ExchangeRow>& exchanges, const 
     const int workersPerRow = (scenario.workers.count + kMaxWorkerRows - 1) / kMaxWorkerRows;
     m_rows = workerRangeNames(scenario, workersPerRow);
     if (std::ranges::any_of(exchanges,
-                            [](const ExchangeRow& row) { return row.from == kServerNode || row.to == kServerNode; })) {
+                            [](const ExchangeRow& row) { return row.from == kServer || row.to == kServer; })) {
         m_rows << tr("Server");
     }
     // For very many workers, the engine counts only the total of each sender.
     const bool hasOnlyTotals = std::ranges::find(exchanges, kAllPeers, &ExchangeRow::to) != exchanges.end();
     m_columns = hasOnlyTotals ? QStringList{tr("all receivers")} : m_rows;
     m_counts.resize(std::size_t(m_rows.size() * m_columns.size()));
-    const auto placeOf = [&](int node) { return node < 0 ? m_rows.size() - 1 : node / workersPerRow; };
+    const auto placeOf = [&](int replica) { return replica < 0 ? m_rows.size() - 1 : replica / workersPerRow; };
     for (const ExchangeRow& row : exchanges) {
         const qsizetype cell = placeOf(row.from) * m_columns.size() + (hasOnlyTotals ? 0 : placeOf(row.to));
         m_counts[std::size_t(cell)] += double(row.sent);

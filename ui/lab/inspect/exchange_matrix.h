@@ -11,8 +11,8 @@
 
 namespace gossip::ui {
 
-/// A heat map of how many messages each node has sent to each other node. In a large cluster, a row or column sums
-/// several consecutive workers.
+/// A heat map of how many messages each replica has sent to each other replica. In a large cluster, a row or column
+/// sums several consecutive workers.
 class ExchangeMatrix : public PlotView {
     Q_OBJECT
 public:

@@ -56,16 +56,16 @@ std::vector<QRectF> ringPlaces(int workers, const QRectF& bounds, double nameHei
     return places;
 }
 
-std::vector<QRectF> gridPlaces(int nodes, const QRectF& bounds)
+std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds)
 {
-    const int columns = std::max(1, int(std::ceil(std::sqrt(nodes * bounds.width() / bounds.height()))));
-    const int rows = (nodes + columns - 1) / columns;
+    const int columns = std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
+    const int rows = (replicas + columns - 1) / columns;
     const double cell = std::min(bounds.width() / columns, bounds.height() / rows);
     const QPointF first = bounds.center() - cell * QPointF(columns - 1, rows - 1) / 2.0;
     std::vector<QRectF> places;
-    for (int node = 0; node < nodes; ++node) {
-        const int row = node / columns;
-        places.push_back(centeredAt(first + cell * QPointF(node % columns, row), 0.76 * QSizeF(cell, cell)));
+    for (int replica = 0; replica < replicas; ++replica) {
+        const int row = replica / columns;
+        places.push_back(centeredAt(first + cell * QPointF(replica % columns, row), 0.76 * QSizeF(cell, cell)));
     }
     return places;
 }
@@ -78,12 +78,12 @@ MapLayout layOutMap(int workers, bool hasServer, bool hasCards, const QRectF& bo
         return {false, gridPlaces(workers + (hasServer ? 1 : 0), bounds), 0.0};
     }
     MapLayout layout{hasCards, {}, workers <= kMaxRingWorkers / 2 ? nameHeight : 0.0};
-    layout.nodes = hasCards ? cardPlaces(workers, bounds) : ringPlaces(workers, bounds, layout.nameHeight);
+    layout.replicas = hasCards ? cardPlaces(workers, bounds) : ringPlaces(workers, bounds, layout.nameHeight);
     if (hasServer) {
         const double diameter = std::min(bounds.width(), bounds.height()) / 9.0;
         const QPointF center =
             workers == 1 ? QPointF(bounds.left() + diameter / 2.0, bounds.center().y()) : bounds.center();
-        layout.nodes.push_back(centeredAt(center, {diameter, diameter}));
+        layout.replicas.push_back(centeredAt(center, {diameter, diameter}));
     }
     return layout;
 }

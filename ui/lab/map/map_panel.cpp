@@ -7,7 +7,7 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/menu_heading.h"
 #include "ui/common/theme/role.h"
-#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
 
@@ -21,7 +21,7 @@ namespace gossip::ui {
 namespace {
 
 /// An open menu swallows the next click. This one takes a click on a button of the window for its item of that name.
-class NodeMenu : public QMenu {
+class ReplicaMenu : public QMenu {
 public:
     using QMenu::QMenu;
 
@@ -46,7 +46,7 @@ protected:
 MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
-      m_map(new ClusterMap(lab)),
+      m_map(new WorkerMap(lab)),
       m_gap(makeRoleLabel(QStringLiteral("title"), this)),
       m_caption(makeRoleLabel(QStringLiteral("muted"), this))
 {
@@ -61,8 +61,8 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     column->addWidget(m_map, 1);
     column->addWidget(m_caption);
     connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
-    connect(m_map, &ClusterMap::nodeActivated, this,
-            [this](int node) { isEditingLinks() ? pickLinkEnd(node) : showNodeMenu(node); });
+    connect(m_map, &WorkerMap::replicaActivated, this,
+            [this](int replica) { isEditingLinks() ? pickLinkEnd(replica) : showReplicaMenu(replica); });
 }
 
 void MapPanel::refresh(std::optional<double> momentS)
@@ -104,30 +104,30 @@ QString MapPanel::caption(std::optional<double> momentS) const
                              : tr("Dots are messages. Click a worker for its numbers.");
 }
 
-void MapPanel::showNodeMenu(int node)
+void MapPanel::showReplicaMenu(int replica)
 {
-    auto* menu = new NodeMenu(this);
+    auto* menu = new ReplicaMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    addMenuHeading(*menu, m_map->describe(node).join(u'\n'));
+    addMenuHeading(*menu, m_map->describe(replica).join(u'\n'));
     menu->addSeparator();
     const LabRunPtr run = m_lab.runInProgress();
     for (const auto& [kind, begin, end] : {std::tuple(LabFault::crash, tr("Crash"), tr("Restart")),
                                            std::tuple(LabFault::slowDown, tr("Slow down"), tr("Restore the speed")),
                                            std::tuple(LabFault::disconnect, tr("Disconnect"), tr("Reconnect"))}) {
-        const bool isActive = run && isAffected(run->latest().status, kind, node);
-        QAction* action = menu->addAction(isActive ? end : begin, this, [this, fault = kind, node, isActive] {
-            isActive ? endFault(m_lab.control(), fault, node) : injectFault(m_lab.control(), fault, {node});
+        const bool isActive = run && isAffected(run->latest().status, kind, replica);
+        QAction* action = menu->addAction(isActive ? end : begin, this, [this, fault = kind, replica, isActive] {
+            isActive ? endFault(m_lab.control(), fault, replica) : injectFault(m_lab.control(), fault, {replica});
         });
         action->setEnabled(run != nullptr);
     }
-    menu->popup(m_map->mapToGlobal(m_map->nodeRect(node).center().toPoint()));
+    menu->popup(m_map->mapToGlobal(m_map->replicaRect(replica).center().toPoint()));
 }
 
 void MapPanel::pickLinkEnd(int worker)
 {
     const std::optional<int> first =
         std::exchange(m_firstLinkEnd, m_firstLinkEnd ? std::nullopt : std::optional(worker));
-    m_map->setMarkedNode(m_firstLinkEnd);
+    m_map->setMarkedReplica(m_firstLinkEnd);
     if (!first || *first == worker) {
         return;
     }

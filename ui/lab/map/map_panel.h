@@ -9,10 +9,11 @@ class QLabel;
 
 namespace gossip::ui {
 
-class ClusterMap;
+class WorkerMap;
 class LabSession;
 
-/// The map with its caption, and what a click on a node does: it opens the node's menu or, in a lesson, edits links.
+/// The map with its caption, and what a click on a replica does: it opens the replica's menu or, in a lesson, edits
+/// links.
 class MapPanel : public QWidget {
     Q_OBJECT
 public:
@@ -28,11 +29,11 @@ Q_SIGNALS:
 private:
     [[nodiscard]] bool isEditingLinks() const;
     [[nodiscard]] QString caption(std::optional<double> momentS) const;
-    void showNodeMenu(int node);
+    void showReplicaMenu(int replica);
     void pickLinkEnd(int worker);
 
     LabSession& m_lab;
-    ClusterMap* m_map;
+    WorkerMap* m_map;
     QLabel* m_gap;
     QLabel* m_caption;
     bool m_areLinksEditable = false;

@@ -13,28 +13,30 @@ namespace {
 
 constexpr double kSlowdownFactor = 4.0;
 
-Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> nodes)
+Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> replicas)
 {
-    std::ranges::replace(nodes, int(status.workers.size()), kServerNode);
+    std::ranges::replace(replicas, int(status.workers.size()), kServer);
     Fault fault;
     fault.kind = kind;
-    fault.workers = std::move(nodes);
+    fault.workers = std::move(replicas);
     return fault;
 }
 
-/// Returns the command that separates \p nodes from all others, in addition to any partition that exists.
-Fault disconnection(const RunStatus& status, const std::vector<int>& nodes)
+/// Returns the command that separates \p replicas from all others, in addition to any partition that exists.
+Fault disconnection(const RunStatus& status, const std::vector<int>& replicas)
 {
     const int workers = int(status.workers.size());
     // A partition always leaves the server with worker 0, so these two lose their links instead.
-    if (status.server && std::ranges::any_of(nodes, [workers](int node) { return node == 0 || node == workers; })) {
-        Fault fault = faultFor(FaultKind::link, status, nodes);
+    if (status.server &&
+        std::ranges::any_of(replicas, [workers](int replica) { return replica == 0 || replica == workers; })) {
+        Fault fault = faultFor(FaultKind::link, status, replicas);
         fault.loss = 1.0;
         return fault;
     }
     std::map<std::pair<int, bool>, std::vector<int>> sides;
     for (int worker = 0; worker < workers; ++worker) {
-        sides[{status.faults->sides()[std::size_t(worker)], std::ranges::count(nodes, worker) > 0}].push_back(worker);
+        sides[{status.faults->sides()[std::size_t(worker)], std::ranges::count(replicas, worker) > 0}].push_back(
+            worker);
     }
     Fault fault = faultFor(FaultKind::partition, status, {});
     for (const auto& [side, members] : sides) {
@@ -66,25 +68,26 @@ std::vector<int> divergedWorkers(const RunStatus& status)
 }
 
 /// Returns true for a worker that has diverged, or whose PC does not answer.
-bool hasStopped(const RunStatus& status, int node)
+bool hasStopped(const RunStatus& status, int replica)
 {
-    const auto index = std::size_t(node);
+    const auto index = std::size_t(replica);
     return index < status.workers.size() && (status.workers[index].state == WorkerState::diverged ||
                                              status.workers[index].state == WorkerState::crashed);
 }
 
-/// A node counts as disconnected if it can reach fewer than half of the others, or half of them without node 0.
-bool isDisconnected(const RunStatus& status, int node)
+/// A replica counts as disconnected if it can reach fewer than half of the others, or half of them without replica 0.
+bool isDisconnected(const RunStatus& status, int replica)
 {
-    const int nodes = int(status.workers.size()) + (status.server ? 1 : 0);
+    const int replicas = int(status.workers.size()) + (status.server ? 1 : 0);
     if (!status.faults->isPartitioned() && !status.faults->hasLinkFaults()) {
         return false;
     }
     int reached = 1;
-    for (int other = 0; other < nodes; ++other) {
-        reached += other != node && status.faults->canDeliver(node, other) ? 1 : 0;
+    for (int other = 0; other < replicas; ++other) {
+        reached += other != replica && status.faults->canDeliver(replica, other) ? 1 : 0;
     }
-    return 2 * reached < nodes || (2 * reached == nodes && node != 0 && !status.faults->canDeliver(node, 0));
+    return 2 * reached < replicas ||
+           (2 * reached == replicas && replica != 0 && !status.faults->canDeliver(replica, 0));
 }
 
 }  // namespace
@@ -113,15 +116,15 @@ bool isSetting(const Fault& fault)
     return (fault.kind == FaultKind::network || fault.kind == FaultKind::probability) && !fault.forS;
 }
 
-bool isAffected(const RunStatus& status, LabFault fault, int node)
+bool isAffected(const RunStatus& status, LabFault fault, int replica)
 {
     switch (fault) {
     case LabFault::crash:
-        return status.faults->isDown(node) || hasStopped(status, node);
+        return status.faults->isDown(replica) || hasStopped(status, replica);
     case LabFault::slowDown:
-        return status.faults->isSlowed(node);
+        return status.faults->isSlowed(replica);
     case LabFault::disconnect:
-        return isDisconnected(status, node);
+        return isDisconnected(status, replica);
     }
     return false;
 }
@@ -151,21 +154,21 @@ std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& statu
     return {};
 }
 
-void injectFault(RunSession& run, LabFault fault, const std::vector<int>& nodes)
+void injectFault(RunSession& run, LabFault fault, const std::vector<int>& replicas)
 {
     const RunStatus& status = run.latest().status;
-    if (nodes.empty()) {
+    if (replicas.empty()) {
         return;
     }
     if (fault == LabFault::disconnect) {
-        return run.post(disconnection(status, nodes));
+        return run.post(disconnection(status, replicas));
     }
-    Fault command = faultFor(fault == LabFault::crash ? FaultKind::crash : FaultKind::slow, status, nodes);
+    Fault command = faultFor(fault == LabFault::crash ? FaultKind::crash : FaultKind::slow, status, replicas);
     command.factor = fault == LabFault::slowDown ? kSlowdownFactor : 1.0;
     run.post(command);
 }
 
-void endFault(RunSession& run, LabFault fault, int node)
+void endFault(RunSession& run, LabFault fault, int replica)
 {
     const RunStatus& status = run.latest().status;
     if (fault == LabFault::disconnect) {
@@ -173,7 +176,7 @@ void endFault(RunSession& run, LabFault fault, int node)
             return each.kind == FaultKind::partition || each.kind == FaultKind::link;
         }));
     }
-    run.post(faultFor(fault == LabFault::crash ? FaultKind::rejoin : FaultKind::slow, status, {node}));
+    run.post(faultFor(fault == LabFault::crash ? FaultKind::rejoin : FaultKind::slow, status, {replica}));
 }
 
 bool hasFaults(const RunStatus& status)

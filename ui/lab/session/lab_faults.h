@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-/// The commands that the Lab's sliders and fault buttons give to a run. Nodes are numbered as on the map, where the
+/// The commands that the Lab's sliders and fault buttons give to a run. Replicas are numbered as on the map, where the
 /// server follows the workers.
 namespace gossip::ui {
 
@@ -22,13 +22,13 @@ bool isSetting(const Fault& fault);
 
 enum class LabFault { crash, slowDown, disconnect };
 
-/// Returns true if \p fault affects \p node now.
-bool isAffected(const RunStatus& status, LabFault fault, int node);
-/// Returns the nodes that a button acts on when the user has not chosen any, or none if all are affected already.
+/// Returns true if \p fault affects \p replica now.
+bool isAffected(const RunStatus& status, LabFault fault, int replica);
+/// Returns the replicas that a button acts on when the user has not chosen any, or none if all are affected already.
 std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault);
-void injectFault(RunSession& run, LabFault fault, const std::vector<int>& nodes);
-/// Ends \p fault for \p node. Reconnecting one node ends the partition for all.
-void endFault(RunSession& run, LabFault fault, int node);
+void injectFault(RunSession& run, LabFault fault, const std::vector<int>& replicas);
+/// Ends \p fault for \p replica. Reconnecting one replica ends the partition for all.
+void endFault(RunSession& run, LabFault fault, int replica);
 
 [[nodiscard]] bool hasFaults(const RunStatus& status);
 /// Ends all faults and restarts the workers that are down. Settings stay as they are.

@@ -48,12 +48,12 @@ QString RunTexts::bandwidth(double mbps)
     return mbps > 0.0 ? tr("%1 Mbit/s").arg(numberText(mbps, 5)) : tr("unlimited");
 }
 
-QString RunTexts::nodeTitle(const Scenario& scenario, int node)
+QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
 {
-    if (node == scenario.workers.count) {
+    if (replica == scenario.workers.count) {
         return tr("Server");
     }
-    const QString name = workerText(scenario, node);
+    const QString name = workerText(scenario, replica);
     if (name.front().isDigit()) {
         return tr("Worker %1").arg(name);
     }
@@ -67,7 +67,7 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
             return siteText(site);
         }
     }
-    return workers.size() == 1 ? nodeTitle(scenario, workers.front()) : tr("%1 workers").arg(workers.size());
+    return workers.size() == 1 ? replicaTitle(scenario, workers.front()) : tr("%1 workers").arg(workers.size());
 }
 
 QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)

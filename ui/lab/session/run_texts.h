@@ -33,8 +33,8 @@ public:
     static QString shortDifference(const LabRun& run, const Scenario& experiment);
     /// Returns one sentence on the state or result of \p run, or an empty string if it simply runs.
     static QString state(const LabRun& run);
-    /// Returns the name of a node for a heading, such as "Factory A", "Worker 3" or "Server".
-    static QString nodeTitle(const Scenario& scenario, int node);
+    /// Returns the name of a replica for a heading, such as "Factory A", "Worker 3" or "Server".
+    static QString replicaTitle(const Scenario& scenario, int replica);
 
     /// These format the values of the sliders.
     static QString latency(double milliseconds);

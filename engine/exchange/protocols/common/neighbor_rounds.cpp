@@ -180,8 +180,8 @@ void NeighborRounds::announceRestart(Worker& worker, std::uint32_t round, std::s
     const std::span<const float> x = worker.parameters();
     m_sentParameters.assign(x.begin(), x.end());
     m_members = std::move(members);
-    for (const int node : inAndOutNeighbors(worker)) {
-        send(worker, node, kNeighborGreeting);
+    for (const int peer : inAndOutNeighbors(worker)) {
+        send(worker, peer, kNeighborGreeting);
     }
 }
 
@@ -199,7 +199,7 @@ void NeighborRounds::serialize(Archive& archive)
     archive.parameters(m_sentParameters);
     serializeMembership(archive, m_members);
     archive(m_inbox);
-    archive.boundedSequence(m_absent, 0, archive.nodeCount() - 1);
+    archive.boundedSequence(m_absent, 0, archive.replicaCount() - 1);
     archive(m_balance);
     archive.require(!m_open || !m_sentParameters.empty());
 }

@@ -12,7 +12,7 @@ namespace gossip {
 /// the diagonal entry. If the matrix is not doubly stochastic (directed or irregular graphs), the row is normalized by
 /// its sum.
 std::vector<Topology::Weight> neighborWeights(const Worker& worker, std::uint32_t round);
-/// Returns all nodes that may send to this worker or receive from it in any round.
+/// Returns all workers that may send to this worker or receive from it in any round.
 std::set<int> inAndOutNeighbors(const Worker& worker);
 /// Returns the maximum number of rounds by which two connected workers can differ when every worker waits for all of
 /// its neighbors. A worker that is further ahead must have skipped the other one after a timeout.

@@ -195,7 +195,7 @@ ProtocolState PairExchange::state() const
 void PairExchange::serialize(Archive& archive)
 {
     archive(m_offerOpen, m_waiting);
-    archive.node(m_partner);
+    archive.replica(m_partner);
     archive(m_round);
     archive.seconds(m_offeredS, m_offerLifetimeS);
     serializeMessagesWithValues(archive, m_inbox);

@@ -18,7 +18,7 @@ namespace gossip {
 /// the workers apart. That period adapts to the observed response times.
 ///
 /// The sum is not preserved if an answer is lost permanently (best-effort delivery, non-finite values, a crash of the
-/// sender). Cluster::incompleteExchanges() counts these cases.
+/// sender). WorkerGroup::incompleteExchanges() counts these cases.
 class PairExchange : public Protocol {
 public:
     explicit PairExchange(double rate) : m_rate(float(rate)) {}

@@ -43,7 +43,7 @@ bool RingAverage::accepts(const Message& message, std::size_t size) const
     if (!message.members || message.kind != kChunk) {
         return message.members && (message.kind == kStateRequest || (message.kind == kState && message.isWhole()));
     }
-    const WorkerSet& ring = message.members->nodes;
+    const WorkerSet& ring = message.members->workers;
     return ring.contains(message.to) && message.tag < 2 * std::uint32_t(ring.size() - 1) &&
            chunkOf(ring, message.to, message.tag + 1, size).count == message.valueCount();
 }
@@ -72,7 +72,7 @@ void RingAverage::begin(Worker& worker)
 {
     if (worker.timeoutS() > 0.0) {
         WorkerSet reachable = reachableWorkers(worker);
-        if (reachable.size() > m_members->nodes.size()) {
+        if (reachable.size() > m_members->workers.size()) {
             setMembership(nextVersion(worker), std::move(reachable));
         }
     }
@@ -88,7 +88,7 @@ void RingAverage::start(Worker& worker)
     m_step = 0;
     ++m_starts;
     setTimer(worker);
-    if (m_members->nodes.size() == 1) {
+    if (m_members->workers.size() == 1) {
         finish(worker);
         return;
     }
@@ -100,8 +100,8 @@ void RingAverage::sendStep(Worker& worker)
 {
     // The first n − 1 steps forward partial sums and the rest forward finished chunks; the same index formula covers
     // both.
-    const auto [first, count] = chunkOf(m_members->nodes, worker.id(), m_step, m_work.size());
-    worker.send({.to = m_members->nodes.next(worker.id()),
+    const auto [first, count] = chunkOf(m_members->workers, worker.id(), m_step, m_work.size());
+    worker.send({.to = m_members->workers.next(worker.id()),
                  .values = std::span<const float>(m_work).subspan(first, count),
                  .content = MessageContent::part,
                  .kind = kChunk,
@@ -113,8 +113,8 @@ void RingAverage::sendStep(Worker& worker)
 
 void RingAverage::processChunk(Worker& worker, Message& message)
 {
-    const auto n = std::uint32_t(m_members->nodes.size());
-    const auto [first, count] = chunkOf(m_members->nodes, worker.id(), m_step + 1, m_work.size());
+    const auto n = std::uint32_t(m_members->workers.size());
+    const auto [first, count] = chunkOf(m_members->workers, worker.id(), m_step + 1, m_work.size());
     const auto mine = std::span<float>(m_work).subspan(first, count);
     const bool isSum = m_step < n - 1;
     worker.robustify(message, worker.parameters().subspan(first, count), isSum ? m_step + 1 : 1);
@@ -156,9 +156,9 @@ void RingAverage::finish(Worker& worker)
     m_askNext = -1;
     ++m_round;
     std::erase_if(m_early, [this](const Message& m) { return m.round < m_round; });
-    if (m_members->rank != Membership::rankOf(m_members->nodes)) {
+    if (m_members->rank != Membership::rankOf(m_members->workers)) {
         m_members = std::make_shared<const Membership>(
-            Membership{m_members->version, Membership::rankOf(m_members->nodes), m_members->nodes});
+            Membership{m_members->version, Membership::rankOf(m_members->workers), m_members->workers});
     }
     worker.resume();
     m_phase = 0;
@@ -184,7 +184,7 @@ void RingAverage::receive(Worker& worker, Message message)
         processBufferedChunks(worker);
     } else if (message.kind == kStateRequest) {
         sendState(worker, message.from);
-    } else if (message.members->version == m_members->version && message.members->nodes == m_members->nodes &&
+    } else if (message.members->version == m_members->version && message.members->workers == m_members->workers &&
                message.round >= m_round) {
         m_early.push_back(std::move(message));
         processBufferedChunks(worker);
@@ -196,7 +196,7 @@ void RingAverage::onRejected(Worker& worker, Message message)
     // A corrupt sender must not block the others, so this worker's own values replace the rejected chunk.
     if (message.kind == kChunk && message.valueCount() > 0) {
         const std::span<const float> own = message.partOf(worker.parameters());
-        const bool sums = int(message.tag) < message.members->nodes.size() - 1;
+        const bool sums = int(message.tag) < message.members->workers.size() - 1;
         const float times = sums ? float(message.tag + 1) : 1.0F;
         std::ranges::transform(own, message.partOf(message.rawValues()).begin(), [&](float v) { return times * v; });
         receive(worker, std::move(message));
@@ -206,22 +206,22 @@ void RingAverage::onRejected(Worker& worker, Message message)
     }
 }
 
-void RingAverage::scheduleStateRequest(Worker& worker, int node)
+void RingAverage::scheduleStateRequest(Worker& worker, int peer)
 {
     constexpr double kPauseS = 0.1;  // Avoids a busy loop if the remaining workers also reply with corrupt states.
-    m_askNext = successorOf(worker, node);
+    m_askNext = successorOf(worker, peer);
     worker.startTimer(kPauseS, kStateRequestToken);
 }
 
-int RingAverage::successorOf(const Worker& worker, int node) const
+int RingAverage::successorOf(const Worker& worker, int peer) const
 {
-    const int next = m_members->nodes.next(node);
-    return next == worker.id() ? m_members->nodes.next(next) : next;
+    const int next = m_members->workers.next(peer);
+    return next == worker.id() ? m_members->workers.next(next) : next;
 }
 
-void RingAverage::requestState(Worker& worker, int node)
+void RingAverage::requestState(Worker& worker, int peer)
 {
-    worker.send({.to = node,
+    worker.send({.to = peer,
                  .content = MessageContent::headerOnly,
                  .kind = kStateRequest,
                  .round = m_round,
@@ -230,16 +230,16 @@ void RingAverage::requestState(Worker& worker, int node)
 
 void RingAverage::announce(Worker& worker)
 {
-    for (int node = 0; node < worker.workers(); ++node) {
-        if (node != worker.id() && m_members->nodes.contains(node)) {
-            requestState(worker, node);
+    for (int peer = 0; peer < worker.workers(); ++peer) {
+        if (peer != worker.id() && m_members->workers.contains(peer)) {
+            requestState(worker, peer);
         }
     }
 }
 
 bool RingAverage::isNewer(const Membership& other) const
 {
-    return std::tie(m_members->version, m_members->nodes) < std::tie(other.version, other.nodes);
+    return std::tie(m_members->version, m_members->workers) < std::tie(other.version, other.workers);
 }
 
 std::uint32_t RingAverage::nextVersion(const Worker& worker) const
@@ -249,10 +249,10 @@ std::uint32_t RingAverage::nextVersion(const Worker& worker) const
     return (m_members->version / workers + 1) * workers + std::uint32_t(worker.id());
 }
 
-void RingAverage::setMembership(std::uint32_t version, WorkerSet nodes)
+void RingAverage::setMembership(std::uint32_t version, WorkerSet workers)
 {
-    const std::uint32_t rank = std::min(m_members->rank, Membership::rankOf(nodes));
-    m_members = std::make_shared<const Membership>(Membership{version, rank, std::move(nodes)});
+    const std::uint32_t rank = std::min(m_members->rank, Membership::rankOf(workers));
+    m_members = std::make_shared<const Membership>(Membership{version, rank, std::move(workers)});
     m_early.clear();
 }
 
@@ -260,7 +260,7 @@ void RingAverage::adoptMembership(Worker& worker, const Message& message)
 {
     const auto theirs = std::pair(message.members->rank, message.round);
     const auto ours = std::pair(m_members->rank, m_round);
-    setMembership(message.members->version, message.members->nodes);
+    setMembership(message.members->version, message.members->workers);
     if (theirs > ours) {
         requestState(worker, message.from);
     } else if (theirs < ours) {
@@ -300,9 +300,9 @@ void RingAverage::adoptState(Worker& worker, const Message& message)
     m_askNext = -1;
     m_round = message.round;
     const Membership& newest = isNewer(*message.members) ? *message.members : *m_members;
-    m_members = std::make_shared<const Membership>(Membership{newest.version, message.members->rank, newest.nodes});
+    m_members = std::make_shared<const Membership>(Membership{newest.version, message.members->rank, newest.workers});
     // Use a new version, so that other lagging workers notice the change instead of buffering these chunks as early.
-    setMembership(nextVersion(worker), m_members->nodes);
+    setMembership(nextVersion(worker), m_members->workers);
     m_active = false;
     worker.resume();
     resumeAtPhase(worker, message.tag);
@@ -317,7 +317,7 @@ void RingAverage::onTimer(Worker& worker, std::uint32_t token)
     if (!m_active || token != timerToken()) {
         return;
     }
-    if (WorkerSet reachable = reachableWorkers(worker); reachable != m_members->nodes || m_step == m_stepAtTimer) {
+    if (WorkerSet reachable = reachableWorkers(worker); reachable != m_members->workers || m_step == m_stepAtTimer) {
         ++m_restarts;
         setMembership(nextVersion(worker), std::move(reachable));
         start(worker);
@@ -341,13 +341,13 @@ void RingAverage::rejoin(Worker& worker, const Message* reply)
 {
     if (reply != nullptr) {
         const Membership& theirs = *reply->members;
-        WorkerSet nodes = theirs.nodes;
-        nodes.insert(worker.id());
+        WorkerSet workers = theirs.workers;
+        workers.insert(worker.id());
         m_members = std::make_shared<const Membership>(
-            Membership{std::max(m_members->version, theirs.version), theirs.rank, std::move(nodes)});
+            Membership{std::max(m_members->version, theirs.version), theirs.rank, std::move(workers)});
         m_round = reply->round;
     }
-    setMembership(nextVersion(worker), m_members->nodes);
+    setMembership(nextVersion(worker), m_members->workers);
     resumeAtPhase(worker, reply != nullptr ? reply->tag : m_phase);
 }
 
@@ -365,7 +365,7 @@ void RingAverage::serialize(Archive& archive)
     serializeMembership(archive, m_members);
     archive.require(m_members != nullptr);
     archive(m_phase, m_round, m_step, m_stepAtTimer, m_restarts, m_active, m_starts);
-    archive.bounded(m_askNext, -1, archive.nodeCount() - 1);
+    archive.bounded(m_askNext, -1, archive.replicaCount() - 1);
     archive.parameters(m_work);
     archive.require(!m_active || !m_work.empty());
     archive(m_early, m_state);

@@ -56,7 +56,7 @@ private:
     void rejoin(Worker& worker, const Message* reply);
     [[nodiscard]] bool isNewer(const Membership& other) const;
     [[nodiscard]] std::uint32_t nextVersion(const Worker& worker) const;
-    void setMembership(std::uint32_t version, WorkerSet nodes);
+    void setMembership(std::uint32_t version, WorkerSet workers);
     void start(Worker& worker);
     void setTimer(Worker& worker);
     void sendStep(Worker& worker);
@@ -64,11 +64,11 @@ private:
     void processBufferedChunks(Worker& worker);
     void finish(Worker& worker);
     void adoptMembership(Worker& worker, const Message& message);
-    void requestState(Worker& worker, int node);
+    void requestState(Worker& worker, int peer);
     /// The next member in the ring, skipping this worker.
-    [[nodiscard]] int successorOf(const Worker& worker, int node) const;
-    /// Asks the successor of \p node after a pause, because its state was unusable.
-    void scheduleStateRequest(Worker& worker, int node);
+    [[nodiscard]] int successorOf(const Worker& worker, int peer) const;
+    /// Asks the successor of \p peer after a pause, because its state was unusable.
+    void scheduleStateRequest(Worker& worker, int peer);
     void adoptState(Worker& worker, const Message& message);
     /// Even and at least 2; NeighborRounds uses the odd tokens.
     [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_starts); }

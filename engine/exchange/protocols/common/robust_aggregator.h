@@ -8,7 +8,7 @@
 
 namespace gossip {
 
-/// A mutable view of parameters received from another node, as input to robust aggregation (Worker::robustify()).
+/// A mutable view of parameters received from another worker, as input to robust aggregation (Worker::robustify()).
 struct ReceivedModel {
     int from = 0;
     std::span<float> values;
@@ -17,8 +17,8 @@ struct ReceivedModel {
     std::uint32_t modelCount = 1;  ///< Number of models of which `values` is the sum.
 };
 
-/// One node's defense against Byzantine senders. It modifies a received model v before the protocol mixes it into x, by
-/// comparing v with the newest model from each of the last few senders.
+/// One worker's defense against Byzantine senders. It modifies a received model v before the protocol mixes it into x,
+/// by comparing v with the newest model from each of the last few senders.
 ///
 /// Clipping (He, Karimireddy, Jaggi: "Byzantine-Robust Decentralized Learning via ClippedGossip", arXiv 2202.01545): v
 /// ← x + (v − x) min(1, τ/‖v − x‖), so no message moves x by more than its weight times τ. τ is either configured or
@@ -44,7 +44,7 @@ public:
 
     /// Modifies the received values in place. Each fragment is treated separately, and a sum of models is treated as
     /// their mean.
-    /// \param own  The node's corresponding values, of the same length. Empty means zeros.
+    /// \param own  The worker's corresponding values, of the same length. Empty means zeros.
     void apply(const ReceivedModel& received, std::span<const float> own);
 
     [[nodiscard]] std::uint64_t alteredCount() const { return m_alteredCount; }  ///< Number of modified messages.
@@ -56,7 +56,7 @@ public:
 private:
     struct SenderEntry {
         int from = 0;
-        double distance = 0.0;  ///< Distance from the node's own model on arrival.
+        double distance = 0.0;  ///< Distance from the worker's own model on arrival.
         FlatArray values;       ///< Empty for clipping, which needs only distances.
     };
     using Senders = std::deque<SenderEntry>;  ///< The newest entry is last.

@@ -58,7 +58,7 @@ void WeightedInbox::serialize(Archive& archive)
     archive(m_merged);
     archive.require(!m_merged || m_merged->hasValues());
     archive.sequence(m_origins, [&](Origin& origin) {
-        archive.node(origin.from);
+        archive.replica(origin.from);
         archive.bounded(origin.senderStep, 0.0, 1e18);
         archive(origin.weight);
     });

@@ -162,9 +162,9 @@ public:
         archive.parameters(m_publicCopy);
         archive(m_round, m_waiting);
         archive.require(!m_waiting || !m_publicCopy.empty());
-        archive.boundedSequence(m_needFullCopy, 0, archive.nodeCount() - 1);
+        archive.boundedSequence(m_needFullCopy, 0, archive.replicaCount() - 1);
         archive.map(m_neighbors, [&](int& from, NeighborState& link) {
-            archive.node(from);
+            archive.replica(from);
             archive.parameters(link.copy);
             archive(link.round, link.senderStep);
             serializeMessagesWithValues(archive, link.early);
@@ -261,8 +261,8 @@ private:
     {
         const std::span<const float> x = worker.parameters();
         m_publicCopy.assign(x.begin(), x.end());
-        for (const int node : inAndOutNeighbors(worker)) {
-            sendFullCopy(worker, node, kChocoGreeting);
+        for (const int peer : inAndOutNeighbors(worker)) {
+            sendFullCopy(worker, peer, kChocoGreeting);
         }
     }
 

@@ -23,19 +23,19 @@ enum PushSumMessage : std::uint8_t {
 
 constexpr double kMaxScale = 10.0;
 
-/// Returns the node to which \p node sends in \p round, or \p node itself if it has no out-neighbor.
-int pushTarget(const Topology& topology, int node, std::uint32_t round)
+/// Returns the worker to which \p peer sends in \p round, or \p peer itself if it has no out-neighbor.
+int pushTarget(const Topology& topology, int peer, std::uint32_t round)
 {
     const int workers = topology.workers();
     if (topology.isComplete() && workers > 1) {
-        return (node + 1 + int(round % std::uint32_t(workers - 1))) % workers;
+        return (peer + 1 + int(round % std::uint32_t(workers - 1))) % workers;
     }
     std::vector<int> hops;
-    for (const int to : topology.out(node, round)) {
-        hops.push_back((to - node + workers) % workers);
+    for (const int to : topology.out(peer, round)) {
+        hops.push_back((to - peer + workers) % workers);
     }
     std::sort(hops.begin(), hops.end());
-    return hops.empty() ? node : (node + hops[round % hops.size()]) % workers;
+    return hops.empty() ? peer : (peer + hops[round % hops.size()]) % workers;
 }
 
 /// Stochastic Gradient Push (Assran, Loizou, Ballas, Rabbat: "Stochastic Gradient Push for Distributed Deep Learning",
@@ -172,10 +172,10 @@ public:
         archive(m_round, m_waiting);
         archive.sequence(m_received, [&](std::pair<std::uint32_t, int>& roundAndSender) {
             archive(roundAndSender.first);
-            archive.node(roundAndSender.second);
+            archive.replica(roundAndSender.second);
         });
         archive.map(m_firstRounds, [&](int& from, std::uint32_t& round) {
-            archive.node(from);
+            archive.replica(from);
             archive(round);
         });
         archive.parameters(m_before);
@@ -212,8 +212,8 @@ private:
     void announceRestart(Worker& worker)
     {
         if (!m_overlap) {
-            for (const int node : inAndOutNeighbors(worker)) {
-                sendNextRound(worker, node, kPushSumGreeting);
+            for (const int peer : inAndOutNeighbors(worker)) {
+                sendNextRound(worker, peer, kPushSumGreeting);
             }
         }
     }
@@ -243,7 +243,7 @@ private:
             return;
         }
         const std::vector<int> from = sources(worker);
-        if (std::none_of(from.begin(), from.end(), [&](int node) { return isMissing(worker, node); })) {
+        if (std::none_of(from.begin(), from.end(), [&](int peer) { return isMissing(worker, peer); })) {
             advanceToRound(worker, m_round + 1);
         }
     }

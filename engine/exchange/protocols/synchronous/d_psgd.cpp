@@ -9,9 +9,9 @@ namespace gossip {
 
 namespace {
 
-std::shared_ptr<const Membership> groupOf(const WorkerSet& nodes)
+std::shared_ptr<const Membership> groupOf(const WorkerSet& workers)
 {
-    return std::make_shared<const Membership>(Membership{0, Membership::rankOf(nodes), nodes});
+    return std::make_shared<const Membership>(Membership{0, Membership::rankOf(workers), workers});
 }
 
 /// D-PSGD (Lian, Zhang, Zhang, Hsieh, Zhang, Liu: "Can Decentralized Algorithms Outperform Centralized Algorithms?",
@@ -25,7 +25,7 @@ std::shared_ptr<const Membership> groupOf(const WorkerSet& nodes)
 /// with its round, and its neighbors in turn adopt it from that worker.
 class DPsgd : public Protocol {
 public:
-    DPsgd(const Options&, int workers) : m_group(groupOf(WorkerSet::allWorkers(workers))), m_reachable(m_group->nodes)
+    DPsgd(const Options&, int workers) : m_group(groupOf(WorkerSet::allWorkers(workers))), m_reachable(m_group->workers)
     {}
 
     void beforeStep(Worker& worker) override
@@ -98,7 +98,7 @@ public:
         archive(m_round, m_waiting);
         serializeMembership(archive, m_group);
         archive.require(m_group != nullptr);
-        m_reachable.serialize(archive, archive.nodeCount());
+        m_reachable.serialize(archive, archive.replicaCount());
         archive.parameters(m_pendingState);
         archive(m_rounds);
     }
@@ -158,13 +158,13 @@ private:
     [[nodiscard]] bool isForeign(const Worker& worker, const Message& message) const
     {
         // Two members of one group that detect a crash at different times still list each other.
-        const bool shared = message.members->nodes.contains(worker.id()) && m_group->nodes.contains(message.from);
-        return !shared && message.members->nodes != m_group->nodes;
+        const bool shared = message.members->workers.contains(worker.id()) && m_group->workers.contains(message.from);
+        return !shared && message.members->workers != m_group->workers;
     }
 
     [[nodiscard]] bool isOutrankedBy(const Membership& other) const
     {
-        return other.rank != m_group->rank ? other.rank > m_group->rank : other.nodes < m_group->nodes;
+        return other.rank != m_group->rank ? other.rank > m_group->rank : other.workers < m_group->workers;
     }
 
     std::uint32_t m_round = 0;

@@ -163,14 +163,14 @@ public:
         archive.parameters(m_residual);
         archive(m_version.updates, m_version.checksum, m_waitCount, m_hasRequested);
         archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
-            archive.node(from);
+            archive.replica(from);
             archive.map(updates, [&](Version& version, Update& update) {
                 archive(version.updates, version.checksum, update.senderStep);
                 serializeCode(archive, update.code);
             });
         });
         if (archive.flag(m_sentTo.size() > 0)) {
-            m_sentTo.serialize(archive, archive.nodeCount());
+            m_sentTo.serialize(archive, archive.replicaCount());
         }
         archive.require(m_residual.size() == m_shared.size() && (m_updates.empty() || !m_shared.empty()));
     }

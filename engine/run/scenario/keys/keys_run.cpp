@@ -179,7 +179,7 @@ void addNodesKeys(const Rows& rows)
     const Condition isUnused = [](const Scenario& s) {
         return s.clock != Clock::distributed && s.nodes == NodesSpec();
     };
-    rows.value("nodes.hosts", GOSSIP_MEMBER(nodes.hosts), groupsFormat(nodesFormat(kMaxWorkers - 1)))
+    rows.value("nodes.hosts", GOSSIP_MEMBER(nodes.hosts), groupsFormat(replicasFormat(kMaxWorkers - 1)))
         .omittedIf(isUnused);
     rows.number("nodes.min_peers", GOSSIP_MEMBER(nodes.minPeers), 0, kMaxMembers).omittedIf(isUnused);
     rows.number("nodes.heartbeat_ms", GOSSIP_MEMBER(nodes.heartbeatMs), 20, 10000).omittedIf(isUnused);

@@ -51,7 +51,7 @@ Fault latency(double ms)
 int anyNode(RandomStream& random)
 {
     const int node = int(random.below(test::kFaultWorkers + 1));
-    return node == test::kFaultWorkers ? kServerNode : node;
+    return node == test::kFaultWorkers ? kServer : node;
 }
 
 /// Returns a fault of one link, of all links of two nodes, or of the whole network.
@@ -79,7 +79,7 @@ std::array<double, 4> settingsOf(const NetworkSpec& link)
 /// Reference implementation: computes a link's settings by applying the faults one after the other.
 NetworkSpec referenceLinkSettings(const ActiveFaults& faults, int from, int to)
 {
-    const auto isOf = [](int name, int node) { return name == (node == test::kFaultWorkers ? kServerNode : node); };
+    const auto isOf = [](int name, int node) { return name == (node == test::kFaultWorkers ? kServer : node); };
     NetworkSpec spec = eightWorkers().network;
     for (const FaultInstance& each : faults.active()) {
         const Fault& fault = each.fault;
@@ -250,7 +250,7 @@ private Q_SLOTS:
         Fault fault = cut({0, 1});
         all.apply(fault, 1.0);
         QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // Unlisted nodes join worker 0's side.
-        fault.groups = {{kServerNode, 5}};
+        fault.groups = {{kServer, 5}};
         all.apply(fault, 2.0);
         QVERIFY(all.isPartitionedBetween(0, test::kFaultWorkers));
         QVERIFY(!all.isPartitionedBetween(5, test::kFaultWorkers));

@@ -173,7 +173,7 @@ void TestCompression::messagesCountWhatTheyCarry()
         for (int round = 0; round < 60; ++round) {
             rig.serial.round(nullptr);
         }
-        const Network::Totals totals = rig.cluster.network().totals();
+        const Network::Totals totals = rig.group.network().totals();
         bytes[compression] = double(totals.bytes) - double(totals.sent) * (kHeaderBytes + (id == "gosgd" ? 8.0 : 0.0));
     }
     // Each chunk of 37 or 38 values has its own quantization block.
@@ -222,21 +222,20 @@ void TestCompression::sumWeightsStayExactAndTheMeanWithinBounds()
     double bound = 1e-5;  // Allows for float32 rounding.
     for (int round = 0; round < 100; ++round) {
         double heaviest = 0.0;
-        rig.cluster.visitWeights(
+        rig.group.visitWeights(
             [&](const SumWeight& w, std::span<const float>) { heaviest = std::max(heaviest, w.value()); });
         float largest = 0.0F;
         for (const FlatArray& model : models(rig)) {
             largest = std::max(largest, largestOf(model));
         }
-        const std::uint64_t sentBefore = rig.cluster.network().totals().sent;
+        const std::uint64_t sentBefore = rig.group.network().totals().sent;
         rig.serial.round(nullptr);
         // A push of weight w changes Σ w·x by at most w times the rounding error of one value. The weights merged in a
         // round sum to at most 1.
         const double rounding = double(largest) * (compression == 0   ? 0.0
                                                    : compression == 1 ? 1.0 / 256.0
                                                                       : 1.0 / 254.0);
-        bound +=
-            double(rig.cluster.network().totals().sent - sentBefore) * std::min(1.0, kWorkers * heaviest) * rounding;
+        bound += double(rig.group.network().totals().sent - sentBefore) * std::min(1.0, kWorkers * heaviest) * rounding;
         QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);  // weights are not rounded
         QVERIFY2(largestGap(start, rig.totalWeighted()) <= bound, qPrintable(QString::number(bound)));
     }
@@ -257,9 +256,9 @@ void TestCompression::pairsKeepTheMeanWithinBounds()
                 now.begin(), now.end(), [c](const FlatArray& a, const FlatArray& b) { return a[c] < b[c]; });
             apart = std::max(apart, (*high)[c] - (*low)[c]);
         }
-        const std::uint64_t sentBefore = rig.cluster.network().totals().sent;
+        const std::uint64_t sentBefore = rig.group.network().totals().sent;
         rig.serial.round(nullptr);
-        bound += double(rig.cluster.network().totals().sent - sentBefore) * double(apart + 0.1F) / 254.0;
+        bound += double(rig.group.network().totals().sent - sentBefore) * double(apart + 0.1F) / 254.0;
         QVERIFY(largestGap(start, sumOf(models(rig))) <= bound);
     }
     QVERIFY(largestGap(start, sumOf(models(rig))) > 1e-4);

@@ -199,7 +199,7 @@ void TestNetwork::everyMessageIsCounted()
     QCOMPARE(rows.size(), std::size_t(2));
     QCOMPARE(rows[0].sent, 5U);
     QCOMPARE(rows[0].bytes, 500U);
-    QCOMPARE(network.bytesByNode(), (std::vector<std::uint64_t>{500, 100, 50}));  // nothing has reached node 0 yet
+    QCOMPARE(network.bytesByReplica(), (std::vector<std::uint64_t>{500, 100, 50}));  // nothing has reached node 0 yet
 }
 
 void TestNetwork::busyTimeIsThatOfTheBusiestPart()
@@ -211,14 +211,14 @@ void TestNetwork::busyTimeIsThatOfTheBusiestPart()
     Network network(spec, 2, 1, true);
     const auto first = network.depart(0, 2, 1000, 0.0);
     const auto second = network.depart(0, 2, 3000, 0.0);  // waits for the first: 1 to 4 ms
-    QCOMPARE(network.busyByNode(0.002), (std::vector<double>{0.002, 0.0, 0.0}));
-    QCOMPARE(network.busyByNode(1.0), (std::vector<double>{0.004, 0.0, 0.0}));
+    QCOMPARE(network.busyByReplica(0.002), (std::vector<double>{0.002, 0.0, 0.0}));
+    QCOMPARE(network.busyByReplica(1.0), (std::vector<double>{0.004, 0.0, 0.0}));
     QCOMPARE(network.arrive(0, 2, first), 0.016);   // Transfer until 11 ms, then 5 ms of handling.
     QCOMPARE(network.arrive(0, 2, second), 0.021);  // Transfer until 14 ms, then it waits for the server.
-    QVERIFY(std::abs(network.busyByNode(1.0)[2] - 0.010) < 1e-12);    // handling; the downlink only 4 ms
-    QVERIFY(std::abs(network.busyByNode(0.018)[2] - 0.007) < 1e-12);  // 11 to 18 ms, without a pause
+    QVERIFY(std::abs(network.busyByReplica(1.0)[2] - 0.010) < 1e-12);    // handling; the downlink only 4 ms
+    QVERIFY(std::abs(network.busyByReplica(0.018)[2] - 0.007) < 1e-12);  // 11 to 18 ms, without a pause
     network.depart(1, 0, 7000, 0.5);
-    QCOMPARE(network.busyByNode(1.0)[1], 0.007);
+    QCOMPARE(network.busyByReplica(1.0)[1], 0.007);
 }
 
 void TestNetwork::manyNodesAreCountedBySender()

@@ -25,7 +25,7 @@ std::vector<WorkerRow> rowsAfter(SerialRig& rig, int rounds)
     for (int round = 0; round < rounds; ++round) {
         rig.serial.round(nullptr);
     }
-    return rig.cluster.snapshot(rig.serial.now()).rows;
+    return rig.group.snapshot(rig.serial.now()).rows;
 }
 
 double relativeDistance(const SerialRig& rig)
@@ -153,7 +153,7 @@ void TestAdaptation::adaptationContinuesFromCommandedValues()
     Fault crash = faultOf(FaultKind::crash);  // Does not affect p.
     crash.workers = {7};
     rig.serial.applyCommand(crash);
-    QCOMPARE(rig.cluster.statuses()[0].probability, 0.5);
+    QCOMPARE(rig.group.statuses()[0].probability, 0.5);
     Fault off = faultOf(FaultKind::probability);
     off.workers = {0};
     off.forS = 10.0;
@@ -169,7 +169,7 @@ void TestAdaptation::onlyProtocolsWithAProbabilityRecordOne()
                                      [](const ParameterInfo& p) { return p.key == "probability"; });
         SerialRig rig(scenarioOf(info.id, {}, Workload::randomWalk, 6, info.id == "pooled" ? 1 : kWorkers));
         QCOMPARE(rowsAfter(rig, 3)[0].probability.has_value(), has);
-        QCOMPARE(std::isnan(rig.cluster.statuses()[0].probability), !rowsAfter(rig, 1)[0].probability.has_value());
+        QCOMPARE(std::isnan(rig.group.statuses()[0].probability), !rowsAfter(rig, 1)[0].probability.has_value());
     }
 }
 

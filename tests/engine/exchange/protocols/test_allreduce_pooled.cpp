@@ -3,7 +3,7 @@
 #include "engine/core/vector_ops.h"
 #include "engine/run/run_setup.h"
 #include "engine/run/workers/lost_weight_ledger.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 
 #include <QTest>
 
@@ -25,13 +25,13 @@ constexpr int kImages = 160;  // Each worker has 40 images and trains for exactl
 struct TrainingRig {
     explicit TrainingRig(const RunSetup& setup)
         : serial({setup.effective, setup.work, listener, ledger}),
-          cluster(serial.cluster()),
+          group(serial.group()),
           slot(setup.net)
     {}
     Listener listener;
     LostWeightLedger ledger;
     SerialScheduler serial;
-    Cluster& cluster;
+    WorkerGroup& group;
     nn::ExecutionSlot slot;
 };
 
@@ -120,18 +120,18 @@ void TestAllreducePooled::allReduceIsPooled()
     TrainingRig workers(*many);
     TrainingRig pooled(*one);
     FlatArray start;
-    pooled.cluster.copyParameters(0, start);
+    pooled.group.copyParameters(0, start);
     for (int step = 0; step < kSteps; ++step) {
         workers.serial.round(&workers.slot);
         pooled.serial.round(&pooled.slot);
     }
-    QCOMPARE(workers.cluster.stepsDone(), std::uint64_t(kSteps * kWorkers));
+    QCOMPARE(workers.group.stepsDone(), std::uint64_t(kSteps * kWorkers));
     FlatArray expected;
-    pooled.cluster.copyParameters(0, expected);
+    pooled.group.copyParameters(0, expected);
     QVERIFY(std::sqrt(squaredDistance(start, expected)) > 0.1);  // it did learn
     for (int worker = 0; worker < kWorkers; ++worker) {
         FlatArray found;
-        workers.cluster.copyParameters(worker, found);
+        workers.group.copyParameters(worker, found);
         double largest = 0.0;
         for (std::size_t i = 0; i < found.size(); ++i) {
             largest = std::max(largest, double(std::abs(found[i] - expected[i])));

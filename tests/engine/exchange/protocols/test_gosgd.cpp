@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/metrics/consensus.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/random_fault.h"
 
 #include <QTest>
@@ -30,7 +30,7 @@ double steadyDivergence(double probability)
         if (round >= kRounds / 5) {
             std::vector<FlatArray> models(kWorkers);
             for (int worker = 0; worker < kWorkers; ++worker) {
-                rig.cluster.copyParameters(worker, models[std::size_t(worker)]);
+                rig.group.copyParameters(worker, models[std::size_t(worker)]);
             }
             const double distance = metrics::consensus(models, metrics::averageModels(models, all)).distance;
             sum += distance * distance / 60.0;
@@ -115,12 +115,12 @@ void TestGosgd::sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults()
         }
         rig.serial.round(nullptr);
         QVERIFY2(std::abs(rig.totalWeight() - 1.0) < 1e-9, qPrintable(QString::number(rig.totalWeight(), 'g', 17)));
-        const Network::Totals totals = rig.cluster.network().totals();
+        const Network::Totals totals = rig.group.network().totals();
         QCOMPARE(totals.sent, totals.delivered + totals.lost + rig.serial.inFlight());
     }
     // The faults must have lost some weight, or this test would prove nothing.
     QVERIFY(rig.ledger.weight > 0.0);
-    QVERIFY(rig.cluster.network().totals().delivered > 0);
+    QVERIFY(rig.group.network().totals().delivered > 0);
 }
 
 void TestGosgd::communicationLeavesTheWeightedSumUnchanged()
@@ -163,7 +163,7 @@ void TestGosgd::pushesAreNeverGivenUp()
     for (int round = 0; round < 500; ++round) {
         rig.serial.round(nullptr);
     }
-    QVERIFY(rig.cluster.network().totals().lost > 1000);
+    QVERIFY(rig.group.network().totals().lost > 1000);
     QCOMPARE(rig.ledger.weight, 0.0);
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
     const std::vector<double> after = rig.totalWeighted();
@@ -178,7 +178,7 @@ void TestGosgd::inboxNeverHoldsMoreThanOneModel()
     int highest = 0;
     for (int round = 0; round < 100; ++round) {
         rig.serial.round(nullptr);
-        for (const WorkerStatus& status : rig.cluster.statuses()) {
+        for (const WorkerStatus& status : rig.group.statuses()) {
             highest = std::max(highest, status.inbox);
         }
     }
@@ -194,7 +194,7 @@ void TestGosgd::averagingWithoutFaultsReachesTheMeanOfTheStart()
     }
     FlatArray x;
     for (int worker = 0; worker < kWorkers; ++worker) {
-        rig.cluster.copyParameters(worker, x);
+        rig.group.copyParameters(worker, x);
         for (std::size_t i = 0; i < x.size(); ++i) {
             QVERIFY(std::abs(double(x[i]) - start[i]) < 1e-4);
         }
@@ -228,7 +228,7 @@ void TestGosgd::weightsNeverUnderflowUnderEndlessLoss()
         rig.serial.round(nullptr);
     }
     int seen = 0;
-    rig.cluster.visitWeights([&](const SumWeight& weight, std::span<const float>) {
+    rig.group.visitWeights([&](const SumWeight& weight, std::span<const float>) {
         QVERIFY(!weight.isZero());
         QCOMPARE(weight.log2(), -1.0 - 5000.0);
         ++seen;
@@ -243,8 +243,8 @@ void TestGosgd::weightsNeverUnderflowUnderEndlessLoss()
     }
     FlatArray a;
     FlatArray b;
-    rig.cluster.copyParameters(0, a);
-    rig.cluster.copyParameters(1, b);
+    rig.group.copyParameters(0, a);
+    rig.group.copyParameters(1, b);
     QVERIFY(squaredDistance(a, b) < 1e-6);  // The models still converge.
 }
 
@@ -261,7 +261,7 @@ void TestGosgd::sameSeedGivesTheSameBits()
             rig.serial.round(nullptr);
         }
         for (int worker = 0; worker < kWorkers; ++worker) {
-            rig.cluster.copyParameters(worker, runs.emplace_back());
+            rig.group.copyParameters(worker, runs.emplace_back());
         }
     }
     for (std::size_t worker = 0; worker < kWorkers; ++worker) {
@@ -284,9 +284,9 @@ void TestGosgd::isolatedWorkersNeverSend()
         }
         rig.serial.round(nullptr);
     }
-    QCOMPARE(rig.cluster.network().totals().sent, 0U);
-    QVERIFY(rig.cluster.isRunnable(2));  // It restarted without copying a peer's state.
-    QCOMPARE(rig.cluster.islands().size(), std::size_t(kWorkers));
+    QCOMPARE(rig.group.network().totals().sent, 0U);
+    QVERIFY(rig.group.isRunnable(2));  // It restarted without copying a peer's state.
+    QCOMPARE(rig.group.islands().size(), std::size_t(kWorkers));
 }
 
 QTEST_GUILESS_MAIN(TestGosgd)

@@ -43,7 +43,7 @@ double varianceOfSumWeights(const std::string& id, int workers, double probabili
     double sum = 0.0;
     for (int round = 0; round < kRounds; ++round) {
         rig.serial.round(nullptr);
-        for (const WorkerRow& row : rig.cluster.snapshot(rig.serial.now()).rows) {
+        for (const WorkerRow& row : rig.group.snapshot(rig.serial.now()).rows) {
             sum += std::pow(workers * *row.sumWeight - 1.0, 2);
         }
     }
@@ -156,11 +156,11 @@ void TestGosgdRoundRobin::aCommandChangesTheRateAtOnce()
         Fault command = faultOf(FaultKind::probability);
         command.probability = p;
         rig.serial.applyCommand(command);
-        const std::uint64_t before = rig.cluster.network().totals().sent;
+        const std::uint64_t before = rig.group.network().totals().sent;
         for (int round = 0; round < 8; ++round) {
             rig.serial.round(nullptr);
         }
-        QCOMPARE(rig.cluster.network().totals().sent - before, std::uint64_t(8 * p * kWorkers));
+        QCOMPARE(rig.group.network().totals().sent - before, std::uint64_t(8 * p * kWorkers));
     }
 }
 
@@ -258,7 +258,7 @@ void TestGosgdRoundRobin::anySurvivorsAgreeAndLoseNoWeight()
         for (const int worker : survivors) {
             QVERIFY2(std::abs(double(end[std::size_t(worker)][0]) - mean) < 1e-4, qPrintable(QString::number(subset)));
         }
-        QCOMPARE(rig.cluster.network().totals().lost, 0U);
+        QCOMPARE(rig.group.network().totals().lost, 0U);
     }
 }
 

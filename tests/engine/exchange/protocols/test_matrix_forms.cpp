@@ -174,8 +174,8 @@ void TestMatrixForms::lostMessagesAreSentAgain()
     for (int round = 0; round < 3000; ++round) {
         rig.serial.round(nullptr);
     }
-    const Network::Totals totals = rig.cluster.network().totals();
-    QVERIFY(rig.cluster.reachedLimit());
+    const Network::Totals totals = rig.group.network().totals();
+    QVERIFY(rig.group.reachedLimit());
     QVERIFY(totals.lost > totals.sent / 3);
     QVERIFY(totals.lost < 2 * totals.sent / 3);
     QCOMPARE(totals.sent, totals.delivered + totals.lost);
@@ -202,7 +202,7 @@ void TestMatrixForms::waitsEndByTimeOut()
     for (int round = 0; round < 40; ++round) {  // Each round lasts one second.
         rig.serial.round(nullptr);
     }
-    const ClusterSnapshot snapshot = rig.cluster.snapshot(rig.serial.now());
+    const GroupSnapshot snapshot = rig.group.snapshot(rig.serial.now());
     for (const WorkerRow& row : snapshot.rows) {
         // Offers are sent at 1, 5, 13 and 29 s, because the interval doubles while none is answered.
         QCOMPARE(row.waitedS, 4 * 4.0);
@@ -217,7 +217,7 @@ void TestMatrixForms::barrierStallsUntilTheCrashedOneIsBack()
         for (int round = 0; round < rounds; ++round) {
             rig.serial.round(nullptr);
         }
-        return rig.cluster.stepsDone();
+        return rig.group.stepsDone();
     };
     QCOMPARE(run(5), 40U);
     Fault crash = faultOf(FaultKind::crash);
@@ -226,14 +226,14 @@ void TestMatrixForms::barrierStallsUntilTheCrashedOneIsBack()
     const std::uint64_t stalled = run(3);  // each of the others makes one more step and waits
     QCOMPARE(stalled, 47U);
     QCOMPARE(run(30), stalled);
-    QVERIFY(!rig.cluster.anyWorkerCanStep());
-    QCOMPARE(rig.cluster.statuses()[0].state, WorkerState::waiting);
+    QVERIFY(!rig.group.anyWorkerCanStep());
+    QCOMPARE(rig.group.statuses()[0].state, WorkerState::waiting);
     Fault rejoin = faultOf(FaultKind::rejoin);
     rejoin.workers = {2};
     rig.serial.applyCommand(rejoin);
     QVERIFY(run(20) > stalled + 100);
     QVERIFY(spread(models(rig)) < 1e-4);  // All models agree again.
-    QVERIFY(rig.cluster.snapshot(rig.serial.now()).rows[0].waitedS >= 30.0);
+    QVERIFY(rig.group.snapshot(rig.serial.now()).rows[0].waitedS >= 30.0);
 }
 
 void TestMatrixForms::barrierWithTimeoutContinuesAcrossAPartition()
@@ -279,23 +279,23 @@ void TestMatrixForms::serverMayCrash()
 {
     SerialRig rig(scenarioOf("easgd", {{"tau", 2.0}}, Workload::averaging, 11));
     Fault crash = faultOf(FaultKind::crash);
-    crash.workers = {kServerNode};
+    crash.workers = {kServer};
     crash.forS = 20.0;
     rig.serial.round(nullptr);
     rig.serial.applyCommand(crash);
-    QVERIFY(!rig.cluster.isAlive(*rig.cluster.server()));
-    QCOMPARE(rig.cluster.islands().size(), std::size_t(kWorkers));
+    QVERIFY(!rig.group.isAlive(*rig.group.server()));
+    QCOMPARE(rig.group.islands().size(), std::size_t(kWorkers));
     for (int round = 0; round < 15; ++round) {
         rig.serial.round(nullptr);
     }
-    QVERIFY(rig.cluster.stepsDone() > 8 * 8);  // No worker stalls forever.
-    const std::uint64_t before = rig.cluster.network().totals().delivered;
+    QVERIFY(rig.group.stepsDone() > 8 * 8);  // No worker stalls forever.
+    const std::uint64_t before = rig.group.network().totals().delivered;
     for (int round = 0; round < 40; ++round) {
         rig.serial.round(nullptr);
     }
-    QVERIFY(rig.cluster.isAlive(*rig.cluster.server()));
-    QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
-    QVERIFY(rig.cluster.network().totals().delivered > before + 100);
+    QVERIFY(rig.group.isAlive(*rig.group.server()));
+    QCOMPARE(rig.group.islands().size(), std::size_t(1));
+    QVERIFY(rig.group.network().totals().delivered > before + 100);
     QVERIFY(std::any_of(rig.listener.events.begin(), rig.listener.events.end(), [](const Event& event) {
         return eventKindName(event) == "crash" && event.subject == "server";
     }));

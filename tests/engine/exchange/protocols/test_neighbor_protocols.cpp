@@ -196,7 +196,7 @@ void TestNeighborProtocols::gossipPgaOfPeriodOneIsAllReduce()
         reduce.serial.round(nullptr);
         QCOMPARE(rowsOf(models(gossip)), rowsOf(models(reduce)));
     }
-    QCOMPARE(gossip.cluster.network().totals().bytes, reduce.cluster.network().totals().bytes);
+    QCOMPARE(gossip.group.network().totals().bytes, reduce.group.network().totals().bytes);
 }
 
 void TestNeighborProtocols::choco_data()
@@ -263,9 +263,9 @@ void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
     test::FullLedger ledger(64);
     test::SerialScheduler serial({scenario, std::make_shared<PaddedVectors>(40, 64), listener, ledger});
     serial.round(nullptr);  // The first round sends uncompressed models.
-    const Network::Totals before = serial.cluster().network().totals();
+    const Network::Totals before = serial.group().network().totals();
     serial.round(nullptr);
-    const Network::Totals after = serial.cluster().network().totals();
+    const Network::Totals after = serial.group().network().totals();
     QCOMPARE(after.sent - before.sent, std::uint64_t(kNodes * (kNodes - 1)));
     QCOMPARE((after.bytes - before.bytes) / (after.sent - before.sent), std::uint64_t(payload + kHeaderBytes));
 }
@@ -315,11 +315,11 @@ void TestNeighborProtocols::pushSum()
         Rows held(kNodes, std::vector<double>(kDimension, 0.0));
         Rows weights(kNodes, std::vector<double>(1, 0.0));
         std::vector<int> entries;
-        for (const WorkerStatus& status : rig.cluster.statuses()) {
+        for (const WorkerStatus& status : rig.group.statuses()) {
             entries.push_back(1 + status.inbox);
         }
         std::size_t node = 0;
-        rig.cluster.visitWeights([&](const SumWeight& weight, std::span<const float> x) {
+        rig.group.visitWeights([&](const SumWeight& weight, std::span<const float> x) {
             while (entries[node] == 0) {
                 ++node;
             }
@@ -364,12 +364,12 @@ void TestNeighborProtocols::pushSumKeepsItsWeightsOnRegularGraphs()
         if (latencyMs > 0.0) {
             continue;
         }
-        rig.cluster.visitWeights([&](const SumWeight& weight, std::span<const float>) {
+        rig.group.visitWeights([&](const SumWeight& weight, std::span<const float>) {
             QVERIFY(weight.value() == 1.0 / 8 || weight.value() == 1.0 / 16);
         });
     }
-    QVERIFY(rig.cluster.stepsDone() > 8 * 20);
-    for (const WorkerRow& row : rig.cluster.snapshot(rig.serial.now()).rows) {
+    QVERIFY(rig.group.stepsDone() > 8 * 20);
+    for (const WorkerRow& row : rig.group.snapshot(rig.serial.now()).rows) {
         QVERIFY2(*row.sumWeight == 1.0 / 8 || *row.sumWeight == 1.0 / 16, qPrintable(QString::number(*row.sumWeight)));
     }
 }
@@ -385,7 +385,7 @@ void TestNeighborProtocols::overlappedPushSumNeverWaits()
             rig.serial.round(nullptr);
         }
         double waited = 0.0;
-        for (const WorkerRow& row : rig.cluster.snapshot(rig.serial.now()).rows) {
+        for (const WorkerRow& row : rig.group.snapshot(rig.serial.now()).rows) {
             waited += row.waitedS;
         }
         QCOMPARE(waited == 0.0, overlap > 0.0);
@@ -456,7 +456,7 @@ void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack()
             for (int round = 0; round < rounds; ++round) {
                 rig.serial.round(nullptr);
             }
-            return rig.cluster.stepsDone();
+            return rig.group.stepsDone();
         };
         QCOMPARE(run(before), std::uint64_t(8 * before));
         Fault crash = faultOf(FaultKind::crash);

@@ -19,12 +19,12 @@ using namespace gossip::test;
 namespace {
 
 /// Returns Σ x over the workers only.
-std::vector<double> sumOfWorkers(const Cluster& cluster)
+std::vector<double> sumOfWorkers(const WorkerGroup& group)
 {
-    std::vector<double> sum(cluster.work().flatSize(), 0.0);
+    std::vector<double> sum(group.work().flatSize(), 0.0);
     FlatArray x;
-    for (int worker = 0; worker < cluster.workers(); ++worker) {
-        cluster.copyParameters(worker, x);
+    for (int worker = 0; worker < group.workers(); ++worker) {
+        group.copyParameters(worker, x);
         for (std::size_t i = 0; i < sum.size(); ++i) {
             sum[i] += double(x[i]);
         }
@@ -36,14 +36,14 @@ std::vector<double> sumOfWorkers(const Cluster& cluster)
 /// to end.
 std::vector<double> sumOfAll(const SimulatedRig& rig)
 {
-    std::vector<double> sum = sumOfWorkers(rig.cluster);
+    std::vector<double> sum = sumOfWorkers(rig.group);
     const auto add = [&](std::span<const float> values) {
         for (std::size_t i = 0; i < values.size(); ++i) {
             sum[i] += double(values[i]);
         }
     };
-    rig.cluster.visitWeights([&](const SumWeight&, std::span<const float> values) { add(values); });
-    rig.simulated.calendar().visitMessages([&](EventType, const ModelMessage& message) {
+    rig.group.visitWeights([&](const SumWeight&, std::span<const float> values) { add(values); });
+    rig.simulated.calendar().visitMessages([&](EventType, const RoutedMessage& message) {
         if (message.mergePolicy == MergePolicy::bySum) {
             add(message.values());
         }
@@ -64,11 +64,11 @@ double largestGap(const std::vector<double>& a, const std::vector<double>& b)
 double spread(const SimulatedRig& rig)
 {
     FlatArray first;
-    rig.cluster.copyParameters(0, first);
+    rig.group.copyParameters(0, first);
     double largest = 0.0;
-    for (int worker = 1; worker < rig.cluster.workers(); ++worker) {
+    for (int worker = 1; worker < rig.group.workers(); ++worker) {
         FlatArray x;
-        rig.cluster.copyParameters(worker, x);
+        rig.group.copyParameters(worker, x);
         largest = std::max(largest, std::sqrt(squaredDistance(x, first)));
     }
     return largest;
@@ -153,10 +153,10 @@ void TestPairs::timeoutsShorterThanTheLatencyKeepTheMean()
         "workers": {"count": 8, "step_ms": 10}, "workload_options": {"dimension": 2},
         "network": {"latency_ms": 30, "jitter_ms": 10}, "stop": {"seconds": 5}, "protocol": )" +
                                   protocol.toStdString() + "}"));
-    const std::vector<double> before = sumOfWorkers(rig.cluster);
+    const std::vector<double> before = sumOfWorkers(rig.group);
     const double apart = spread(rig);
     rig.runTo(5.0);
-    const double moved = largestGap(before, sumOfWorkers(rig.cluster)) / 8.0 / apart;
+    const double moved = largestGap(before, sumOfWorkers(rig.group)) / 8.0 / apart;
     qInfo("the mean moved by %.2g of the spread, which shrank to %.2g", moved, spread(rig) / apart);
     QVERIFY2(moved < 1e-6, qPrintable(QString::number(moved)));
     QVERIFY(spread(rig) < 1e-3 * apart);
@@ -183,13 +183,13 @@ void TestPairs::bothMoveOrNoneOnAnyNetwork()
             const double gap = largestGap(before, sumOfAll(rig));
             QVERIFY2(gap < 2e-5 * apart, fail("the sum moved by", gap));
             if (random.below(30) == 0) {
-                rig.simulated.post({randomPartitionFault(random, rig.cluster.workers())});
+                rig.simulated.post({randomPartitionFault(random, rig.group.workers())});
             }
         }
         rig.runTo(60.0);
         QVERIFY2(largestGap(before, sumOfAll(rig)) < 2e-5 * apart, fail("the sum moved", 0.0));
         QVERIFY2(spread(rig) < 0.01 * apart, fail("still apart by", spread(rig) / apart));
-        for (int worker = 0; worker < rig.cluster.workers(); ++worker) {
+        for (int worker = 0; worker < rig.group.workers(); ++worker) {
             QVERIFY2(rig.stepsOf(worker) > 50, fail("steps of one", double(rig.stepsOf(worker))));
         }
     }
@@ -216,12 +216,12 @@ void TestPairs::bothMoveOrNoneOnTheLiveClock()
     Listener listener;
     FullLedger ledger(work->flatSize());
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
-    Cluster& cluster = live.cluster();
-    const std::vector<double> before = sumOfWorkers(cluster);
+    WorkerGroup& group = live.group();
+    const std::vector<double> before = sumOfWorkers(group);
     live.start();
     QTRY_VERIFY_WITH_TIMEOUT(live.ended(), 60000);
-    QVERIFY(cluster.network().totals().delivered > 100);
-    QTRY_VERIFY(largestGap(before, sumOfWorkers(cluster)) < 1e-5);  // once the last answers have arrived
+    QVERIFY(group.network().totals().delivered > 100);
+    QTRY_VERIFY(largestGap(before, sumOfWorkers(group)) < 1e-5);  // once the last answers have arrived
 }
 
 void TestPairs::lostHalvesAreCounted()
@@ -234,7 +234,7 @@ void TestPairs::lostHalvesAreCounted()
         const std::vector<double> before = sumOfAll(rig);
         rig.runTo(10.0);
         QCOMPARE(largestGap(before, sumOfAll(rig)) > 1e-3, delivery == Delivery::bestEffort);
-        QCOMPARE(rig.cluster.incompleteExchanges() > 10, delivery == Delivery::bestEffort);
+        QCOMPARE(rig.group.incompleteExchanges() > 10, delivery == Delivery::bestEffort);
     }
 }
 
@@ -250,12 +250,12 @@ void TestPairs::aDeadLinkHoldsOneModel()
     rig.simulated.post({dead});
     rig.runTo(60.0);
     QVERIFY(largestGap(before, sumOfAll(rig)) < 1e-5);
-    QCOMPARE(rig.cluster.incompleteExchanges(), 1U);
+    QCOMPARE(rig.group.incompleteExchanges(), 1U);
     dead.loss = 0.0;
     rig.simulated.post({dead});
     rig.runTo(70.0);
-    QCOMPARE(rig.cluster.incompleteExchanges(), 0U);
-    QVERIFY(largestGap(before, sumOfWorkers(rig.cluster)) < 1e-5);
+    QCOMPARE(rig.group.incompleteExchanges(), 0U);
+    QVERIFY(largestGap(before, sumOfWorkers(rig.group)) < 1e-5);
 }
 
 void TestPairs::noWorkerWaitsForCrashedPeers()

@@ -159,8 +159,8 @@ void TestProtocolInvariants::messagesOfAStep()
     for (int round = 0; round < kRounds; ++round) {
         rig.serial.round(nullptr);
     }
-    const Network::Totals totals = rig.cluster.network().totals();
-    const auto steps = double(rig.cluster.stepsDone());
+    const Network::Totals totals = rig.group.network().totals();
+    const auto steps = double(rig.group.stepsDone());
     const double weights = id == "gosgd" || id == "gosgd-rr" || id == "push-sum" ? 8.0 : 0.0;
     const double payload = double(totals.bytes) - double(totals.sent) * (kHeaderBytes + weights);
     const double measured = double(totals.sent) / steps;
@@ -196,8 +196,8 @@ void TestProtocolInvariants::trafficIsAsExpectedOnEveryGraph()
     for (int round = 0; round < 2000; ++round) {
         rig.serial.round(nullptr);
     }
-    const Network::Totals totals = rig.cluster.network().totals();
-    const auto steps = double(rig.cluster.stepsDone());
+    const Network::Totals totals = rig.group.network().totals();
+    const auto steps = double(rig.group.stepsDone());
     const double messages = double(totals.sent) / steps;
     const double bytes = double(totals.bytes) / steps;
     QVERIFY2(std::abs(messages - expected.messages) <= 0.05 * messages,
@@ -236,12 +236,12 @@ void TestProtocolInvariants::sumStaysWhereNothingIsLost()
         SerialRig rig(scenario);
         const std::vector<double> before = sumOf(models(rig));
         const double apart = spread(models(rig));
-        for (int round = 0; round < 5000 && (!rig.cluster.reachedLimit() || rig.serial.inFlight() > 0); ++round) {
+        for (int round = 0; round < 5000 && (!rig.group.reachedLimit() || rig.serial.inFlight() > 0); ++round) {
             rig.serial.round(nullptr);
         }
-        QVERIFY(rig.cluster.reachedLimit());
+        QVERIFY(rig.group.reachedLimit());
         QCOMPARE(rig.serial.inFlight(), 0U);
-        QCOMPARE(rig.cluster.network().totals().lost, 0U);
+        QCOMPARE(rig.group.network().totals().lost, 0U);
         const double gap = largestGap(before, sumOf(models(rig)));
         QVERIFY2(gap < 1e-4, qPrintable(QString::number(gap)));
         QVERIFY(spread(models(rig)) < 0.5 * apart);  // The models did converge.

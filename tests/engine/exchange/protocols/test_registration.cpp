@@ -69,7 +69,7 @@ constexpr bool kShowsItsValues = requires(T message)
 };
 
 static_assert(std::is_abstract_v<Unfinished>, "A protocol must not be able to omit serialize().");
-static_assert(kShowsItsValues<ModelMessage> && !kShowsItsValues<Message>, "Protocols read values through the Worker.");
+static_assert(kShowsItsValues<RoutedMessage> && !kShowsItsValues<Message>, "Protocols read values through the Worker.");
 
 ProtocolEntry entryOf(const std::string& id)
 {
@@ -205,7 +205,7 @@ void TestRegistration::mixingRecordsStaleness()
 {
     // A step takes 10 ms, so a model is mixed in three steps after it was sent.
     DriftingRig rig({"protocol.id=minimal", "network.latency_ms=25"});
-    QCOMPARE(rig.simulated.cluster().snapshot(1.0).metrics.stalenessMean.value_or(0.0), 3.0);
+    QCOMPARE(rig.simulated.group().snapshot(1.0).metrics.stalenessMean.value_or(0.0), 3.0);
 }
 
 void TestRegistration::mixingAppliesRobustAggregation()

@@ -129,14 +129,14 @@ void TestRobustAggregation::noPushMovesDownpoursServerByMoreThanTheRadius()
 void TestRobustAggregation::downpourSurvivesAReplyBeforeItsFirstStep()
 {
     SerialRig rig(scenarioOf("downpour", {}, Workload::averaging, 1));
-    ModelMessage reply;
+    RoutedMessage reply;
     reply.from = kWorkers;
     reply.kind = 2;  // The server's answer.
-    reply.parameters = rig.cluster.arrays().acquire();
+    reply.parameters = rig.group.arrays().acquire();
     reply.count = reply.parameters->size();
     const FlatArray sent = *reply.parameters;
     Outbox outbox;
-    QVERIFY(rig.cluster.receive(reply, 0.0, outbox));
+    QVERIFY(rig.group.receive(reply, 0.0, outbox));
     QVERIFY(models(rig).front() == sent);
 }
 
@@ -164,7 +164,7 @@ void TestRobustAggregation::sumsAreClippedToAGivenRadiusOnly()
     for (const std::string id : {"allreduce", "gossip-pga"}) {
         DriftingRig rig({"protocol.id=" + id, "protocol.merge=clip", "protocol.timeout_s=0.05",
                          R"(faults=[{"kind": "crash", "workers": [2], "at_s": 0.2, "for_s": 0.3}])"});
-        QVERIFY2(rig.simulated.cluster().robustnessTotals().messages == 0, id.c_str());
+        QVERIFY2(rig.simulated.group().robustnessTotals().messages == 0, id.c_str());
     }
 }
 
@@ -185,7 +185,7 @@ void TestRobustAggregation::whatADefenceDoesToTheWeightedSumIsCounted()
         const double moved = std::sqrt(squaredDistance(std::vector<float>(before.begin(), before.end()),
                                                        std::vector<float>(after.begin(), after.end())));
         QVERIFY(moved > 0.01);
-        QVERIFY(std::abs(moved - rig.cluster.robustnessTotals().weightedSum) < 1e-4);
+        QVERIFY(std::abs(moved - rig.group.robustnessTotals().weightedSum) < 1e-4);
         QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
     }
 }

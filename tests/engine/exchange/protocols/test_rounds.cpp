@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/clocks/simulated_scheduler.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/matrix_forms.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
@@ -78,7 +78,7 @@ Outcome run(const Scenario& scenario, std::size_t steps, double longestS)
     const auto work = std::make_shared<Recorded>(scenario, outcome.trajectories);
     FullLedger ledger(work->flatSize());
     SimulatedScheduler simulated({scenario, work, listener, ledger}, nullptr, {.threads = 1});
-    const Cluster& cluster = simulated.cluster();
+    const WorkerGroup& group = simulated.group();
     simulated.start();
     const auto areDone = [&] {
         return std::all_of(outcome.trajectories.begin(), outcome.trajectories.end(),
@@ -90,10 +90,10 @@ Outcome run(const Scenario& scenario, std::size_t steps, double longestS)
         }
     }
     outcome.timeS = simulated.now();
-    outcome.meanMoved = cluster.meanDrift();
+    outcome.meanMoved = group.meanDrift();
     FlatArray x;
-    for (int worker = 0; worker < cluster.workers(); ++worker) {
-        cluster.copyParameters(worker, x);
+    for (int worker = 0; worker < group.workers(); ++worker) {
+        group.copyParameters(worker, x);
         outcome.last.emplace_back(x.begin(), x.end());
     }
     return outcome;

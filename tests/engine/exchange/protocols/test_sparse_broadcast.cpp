@@ -43,7 +43,7 @@ Scenario timedWalk(std::uint64_t seed, std::vector<std::string> settings)
 FlatArray modelOf(const SimulatedRig& rig, int worker)
 {
     FlatArray x;
-    rig.cluster.copyParameters(worker, x);
+    rig.group.copyParameters(worker, x);
     return x;
 }
 
@@ -151,7 +151,7 @@ private Q_SLOTS:
             QVERIFY(largestGap(sumOf(models(rig)), sumOf(sent)) < 1e-3);
             QCOMPARE(spread(models(rig)), 0.0);
             std::map<std::size_t, SparseVector> updates;
-            rig.serial.visitMessagesInFlight([&](const ModelMessage& message) {
+            rig.serial.visitMessagesInFlight([&](const RoutedMessage& message) {
                 bytes += message.code->size() + kHeaderBytes;
                 updates[std::size_t(message.from)] = *decodeSparse(*message.code, kDimension);
             });
@@ -165,7 +165,7 @@ private Q_SLOTS:
                     residual, [limit = update.step / 2.0F + 1e-3F](float value) { return std::abs(value) <= limit; }));
             }
         }
-        QCOMPARE(rig.cluster.network().totals().bytes, bytes);
+        QCOMPARE(rig.group.network().totals().bytes, bytes);
     }
 
     void fullDensityIsAllReduce()
@@ -233,17 +233,17 @@ private Q_SLOTS:
         scenario.network.latencyMs = 100.0;
         SerialRig rig(scenario);
         rig.serial.round(nullptr);
-        const distributed::ModelCodec codec(scenario, nullptr);
+        const remote::ModelCodec codec(scenario, nullptr);
         QVERIFY(rig.serial.inFlight() > 0);
-        rig.serial.visitMessagesInFlight([&](const ModelMessage& sent) {
-            const std::string header = distributed::ModelCodec::encodeHeader(sent);
-            const distributed::MessageBody body = codec.encodeBody(sent);
+        rig.serial.visitMessagesInFlight([&](const RoutedMessage& sent) {
+            const std::string header = remote::ModelCodec::encodeHeader(sent);
+            const remote::MessageBody body = codec.encodeBody(sent);
             QCOMPARE(body->size(), sent.payloadBytes);
-            const std::optional<ModelMessage> received = codec.decodeMessage(header, body, rig.cluster.arrays());
-            QVERIFY(received && *received->code == *sent.code && rig.cluster.isValidMessage(*received));
-            QVERIFY(!codec.decodeMessage(header, nullptr, rig.cluster.arrays()));
+            const std::optional<RoutedMessage> received = codec.decodeMessage(header, body, rig.group.arrays());
+            QVERIFY(received && *received->code == *sent.code && rig.group.isValidMessage(*received));
+            QVERIFY(!codec.decodeMessage(header, nullptr, rig.group.arrays()));
             const auto longer = std::make_shared<const std::string>(*body + "x");
-            QVERIFY(!rig.cluster.isValidMessage(*codec.decodeMessage(header, longer, rig.cluster.arrays())));
+            QVERIFY(!rig.group.isValidMessage(*codec.decodeMessage(header, longer, rig.group.arrays())));
         });
     }
 };

@@ -42,7 +42,7 @@ Scenario scenarioOnTopology(const std::string& id, std::vector<std::pair<int, in
 
 std::optional<double> consensusDistanceOf(SerialRig& rig)
 {
-    const ClusterSnapshot snapshot = rig.cluster.snapshot(0.0);
+    const GroupSnapshot snapshot = rig.group.snapshot(0.0);
     std::vector<std::size_t> all(snapshot.living.size());
     std::iota(all.begin(), all.end(), std::size_t{0});
     return metrics::consensus(snapshot.parameters, metrics::averageModels(snapshot.parameters, all)).distance;
@@ -155,21 +155,21 @@ void TestTopologyRuns::theTopologyChangesOverTime()
 void TestTopologyRuns::islandsFollowTheLinks()
 {
     SerialRig ring(scenarioOnTopology("ring"));
-    QCOMPARE(ring.cluster.islands().size(), std::size_t(1));
+    QCOMPARE(ring.group.islands().size(), std::size_t(1));
     ring.serial.applyCommand(faultOf(FaultKind::crash, {0, 3}));
-    QCOMPARE(ring.cluster.islands(), (std::vector<std::vector<int>>{{1, 2}, {4, 5}}));
+    QCOMPARE(ring.group.islands(), (std::vector<std::vector<int>>{{1, 2}, {4, 5}}));
     SerialRig star(scenarioOnTopology("star"));
     star.serial.applyCommand(faultOf(FaultKind::crash, {0}));
-    QCOMPARE(star.cluster.islands().size(), std::size_t(kNodes - 1));
+    QCOMPARE(star.group.islands().size(), std::size_t(kNodes - 1));
 }
 
 void TestTopologyRuns::oneWayIslands()
 {
     // A directed cycle with one bidirectional pair. Without worker 3, only that pair is still strongly connected.
     SerialRig rig(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
-    QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
+    QCOMPARE(rig.group.islands().size(), std::size_t(1));
     rig.serial.applyCommand(faultOf(FaultKind::crash, {3}));
-    QCOMPARE(rig.cluster.islands(), (std::vector<std::vector<int>>{{0, 1}, {2}, {4}, {5}}));
+    QCOMPARE(rig.group.islands(), (std::vector<std::vector<int>>{{0, 1}, {2}, {4}, {5}}));
 }
 
 void TestTopologyRuns::rejoiningWorkersAskTheirInNeighbors()

@@ -3,7 +3,7 @@
 #include "engine/core/philox.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/start_values.h"
 
 #include <QTest>
@@ -64,7 +64,7 @@ void TestStartValues::workersHoldTheirStartValues()
         const Values expectedValues = startValues(rig.scenario);
         FlatArray x;
         for (int worker = 0; worker < 5; ++worker) {
-            rig.cluster.copyParameters(worker, x);
+            rig.group.copyParameters(worker, x);
             QCOMPARE(double(x.front()), expectedValues[std::size_t(worker)]);
             QCOMPARE(x.back() == x.front(), rig.scenario.start != StartPattern::random || start[0] == '[');
         }
@@ -75,7 +75,7 @@ void TestStartValues::randomStartValuesComeFromTheInitStream()
 {
     const SerialRig rig(starting(R"("random")"));
     FlatArray x;
-    rig.cluster.copyParameters(3, x);
+    rig.group.copyParameters(3, x);
     RandomStream random(rig.scenario.seed, RandomPurpose::init, 3);
     for (const float number : x) {
         QCOMPARE(number, float(random.normal()));

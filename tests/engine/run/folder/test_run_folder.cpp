@@ -231,7 +231,7 @@ void TestRunFolder::exchangesNameTheServer()
 {
     const auto folder = create();
     QVERIFY(folder);
-    QVERIFY(folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServerNode, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
+    QVERIFY(folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServer, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
     QCOMPARE(content("exchanges.csv"),
              QByteArray("from,to,sent,delivered,lost,bytes\n0,1,5,4,1,640\nserver,2,1,1,0,64\n3,,2,2,0,9\n"));
 }
@@ -431,8 +431,8 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     summary.final = someRecord();
     summary.final.metrics.valueMean = 2.25;
     summary.exchanges = {{0, 1, 5, 4, 1, 640}, {1, 0, 2, 2, 0, 256}};
-    summary.bytesByNode = {900, 901};
-    summary.busySByNode = {0.25, 1.5};
+    summary.bytesByReplica = {900, 901};
+    summary.busySByReplica = {0.25, 1.5};
     summary.target = 0.8;
     summary.timeToTargetS = 2.5;
     summary.evaluation = Evaluation{0.5, 0.75, {{3, 1}, {1, 3}}};

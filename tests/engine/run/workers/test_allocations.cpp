@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/catalog.h"
 #include "tests/engine/run/workers/counted_new.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 
 #include <QtTest>
 
@@ -72,24 +72,24 @@ void TestAllocations::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
     constexpr int kDimension = 100'000;
     constexpr int kPushes = 1000;
     test::SerialRig rig(test::vectorScenario(Workload::averaging, 2, kDimension, 1.0, 7));
-    Cluster& cluster = rig.cluster;
+    WorkerGroup& group = rig.group;
     g_watchedSize = kDimension * sizeof(float);
     const std::size_t before = g_watched;
     for (int push = 0; push < kPushes; ++push) {  // worker 1 never steps
         Outbox outbox;
-        const auto ticket = cluster.beginStep(0, double(push), outbox);
+        const auto ticket = group.beginStep(0, double(push), outbox);
         QVERIFY(ticket);
-        cluster.finishStep(*ticket, cluster.computeStep(*ticket, nullptr), double(push), outbox);
+        group.finishStep(*ticket, group.computeStep(*ticket, nullptr), double(push), outbox);
         QCOMPARE(outbox.size(), std::size_t(1));
-        auto flight = cluster.router().send(std::move(outbox.front()), double(push));
+        auto flight = group.router().send(std::move(outbox.front()), double(push));
         QVERIFY(flight);
         Outbox answers;
-        cluster.deliver(std::move(flight->message), double(push), answers);
+        group.deliver(std::move(flight->message), double(push), answers);
     }
     const std::size_t arrays = g_watched - before;
     g_watchedSize = SIZE_MAX;
-    QCOMPARE(cluster.network().totals().delivered, std::uint64_t(kPushes));
-    QCOMPARE(cluster.statuses()[1].inbox, 1);
+    QCOMPARE(group.network().totals().delivered, std::uint64_t(kPushes));
+    QCOMPARE(group.statuses()[1].inbox, 1);
     QVERIFY2(arrays <= 2, qPrintable(QString::number(arrays)));  // One queued, one in flight.
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
 }
@@ -112,14 +112,14 @@ void TestAllocations::aPartitionHoldsOneModelPerSender()
     const std::size_t arrays = g_watched - before;
     g_watchedSize = SIZE_MAX;
     QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // Includes those in flight.
-    QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // Most weight was sent across the partition.
+    QVERIFY(rig.group.weightAwaitingResend() > 0.5);  // Most weight was sent across the partition.
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
     cut.kind = FaultKind::heal;
     rig.serial.applyCommand(cut);
     for (int round = 0; round < 10; ++round) {
         rig.serial.round(nullptr);
     }
-    QCOMPARE(rig.cluster.weightAwaitingResend(), 0.0);
+    QCOMPARE(rig.group.weightAwaitingResend(), 0.0);
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
 }
 
@@ -167,12 +167,12 @@ void TestAllocations::slowLinksHoldFewModels()
         rig.serial.round(nullptr);
         std::size_t flying = 0;
         rig.serial.visitMessagesInFlight(
-            [&](const ModelMessage& message) { flying += message.parameters || message.code ? 1 : 0; });
+            [&](const RoutedMessage& message) { flying += message.parameters || message.code ? 1 : 0; });
         atMost = std::max(atMost, flying);
     }
     QVERIFY2(atMost >= kWorkers, qPrintable(QString::number(atMost)));
     QVERIFY2(atMost <= std::size_t(most), qPrintable(QString::number(atMost)));
-    QVERIFY(rig.cluster.network().totals().delivered > 60);
+    QVERIFY(rig.group.network().totals().delivered > 60);
 }
 
 void TestAllocations::aWorkerNeedsNoMoreInALargerCluster_data()

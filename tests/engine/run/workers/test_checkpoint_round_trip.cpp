@@ -4,7 +4,7 @@
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/run/run_setup.h"
 #include "engine/run/workers/lost_weight_ledger.h"
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/random_fault.h"
 
 #include <QTest>
@@ -38,12 +38,12 @@ void runWithRandomFaults(Rig& rig, RandomStream& random, int rounds, nn::Executi
     }
 }
 
-std::vector<std::uint32_t> bitsOf(const Cluster& cluster)
+std::vector<std::uint32_t> bitsOf(const WorkerGroup& group)
 {
     std::vector<std::uint32_t> bits;
     FlatArray x;
-    for (int worker = 0; worker < cluster.workers(); ++worker) {
-        cluster.copyParameters(worker, x);
+    for (int worker = 0; worker < group.workers(); ++worker) {
+        group.copyParameters(worker, x);
         for (const float value : x) {
             bits.push_back(std::bit_cast<std::uint32_t>(value));
         }
@@ -79,23 +79,23 @@ std::vector<std::string> eventsFrom(const Listener& listener, std::size_t first)
     return texts;
 }
 
-/// A training cluster on the serial scheduler.
+/// A training worker group on the serial scheduler.
 struct TrainingRig {
     explicit TrainingRig(const RunSetup& setup)
         : serial({setup.effective, setup.work, listener, ledger}),
-          cluster(serial.cluster()),
+          group(serial.group()),
           slot(setup.net)
     {}
     Listener listener;
     LostWeightLedger ledger;
     SerialScheduler serial;
-    Cluster& cluster;
+    WorkerGroup& group;
     nn::ExecutionSlot slot;
 };
 
 }  // namespace
 
-/// Tests that a cluster that is saved and loaded into a new one continues exactly like the original.
+/// Tests that a worker group that is saved and loaded into a new one continues exactly like the original.
 class TestCheckpointRoundTrip : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -148,12 +148,12 @@ void TestCheckpointRoundTrip::aRestoredClusterContinuesBitForBit()
     RandomStream same = random;
     runWithRandomFaults(rig, random, 100);
     runWithRandomFaults(again, same, 100);
-    QVERIFY(bitsOf(again.cluster) == bitsOf(rig.cluster));
+    QVERIFY(bitsOf(again.group) == bitsOf(rig.group));
     QCOMPARE(tracesFrom(again.listener, 0), tracesFrom(rig.listener, traces));
     QCOMPARE(eventsFrom(again.listener, 0), eventsFrom(rig.listener, events));
     QVERIFY(toBytes(again.serial) == toBytes(rig.serial));
-    const MetricsRow mine = again.cluster.snapshot(again.serial.now()).metrics;
-    const MetricsRow theirs = rig.cluster.snapshot(rig.serial.now()).metrics;
+    const MetricsRow mine = again.group.snapshot(again.serial.now()).metrics;
+    const MetricsRow theirs = rig.group.snapshot(rig.serial.now()).metrics;
     QCOMPARE(mine.steps, theirs.steps);
     QVERIFY(mine.stalenessMean == theirs.stalenessMean);
     QVERIFY(mine.bytesSent == theirs.bytesSent);
@@ -180,8 +180,8 @@ void TestCheckpointRoundTrip::trainingContinuesBitForBit()
     RandomStream same = random;
     runWithRandomFaults(rig, random, 10, &rig.slot);
     runWithRandomFaults(again, same, 10, &again.slot);
-    QVERIFY(rig.cluster.stepsDone() > 60);
-    QVERIFY(bitsOf(again.cluster) == bitsOf(rig.cluster));
+    QVERIFY(rig.group.stepsDone() > 60);
+    QVERIFY(bitsOf(again.group) == bitsOf(rig.group));
 }
 
 void TestCheckpointRoundTrip::sumWeightsStillMakeOne()

@@ -6,7 +6,7 @@
 #include "engine/exchange/network/fault_state.h"
 #include "engine/exchange/network/network.h"
 #include "engine/learning/data/batches.h"
-#include "engine/run/workers/model_message.h"
+#include "engine/run/workers/routed_message.h"
 #include "tests/support/faults.h"
 
 #include <QTest>
@@ -399,9 +399,9 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
     }
     QCOMPARE(again.totals().sent, network.totals().sent);
     QCOMPARE(again.totals().lost, network.totals().lost);
-    QCOMPARE(again.bytesByNode(), network.bytesByNode());
-    QCOMPARE(again.busyByNode(1e6), network.busyByNode(1e6));
-    QVERIFY(network.busyByNode(1e6)[0] > 0.0);
+    QCOMPARE(again.bytesByReplica(), network.bytesByReplica());
+    QCOMPARE(again.busyByReplica(1e6), network.busyByReplica(1e6));
+    QVERIFY(network.busyByReplica(1e6)[0] > 0.0);
     QCOMPARE(again.exchanges().size(), network.exchanges().size());
     QCOMPARE(again.exchanges()[3].delivered, network.exchanges()[3].delivered);
 }
@@ -418,7 +418,7 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     faults.apply(corruption, 3.0);
     faults.end(faults.apply(slowness({1}, 2.0), 4.0).begun, 5.0);
     ArrayPool arrays(2);
-    ModelMessage message;
+    RoutedMessage message;
     message.from = 2;
     message.to = 1;
     message.weight = SumWeight(0.125);
@@ -430,7 +430,7 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     message.count = 2;
 
     ActiveFaults again = calm(3);
-    ModelMessage back;
+    RoutedMessage back;
     std::vector<FaultInstance> instances = faults.all();
     const auto save = [&](Archive& out) {
         serializeFaultInstances(out, instances, 3, false);
@@ -440,7 +440,7 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     throughBytes(save, [&](Archive& in) {
         in.setArrayPool(arrays);
         serializeFaultInstances(in, loaded, 3, false);
-        in.setNodeCount(3);
+        in.setReplicaCount(3);
         back.serialize(in);
     });
     again.restore(loaded);
@@ -470,11 +470,11 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
 void TestCheckpointState::theServerIsKnownOnlyWhereThereIsOne()
 {
     std::vector<Fault> faults(3);
-    faults[0].workers = {0, kServerNode};
+    faults[0].workers = {0, kServer};
     faults[1].kind = FaultKind::partition;
-    faults[1].groups = {{0}, {1, kServerNode}};
+    faults[1].groups = {{0}, {1, kServer}};
     faults[2].kind = FaultKind::link;
-    faults[2].from = kServerNode;
+    faults[2].from = kServer;
     faults[2].to = 1;
     for (Fault& fault : faults) {
         Archive out = Archive::forSaving();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 #include "tests/support/random_fault.h"
 
 #include <QTest>
@@ -24,7 +24,7 @@ std::string sealed(std::string_view content)
     return out.finish();
 }
 
-/// Loads a state. If it is accepted, the cluster must keep running without harm.
+/// Loads a state. If it is accepted, the worker group must keep running without harm.
 bool survives(const Scenario& scenario, const std::string& bytes)
 {
     SerialRig rig(scenario);

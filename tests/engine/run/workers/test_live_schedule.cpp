@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/clocks/live_scheduler.h"
-#include "tests/support/cluster_rig.h"
 #include "tests/support/faults.h"
+#include "tests/support/group_rig.h"
 
 #include <QtTest>
 
@@ -114,7 +114,7 @@ Outcome runOn(int workers, int threads, std::uint64_t stepsEach)
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     Outcome outcome;
-    for (const WorkerStatus& status : live.cluster().statuses()) {
+    for (const WorkerStatus& status : live.group().statuses()) {
         outcome.steps.push_back(status.steps);
     }
     outcome.mostAtOnce = concurrency.most;
@@ -165,7 +165,7 @@ void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep()
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     (live.*begin)();
     QTRY_VERIFY(live.ended() || live.isPaused());
-    const std::vector<WorkerStatus> all = live.cluster().statuses();
+    const std::vector<WorkerStatus> all = live.group().statuses();
     QCOMPARE(all[0].steps, std::uint64_t(0));
     QCOMPARE(all[2].steps, std::uint64_t(0));
     QVERIFY(all[1].steps > 0);
@@ -222,7 +222,7 @@ void TestLiveSchedule::waitingForAStragglerDoesNotSlowItFurther()
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
     QTRY_VERIFY_WITH_TIMEOUT(live.ended(), 30000);
-    QCOMPARE(live.endReason(), ClusterEnd::limit);
+    QCOMPARE(live.endReason(), EndReason::limit);
 }
 
 void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds_data()
@@ -250,7 +250,7 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
     const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
-    const auto stepsOf = [&](int worker) { return live.cluster().statuses()[std::size_t(worker)].steps; };
+    const auto stepsOf = [&](int worker) { return live.group().statuses()[std::size_t(worker)].steps; };
     QTRY_VERIFY(stepsOf(0) == 1 && stepsOf(1) > 5);
     wake(live);
     QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) > 1, 30000);

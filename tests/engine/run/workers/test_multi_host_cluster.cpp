@@ -10,7 +10,7 @@
 namespace test_multi_host_cluster {
 
 using namespace gossip;
-using namespace gossip::distributed;
+using namespace gossip::remote;
 using namespace gossip::test;
 
 namespace {
@@ -121,7 +121,7 @@ std::optional<Kind> contentOf(const SplitRig::InTransit& each)
 }
 
 /// Changes one field of a message in such a way that it still parses.
-void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
+void forge(RoutedMessage& message, ArrayPool& arrays, RandomStream& random)
 {
     const auto odd = [&] { return std::array<std::uint32_t, 4>{0, random.below(20), random(), ~0U}[random.below(4)]; };
     switch (random.below(11)) {
@@ -167,7 +167,7 @@ void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
 
 }  // namespace
 
-/// Tests the protocols on a cluster that is split over two and four hosts.
+/// Tests the protocols on a worker group that is split over two and four hosts.
 class TestMultiHostCluster : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -219,8 +219,8 @@ private Q_SLOTS:
         QVERIFY(std::abs(rig.models()[0].front() - ofOthers) > 1e-3F);
         rig.rest();
         rig.parts[0]->withCallContext([](const auto& turn) {
-            turn.cluster.lifecycle().discardModels(0b1, turn.nowS);
-            turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox);
+            turn.group.lifecycle().discardModels(0b1, turn.nowS);
+            turn.group.lifecycle().adoptModels(turn.nowS, turn.outbox);
         });
         rig.rounds(50);
         rig.rest();
@@ -237,8 +237,8 @@ private Q_SLOTS:
         SplitRig rig(scenario, 3);
         rig.stopped = 2;
         rig.parts[0]->withCallContext([](const auto& turn) {
-            turn.cluster.lifecycle().discardModels(0b011, turn.nowS);
-            turn.cluster.lifecycle().adoptModels(turn.nowS, turn.outbox);
+            turn.group.lifecycle().discardModels(0b011, turn.nowS);
+            turn.group.lifecycle().adoptModels(turn.nowS, turn.outbox);
         });
         const FlatArray ahead = rig.models()[2];
         for (int round = 0; round < 20; ++round) {
@@ -304,7 +304,7 @@ private Q_SLOTS:
         QVERIFY(std::abs(rig.account().inFlight) < 1e-12);
         QVERIFY(rig.account().vanished != 0.0);
         for (const auto& part : rig.parts) {
-            const Network::Totals totals = part->cluster.network().totals();
+            const Network::Totals totals = part->group.network().totals();
             QCOMPARE(totals.sent, totals.delivered + totals.lost + part->serial.inFlight());
         }
     }
@@ -375,7 +375,7 @@ private Q_SLOTS:
         }
         double share = 0.0;
         for (const auto& part : rig.parts) {
-            share += double(part->cluster.network().totals().bytes) / double(whole.cluster.network().totals().bytes);
+            share += double(part->group.network().totals().bytes) / double(whole.group.network().totals().bytes);
         }
         // Offers can cross only between hosts, and the rejection of an offer carries no model.
         const double least = rig.scenario.protocol.id == "ad-psgd" ? 0.85 : 0.95;
@@ -532,7 +532,7 @@ private Q_SLOTS:
         for (int worker = 0; worker < kWorkers; worker += 2) {
             QCOMPARE(rig.parts[0]->reliableChannel.queuedCount(worker), 1);
         }
-        QCOMPARE(rig.parts[0]->cluster.network().totals().sent, 12U * 4U);  // No worker is blocked from sending.
+        QCOMPARE(rig.parts[0]->group.network().totals().sent, 12U * 4U);  // No worker is blocked from sending.
         QVERIFY(std::ranges::none_of(rig.inTransit, [](const auto& each) { return bool(each.wireMessage.body); }));
         rig.rest();
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);

@@ -178,7 +178,7 @@ void TestSimulatedClock::messagesIncurLatencyAndQueueOnTheLink()
         }
     }
     QVERIFY(arrived.size() > 8);
-    const double bytes = double(rig.cluster.network().totals().bytes) / double(rig.cluster.network().totals().sent);
+    const double bytes = double(rig.group.network().totals().bytes) / double(rig.group.network().totals().sent);
     QVERIFY(bytes >= 4064.0);
     const double transmissionS = 8.0 * bytes / 2e6;
     for (std::size_t k = 0; k < arrived.size(); ++k) {
@@ -196,10 +196,10 @@ void TestSimulatedClock::whatArrivesAtAnInstantIsThereWhenStepsStart()
     scenario.network.latencyMs = 10.0;  // exactly a step
     SimulatedRig rig(scenario);
     std::vector<FlatArray> x(3);
-    rig.cluster.copyParameters(0, x[0]);
-    rig.cluster.copyParameters(1, x[1]);
+    rig.group.copyParameters(0, x[0]);
+    rig.group.copyParameters(1, x[1]);
     rig.runTo(0.02);
-    rig.cluster.copyParameters(0, x[2]);
+    rig.group.copyParameters(0, x[2]);
     for (std::size_t i = 0; i < x[2].size();
          ++i) {  // The received push weighs 1/4, and the worker has 1/8 left after its second push.
         QVERIFY(std::abs(x[2][i] - (x[0][i] + 2.0F * x[1][i]) / 3.0F) < 1e-6F);
@@ -279,10 +279,10 @@ void TestSimulatedClock::twoWorkersThatAlwaysExchangeAgreeAtOnce()
     // Both push half of equal weights, so each mixes ½ and ½ at the start of its second step.
     SimulatedRig rig(simulated(Workload::averaging, 2, 1.0));
     std::vector<FlatArray> x(3);
-    rig.cluster.copyParameters(0, x[0]);
-    rig.cluster.copyParameters(1, x[1]);
+    rig.group.copyParameters(0, x[0]);
+    rig.group.copyParameters(1, x[1]);
     rig.runTo(0.01);
-    rig.cluster.copyParameters(0, x[2]);
+    rig.group.copyParameters(0, x[2]);
     for (std::size_t i = 0; i < x[2].size(); ++i) {
         QVERIFY(std::abs(x[2][i] - 0.5F * (x[0][i] + x[1][i])) < 1e-6F);
     }
@@ -336,8 +336,8 @@ void TestSimulatedClock::sumWeightsAndLedgerMakeOneUnderRandomFaults()
         for (double timeS = 0.1; timeS < 2.5; timeS += 0.1) {
             rig.runTo(timeS);
             SumWeight sum;
-            rig.cluster.visitWeights([&](const SumWeight& w, std::span<const float>) { sum += w; });
-            rig.simulated.calendar().visitMessages([&](EventType, const ModelMessage& m) { sum += m.weight; });
+            rig.group.visitWeights([&](const SumWeight& w, std::span<const float>) { sum += w; });
+            rig.simulated.calendar().visitMessages([&](EventType, const RoutedMessage& m) { sum += m.weight; });
             QVERIFY(std::abs(sum.value() + rig.ledger.weight - 1.0) < 1e-9);
         }
     }

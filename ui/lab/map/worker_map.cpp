@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/lab/map/cluster_map.h"
+#include "ui/lab/map/worker_map.h"
 
 #include "engine/exchange/protocols/catalog.h"
 #include "ui/common/theme/theme.h"
@@ -21,10 +21,10 @@ constexpr int kMaxWorkersForGap = 128;
 
 }  // namespace
 
-ClusterMap::ClusterMap(const LabSession& lab, QWidget* parent)
+WorkerMap::WorkerMap(const LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
-      m_nodes(lab.shownScenario(), nullptr)
+      m_replicas(lab.shownScenario(), nullptr)
 {
     setAccessibleName(tr("Map of the workers"));
     setFocusPolicy(Qt::TabFocus);
@@ -40,33 +40,33 @@ ClusterMap::ClusterMap(const LabSession& lab, QWidget* parent)
         }
         update();
     });
-    connect(&lab, &LabSession::runsChanged, this, &ClusterMap::rebuild);
-    connect(&lab, &LabSession::updated, this, &ClusterMap::addMessages);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ClusterMap::rebuild);
+    connect(&lab, &LabSession::runsChanged, this, &WorkerMap::rebuild);
+    connect(&lab, &LabSession::updated, this, &WorkerMap::addMessages);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &WorkerMap::rebuild);
     rebuild();
 }
 
-void ClusterMap::rebuild()
+void WorkerMap::rebuild()
 {
     const Scenario& scenario = m_lab.shownScenario();
-    m_nodes = NodePainter(scenario, m_lab.shownDataset());
+    m_replicas = ReplicaPainter(scenario, m_lab.shownDataset());
     m_layout = layOutMap(effectiveWorkerCount(scenario), findProtocol(scenario.protocol.id)->hasServer,
-                         m_nodes.hasCards(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
+                         m_replicas.hasCards(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
     m_animator.clear();
     m_marked.reset();
-    m_keyboardNode = std::min(m_keyboardNode, int(m_layout.nodes.size()) - 1);
+    m_keyboardReplica = std::min(m_keyboardReplica, int(m_layout.replicas.size()) - 1);
     findLinks(0.0);
     refresh();
 }
 
-void ClusterMap::findLinks(double timeS)
+void WorkerMap::findLinks(double timeS)
 {
     const Scenario& scenario = m_lab.shownScenario();
     const int workers = effectiveWorkerCount(scenario);
     m_links.clear();
     m_gap.reset();
     m_topologyChanges = scenario.topologyChangeCountAt(timeS);
-    if (int(m_layout.nodes.size()) > workers) {
+    if (int(m_layout.replicas.size()) > workers) {
         for (int worker = 0; worker < workers && std::uint64_t(workers) <= kMaxDrawnLinks / 2; ++worker) {
             m_links.emplace(worker, workers);
         }
@@ -89,24 +89,24 @@ void ClusterMap::findLinks(double timeS)
     }
 }
 
-void ClusterMap::refresh(std::optional<double> momentS)
+void WorkerMap::refresh(std::optional<double> momentS)
 {
     m_momentS = momentS;
     const LabMoment* shown = moment();
     if (shown != nullptr && m_lab.shownScenario().topologyChangeCountAt(shown->status.timeS) != m_topologyChanges) {
         findLinks(shown->status.timeS);
     }
-    m_nodeLayer = {};
+    m_replicaLayer = {};
     update();
 }
 
-void ClusterMap::setMarkedNode(std::optional<int> node)
+void WorkerMap::setMarkedReplica(std::optional<int> replica)
 {
-    m_marked = node;
+    m_marked = replica;
     update();
 }
 
-void ClusterMap::addMessages(const RunUpdate& update)
+void WorkerMap::addMessages(const RunUpdate& update)
 {
     if (isVisible() && m_lab.runInProgress()) {
         m_animator.add(update.delta.messages, animationS());
@@ -116,7 +116,7 @@ void ClusterMap::addMessages(const RunUpdate& update)
     }
 }
 
-const LabMoment* ClusterMap::moment() const
+const LabMoment* WorkerMap::moment() const
 {
     const LabRunPtr& run = m_lab.selected();
     if (!run || !run->hasStarted()) {
@@ -125,10 +125,10 @@ const LabMoment* ClusterMap::moment() const
     return m_momentS ? &run->momentAt(*m_momentS) : &run->latest();
 }
 
-void ClusterMap::paintEvent(QPaintEvent*)
+void WorkerMap::paintEvent(QPaintEvent*)
 {
-    if (m_nodeLayer.isNull()) {
-        paintNodes();
+    if (m_replicaLayer.isNull()) {
+        paintReplicas();
     }
     QPainter painter(this);
     painter.fillRect(rect(), theme().panel);
@@ -137,31 +137,31 @@ void ClusterMap::paintEvent(QPaintEvent*)
     if (!m_momentS) {
         paintDots(painter);
     }
-    painter.drawPixmap(0, 0, m_nodeLayer);
+    painter.drawPixmap(0, 0, m_replicaLayer);
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme().primary, 2.0));
-    for (const std::optional<int> node : {m_marked, hasFocus() ? std::optional(m_keyboardNode) : std::nullopt}) {
-        if (node) {
-            const QRectF ring = nodeRect(*node).adjusted(-3.0, -3.0, 3.0, 3.0);
+    for (const std::optional<int> replica : {m_marked, hasFocus() ? std::optional(m_keyboardReplica) : std::nullopt}) {
+        if (replica) {
+            const QRectF ring = replicaRect(*replica).adjusted(-3.0, -3.0, 3.0, 3.0);
             const double rounding = ring.width() / (hasCards() ? 14.0 : 2.0);
             painter.drawRoundedRect(ring, rounding, rounding);
         }
     }
 }
 
-void ClusterMap::paintNodes()
+void WorkerMap::paintReplicas()
 {
-    m_nodeLayer = QPixmap(size() * devicePixelRatioF());
-    m_nodeLayer.setDevicePixelRatio(devicePixelRatioF());
-    m_nodeLayer.fill(Qt::transparent);
-    QPainter painter(&m_nodeLayer);
+    m_replicaLayer = QPixmap(size() * devicePixelRatioF());
+    m_replicaLayer.setDevicePixelRatio(devicePixelRatioF());
+    m_replicaLayer.fill(Qt::transparent);
+    QPainter painter(&m_replicaLayer);
     painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
-    for (int node = 0; node < int(m_layout.nodes.size()); ++node) {
-        m_nodes.paint(painter, m_layout, node, moment());
+    for (int replica = 0; replica < int(m_layout.replicas.size()); ++replica) {
+        m_replicas.paint(painter, m_layout, replica, moment());
     }
 }
 
-void ClusterMap::paintLinks(QPainter& painter) const
+void WorkerMap::paintLinks(QPainter& painter) const
 {
     const LabMoment* shown = moment();
     const std::optional<double> probability = initialExchangeProbability(m_lab.shownScenario().protocol);
@@ -175,27 +175,27 @@ void ClusterMap::paintLinks(QPainter& painter) const
         QColor color = isCut ? theme().cut : theme().border;
         color.setAlphaF(isIdle ? 0.15F : 0.5F);
         painter.setPen(QPen(color, width, isCut ? Qt::DotLine : Qt::SolidLine));
-        painter.drawLine(nodeRect(a).center(), nodeRect(b).center());
+        painter.drawLine(replicaRect(a).center(), replicaRect(b).center());
     }
 }
 
-/// Returns the part of the line between two nodes that neither of them covers.
-QLineF ClusterMap::visiblePath(int from, int to) const
+/// Returns the part of the line between two replicas that neither of them covers.
+QLineF WorkerMap::visiblePath(int from, int to) const
 {
-    const QLineF whole(nodeRect(from).center(), nodeRect(to).center());
-    const auto covered = [&](int node) {
-        const QSizeF half = nodeRect(node).size() / 2.0;
+    const QLineF whole(replicaRect(from).center(), replicaRect(to).center());
+    const auto covered = [&](int replica) {
+        const QSizeF half = replicaRect(replica).size() / 2.0;
         return hasCards() ? std::min(half.width() / std::abs(whole.dx()), half.height() / std::abs(whole.dy()))
                           : half.width() / whole.length();
     };
     return {whole.pointAt(covered(from)), whole.pointAt(1.0 - covered(to))};
 }
 
-void ClusterMap::paintDots(QPainter& painter) const
+void WorkerMap::paintDots(QPainter& painter) const
 {
-    const double radius = std::clamp(nodeRect(0).width() / (hasCards() ? 28.0 : 12.0), 2.5, 10.0);
+    const double radius = std::clamp(replicaRect(0).width() / (hasCards() ? 28.0 : 12.0), 2.5, 10.0);
     for (const MessageAnimator::Dot& dot : m_animator.dots()) {
-        if (dot.trace.from == dot.trace.to || std::max(dot.trace.from, dot.trace.to) >= int(m_layout.nodes.size())) {
+        if (dot.trace.from == dot.trace.to || std::max(dot.trace.from, dot.trace.to) >= int(m_layout.replicas.size())) {
             continue;
         }
         const QLineF path = visiblePath(dot.trace.from, dot.trace.to);
@@ -212,54 +212,54 @@ void ClusterMap::paintDots(QPainter& painter) const
     }
 }
 
-void ClusterMap::resizeEvent(QResizeEvent*)
+void WorkerMap::resizeEvent(QResizeEvent*)
 {
     rebuild();
 }
 
-std::optional<int> ClusterMap::nodeAt(const QPointF& position) const
+std::optional<int> WorkerMap::replicaAt(const QPointF& position) const
 {
-    for (int node = int(m_layout.nodes.size()) - 1; node >= 0; --node) {
-        if (nodeRect(node).contains(position)) {
-            return node;
+    for (int replica = int(m_layout.replicas.size()) - 1; replica >= 0; --replica) {
+        if (replicaRect(replica).contains(position)) {
+            return replica;
         }
     }
     return std::nullopt;
 }
 
-void ClusterMap::mousePressEvent(QMouseEvent* event)
+void WorkerMap::mousePressEvent(QMouseEvent* event)
 {
-    if (const std::optional<int> node = nodeAt(event->position())) {
-        Q_EMIT nodeActivated(*node);
+    if (const std::optional<int> replica = replicaAt(event->position())) {
+        Q_EMIT replicaActivated(*replica);
     }
 }
 
-void ClusterMap::mouseMoveEvent(QMouseEvent* event)
+void WorkerMap::mouseMoveEvent(QMouseEvent* event)
 {
-    setCursor(nodeAt(event->position()) && focusPolicy() != Qt::NoFocus ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setCursor(replicaAt(event->position()) && focusPolicy() != Qt::NoFocus ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
-void ClusterMap::keyPressEvent(QKeyEvent* event)
+void WorkerMap::keyPressEvent(QKeyEvent* event)
 {
-    const int count = int(m_layout.nodes.size());
+    const int count = int(m_layout.replicas.size());
     switch (event->key()) {
     case Qt::Key_Right:
     case Qt::Key_Down:
-        m_keyboardNode = (m_keyboardNode + 1) % count;
+        m_keyboardReplica = (m_keyboardReplica + 1) % count;
         break;
     case Qt::Key_Left:
     case Qt::Key_Up:
-        m_keyboardNode = (m_keyboardNode + count - 1) % count;
+        m_keyboardReplica = (m_keyboardReplica + count - 1) % count;
         break;
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Space:
-        Q_EMIT nodeActivated(m_keyboardNode);
+        Q_EMIT replicaActivated(m_keyboardReplica);
         break;
     default:
         return event->ignore();
     }
-    setAccessibleDescription(describe(m_keyboardNode).join(u'\n'));
+    setAccessibleDescription(describe(m_keyboardReplica).join(u'\n'));
     update();
 }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/workers/cluster_view.h"
+#include "engine/run/workers/group_view.h"
 #include "engine/run/workers/message_router.h"
-#include "engine/run/workers/node_directory.h"
-#include "engine/run/workers/node_lifecycle.h"
+#include "engine/run/workers/replica_directory.h"
+#include "engine/run/workers/replica_lifecycle.h"
 
 #include <cstdint>
 #include <optional>
@@ -17,13 +17,13 @@ struct StepTicket {
     std::uint64_t incarnation = 0;  ///< The worker's crash count when the step started.
 };
 
-/// The replicas of a run and the operations that step them and deliver their messages. A cluster has no threads and no
-/// clock; its ClusterHost calls it and passes in the time.
+/// The replicas of a run and the operations that step them and deliver their messages. A worker group has no threads
+/// and no clock; its GroupDriver calls it and passes in the time.
 ///
 /// Threading: all members are thread-safe.
-class Cluster : public ClusterView {
+class WorkerGroup : public GroupView {
 public:
-    Cluster(const ClusterSetup& setup, ClusterHost& host);
+    WorkerGroup(const GroupSetup& setup, GroupDriver& driver);
 
     // --- The three phases of a step ---
 
@@ -40,41 +40,46 @@ public:
     /// False if the worker has crashed since the step started.
     [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;
     /// Returns the worker's step time relative to the fastest worker's, including slowdown faults.
-    [[nodiscard]] double slowFactor(int worker) const { return m_nodes.slowFactor(worker); }
+    [[nodiscard]] double slowFactor(int worker) const { return m_shared.slowFactor(worker); }
 
-    // --- Communication between nodes ---
+    // --- Communication between replicas ---
 
-    [[nodiscard]] NodeLifecycle& lifecycle() { return m_lifecycle; }
-    [[nodiscard]] NodeDirectory directory() { return NodeDirectory(m_nodes); }
+    [[nodiscard]] ReplicaLifecycle& lifecycle() { return m_lifecycle; }
+    [[nodiscard]] ReplicaDirectory directory() { return ReplicaDirectory(m_shared); }
     [[nodiscard]] MessageRouter& router() { return m_router; }
     [[nodiscard]] const MessageRouter& router() const { return m_router; }
-    using ClusterView::network;
-    [[nodiscard]] Network& network() { return m_nodes.network; }
-    [[nodiscard]] ArrayPool& arrays() { return m_nodes.arrays; }  ///< The pool from which messages borrow their arrays.
+    using GroupView::network;
+    [[nodiscard]] Network& network() { return m_shared.network; }
+    [[nodiscard]] ArrayPool& arrays()
+    {
+        return m_shared.arrays;
+    }  ///< The pool from which messages borrow their arrays.
     /// Delivers a message: it is passed to the protocol, answered, used to restore state, rejected, or lost (because of
     /// a partition or a crashed receiver). A message for another process is passed to the Transport.
-    void deliver(ModelMessage&& message, double nowS, Outbox& outbox);
-    /// Returns true if a message from another process is addressed to a local node and is valid for its protocol.
-    [[nodiscard]] bool isValidMessage(const ModelMessage& message) const;
+    void deliver(RoutedMessage&& message, double nowS, Outbox& outbox);
+    /// Returns true if a message from another process is addressed to a local replica and is valid for its protocol.
+    [[nodiscard]] bool isValidMessage(const RoutedMessage& message) const;
     /// Passes a message to its local receiver.
     /// \return False if the receiver cannot accept it now; the message is then unchanged.
-    bool receive(ModelMessage& message, double nowS, Outbox& outbox);
-    /// Fires a protocol timer, unless its node has crashed since the timer was set.
+    bool receive(RoutedMessage& message, double nowS, Outbox& outbox);
+    /// Fires a protocol timer, unless its replica has crashed since the timer was set.
     void fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox);
 
     /// Saves or loads all state that does not follow from the scenario, so that the run can resume exactly. Future
-    /// events are left to the host. It also sets the archive's array pool and node count.
+    /// events are left to the host. It also sets the archive's array pool and replica count.
     /// While saving, no gradient may be in computation: each worker must be between steps or between computeStep() and
-    /// finishStep(). Loading must be the first call on a new cluster of the same scenario (stop limits may differ).
+    /// finishStep(). Loading must be the first call on a new worker group of the same scenario (stop limits may
+    /// differ).
     void serialize(Archive& archive);
 
 private:
     [[nodiscard]] bool maySendState(const Replica& worker, int rejoiner) const GOSSIP_REQUIRES(worker.mutex);
-    void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
-    void reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
+    void handleMessage(Replica& receiver, RoutedMessage&& message, ReplicaContext& view)
+        GOSSIP_REQUIRES(receiver.mutex);
+    void reject(Replica& receiver, RoutedMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
 
     MessageRouter m_router;
-    NodeLifecycle m_lifecycle;
+    ReplicaLifecycle m_lifecycle;
 };
 
 }  // namespace gossip

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/workers/node_directory.h"
+#include "engine/run/workers/replica_directory.h"
 
 #include <utility>
 
@@ -18,14 +18,14 @@ StepStatistics tallyIncrement(const StepStatistics& before, const StepStatistics
 
 }  // namespace
 
-std::vector<NodeReport> NodeDirectory::localReports(double nowS) const
+std::vector<ReplicaReport> ReplicaDirectory::localReports(double nowS) const
 {
-    std::vector<NodeReport> reports;
-    for (const auto& replica : m_nodes.replicas) {
-        if (m_nodes.placement.isLocal(replica->id)) {
+    std::vector<ReplicaReport> reports;
+    for (const auto& replica : m_shared.replicas) {
+        if (m_shared.placement.isLocal(replica->id)) {
             const Lock lock(replica->mutex);
             const ProtocolState shown = replica->protocol->state();
-            reports.push_back({.node = replica->id,
+            reports.push_back({.replica = replica->id,
                                .state = replica->state,
                                .suspended = replica->suspended,
                                .waitedS = replica->waitedUntil(nowS),
@@ -39,16 +39,16 @@ std::vector<NodeReport> NodeDirectory::localReports(double nowS) const
     return reports;
 }
 
-std::vector<std::uint64_t> NodeDirectory::steps() const
+std::vector<std::uint64_t> ReplicaDirectory::steps() const
 {
-    return {m_nodes.stepsByNode.begin(), m_nodes.stepsByNode.end()};
+    return {m_shared.stepsByReplica.begin(), m_shared.stepsByReplica.end()};
 }
 
-void NodeDirectory::updateProxy(const NodeReport& report, std::uint64_t unreachableHosts, double nowS)
+void ReplicaDirectory::updateProxy(const ReplicaReport& report, std::uint64_t unreachableHosts, double nowS)
 {
-    Replica& proxy = m_nodes.at(report.node);
+    Replica& proxy = m_shared.at(report.replica);
     const Lock lock(proxy.mutex);
-    NodeReport& newest = static_cast<ProxyProtocol&>(*proxy.protocol).newest;
+    ReplicaReport& newest = static_cast<ProxyProtocol&>(*proxy.protocol).newest;
     proxy.tally += tallyIncrement(newest.tally, report.tally);
     newest = report;
     proxy.state = report.state;
@@ -59,23 +59,23 @@ void NodeDirectory::updateProxy(const NodeReport& report, std::uint64_t unreacha
     proxy.unreachableHosts = unreachableHosts;
 }
 
-void NodeDirectory::updateSteps(int node, std::uint64_t steps, double nowS)
+void ReplicaDirectory::updateSteps(int id, std::uint64_t steps, double nowS)
 {
-    Replica& replica = m_nodes.at(node);
+    Replica& replica = m_shared.at(id);
     if (steps <= replica.steps) {
         return;
     }
     const Lock lock(replica.mutex);
-    if (steps > replica.steps && (!m_nodes.placement.isLocal(node) || replica.state == ReplicaState::crashed)) {
-        m_nodes.steps.addRemote(steps - replica.steps.exchange(steps));
-        m_nodes.lastProgressS = nowS;
+    if (steps > replica.steps && (!m_shared.placement.isLocal(id) || replica.state == ReplicaState::crashed)) {
+        m_shared.steps.addRemote(steps - replica.steps.exchange(steps));
+        m_shared.lastProgressS = nowS;
     }
 }
 
-void NodeDirectory::markHostDown(int host)
+void ReplicaDirectory::markHostDown(int host)
 {
-    for (const auto& replica : m_nodes.replicas) {
-        if (m_nodes.placement.host(replica->id) == host) {
+    for (const auto& replica : m_shared.replicas) {
+        if (m_shared.placement.host(replica->id) == host) {
             const Lock lock(replica->mutex);
             if (replica->state != ReplicaState::diverged) {  // The outcome of the run still depends on it.
                 replica->state = ReplicaState::crashed;
@@ -85,9 +85,9 @@ void NodeDirectory::markHostDown(int host)
     }
 }
 
-void NodeDirectory::setRemoteModel(int node, FlatArray x)
+void ReplicaDirectory::setRemoteModel(int replica, FlatArray x)
 {
-    Replica& proxy = m_nodes.at(node);
+    Replica& proxy = m_shared.at(replica);
     const Lock lock(proxy.mutex);
     proxy.x = std::move(x);
     proxy.hasFreshModel = true;

@@ -12,8 +12,8 @@
 
 namespace gossip::test {
 
-/// A cluster listener that records everything it receives.
-class Listener : public ClusterListener {
+/// A worker group listener that records everything it receives.
+class Listener : public GroupListener {
 public:
     void onEvent(const Event& event) override
     {
@@ -81,22 +81,22 @@ inline Scenario vectorScenario(Workload workload, int workers, int dimension, do
     return *checkScenario(scenario);
 }
 
-/// A cluster with a vector workload on the SerialScheduler, with the sums that invariant checks need.
+/// A worker group with a vector workload on the SerialScheduler, with the sums that invariant checks need.
 struct SerialRig {
     explicit SerialRig(const Scenario& wanted)
         : scenario(wanted),
           work(makeWorkFactory(scenario, nullptr, nullptr)),
           ledger(work->flatSize()),
           serial({scenario, work, listener, ledger}),
-          cluster(serial.cluster())
+          group(serial.group())
     {}
 
     /// Returns Σ w over workers, inboxes, messages in flight and the ledger, which must be 1.
     double totalWeight()
     {
         SumWeight sum;
-        cluster.visitWeights([&](const SumWeight& w, std::span<const float>) { sum += w; });
-        serial.visitMessagesInFlight([&](const ModelMessage& m) { sum += m.weight; });
+        group.visitWeights([&](const SumWeight& w, std::span<const float>) { sum += w; });
+        serial.visitMessagesInFlight([&](const RoutedMessage& m) { sum += m.weight; });
         return sum.value() + ledger.weight;
     }
     /// Returns Σ w·x over the same places as totalWeight().
@@ -108,8 +108,8 @@ struct SerialRig {
                 sum[i] += w.value() * double(x[i]);
             }
         };
-        cluster.visitWeights(add);
-        serial.visitMessagesInFlight([&](const ModelMessage& m) {
+        group.visitWeights(add);
+        serial.visitMessagesInFlight([&](const RoutedMessage& m) {
             if (m.parameters) {
                 add(m.weight, *m.parameters);
             }
@@ -122,7 +122,7 @@ struct SerialRig {
     Listener listener;
     FullLedger ledger;
     SerialScheduler serial;
-    Cluster& cluster;
+    WorkerGroup& group;
 };
 
 }  // namespace gossip::test

@@ -11,7 +11,7 @@ namespace gossip::bench {
 
 /// A single-threaded simulated cluster whose workers only hold and exchange vectors. Nothing is recorded, so that only
 /// the simulator itself is measured.
-class VectorCluster {
+class VectorGroup {
 public:
     static constexpr double kStepS = 0.01;
     static constexpr double kJitter = 0.1;
@@ -19,14 +19,14 @@ public:
 
     /// \param workload  averaging or randomWalk
     /// \param numbers  length of each worker's vector
-    VectorCluster(Workload workload, int workers, int numbers);
+    VectorGroup(Workload workload, int workers, int numbers);
 
     void runFor(double virtualS);
     /// Steps done and messages delivered since the start.
     [[nodiscard]] std::uint64_t events();
 
 private:
-    struct NullListener : ClusterListener {
+    struct NullListener : GroupListener {
         void onEvent(const Event&) override {}
         void onMessage(const MessageTrace&) override {}
     };

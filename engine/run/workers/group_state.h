@@ -5,7 +5,7 @@
 #include "engine/exchange/network/active_faults.h"
 #include "engine/exchange/network/network.h"
 #include "engine/exchange/topology/topology.h"
-#include "engine/run/workers/cluster_host.h"
+#include "engine/run/workers/group_driver.h"
 #include "engine/run/workers/lost_weight_ledger.h"
 #include "engine/run/workers/replica.h"
 #include "engine/run/workers/step_counter.h"
@@ -23,31 +23,31 @@ namespace gossip {
 /// Returns the highest worker speed.
 double maxWorkerSpeed(const WorkersSpec& workers);
 
-/// The inputs from which a cluster is constructed.
-struct ClusterSetup {
-    const Scenario& scenario;  ///< Copied by the cluster.
+/// The inputs from which a worker group is constructed.
+struct GroupSetup {
+    const Scenario& scenario;  ///< Copied by the worker group.
     std::shared_ptr<const WorkFactory> work;
-    ClusterListener& listener;
+    GroupListener& listener;
     WeightLedger& ledger;
     Placement placement = {};
 };
 
-/// The state shared by all components of a Cluster: the replicas, the network between them, and the active faults.
+/// The state shared by all components of a WorkerGroup: the replicas, the network between them, and the active faults.
 ///
 /// Threading: thread-safe, except that a replica's guarded fields need its lock. There is one lock per replica, and no
-/// call holds two, except that ClusterView::useSynchronizedModels() takes a second one with a higher worker number.
-struct Nodes {
-    Nodes(const ClusterSetup& setup, ClusterHost& owner);
+/// call holds two, except that GroupView::useSynchronizedModels() takes a second one with a higher worker number.
+struct GroupState {
+    GroupState(const GroupSetup& setup, GroupDriver& owner);
 
     [[nodiscard]] int workers() const { return scenario.workers.count; }
-    /// Returns the server's node number, or nullopt if the protocol has no server.
+    /// Returns the server's replica number, or nullopt if the protocol has no server.
     [[nodiscard]] std::optional<int> server() const
     {
         return int(replicas.size()) > workers() ? std::optional(workers()) : std::nullopt;
     }
-    /// Returns the number by which scenarios and events refer to a node (kServerNode for the server).
-    [[nodiscard]] int scenarioId(int node) const { return node == workers() ? kServerNode : node; }
-    [[nodiscard]] Replica& at(int node) const { return *replicas[std::size_t(node)]; }
+    /// Returns the number by which scenarios and events refer to a replica (kServer for the server).
+    [[nodiscard]] int scenarioId(int replica) const { return replica == workers() ? kServer : replica; }
+    [[nodiscard]] Replica& at(int replica) const { return *replicas[std::size_t(replica)]; }
     [[nodiscard]] std::span<const std::unique_ptr<Replica>> workerReplicas() const
     {
         return {replicas.data(), std::size_t(workers())};
@@ -56,10 +56,10 @@ struct Nodes {
     {
         return topologies[scenario.topologyChangeCountAt(timeS)];
     }
-    /// Returns true if the process hosting \p node receives from the process hosting \p other over the real network.
-    [[nodiscard]] bool receivesFrom(int node, int other) const
+    /// Returns true if the process hosting \p replica receives from the process hosting \p other over the real network.
+    [[nodiscard]] bool receivesFrom(int replica, int other) const
     {
-        return (at(node).unreachableHosts >> placement.host(other) & 1U) == 0;
+        return (at(replica).unreachableHosts >> placement.host(other) & 1U) == 0;
     }
     [[nodiscard]] double epochsDone() const;
     /// Returns false if \p rejoiner has discarded its model, and that of \p peer is just as outdated.
@@ -67,13 +67,13 @@ struct Nodes {
     {
         return !rejoiner.keptWeight || (outdatedHosts >> placement.host(peer) & 1U) == 0;
     }
-    /// Passes the node's protocol one of the notices that only inform, and discards what it sends in response.
-    void inform(Replica& node, const Notice& notice, double nowS) GOSSIP_REQUIRES(node.mutex);
-    /// Gives a live node its own message back. Returns false if its protocol has no sum-weights or the values are
+    /// Passes the replica's protocol one of the notices that only inform, and discards what it sends in response.
+    void inform(Replica& replica, const Notice& notice, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    /// Gives a live replica its own message back. Returns false if its protocol has no sum-weights or the values are
     /// unusable.
-    bool returnMessage(Replica& node, ModelMessage& message, double nowS) GOSSIP_REQUIRES(node.mutex);
-    /// Like returnMessage(), for \p weight on the node's current model.
-    bool returnWeight(Replica& node, const SumWeight& weight, double nowS) GOSSIP_REQUIRES(node.mutex);
+    bool returnMessage(Replica& replica, RoutedMessage& message, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    /// Like returnMessage(), for \p weight on the replica's current model.
+    bool returnWeight(Replica& replica, const SumWeight& weight, double nowS) GOSSIP_REQUIRES(replica.mutex);
 
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
     [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
@@ -84,23 +84,24 @@ struct Nodes {
     const Scenario scenario;
     const std::shared_ptr<const WorkFactory> work;
     const RunConstants constants;
-    ClusterHost& host;
-    ClusterListener& listener;
+    GroupDriver& driver;
+    GroupListener& listener;
     WeightLedger& ledger;
     const Placement placement;
     const std::vector<Topology> topologies;  ///< The initial topology, then one for each change.
     Network network;
     ArrayPool arrays;  ///< Provides the messages' arrays; must outlive the replicas' inboxes.
-    std::vector<std::unique_ptr<Replica>> replicas;  ///< Indexed by node number; the server, if any, is last.
+    std::vector<std::unique_ptr<Replica>> replicas;  ///< Indexed by replica number; the server, if any, is last.
     StepCounter steps;
-    const bool exchanges;                                 ///< False if the protocol never sends.
-    std::vector<std::atomic<std::uint64_t>> stepsByNode;  ///< Stored contiguously, because other nodes read them often.
+    const bool exchanges;  ///< False if the protocol never sends.
+    std::vector<std::atomic<std::uint64_t>>
+        stepsByReplica;  ///< Stored contiguously, because other replicas read them often.
 
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
     std::atomic<std::uint64_t> lostExchangeReplies{0};
-    std::atomic<std::uint64_t> outdatedHosts{0};  ///< Bit mask; see NodeLifecycle::discardModels().
-    /// Held while the faults change and nodes are updated. Acquired before any other lock.
+    std::atomic<std::uint64_t> outdatedHosts{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().
+    /// Held while the faults change and replicas are updated. Acquired before any other lock.
     mutable Mutex faultChangeMutex;
 
 private:

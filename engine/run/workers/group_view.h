@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/run/metrics/run_status.h"
-#include "engine/run/workers/nodes.h"
+#include "engine/run/workers/group_state.h"
 
 #include <cstdint>
 #include <functional>
@@ -16,7 +16,7 @@ namespace gossip {
 using WeightVisitor = std::function<void(const SumWeight& weight, std::span<const float> x)>;
 
 /// A copy of the workers' parameters and metrics at one instant.
-struct ClusterSnapshot {
+struct GroupSnapshot {
     double timeS = 0.0;
     std::vector<int> living;            ///< Live workers whose parameters are included.
     std::vector<FlatArray> parameters;  ///< One array per entry of `living`.
@@ -24,36 +24,36 @@ struct ClusterSnapshot {
     std::vector<WorkerRow> rows;        ///< One row per worker; distance and accuracy are not filled in yet.
     MetricsRow metrics;                 ///< Counters, and the loss and staleness since the previous snapshot.
     std::vector<std::vector<int>> islands;
-    bool isComplete = true;  ///< False if the parameters of some live nodes are in another process and missing here.
+    bool isComplete = true;  ///< False if the parameters of some live replicas are in another process and missing here.
 };
 
-/// The observer's interface to a cluster, used for measuring, recording and display. No member affects the training.
-/// Threading: all members are thread-safe, but only one thread at a time may call snapshot().
-class ClusterView {
+/// The observer's interface to a worker group, used for measuring, recording and display. No member affects the
+/// training. Threading: all members are thread-safe, but only one thread at a time may call snapshot().
+class GroupView {
 public:
-    ClusterView(const ClusterView&) = delete;
-    ClusterView& operator=(const ClusterView&) = delete;
+    GroupView(const GroupView&) = delete;
+    GroupView& operator=(const GroupView&) = delete;
 
-    [[nodiscard]] int workers() const { return m_nodes.workers(); }
-    /// Returns the server's node number, or nullopt if the protocol has no server.
-    [[nodiscard]] std::optional<int> server() const { return m_nodes.server(); }
-    [[nodiscard]] const WorkFactory& work() const { return *m_nodes.work; }
-    [[nodiscard]] const Network& network() const { return m_nodes.network; }
+    [[nodiscard]] int workers() const { return m_shared.workers(); }
+    /// Returns the server's replica number, or nullopt if the protocol has no server.
+    [[nodiscard]] std::optional<int> server() const { return m_shared.server(); }
+    [[nodiscard]] const WorkFactory& work() const { return *m_shared.work; }
+    [[nodiscard]] const Network& network() const { return m_shared.network; }
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
-    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const { return m_nodes.activeFaults(); }
+    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const { return m_shared.activeFaults(); }
 
-    [[nodiscard]] bool isLocal(int node) const { return m_nodes.placement.isLocal(node); }
-    [[nodiscard]] bool isAlive(int node) const { return m_nodes.at(node).isAlive(); }
-    /// Returns true if the node's parameters must not leave this process yet; see Placement::privateSteps.
-    [[nodiscard]] bool isPrivate(int node) const { return m_nodes.at(node).isPrivate(); }
+    [[nodiscard]] bool isLocal(int replica) const { return m_shared.placement.isLocal(replica); }
+    [[nodiscard]] bool isAlive(int replica) const { return m_shared.at(replica).isAlive(); }
+    /// Returns true if the replica's parameters must not leave this process yet; see Placement::privateSteps.
+    [[nodiscard]] bool isPrivate(int replica) const { return m_shared.at(replica).isPrivate(); }
     [[nodiscard]] bool allDiverged() const;
     [[nodiscard]] bool anyWorkerCanStep() const;  ///< True if a worker is running and not suspended, or is rejoining.
-    [[nodiscard]] std::uint64_t stepsDone() const { return m_nodes.steps.done(); }
+    [[nodiscard]] std::uint64_t stepsDone() const { return m_shared.steps.done(); }
     /// True once all steps are done.
-    [[nodiscard]] bool reachedLimit() const { return m_nodes.steps.isLimitReached(); }
+    [[nodiscard]] bool reachedLimit() const { return m_shared.steps.isLimitReached(); }
     /// Returns true if the step limit may prevent a worker from starting at the next instant. Until then, the run is
     /// identical to one with a higher limit.
-    [[nodiscard]] bool isInLastSteps() const { return m_nodes.steps.mayRunOut(workers()); }
+    [[nodiscard]] bool isInLastSteps() const { return m_shared.steps.mayRunOut(workers()); }
 
     /// Returns the status, consistent with one set of active faults. The caller fills in state, time and pace from the
     /// scheduler.
@@ -62,7 +62,7 @@ public:
     [[nodiscard]] std::vector<std::vector<int>> islands() const;
     /// Returns true if the protocol does not communicate and no command has raised its exchange probability.
     [[nodiscard]] bool isTrainingAlone() const;
-    [[nodiscard]] std::uint64_t rejectedCount() const { return m_nodes.rejected.load(); }
+    [[nodiscard]] std::uint64_t rejectedCount() const { return m_shared.rejected.load(); }
     /// Returns how far skipped neighbors have shifted the global mean, or nullopt if no neighbor was skipped.
     [[nodiscard]] std::optional<double> meanDrift() const;
     /// The total effect of robust aggregation.
@@ -70,33 +70,33 @@ public:
         std::uint64_t messages = 0;  ///< Number of modified messages.
         double weightedSum = 0.0;    ///< Norm of the resulting change of Σ w·x.
     };
-    [[nodiscard]] RobustnessTotals robustnessTotals() const;  ///< Summed over the RobustAggregator of every node.
+    [[nodiscard]] RobustnessTotals robustnessTotals() const;  ///< Summed over the RobustAggregator of every replica.
     [[nodiscard]] double weightAwaitingResend() const;
     /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
     /// awaits retransmission.
     [[nodiscard]] std::uint64_t incompleteExchanges() const;
-    /// Calls \p visit with every sum-weight that the nodes hold and its parameters: their models, inboxes and pending
-    /// retransmissions (see ProtocolState::conserved). Used to check the weight invariant. \p visit runs under each
-    /// node's lock.
+    /// Calls \p visit with every sum-weight that the replicas hold and its parameters: their models, inboxes and
+    /// pending retransmissions (see ProtocolState::conserved). Used to check the weight invariant. \p visit runs under
+    /// each replica's lock.
     void visitWeights(const WeightVisitor& visit) const;
 
     /// Copies parameters and metrics, and starts a new measurement interval.
-    ClusterSnapshot snapshot(double nowS);
+    GroupSnapshot snapshot(double nowS);
     /// Of the workers whose parameters are available locally, returns those of the island that has the most, or all of
     /// them if none is alive. The first of equally large islands is chosen.
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
-    /// Copies one node's parameters. For a remote node these are the last ones received, or empty.
-    void copyParameters(int node, FlatArray& out) const;
+    /// Copies one replica's parameters. For a remote replica these are the last ones received, or empty.
+    void copyParameters(int replica, FlatArray& out) const;
     /// Returns the models of \p workers (in ascending order) as snapshot() does. They are the workers' parameters
     /// unless the protocol has ProtocolState::synchronized.
     [[nodiscard]] std::vector<FlatArray> modelsOf(const std::vector<int>& workers) const;
 
 protected:
-    ClusterView(const ClusterSetup& setup, ClusterHost& host) : m_nodes(setup, host) {}
-    ~ClusterView() = default;
+    GroupView(const GroupSetup& setup, GroupDriver& driver) : m_shared(setup, driver) {}
+    ~GroupView() = default;
     void serializeInterval(Archive& archive);
 
-    Nodes m_nodes;
+    GroupState m_shared;
 
 private:
     void useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,

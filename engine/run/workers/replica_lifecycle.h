@@ -11,11 +11,11 @@
 
 namespace gossip {
 
-/// Applies changes to the active faults and makes nodes crash, diverge and rejoin accordingly.
+/// Applies changes to the active faults and makes replicas crash, diverge and rejoin accordingly.
 /// Threading: thread-safe. The caller must not hold a replica's lock, except where a function requires it.
-class NodeLifecycle {
+class ReplicaLifecycle {
 public:
-    explicit NodeLifecycle(Nodes& nodes) : m_nodes(nodes) {}
+    explicit ReplicaLifecycle(GroupState& shared) : m_shared(shared) {}
 
     /// Applies and logs a command.
     /// \return The faults that started and ended. The caller must later call expire() for those that started with a
@@ -23,35 +23,35 @@ public:
     ActiveFaults::Change apply(const Command& command, double nowS, Outbox& outbox);
     /// Immediately ends those of the faults \p ids that are still active, and returns which ended.
     ActiveFaults::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
-    /// Handles a timed-out state request: if the node is still rejoining, asks the next peer.
+    /// Handles a timed-out state request: if the replica is still rejoining, asks the next peer.
     void retryRejoin(const RejoinTicket& rejoiner, double nowS, Outbox& outbox);
 
     /// Repeats the state requests that were refused or may have been lost, without waiting for their timeouts.
     /// \param changedHosts  Bit mask of the hosts whose connection has just been lost or established.
     void repeatStateRequests(std::uint64_t changedHosts, double nowS, Outbox& outbox);
 
-    /// While a late-joining process is away, its nodes count as crashed. Afterward they rejoin as after a crash or, if
-    /// no node is alive, each continues from its own state.
+    /// While a late-joining process is away, its replicas count as crashed. Afterward they rejoin as after a crash or,
+    /// if no replica is alive, each continues from its own state.
     void setAway(bool isAway, double nowS, Outbox& outbox);
 
-    /// Stops the live local nodes, because the others have trained much further during an outage and would be pulled
-    /// back by these models. Unlike in a crash, the nodes keep their sum-weight. Call adoptModels() next.
+    /// Stops the live local replicas, because the others have trained much further during an outage and would be pulled
+    /// back by these models. Unlike in a crash, the replicas keep their sum-weight. Call adoptModels() next.
     /// \param outdatedHosts  Bit mask of the hosts that have fallen behind together, including this one.
     void discardModels(std::uint64_t outdatedHosts, double nowS);
-    /// Makes the nodes that discardModels() has stopped rejoin with a model from a host that is not outdated.
+    /// Makes the replicas that discardModels() has stopped rejoin with a model from a host that is not outdated.
     void adoptModels(double nowS, Outbox& outbox);
 
     /// Marks a replica whose parameters are no longer finite as diverged.
     void diverge(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
     /// Completes a rejoin with the model that a peer has sent.
-    void restoreState(Replica& replica, ModelMessage& message, ReplicaContext& view) GOSSIP_REQUIRES(replica.mutex);
+    void restoreState(Replica& replica, RoutedMessage& message, ReplicaContext& view) GOSSIP_REQUIRES(replica.mutex);
 
 private:
     template <class Act>
     ActiveFaults::Change changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS, Outbox& outbox);
     ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
-    void syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
-    /// \return The sum-weight that the node held, with its inbox.
+    void syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
+    /// \return The sum-weight that the replica held, with its inbox.
     double takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
     void rejoin(Replica& replica, double nowS, Outbox& outbox);
     void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
@@ -59,7 +59,7 @@ private:
     [[nodiscard]] std::vector<int> peersToAsk(int rejoiner) const;
     void finishRejoin(Replica& replica, ReplicaContext& view, std::optional<int> helper) GOSSIP_REQUIRES(replica.mutex);
 
-    Nodes& m_nodes;
+    GroupState& m_shared;
     std::atomic<bool> m_isAway{false};
     std::atomic<bool> m_skipStateRequests{false};
 };

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/workers/nodes.h"
+#include "engine/run/workers/group_state.h"
 
 #include "engine/core/rounding.h"
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/topology/topology_catalog.h"
-#include "engine/run/workers/node_directory.h"
 #include "engine/run/workers/replica_context.h"
+#include "engine/run/workers/replica_directory.h"
 
 #include <algorithm>
 #include <utility>
@@ -43,12 +43,12 @@ double maxWorkerSpeed(const WorkersSpec& workers)
     return workers.speed.empty() ? 1.0 : *std::max_element(workers.speed.begin(), workers.speed.end());
 }
 
-Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
+GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
     : scenario(setup.scenario),
       work(setup.work),
       constants{workers(), effectiveTimeout(scenario.protocol), scenario.seed, work->parameterCount(),
                 wireBytes(work->parameterCount(), scenario.network.compression)},
-      host(owner),
+      driver(owner),
       listener(setup.listener),
       ledger(setup.ledger),
       placement(setup.placement),
@@ -57,14 +57,14 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
       arrays(work->flatSize()),
       steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
       exchanges(findProtocol(scenario.protocol.id)->exchanges),
-      stepsByNode(std::size_t(workers()) + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
+      stepsByReplica(std::size_t(workers()) + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
       m_maxSpeed(maxWorkerSpeed(scenario.workers)),
       m_activeFaults(std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer))
 {
-    for (int id = 0; id < int(stepsByNode.size()); ++id) {
+    for (int id = 0; id < int(stepsByReplica.size()); ++id) {
         const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
             replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),
-                                                         std::move(protocol), stepsByNode[std::size_t(id)]));
+                                                         std::move(protocol), stepsByReplica[std::size_t(id)]));
         };
         if (!placement.isLocal(id)) {
             add({}, nullptr, std::make_unique<ProxyProtocol>());
@@ -78,36 +78,36 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
     }
 }
 
-void Nodes::inform(Replica& node, const Notice& notice, double nowS)
+void GroupState::inform(Replica& replica, const Notice& notice, double nowS)
 {
     Outbox discarded;
-    ReplicaContext view(*this, node, nowS, discarded);
-    node.protocol->handle(view, notice);
+    ReplicaContext view(*this, replica, nowS, discarded);
+    replica.protocol->handle(view, notice);
 }
 
-bool Nodes::returnMessage(Replica& node, ModelMessage& message, double nowS)
+bool GroupState::returnMessage(Replica& replica, RoutedMessage& message, double nowS)
 {
-    if (!node.protocol->state().weight || !message.hasValues() || !allFinite(message.values())) {
+    if (!replica.protocol->state().weight || !message.hasValues() || !allFinite(message.values())) {
         return false;
     }
     message.isTrusted = true;
-    inform(node, {Notice::returned, &message}, nowS);
+    inform(replica, {Notice::returned, &message}, nowS);
     return true;
 }
 
-bool Nodes::returnWeight(Replica& node, const SumWeight& weight, double nowS)
+bool GroupState::returnWeight(Replica& replica, const SumWeight& weight, double nowS)
 {
-    ModelMessage own;
-    own.from = own.to = node.id;
+    RoutedMessage own;
+    own.from = own.to = replica.id;
     own.parameters = arrays.acquire();
-    std::ranges::copy(node.x, own.parameters->begin());
-    own.count = node.x.size();
+    std::ranges::copy(replica.x, own.parameters->begin());
+    own.count = replica.x.size();
     own.weight = weight;
-    own.senderStep = node.steps;
-    return returnMessage(node, own, nowS);
+    own.senderStep = replica.steps;
+    return returnMessage(replica, own, nowS);
 }
 
-FlatArray Nodes::initialParameters(int worker) const
+FlatArray GroupState::initialParameters(int worker) const
 {
     FlatArray x(work->flatSize());
     work->initialize(worker, x);
@@ -117,7 +117,7 @@ FlatArray Nodes::initialParameters(int worker) const
 /// Returns the server's initial parameters. In EASGD and Downpour all workers start at the center (arXiv 1412.6651,
 /// algorithms 1 to 3: x̃ is drawn, xⁱ = x̃). If the workers start apart, as in the averaging workload, only their mean
 /// preserves the mean: elastic exchanges keep the sum of workers and center, and Downpour's workers copy the center.
-FlatArray Nodes::meanInitialParameters() const
+FlatArray GroupState::meanInitialParameters() const
 {
     std::vector<double> sum(work->flatSize(), 0.0);
     for (int worker = 0; worker < workers(); ++worker) {
@@ -128,26 +128,26 @@ FlatArray Nodes::meanInitialParameters() const
     return mean;
 }
 
-double Nodes::epochsDone() const
+double GroupState::epochsDone() const
 {
     const std::size_t perEpoch = work->samplesPerEpoch();
     return perEpoch == 0 ? 0.0 : double(steps.done()) * work->samplesPerStep() / double(perEpoch);
 }
 
-std::shared_ptr<const ActiveFaults> Nodes::activeFaults() const
+std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
 {
     const Lock lock(m_activeFaultsMutex);
     return m_activeFaults;
 }
 
-void Nodes::setActiveFaults(std::shared_ptr<const ActiveFaults> now)
+void GroupState::setActiveFaults(std::shared_ptr<const ActiveFaults> now)
 {
     network.setActiveFaults(now);
     const Lock lock(m_activeFaultsMutex);
     m_activeFaults = std::move(now);
 }
 
-double Nodes::slowFactor(int worker) const
+double GroupState::slowFactor(int worker) const
 {
     const auto& speed = scenario.workers.speed;
     const double own = speed.empty() ? 1.0 : m_maxSpeed / speed[std::size_t(worker)];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/workers/cluster_view.h"
+#include "engine/run/workers/group_view.h"
 
 #include "engine/core/vector_ops.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -14,46 +14,46 @@
 
 namespace gossip {
 
-bool ClusterView::allDiverged() const
+bool GroupView::allDiverged() const
 {
-    return std::all_of(m_nodes.workerReplicas().begin(), m_nodes.workerReplicas().end(),
+    return std::all_of(m_shared.workerReplicas().begin(), m_shared.workerReplicas().end(),
                        [](const auto& worker) { return worker->state == ReplicaState::diverged; });
 }
 
-bool ClusterView::anyWorkerCanStep() const
+bool GroupView::anyWorkerCanStep() const
 {
-    return std::any_of(m_nodes.workerReplicas().begin(), m_nodes.workerReplicas().end(), [](const auto& worker) {
+    return std::any_of(m_shared.workerReplicas().begin(), m_shared.workerReplicas().end(), [](const auto& worker) {
         return (worker->state == ReplicaState::running && !worker->suspended) ||
                worker->state == ReplicaState::rejoining;
     });
 }
 
-RunStatus ClusterView::status(double nowS) const
+RunStatus GroupView::status(double nowS) const
 {
-    const Lock unchanged(m_nodes.faultChangeMutex);
+    const Lock unchanged(m_shared.faultChangeMutex);
     RunStatus status;
     status.steps = stepsDone();
-    status.epochs = m_nodes.epochsDone();
+    status.epochs = m_shared.epochsDone();
     status.workers = statuses();
     if (server()) {
-        status.server = ServerStatus{isAlive(*server()), m_nodes.network.waitingAtServer(nowS)};
+        status.server = ServerStatus{isAlive(*server()), m_shared.network.waitingAtServer(nowS)};
     }
     status.islands = islands();
     status.faults = activeFaults();
     status.network = status.faults->network();
     status.probability = status.faults->highestProbability();
-    status.standstillS = anyWorkerCanStep() ? 0.0 : std::max(0.0, nowS - m_nodes.lastProgressS.load());
-    const Network::Totals totals = m_nodes.network.totals();
+    status.standstillS = anyWorkerCanStep() ? 0.0 : std::max(0.0, nowS - m_shared.lastProgressS.load());
+    const Network::Totals totals = m_shared.network.totals();
     status.messagesSent = totals.sent;
     status.bytesSent = totals.bytes;
     return status;
 }
 
-std::vector<WorkerStatus> ClusterView::statuses() const
+std::vector<WorkerStatus> GroupView::statuses() const
 {
     std::vector<WorkerStatus> all;
-    for (const auto& worker : m_nodes.workerReplicas()) {
-        const double slow = m_nodes.slowFactor(worker->id);
+    for (const auto& worker : m_shared.workerReplicas()) {
+        const double slow = m_shared.slowFactor(worker->id);
         const Lock lock(worker->mutex);
         WorkerStatus status;
         status.state = worker->state == ReplicaState::crashed     ? WorkerState::crashed
@@ -63,7 +63,7 @@ std::vector<WorkerStatus> ClusterView::statuses() const
                        : slow > 1.0                               ? WorkerState::slow
                                                                   : WorkerState::running;
         status.steps = worker->steps.load();
-        status.trainLoss = m_nodes.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
+        status.trainLoss = m_shared.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
         status.speed = 1.0 / slow;
         const ProtocolState shown = worker->protocol->state();
         status.inbox = shown.inbox;
@@ -76,21 +76,21 @@ std::vector<WorkerStatus> ClusterView::statuses() const
     return all;
 }
 
-std::vector<std::vector<int>> ClusterView::islands() const
+std::vector<std::vector<int>> GroupView::islands() const
 {
-    return islandsOf(m_nodes);
+    return islandsOf(m_shared);
 }
 
-bool ClusterView::isTrainingAlone() const
+bool GroupView::isTrainingAlone() const
 {
-    return trainsAlone(m_nodes.scenario) &&
+    return trainsAlone(m_shared.scenario) &&
            std::ranges::all_of(islands(), [](const std::vector<int>& island) { return island.size() == 1; });
 }
 
-double ClusterView::weightAwaitingResend() const
+double GroupView::weightAwaitingResend() const
 {
     SumWeight sum;
-    for (const auto& worker : m_nodes.replicas) {
+    for (const auto& worker : m_shared.replicas) {
         const Lock lock(worker->mutex);
         for (const auto& [receiver, message] : worker->unsent) {
             sum += message.weight;
@@ -99,10 +99,10 @@ double ClusterView::weightAwaitingResend() const
     return sum.value();
 }
 
-std::uint64_t ClusterView::incompleteExchanges() const
+std::uint64_t GroupView::incompleteExchanges() const
 {
-    std::uint64_t count = m_nodes.lostExchangeReplies;
-    for (const auto& worker : m_nodes.replicas) {
+    std::uint64_t count = m_shared.lostExchangeReplies;
+    for (const auto& worker : m_shared.replicas) {
         const Lock lock(worker->mutex);
         count += std::uint64_t(std::count_if(worker->unsent.begin(), worker->unsent.end(), [](const auto& waiting) {
             return waiting.second.mergePolicy == MergePolicy::bySum;
@@ -111,12 +111,12 @@ std::uint64_t ClusterView::incompleteExchanges() const
     return count;
 }
 
-void ClusterView::visitWeights(const WeightVisitor& visit) const
+void GroupView::visitWeights(const WeightVisitor& visit) const
 {
-    for (const auto& worker : m_nodes.replicas) {
+    for (const auto& worker : m_shared.replicas) {
         const Lock lock(worker->mutex);
         const ProtocolState shown = worker->protocol->state();
-        if (shown.weight && m_nodes.placement.isLocal(worker->id)) {
+        if (shown.weight && m_shared.placement.isLocal(worker->id)) {
             visit(*shown.weight, worker->x);
         }
         for (const Message* kept : shown.conserved) {
@@ -131,25 +131,26 @@ void ClusterView::visitWeights(const WeightVisitor& visit) const
     }
 }
 
-ClusterView::RobustnessTotals ClusterView::robustnessTotals() const
+GroupView::RobustnessTotals GroupView::robustnessTotals() const
 {
-    std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
+    std::vector<double> sum(m_shared.work->flatSize(), 0.0);
     std::uint64_t messages = 0;
-    for (const auto& node : m_nodes.replicas) {
-        const Lock lock(node->mutex);
-        if (node->aggregator) {
-            messages += node->aggregator->alteredCount();
-            addTo(std::span(sum).first(node->aggregator->weightedShift().size()), node->aggregator->weightedShift());
+    for (const auto& replica : m_shared.replicas) {
+        const Lock lock(replica->mutex);
+        if (replica->aggregator) {
+            messages += replica->aggregator->alteredCount();
+            addTo(std::span(sum).first(replica->aggregator->weightedShift().size()),
+                  replica->aggregator->weightedShift());
         }
     }
     return {messages, std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0))};
 }
 
-std::optional<double> ClusterView::meanDrift() const
+std::optional<double> GroupView::meanDrift() const
 {
-    std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
+    std::vector<double> sum(m_shared.work->flatSize(), 0.0);
     std::uint64_t leftOut = 0;
-    for (const auto& worker : m_nodes.workerReplicas()) {
+    for (const auto& worker : m_shared.workerReplicas()) {
         const Lock lock(worker->mutex);
         if (const MixingBalance* account = worker->protocol->state().balance; account && !account->change.empty()) {
             addTo(sum, account->change);
@@ -161,18 +162,18 @@ std::optional<double> ClusterView::meanDrift() const
                                         double(workers()));
 }
 
-ClusterSnapshot ClusterView::snapshot(double nowS)
+GroupSnapshot GroupView::snapshot(double nowS)
 {
-    ClusterSnapshot result;
+    GroupSnapshot result;
     result.timeS = nowS;
     if (server()) {
         copyParameters(*server(), result.server.emplace());
     }
     result.islands = islands();
     StepStatistics all;
-    for (const auto& owned : m_nodes.workerReplicas()) {
+    for (const auto& owned : m_shared.workerReplicas()) {
         Replica& worker = *owned;
-        const double slow = m_nodes.slowFactor(worker.id);
+        const double slow = m_shared.slowFactor(worker.id);
         const Lock lock(worker.mutex);
         WorkerRow row;
         row.timeS = nowS;
@@ -183,7 +184,7 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         const ProtocolState shown = worker.protocol->state();
         row.inbox = shown.inbox;
         row.waitedS = worker.waitedUntil(nowS);
-        if (worker.tally.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
+        if (worker.tally.lossCount > 0 && m_shared.work->samplesPerStep() > 0) {
             row.trainLoss = worker.tally.lossSum / double(worker.tally.lossCount);
         }
         if (worker.tally.stalenessShare > 0.0) {
@@ -197,7 +198,7 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         all += worker.tally;
         worker.earlierTally += std::exchange(worker.tally, {});
         result.metrics.workersAlive += row.alive ? 1 : 0;
-        const bool isAtHand = m_nodes.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
+        const bool isAtHand = m_shared.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
         if (row.alive && isAtHand) {
             result.living.push_back(worker.id);
             result.parameters.push_back(worker.x);
@@ -212,25 +213,26 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
     for (const std::vector<int>& island : result.islands) {
         useSynchronizedModels(island, result.living, result.parameters);
     }
-    for (std::size_t i = 0; i < result.living.size() && m_nodes.work->samplesPerStep() == 0; ++i) {
+    for (std::size_t i = 0; i < result.living.size() && m_shared.work->samplesPerStep() == 0; ++i) {
         result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
     }
     MetricsRow& metrics = result.metrics;
     metrics.timeS = nowS;
     metrics.steps = stepsDone();
-    metrics.epochs = m_nodes.epochsDone();
+    metrics.epochs = m_shared.epochsDone();
     result.isComplete = metrics.workersAlive == int(result.living.size()) && !(result.server && result.server->empty());
-    if (all.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
+    if (all.lossCount > 0 && m_shared.work->samplesPerStep() > 0) {
         metrics.trainLoss = all.lossSum / double(all.lossCount);
     }
     if (all.stalenessShare > 0.0) {
         metrics.stalenessMean = all.stalenessSum / all.stalenessShare;
     }
     const double elapsed = nowS - m_lastSnapshotS;
-    if (elapsed > 0.0 && metrics.steps > m_stepsAtSnapshot && m_nodes.work->samplesPerStep() > 0) {
-        metrics.samplesPerSecond = double(metrics.steps - m_stepsAtSnapshot) * m_nodes.work->samplesPerStep() / elapsed;
+    if (elapsed > 0.0 && metrics.steps > m_stepsAtSnapshot && m_shared.work->samplesPerStep() > 0) {
+        metrics.samplesPerSecond =
+            double(metrics.steps - m_stepsAtSnapshot) * m_shared.work->samplesPerStep() / elapsed;
     }
-    const Network::Totals totals = m_nodes.network.totals();
+    const Network::Totals totals = m_shared.network.totals();
     metrics.messagesSent = totals.sent;
     metrics.messagesDelivered = totals.delivered;
     metrics.messagesLost = totals.lost;
@@ -240,10 +242,10 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
     return result;
 }
 
-std::vector<int> ClusterView::workersOfOutputModel() const
+std::vector<int> GroupView::workersOfOutputModel() const
 {
     const auto isElsewhere = [this](int worker) {
-        const Replica& replica = m_nodes.at(worker);
+        const Replica& replica = m_shared.at(worker);
         const Lock lock(replica.mutex);
         return replica.x.empty();
     };
@@ -255,21 +257,21 @@ std::vector<int> ClusterView::workersOfOutputModel() const
         }
     }
     if (largest.empty()) {
-        largest.resize(m_nodes.workerReplicas().size());
+        largest.resize(m_shared.workerReplicas().size());
         std::iota(largest.begin(), largest.end(), 0);
         std::erase_if(largest, isElsewhere);
     }
     return largest;
 }
 
-void ClusterView::copyParameters(int id, FlatArray& out) const
+void GroupView::copyParameters(int id, FlatArray& out) const
 {
-    const Replica& worker = m_nodes.at(id);
+    const Replica& worker = m_shared.at(id);
     const Lock lock(worker.mutex);
     out = worker.x;
 }
 
-std::vector<FlatArray> ClusterView::modelsOf(const std::vector<int>& workers) const
+std::vector<FlatArray> GroupView::modelsOf(const std::vector<int>& workers) const
 {
     std::vector<FlatArray> models(workers.size());
     for (std::size_t i = 0; i < workers.size(); ++i) {
@@ -284,20 +286,20 @@ std::vector<FlatArray> ClusterView::modelsOf(const std::vector<int>& workers) co
 /// Replaces the models of the island's workers with their own results of the last round that all of them have
 /// completed. Workers whose results differ, or that are more than one round apart, therefore still differ.
 /// \param models  One per entry of \p workers, which ascend.
-void ClusterView::useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
-                                        std::vector<FlatArray>& models) const
+void GroupView::useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
+                                      std::vector<FlatArray>& models) const
 {
     // No further round can complete while one worker is locked, so the others keep the models of the common round.
-    const Replica& first = m_nodes.at(island.front());
+    const Replica& first = m_shared.at(island.front());
     const Lock holdsRound(first.mutex);
     const std::optional<SynchronizedModels> ofFirst = first.protocol->state().synchronized;
-    if (!ofFirst || m_nodes.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
+    if (!ofFirst || m_shared.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
         return;
     }
     const auto visitAll = [&](const auto& visit) {
         visit(island.front(), *ofFirst);
         for (const int worker : std::span(island).subspan(1)) {
-            const Replica& other = m_nodes.at(worker);
+            const Replica& other = m_shared.at(worker);
             const Lock lock(other.mutex);
             visit(worker, *other.protocol->state().synchronized);
         }
@@ -313,7 +315,7 @@ void ClusterView::useSynchronizedModels(const std::vector<int>& island, const st
     });
 }
 
-void ClusterView::serializeInterval(Archive& archive)
+void GroupView::serializeInterval(Archive& archive)
 {
     archive.anyNumber(m_lastSnapshotS);
     archive(m_stepsAtSnapshot);

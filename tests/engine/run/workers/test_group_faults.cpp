@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/cluster_rig.h"
+#include "tests/support/group_rig.h"
 
 #include <QTest>
 
-namespace test_cluster_faults {
+namespace test_group_faults {
 
 using namespace gossip;
 using namespace gossip::test;
 
-/// Tests that a cluster resolves the node numbers in a scenario's faults.
-class TestClusterFaults : public QObject {
+/// Tests that a worker group resolves the node numbers in a scenario's faults.
+class TestGroupFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aPartitionMayNameTheServer();
 };
 
-void TestClusterFaults::aPartitionMayNameTheServer()
+void TestGroupFaults::aPartitionMayNameTheServer()
 {
     constexpr int kServer = 4;  // The server's node number.
     Scenario scenario = vectorScenario(Workload::averaging, kServer, 6, 0.5, 3);
@@ -24,9 +24,9 @@ void TestClusterFaults::aPartitionMayNameTheServer()
     SerialRig rig(*checkScenario(scenario));
     Fault cut;
     cut.kind = FaultKind::partition;
-    cut.groups = {{0, 1}, {2, 3, kServerNode}};
+    cut.groups = {{0, 1}, {2, 3, kServer}};
     rig.serial.applyCommand(cut);
-    const Network& network = rig.cluster.network();
+    const Network& network = rig.group.network();
     QVERIFY(network.connected(2, kServer));
     QVERIFY(network.connected(kServer, 3));
     QVERIFY(!network.connected(0, kServer));
@@ -34,8 +34,8 @@ void TestClusterFaults::aPartitionMayNameTheServer()
     QCOMPARE(rig.listener.events.back().detail, std::string(R"({"groups":[[0,1],[2,3,"server"]],"id":1})"));
 }
 
-QTEST_GUILESS_MAIN(TestClusterFaults)
+QTEST_GUILESS_MAIN(TestGroupFaults)
 
-}  // namespace test_cluster_faults
+}  // namespace test_group_faults
 
-#include "test_cluster_faults.moc"
+#include "test_group_faults.moc"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/workers/cluster.h"
+#include "engine/run/workers/worker_group.h"
 
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/network/event_format.h"
@@ -12,38 +12,38 @@
 
 namespace gossip {
 
-Cluster::Cluster(const ClusterSetup& setup, ClusterHost& host)
-    : ClusterView(setup, host),
-      m_router(m_nodes),
-      m_lifecycle(m_nodes)
+WorkerGroup::WorkerGroup(const GroupSetup& setup, GroupDriver& driver)
+    : GroupView(setup, driver),
+      m_router(m_shared),
+      m_lifecycle(m_shared)
 {}
 
-bool Cluster::isRunnable(int worker) const
+bool WorkerGroup::isRunnable(int worker) const
 {
-    const Replica& replica = m_nodes.at(worker);
-    return replica.work && replica.isAlive() && !replica.suspended && m_nodes.steps.isTicketLeft();
+    const Replica& replica = m_shared.at(worker);
+    return replica.work && replica.isAlive() && !replica.suspended && m_shared.steps.isTicketLeft();
 }
 
-bool Cluster::isCurrent(const StepTicket& ticket) const
+bool WorkerGroup::isCurrent(const StepTicket& ticket) const
 {
-    const Replica& replica = m_nodes.at(ticket.worker);
+    const Replica& replica = m_shared.at(ticket.worker);
     return replica.isAlive() && replica.incarnation == ticket.incarnation;
 }
 
-std::optional<StepTicket> Cluster::beginStep(int id, double nowS, Outbox& outbox)
+std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& outbox)
 {
-    Replica& worker = m_nodes.at(id);
-    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    Replica& worker = m_shared.at(id);
+    ReplicaContext view(m_shared, worker, nowS, outbox);
     {
         const Lock lock(worker.mutex);
-        if (worker.state != ReplicaState::running || worker.suspended || !m_nodes.steps.start()) {
+        if (worker.state != ReplicaState::running || worker.suspended || !m_shared.steps.start()) {
             return std::nullopt;
         }
         if (!worker.isPrivate()) {
             worker.protocol->beforeStep(view);
         }
         worker.work->prepareStep(
-            {worker.steps.load(), m_nodes.epochsDone(), worker.corruption == CorruptMode::labelFlip});
+            {worker.steps.load(), m_shared.epochsDone(), worker.corruption == CorruptMode::labelFlip});
         worker.gradientPoint = std::exchange(worker.usesSeparatePoint, false) ? worker.separatePoint : worker.x;
         worker.stepping = true;
     }
@@ -51,16 +51,16 @@ std::optional<StepTicket> Cluster::beginStep(int id, double nowS, Outbox& outbox
     return StepTicket{id, worker.incarnation.load()};
 }
 
-float Cluster::computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot)
+float WorkerGroup::computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot)
 {
-    Replica& worker = m_nodes.at(ticket.worker);
+    Replica& worker = m_shared.at(ticket.worker);
     return worker.work->compute(worker.gradientPoint, slot);
 }
 
-bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox)
+bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox)
 {
-    Replica& worker = m_nodes.at(ticket.worker);
-    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    Replica& worker = m_shared.at(ticket.worker);
+    ReplicaContext view(m_shared, worker, nowS, outbox);
     bool stepped = false;
     {
         const Lock lock(worker.mutex);
@@ -70,22 +70,22 @@ bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outb
         if (stepped) {
             worker.work->apply(worker.x);
             // A finite loss proves nothing about a network's parameters, because ReLU and max pooling swallow NaN.
-            stepped = m_nodes.work->samplesPerStep() == 0 || allFinite(worker.x);
+            stepped = m_shared.work->samplesPerStep() == 0 || allFinite(worker.x);
         }
         if (stepped) {
             worker.newestLoss = loss;
             worker.tally.lossSum += double(loss);
             ++worker.tally.lossCount;
             worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
-            m_nodes.steps.end();
-            m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
+            m_shared.steps.end();
+            m_shared.lastProgressS.store(nowS, std::memory_order_relaxed);
             if (worker.isPrivate()) {
                 --worker.privateStepsLeft;
             } else {
                 worker.protocol->afterStep(view);
             }
         } else {
-            m_nodes.steps.drop();  // Another worker may make up for the dropped step.
+            m_shared.steps.drop();  // Another worker may make up for the dropped step.
             if (sameLife) {
                 worker.newestLoss = loss;
                 m_lifecycle.diverge(worker, nowS);
@@ -99,11 +99,11 @@ bool Cluster::finishStep(const StepTicket& ticket, float loss, double nowS, Outb
     return stepped;
 }
 
-void Cluster::deliver(ModelMessage&& message, double nowS, Outbox& outbox)
+void WorkerGroup::deliver(RoutedMessage&& message, double nowS, Outbox& outbox)
 {
-    if (!m_nodes.placement.isLocal(message.to)) {
-        m_nodes.placement.transport->send(std::move(message));
-    } else if (m_nodes.at(message.to).isPrivate() && isAlive(message.to)) {
+    if (!m_shared.placement.isLocal(message.to)) {
+        m_shared.placement.transport->send(std::move(message));
+    } else if (m_shared.at(message.to).isPrivate() && isAlive(message.to)) {
         m_router.onUndeliverable(std::move(message), nowS);
     } else if (!receive(message, nowS, outbox)) {
         m_router.trace(message, MessageStatus::lost, nowS);
@@ -111,34 +111,34 @@ void Cluster::deliver(ModelMessage&& message, double nowS, Outbox& outbox)
     }
 }
 
-bool Cluster::isValidMessage(const ModelMessage& message) const
+bool WorkerGroup::isValidMessage(const RoutedMessage& message) const
 {
-    const Replica& receiver = m_nodes.at(message.to);
+    const Replica& receiver = m_shared.at(message.to);
     const Lock lock(receiver.mutex);
-    return m_nodes.placement.isLocal(message.to) &&
+    return m_shared.placement.isLocal(message.to) &&
            (message.content == MessageContent::stateRequest
                 ? !message.parameters
-                : receiver.protocol->accepts(message, m_nodes.work->flatSize()));
+                : receiver.protocol->accepts(message, m_shared.work->flatSize()));
 }
 
-bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
+bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
 {
-    Replica& worker = m_nodes.at(message.to);
-    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    Replica& worker = m_shared.at(message.to);
+    ReplicaContext view(m_shared, worker, nowS, outbox);
     bool arrives = false;
     {
         const Lock lock(worker.mutex);
         const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model &&
-                               m_nodes.mayAdoptFrom(worker, message.from);
+                               m_shared.mayAdoptFrom(worker, message.from);
         const bool listens = worker.isAlive() && !worker.isPrivate() &&
                              (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
         // A message is counted in its sender's process.
         arrives = (listens || adoptable) &&
-                  (m_nodes.placement.isLocal(message.from)
-                       ? m_nodes.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
-                       : m_nodes.network.connected(message.from, message.to));
+                  (m_shared.placement.isLocal(message.from)
+                       ? m_shared.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
+                       : m_shared.network.connected(message.from, message.to));
         if (arrives) {
-            m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
+            m_shared.lastProgressS.store(nowS, std::memory_order_relaxed);
             handleMessage(worker, std::move(message), view);
         }
     }
@@ -147,9 +147,9 @@ bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
 }
 
 /// Another PC may only pretend to rejoin. It must neither fill the memory with replies nor follow a model step by step.
-bool Cluster::maySendState(const Replica& worker, int rejoiner) const
+bool WorkerGroup::maySendState(const Replica& worker, int rejoiner) const
 {
-    const Placement& placement = m_nodes.placement;
+    const Placement& placement = m_shared.placement;
     if (placement.isLocal(rejoiner)) {
         return true;
     }
@@ -159,21 +159,21 @@ bool Cluster::maySendState(const Replica& worker, int rejoiner) const
     return !isTooSoon && placement.transport->queuedCount(worker.id) <= workers();
 }
 
-void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaContext& view)
+void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, ReplicaContext& view)
 {
     const bool finite = allFinite(message.values());
     m_router.trace(message, finite ? MessageStatus::delivered : MessageStatus::rejected, view.nowS());
     if (!finite) {
         reject(worker, std::move(message), view);
     } else if (message.content == MessageContent::stateRequest) {
-        if (!m_nodes.placement.isLocal(message.from)) {
+        if (!m_shared.placement.isLocal(message.from)) {
             worker.stepsAtStateReply[message.from] = worker.steps;
         }
         worker.protocol->sendState(view, message.from);
     } else if (worker.state == ReplicaState::running) {
         worker.protocol->receive(view, std::move(message));
     } else if (worker.pendingRestore) {  // Only the first reply is used; a second one is lost along with its weight.
-        m_nodes.ledger.add(message.weight, message.values());
+        m_shared.ledger.add(message.weight, message.values());
     } else if (worker.stepping) {  // A dropped step is still reading x.
         worker.pendingRestore = std::move(message);
     } else {
@@ -181,23 +181,23 @@ void Cluster::handleMessage(Replica& worker, ModelMessage&& message, ReplicaCont
     }
 }
 
-void Cluster::reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view)
+void WorkerGroup::reject(Replica& receiver, RoutedMessage&& message, ReplicaContext& view)
 {
     m_router.recordLoss(message);
-    ++m_nodes.rejected;
+    ++m_shared.rejected;
     if (receiver.rejectedFrom.insert(message.from).second) {  // Log only the first rejection per sender.
-        m_nodes.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejected, m_nodes.scenarioId(receiver.id),
-                                                 m_nodes.scenarioId(message.from)));
+        m_shared.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejected, m_shared.scenarioId(receiver.id),
+                                                  m_shared.scenarioId(message.from)));
     }
     if (receiver.state == ReplicaState::running) {
         receiver.protocol->handle(view, {Notice::rejected, &message});
     }
 }
 
-void Cluster::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
+void WorkerGroup::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
 {
-    Replica& worker = m_nodes.at(ticket.node);
-    ReplicaContext view(m_nodes, worker, nowS, outbox);
+    Replica& worker = m_shared.at(ticket.replica);
+    ReplicaContext view(m_shared, worker, nowS, outbox);
     {
         const Lock lock(worker.mutex);
         if (worker.state == ReplicaState::running && worker.incarnation == ticket.incarnation) {
@@ -207,33 +207,33 @@ void Cluster::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
     view.flush();
 }
 
-void Cluster::serialize(Archive& archive)
+void WorkerGroup::serialize(Archive& archive)
 {
-    const auto nodes = int(m_nodes.replicas.size());
-    archive.setArrayPool(m_nodes.arrays);
-    archive.setNodeCount(nodes);
+    const auto replicas = int(m_shared.replicas.size());
+    archive.setArrayPool(m_shared.arrays);
+    archive.setReplicaCount(replicas);
     archive.section("cluster");
-    for (const std::size_t expected : {m_nodes.replicas.size(), m_nodes.work->flatSize()}) {
+    for (const std::size_t expected : {m_shared.replicas.size(), m_shared.work->flatSize()}) {
         std::size_t stored = expected;
         archive.bounded(stored, expected, expected);
     }
-    archive(m_nodes.steps, m_router, m_nodes.rejected, m_nodes.lostExchangeReplies);
-    double lastProgressS = m_nodes.lastProgressS;
+    archive(m_shared.steps, m_router, m_shared.rejected, m_shared.lostExchangeReplies);
+    double lastProgressS = m_shared.lastProgressS;
     archive.anyNumber(lastProgressS);
     serializeInterval(archive);
-    archive(m_nodes.ledger, m_nodes.network);
+    archive(m_shared.ledger, m_shared.network);
     archive.section("disturbances");
-    std::vector<FaultInstance> faults = m_nodes.activeFaults()->all();
-    serializeFaultInstances(archive, faults, nodes, server().has_value());
+    std::vector<FaultInstance> faults = m_shared.activeFaults()->all();
+    serializeFaultInstances(archive, faults, replicas, server().has_value());
     if (archive.isLoading()) {
-        m_nodes.lastProgressS = lastProgressS;
-        auto active = std::make_shared<ActiveFaults>(m_nodes.scenario, server().has_value());
+        m_shared.lastProgressS = lastProgressS;
+        auto active = std::make_shared<ActiveFaults>(m_shared.scenario, server().has_value());
         active->restore(std::move(faults));
-        m_nodes.setActiveFaults(std::move(active));
+        m_shared.setActiveFaults(std::move(active));
     }
-    for (const auto& replica : m_nodes.replicas) {
+    for (const auto& replica : m_shared.replicas) {
         archive.section("worker " + std::to_string(replica->id));
-        if (m_nodes.placement.isLocal(replica->id)) {
+        if (m_shared.placement.isLocal(replica->id)) {
             replica->serialize(archive);
         } else {
             archive(replica->steps);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/bench/engine/vector_cluster.h"
+#include "tests/bench/engine/vector_group.h"
 
 #include "engine/run/scenario/parser.h"
 
@@ -12,17 +12,17 @@ Scenario vectorScenario(Workload workload, int workers, int numbers)
     scenario.workload = workload;
     scenario.clock = gossip::Clock::simulated;
     scenario.workers.count = workers;
-    scenario.workers.stepMs = 1e3 * VectorCluster::kStepS;
-    scenario.workers.stepJitter = VectorCluster::kJitter;
+    scenario.workers.stepMs = 1e3 * VectorGroup::kStepS;
+    scenario.workers.stepJitter = VectorGroup::kJitter;
     scenario.dimension = numbers;
     scenario.network.latencyMs = 1.0;
-    scenario.protocol.parameters = {{"probability", VectorCluster::kProbability}};
+    scenario.protocol.parameters = {{"probability", VectorGroup::kProbability}};
     return *checkScenario(scenario);
 }
 
 }  // namespace
 
-VectorCluster::VectorCluster(Workload workload, int workers, int numbers)
+VectorGroup::VectorGroup(Workload workload, int workers, int numbers)
     : m_scenario(vectorScenario(workload, workers, numbers)),
       m_work(makeWorkFactory(m_scenario, nullptr, nullptr)),
       m_simulated({m_scenario, m_work, m_listener, m_ledger}, nullptr, {.threads = 1})
@@ -30,7 +30,7 @@ VectorCluster::VectorCluster(Workload workload, int workers, int numbers)
     m_simulated.start();
 }
 
-void VectorCluster::runFor(double virtualS)
+void VectorGroup::runFor(double virtualS)
 {
     const double untilS = m_simulated.now() + virtualS;
     while (toTicks(m_simulated.now()) < toTicks(untilS)) {
@@ -38,10 +38,10 @@ void VectorCluster::runFor(double virtualS)
     }
 }
 
-std::uint64_t VectorCluster::events()
+std::uint64_t VectorGroup::events()
 {
-    const Cluster& cluster = m_simulated.cluster();
-    return cluster.stepsDone() + cluster.network().totals().delivered;
+    const WorkerGroup& group = m_simulated.group();
+    return group.stepsDone() + group.network().totals().delivered;
 }
 
 }  // namespace gossip::bench

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/lab/map/node_painter.h"
+#include "ui/lab/map/replica_painter.h"
 
 #include "engine/exchange/protocols/catalog.h"
 #include "engine/learning/data/partition.h"
@@ -49,7 +49,7 @@ void drawElided(QPainter& painter, const QRectF& place, int alignment, const QSt
 
 }  // namespace
 
-NodePainter::NodePainter(const Scenario& scenario, const DatasetPtr& dataset) : m_scenario(scenario)
+ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset) : m_scenario(scenario)
 {
     if (!dataset || dataset->test.pixels.empty() || effectiveWorkerCount(scenario) > MapLayout::kMaxCards) {
         return;
@@ -77,25 +77,25 @@ NodePainter::NodePainter(const Scenario& scenario, const DatasetPtr& dataset) : 
     }
 }
 
-NodePainter::Look NodePainter::lookOf(int node, const LabMoment* moment) const
+ReplicaPainter::Look ReplicaPainter::lookOf(int replica, const LabMoment* moment) const
 {
     Look look;
     if (moment == nullptr) {
         return look;
     }
     const RunStatus& status = moment->status;
-    const auto index = std::size_t(node);
+    const auto index = std::size_t(replica);
     const WorkerState state = index < status.workers.size() ? status.workers[index].state : WorkerState::running;
-    look.isDown = isAffected(status, LabFault::crash, node);
+    look.isDown = isAffected(status, LabFault::crash, replica);
     if (look.isDown) {
         look.trouble = workerStateText(state == WorkerState::diverged ? state : WorkerState::crashed);
         look.color = theme().failedText;
         return look;
     }
-    if (isAffected(status, LabFault::disconnect, node)) {
+    if (isAffected(status, LabFault::disconnect, replica)) {
         look.trouble = tr("disconnected");
         look.color = theme().cut;
-    } else if (isAffected(status, LabFault::slowDown, node)) {
+    } else if (isAffected(status, LabFault::slowDown, replica)) {
         look.trouble = workerStateText(WorkerState::slow);
         look.color = theme().slowText;
     }
@@ -112,23 +112,23 @@ NodePainter::Look NodePainter::lookOf(int node, const LabMoment* moment) const
     return look;
 }
 
-void NodePainter::paint(QPainter& painter, const MapLayout& layout, int node, const LabMoment* moment) const
+void ReplicaPainter::paint(QPainter& painter, const MapLayout& layout, int replica, const LabMoment* moment) const
 {
-    const QRectF& place = layout.nodes[std::size_t(node)];
-    const Look look = lookOf(node, moment);
+    const QRectF& place = layout.replicas[std::size_t(replica)];
+    const Look look = lookOf(replica, moment);
     painter.save();
-    if (layout.hasCards && node < effectiveWorkerCount(m_scenario)) {
+    if (layout.hasCards && replica < effectiveWorkerCount(m_scenario)) {
         const double scale = place.width() / MapLayout::kCardSize.width();
         painter.translate(place.topLeft());
         painter.scale(scale, scale);
-        paintCard(painter, node, look);
+        paintCard(painter, replica, look);
     } else {
-        paintCircle(painter, place, layout.nameHeight, node, look);
+        paintCircle(painter, place, layout.nameHeight, replica, look);
     }
     painter.restore();
 }
 
-void NodePainter::paintCard(QPainter& painter, int worker, const Look& look) const
+void ReplicaPainter::paintCard(QPainter& painter, int worker, const Look& look) const
 {
     const double width = MapLayout::kCardSize.width();
     const bool isHealthy = look.trouble.isEmpty();
@@ -144,7 +144,7 @@ void NodePainter::paintCard(QPainter& painter, int worker, const Look& look) con
     painter.setFont(unscaledFont(13, true));
     painter.setPen(theme().ink);
     drawElided(painter, heading.adjusted(0.0, 2.0, -numberWidth, 0.0), Qt::AlignVCenter,
-               RunTexts::nodeTitle(m_scenario, worker));
+               RunTexts::replicaTitle(m_scenario, worker));
     painter.setFont(unscaledFont(11, !isHealthy));
     painter.setPen(isHealthy ? theme().muted : look.color);
     drawElided(painter, QRectF(kCardPadding, 31.0, heading.width(), 17.0), Qt::AlignVCenter,
@@ -161,7 +161,7 @@ void NodePainter::paintCard(QPainter& painter, int worker, const Look& look) con
     }
 }
 
-void NodePainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
+void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
 {
     QBrush brush(tile.image);
     brush.setTransform(QTransform::fromTranslate(place.left(), place.top())
@@ -180,13 +180,13 @@ void NodePainter::paintTile(QPainter& painter, const QRectF& place, const Tile& 
                Qt::AlignCenter, tile.name);
 }
 
-void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int node,
-                              const Look& look) const
+void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
+                                 const Look& look) const
 {
     constexpr double kMinDiameterForText = 30.0;
     constexpr double kMinDiameterForWeight = 50.0;
     const bool isHealthy = look.trouble.isEmpty();
-    const bool isServer = node == effectiveWorkerCount(m_scenario);
+    const bool isServer = replica == effectiveWorkerCount(m_scenario);
     // The circle fills like a gauge as the worker's score rises.
     QLinearGradient gauge(place.bottomLeft(), place.topLeft());
     const double level =
@@ -208,14 +208,14 @@ void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nam
         const bool hasWeight = !look.weight.isEmpty() && place.width() >= kMinDiameterForWeight;
         const double shift = hasWeight ? place.height() / 7.0 : 0.0;
         painter.drawText(place.translated(0.0, -shift), Qt::AlignCenter,
-                         isServer ? RunTexts::nodeTitle(m_scenario, m_scenario.workers.count) : look.number);
+                         isServer ? RunTexts::replicaTitle(m_scenario, m_scenario.workers.count) : look.number);
         if (hasWeight) {
             painter.setFont(unscaledFont(int(place.width() / 5.5)));
             painter.drawText(place.translated(0.0, shift), Qt::AlignCenter, QStringLiteral("w %1").arg(look.weight));
         }
     }
     if (nameHeight > 0.0 && !isServer) {
-        const QString name = workerText(m_scenario, node);
+        const QString name = workerText(m_scenario, replica);
         painter.setFont(uiFont(11));
         painter.setPen(isHealthy ? theme().muted : look.color);
         drawElided(painter,
@@ -224,15 +224,15 @@ void NodePainter::paintCircle(QPainter& painter, const QRectF& place, double nam
     }
 }
 
-QStringList NodePainter::describe(int node, const LabMoment* moment) const
+QStringList ReplicaPainter::describe(int replica, const LabMoment* moment) const
 {
-    const Look look = lookOf(node, moment);
-    const QString title = RunTexts::nodeTitle(m_scenario, node);
+    const Look look = lookOf(replica, moment);
+    const QString title = RunTexts::replicaTitle(m_scenario, replica);
     QStringList lines{look.trouble.isEmpty() ? title : tr("%1: %2").arg(title, look.trouble)};
-    if (moment == nullptr || std::size_t(node) >= moment->status.workers.size()) {
+    if (moment == nullptr || std::size_t(replica) >= moment->status.workers.size()) {
         return lines;
     }
-    const WorkerStatus& worker = moment->status.workers[std::size_t(node)];
+    const WorkerStatus& worker = moment->status.workers[std::size_t(replica)];
     const bool isTraining = m_scenario.workload == Workload::training;
     if (!look.number.isEmpty()) {
         lines << tr("%1: %2").arg(isTraining ? metricTitleText(m_scenario.evaluation.metric) : tr("Value"),
@@ -245,9 +245,9 @@ QStringList NodePainter::describe(int node, const LabMoment* moment) const
         lines << tr("Training loss: %1").arg(numberText(worker.trainLoss));
     }
     lines << tr("Steps: %1").arg(fixedText(double(worker.steps), 0));
-    if (moment->measured && std::size_t(node) < moment->measured->workers.size()) {
+    if (moment->measured && std::size_t(replica) < moment->measured->workers.size()) {
         lines << tr("Distance from the mean: %1")
-                     .arg(numberText(moment->measured->workers[std::size_t(node)].distanceToMean));
+                     .arg(numberText(moment->measured->workers[std::size_t(replica)].distanceToMean));
     }
     return lines;
 }

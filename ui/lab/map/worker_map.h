@@ -3,7 +3,7 @@
 
 #include "engine/exchange/topology/topology.h"
 #include "ui/lab/map/message_animator.h"
-#include "ui/lab/map/node_painter.h"
+#include "ui/lab/map/replica_painter.h"
 
 #include <QElapsedTimer>
 #include <QPixmap>
@@ -17,21 +17,21 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// The map of the Lab's selected run, or of its settings: the nodes, their links and the messages that travel on them.
-/// Nodes are numbered like workers, and the server follows the last of them.
-class ClusterMap : public QWidget {
+/// The map of the Lab's selected run, or of its settings: the replicas, their links and the messages that travel on
+/// them. Replicas are numbered like workers, and the server follows the last of them.
+class WorkerMap : public QWidget {
     Q_OBJECT
 public:
-    explicit ClusterMap(const LabSession& lab, QWidget* parent = nullptr);
+    explicit WorkerMap(const LabSession& lab, QWidget* parent = nullptr);
 
-    /// Shows the state of the nodes as it is now or, if \p momentS is set, as it was then.
+    /// Shows the state of the replicas as it is now or, if \p momentS is set, as it was then.
     void refresh(std::optional<double> momentS = {});
-    /// Draws a ring around \p node, or around none.
-    void setMarkedNode(std::optional<int> node);
+    /// Draws a ring around \p replica, or around none.
+    void setMarkedReplica(std::optional<int> replica);
 
     [[nodiscard]] bool hasCards() const { return m_layout.hasCards; }
-    [[nodiscard]] QRectF nodeRect(int node) const { return m_layout.nodes[std::size_t(node)]; }
-    [[nodiscard]] QStringList describe(int node) const { return m_nodes.describe(node, moment()); }
+    [[nodiscard]] QRectF replicaRect(int replica) const { return m_layout.replicas[std::size_t(replica)]; }
+    [[nodiscard]] QStringList describe(int replica) const { return m_replicas.describe(replica, moment()); }
     /// Returns the links of the topology, as pairs with the lower number first. It is empty if there are too many.
     [[nodiscard]] const std::set<std::pair<int, int>>& links() const { return m_links; }
     /// Returns 1 − |λ₂| of the mixing matrix if it alone decides how fast the workers agree: they only average, and
@@ -39,7 +39,7 @@ public:
     [[nodiscard]] std::optional<double> gap() const { return m_gap; }
 
 Q_SIGNALS:
-    void nodeActivated(int node);  ///< By a click, or by the arrow keys and Return.
+    void replicaActivated(int replica);  ///< By a click, or by the arrow keys and Return.
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -54,22 +54,22 @@ private:
     void addMessages(const RunUpdate& update);
     void paintLinks(QPainter& painter) const;
     void paintDots(QPainter& painter) const;
-    void paintNodes();
+    void paintReplicas();
     [[nodiscard]] const LabMoment* moment() const;
-    [[nodiscard]] std::optional<int> nodeAt(const QPointF& position) const;
+    [[nodiscard]] std::optional<int> replicaAt(const QPointF& position) const;
     [[nodiscard]] QLineF visiblePath(int from, int to) const;
     [[nodiscard]] double animationS() const { return double(m_clock.elapsed()) / 1000.0; }
 
     const LabSession& m_lab;
-    NodePainter m_nodes;
+    ReplicaPainter m_replicas;
     MapLayout m_layout;
     std::set<std::pair<int, int>> m_links;
     std::optional<double> m_gap;
     std::size_t m_topologyChanges = 0;  ///< How many of the scenario's changes m_links includes.
     std::optional<double> m_momentS;
     std::optional<int> m_marked;
-    int m_keyboardNode = 0;
-    QPixmap m_nodeLayer;  ///< The nodes change less often than the dots move. Null if they must be drawn again.
+    int m_keyboardReplica = 0;
+    QPixmap m_replicaLayer;  ///< The replicas change less often than the dots move. Null if they must be drawn again.
     MessageAnimator m_animator;
     QElapsedTimer m_clock;
     QTimer m_frameTimer;

@@ -2,50 +2,50 @@
 #pragma once
 
 #include "engine/run/metrics/records.h"
-#include "engine/run/workers/model_message.h"
+#include "engine/run/workers/routed_message.h"
 
 #include <cstdint>
 
 namespace gossip {
 
-/// Receives notifications from a cluster as things happen.
+/// Receives notifications from a worker group as things happen.
 /// Threading: called on any engine thread, sometimes under a worker's lock. Implementations must return quickly and
-/// must not call back into the cluster.
-class ClusterListener {
+/// must not call back into the worker group.
+class GroupListener {
 public:
-    virtual ~ClusterListener() = default;
+    virtual ~GroupListener() = default;
     virtual void onEvent(const Event& event) = 0;
     virtual void onMessage(const MessageTrace& trace) = 0;
 };
 
 /// A timer that a protocol has set.
 struct TimerTicket {
-    int node = 0;
-    std::uint64_t incarnation = 0;  ///< The node's crash count when the timer was set.
+    int replica = 0;
+    std::uint64_t incarnation = 0;  ///< The replica's crash count when the timer was set.
     std::uint32_t token = 0;
 };
 
-/// Identifies a rejoining node that is waiting for a peer's reply.
+/// Identifies a rejoining replica that is waiting for a peer's reply.
 struct RejoinTicket {
-    int node = 0;
+    int replica = 0;
     std::uint64_t incarnation = 0;
 };
 
-/// The services that a cluster, which has no clock of its own, needs from its scheduler.
-/// Threading: called from within Cluster members on the caller's thread, never under a worker's lock.
-class ClusterHost {
+/// The services that a worker group, which has no clock of its own, needs from its scheduler.
+/// Threading: called from within WorkerGroup members on the caller's thread, never under a worker's lock.
+class GroupDriver {
 public:
     /// Signals that the worker can step again.
     virtual void onRunnable(int worker) = 0;
     /// Schedules the message to be passed to MessageRouter::send() again at \p atS.
-    virtual void scheduleResend(ModelMessage message, double atS) = 0;
-    /// Schedules a call of Cluster::fireTimer() at \p atS.
+    virtual void scheduleResend(RoutedMessage message, double atS) = 0;
+    /// Schedules a call of WorkerGroup::fireTimer() at \p atS.
     virtual void scheduleTimer(const TimerTicket& ticket, double atS) = 0;
-    /// Schedules a call of NodeLifecycle::retryRejoin() at \p untilS.
+    /// Schedules a call of ReplicaLifecycle::retryRejoin() at \p untilS.
     virtual void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) = 0;
 
 protected:
-    ~ClusterHost() = default;
+    ~GroupDriver() = default;
 };
 
 }  // namespace gossip

@@ -10,7 +10,7 @@
 namespace gossip {
 
 /// A Message on its way, with what the router and the links need to deliver it. Protocols never see these fields.
-struct ModelMessage : Message {
+struct RoutedMessage : Message {
     using Message::code, Message::count, Message::offset, Message::parameters;
 
     MergePolicy mergePolicy = MergePolicy::never;
@@ -29,7 +29,7 @@ struct ModelMessage : Message {
         return parameters ? partOf(*parameters) : std::span<float>();
     }
     /// Merges another message of the same kind and sender into this one, according to `mergePolicy`.
-    void merge(const ModelMessage& other) { Message::merge(other, mergePolicy); }
+    void merge(const RoutedMessage& other) { Message::merge(other, mergePolicy); }
 
     void serialize(Archive& archive)
     {
