@@ -53,6 +53,8 @@ public:
     /// have ended. \return The record, and the models that it scores, with their probabilities.
     std::pair<Record, FinalModels> finish(std::optional<FlatArray> outputModel,
                                           const std::optional<RemoteSnapshot>& remote);
+    /// Returns the latest published record, or an empty one, for a run that cannot take a final record.
+    [[nodiscard]] Record takeLastRecord() { return std::move(m_lastRecord).value_or(Record()); }
     /// Returns the first write error, or success if everything so far was written.
     [[nodiscard]] const Result<void>& writeStatus() const { return m_writeStatus; }
 

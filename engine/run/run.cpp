@@ -23,7 +23,7 @@ private:
     void submit(RunCommand command) override { m_engine->apply(command); }
 
     void control()
-    {
+    try {
         m_engine->begin();
         stopAtTarget();  // The run may have been killed while it was ending.
         while (m_engine->advance()) {
@@ -34,6 +34,8 @@ private:
         m_engine->halt();
         saveIfDue();
         m_engine->finish(m_engine->conclude());
+    } catch (const std::exception&) {
+        m_engine->fail(errorOfCurrentException());
     }
 
     void stopAtTarget()
@@ -59,12 +61,12 @@ Run::Run(std::unique_ptr<RunEngine> engine) : m_engine(std::move(engine)) {}
 Run::~Run() = default;
 
 Result<std::unique_ptr<Run>> Run::start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options)
-{
-    return catchResourceErrors([&]() -> Result<std::unique_ptr<Run>> {
-        Result<std::unique_ptr<RunEngine>> engine = RunEngine::create(scenario, std::move(dataset), options);
-        GOSSIP_TRY(engine);
-        return std::unique_ptr<Run>(std::make_unique<LocalRun>(std::move(*engine)));
-    });
+try {
+    Result<std::unique_ptr<RunEngine>> engine = RunEngine::create(scenario, std::move(dataset), options);
+    GOSSIP_TRY(engine);
+    return std::unique_ptr<Run>(std::make_unique<LocalRun>(std::move(*engine)));
+} catch (const std::exception&) {
+    return errorOfCurrentException();
 }
 
 void Run::pause()

@@ -14,19 +14,20 @@
 
 namespace gossip {
 
-Result<std::unique_ptr<Run>> catchResourceErrors(const std::function<Result<std::unique_ptr<Run>>()>& start)
+Error errorOfCurrentException()
 try {
-    return start();
+    throw;
 } catch (const std::bad_alloc&) {
     return error(
         GOSSIP_TEXT(
             "There is not enough memory for this run. Use fewer workers, a smaller batch size or a smaller model."),
         {}, FailureKind::memory);
-} catch (const std::system_error& failure) {
-    if (failure.code() == std::errc::resource_unavailable_try_again) {
+} catch (const std::exception& failure) {
+    const auto* ofSystem = dynamic_cast<const std::system_error*>(&failure);
+    if (ofSystem != nullptr && ofSystem->code() == std::errc::resource_unavailable_try_again) {
         return threadLimitError();
     }
-    throw;
+    return error(GOSSIP_TEXT("The run has ended because of an error in the program: %1"), {failure.what()});
 }
 
 RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
@@ -223,6 +224,7 @@ void RunEngine::halt()
         m_scheduler->advance(m_recorder.nextS());
     }
     m_scheduler->pause();
+    m_scheduler->waitUntilIdle();
     m_isHalted = true;
 }
 
@@ -280,6 +282,29 @@ void RunEngine::finish(RunEnding ending)
         (void)writeEvents();
         (void)m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
     }
+    releaseFolderAndWaiters();
+}
+
+void RunEngine::fail(const Error& why)
+{
+    m_scheduler->requestStop();
+    m_scheduler->pause();
+    try {
+        m_scheduler->waitUntilIdle();
+    } catch (const std::exception&) {
+        // This repeats the exception of a step, which the caller has reported already.
+    }
+    History history;
+    history.final = m_recorder.takeLastRecord();
+    history.failure = why;
+    history.wallSeconds = m_checkpointer.wallSeconds();
+    m_summary = summarize(m_setup, history, {});
+    logRun(EventKind::failed, R"({"by":"error"})");
+    releaseFolderAndWaiters();
+}
+
+void RunEngine::releaseFolderAndWaiters()
+{
     if (m_folder) {
         (void)m_checkpointer.finish();  // Ensures that nothing is written later, even after a failure.
         m_folder->unlock();

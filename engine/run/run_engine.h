@@ -14,7 +14,6 @@
 
 #include <atomic>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -59,6 +58,9 @@ public:
     [[nodiscard]] RunEnding conclude(const std::optional<RemoteSnapshot>& remote = {});
     /// Writes the results, releases the folder and makes wait() return.
     void finish(RunEnding ending);
+    /// Takes the place of the remaining stages after one has thrown. The workers may be in the middle of a change, so
+    /// nothing more is saved, and the run can be resumed from its last checkpoint as if it had been killed.
+    void fail(const Error& why);
     [[nodiscard]] Recorder& recorder() { return m_recorder; }
 
     // --- Any thread may call the rest. See Run for the members that it has too. ---
@@ -89,6 +91,7 @@ private:
     double waitAtHorizon();
     void applyFlow(FlowCommand flow);
     void leave();
+    void releaseFolderAndWaiters();
     void logRun(EventKind kind, const std::string& detail = {});
     /// Keeps the first failure. Returns true if there has been none.
     bool check(const Result<void>& written);
@@ -119,7 +122,7 @@ private:
     std::atomic<bool> m_stopRequested{false};
 };
 
-/// Calls \p start, and returns a lack of memory or of threads as an error.
-Result<std::unique_ptr<Run>> catchResourceErrors(const std::function<Result<std::unique_ptr<Run>>()>& start);
+/// Describes the exception that is being handled, which is usually a lack of memory or of threads.
+Error errorOfCurrentException();
 
 }  // namespace gossip

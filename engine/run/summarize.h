@@ -20,7 +20,7 @@ struct History {
     Record final;
     EndReason end = EndReason::none;
     StopCause stopCause = StopCause::target;  ///< Meaningful only for EndReason::requested.
-    std::optional<Error> failure;             ///< Why the run could not be recorded.
+    std::optional<Error> failure;             ///< Why the run could not be continued or recorded.
     double target = 0.0;
     std::optional<MetricsRow> atTarget;  ///< Unset if the target was not reached.
     std::optional<double> consensusContraction;

@@ -60,7 +60,7 @@ void DistributedRun::launch()
 }
 
 void DistributedRun::control()
-{
+try {
     m_session->join();
     m_engine->begin();
     stopAtTarget();  // The run may have been killed while it was ending.
@@ -77,6 +77,12 @@ void DistributedRun::control()
     }
     saveIfDue();
     m_engine->finish(conclude());
+} catch (const std::exception&) {
+    if (m_session->phase() == SessionPhase::running) {
+        leave();
+        m_session->drain();  // This tells the other processes to go on without this one.
+    }
+    m_engine->fail(errorOfCurrentException());
 }
 
 /// An evaluation waits for the other processes' models or sketches.
@@ -158,16 +164,16 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
 
 Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<DistributedSession>& session,
                                                  const Scenario& scenario, DatasetPtr dataset, RunOptions options)
-{
+try {
     options.waitWhenStalled = true;     // No process can tell whether a message for its workers is on the way.
     options.writesLocalModels = false;  // An observer must not keep a site's own model.
-    return catchResourceErrors([&]() -> Result<std::unique_ptr<Run>> {
-        auto engine = RunEngine::create(scenario, std::move(dataset), options, session->share(), session->placement());
-        GOSSIP_TRY(engine);
-        auto run = std::make_unique<DistributedRun>(std::move(*engine), session);
-        run->launch();
-        return std::unique_ptr<Run>(std::move(run));
-    });
+    auto engine = RunEngine::create(scenario, std::move(dataset), options, session->share(), session->placement());
+    GOSSIP_TRY(engine);
+    auto run = std::make_unique<DistributedRun>(std::move(*engine), session);
+    run->launch();
+    return std::unique_ptr<Run>(std::move(run));
+} catch (const std::exception&) {
+    return errorOfCurrentException();
 }
 
 }  // namespace gossip::remote

@@ -4,11 +4,14 @@
 #include "engine/run/scenario/parser.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
+#include "tests/support/watched_run.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <csignal>
 #include <limits>
+#include <stdexcept>
 
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -108,13 +111,14 @@ private Q_SLOTS:
     void initTestCase();
     void scenariosCanNameARegisteredProtocol();
     void theCatalogClosesWhenItIsRead();
-    void invalidMessagesAndNodesAbort();
+    void invalidMessagesAndReplicasAbort();
     void theLargestTimerTokenComesBack();
     void mixingRecordsStaleness();
     void mixingAppliesRobustAggregation();
     void aRejoiningWorkerIsAnswered();
     void keptMessagesSurviveACheckpoint();
     void anyArrayCanBeTheGradientPoint();
+    void anExceptionFailsTheRunWhichCanBeResumed();
 };
 
 /// Tests the refusals too, because here the catalog is still open and cannot be their reason.
@@ -166,7 +170,7 @@ void TestRegistration::theCatalogClosesWhenItIsRead()
     QCOMPARE(findProtocol("gosgd"), before);
 }
 
-void TestRegistration::invalidMessagesAndNodesAbort()
+void TestRegistration::invalidMessagesAndReplicasAbort()
 {
     const auto sendsOneValue = [](OutgoingMessage message) -> Hook {
         return [message](Worker& worker) mutable {
@@ -261,6 +265,34 @@ void TestRegistration::anyArrayCanBeTheGradientPoint()
     const double plain = lossWith([](Worker&) {});
     QCOMPARE(lossWith(unalignedCopyTimes(1.0F)), plain);
     QVERIFY(lossWith(unalignedCopyTimes(0.5F)) != plain);
+}
+
+void TestRegistration::anExceptionFailsTheRunWhichCanBeResumed()
+{
+    for (const std::string clock : {"simulated", "live"}) {
+        const QTemporaryDir parent;
+        RunOptions options{.folder = parent.filePath("run").toStdString(), .threads = 2};
+        const auto runTo = [&](int steps) {
+            const Scenario scenario = scenarioFrom(R"({"schema_version": 1, "workload": "averaging",
+                "protocol": {"id": "scripted"}, "workers": {"count": 4, "step_ms": 1}})",
+                                                   {"clock=" + clock, "stop.steps=" + std::to_string(steps)});
+            return Run::start(scenario, nullptr, options);
+        };
+        Scripted::script = [](Worker&) {};
+        QCOMPARE((*runTo(40))->wait().outcome, RunState::finished);
+        options.resume = true;
+
+        Scripted::script = [](Worker&) { throw std::bad_alloc(); };
+        const auto outOfMemory = runTo(80);
+        QCOMPARE((*outOfMemory)->wait().outcome, RunState::failed);
+        QCOMPARE((*outOfMemory)->wait().failure, FailureKind::memory);
+
+        Scripted::script = [](Worker&) { throw std::out_of_range("no such peer"); };
+        QVERIFY((*runTo(80))->wait().reason.str().ends_with("no such peer"));
+
+        Scripted::script = [](Worker&) {};
+        QCOMPARE((*runTo(80))->wait().final.metrics.steps, 80U);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestRegistration)
