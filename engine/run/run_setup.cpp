@@ -284,8 +284,10 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     Result<Scenario> checked = checkScenario(wanted);
     GOSSIP_TRY(checked);
     if (checked->clock == Clock::distributed && !share) {
-        return error(GOSSIP_TEXT("This scenario is for several PCs: start it with Run ▸ Several PCs… or gossiplab-cli "
-                                 "control, or choose another clock."));
+        return error(
+            GOSSIP_TEXT(
+                "This scenario is for several PCs: start it with File ▸ Several PCs… or %1, or choose another clock."),
+            {"gossiplab-cli cluster start"});
     }
     const NodeShare own = share.value_or(NodeShare());
     if (threads < 0 || threads > kMaxThreads) {

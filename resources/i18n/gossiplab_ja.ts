@@ -1490,8 +1490,8 @@
         <translation>dataset.import.categories：列「%1」には%2もあります。これらを追加するか、その他の値を表す「*」を加えてください</translation>
     </message>
     <message>
-        <source>%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs tables with the same columns; gossiplab-cli data shows what a PC has.</source>
-        <translation>%1と%2では、データに同じ前処理をできません。すべてのPCで画像を使うか、すべてのPCで同じ列の表を使ってください。各PCのデータはgossiplab-cli dataで確認できます。</translation>
+        <source>%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs tables with the same columns; %3 shows what a PC has.</source>
+        <translation>%1と%2では、データに同じ前処理をできません。すべてのPCで画像を使うか、すべてのPCで同じ列の表を使ってください。各PCのデータは%3で確認できます。</translation>
     </message>
     <message>
         <source>%1 To start with the default protocol instead, add: %2</source>
@@ -3354,8 +3354,8 @@
         <translation>メモリが%1 GB以上必要ですが、空きは%2 GB未満です。PCの台数かバッチサイズを減らすか、小さいモデルを選択してください。</translation>
     </message>
     <message>
-        <source>This scenario is for several PCs: start it with Run ▸ Several PCs… or gossiplab-cli control, or choose another clock.</source>
-        <translation>このシナリオは複数台のPC用です。「実行」▸「複数台のPCで実行…」かgossiplab-cli controlで開始するか、「時間の基準」を変更してください。</translation>
+        <source>This scenario is for several PCs: start it with File ▸ Several PCs… or %1, or choose another clock.</source>
+        <translation>このシナリオは複数台のPC用です。「ファイル」▸「複数台のPCで実行…」か%1で開始するか、「時間の基準」を変更してください。</translation>
     </message>
     <message>
         <source>Training needs a dataset, but none was loaded.</source>
@@ -4762,12 +4762,12 @@
         <translation>model.backbone：%1は、ResNet-18としてはサイズが大きすぎます。</translation>
     </message>
     <message>
-        <source>The pretrained model %1 is not installed. Download it on the Data page or with gossiplab-cli models download %2.</source>
-        <translation>事前学習済みモデル%1がインストールされていません。データ画面、またはgossiplab-cli models download %2でダウンロードしてください。</translation>
+        <source>The pretrained model %1 is not installed. Download it on the Data page or with %2.</source>
+        <translation>事前学習済みモデル%1がインストールされていません。データ画面、または%2でダウンロードしてください。</translation>
     </message>
     <message>
-        <source>The pretrained model %1 is damaged. Replace it with gossiplab-cli models download %2.</source>
-        <translation>事前学習済みモデル%1が破損しています。gossiplab-cli models download %2で入れ直してください。</translation>
+        <source>The pretrained model %1 is damaged. Replace it with %2.</source>
+        <translation>事前学習済みモデル%1が破損しています。%2で入れ直してください。</translation>
     </message>
     <message>
         <source>The layers and the weights of the backbone %1 do not match.</source>
@@ -4846,16 +4846,16 @@
         <translation>バックボーン</translation>
     </message>
     <message>
-        <source>%1 does not have the pretrained model %2, or its copy is damaged. Run gossiplab-cli models download %2 on that PC.</source>
-        <translation>%1に事前学習済みモデル%2がないか、ファイルが壊れています。そのPCでgossiplab-cli models download %2を実行してください。</translation>
+        <source>%1 does not have the pretrained model %2, or its copy is damaged. Run %3 on that PC.</source>
+        <translation>%1に事前学習済みモデル%2がないか、ファイルが壊れています。そのPCで%3を実行してください。</translation>
     </message>
     <message>
-        <source>model.backbone names a file, and file names are not sent to other PCs. Use %1, and install it on each PC with gossiplab-cli models download %1.</source>
-        <translation>model.backboneにファイルが指定されていますが、ファイル名はほかのPCに送信しません。%1を指定し、各PCでgossiplab-cli models download %1を実行してインストールしてください。</translation>
+        <source>model.backbone names a file, and file names are not sent to other PCs. Use %1, and install it on each PC with %2.</source>
+        <translation>model.backboneにファイルが指定されていますが、ファイル名はほかのPCに送信しません。%1を指定し、各PCで%2を実行してインストールしてください。</translation>
     </message>
     <message>
-        <source>%1 and %2 have different versions of the pretrained model %3. Install the same version of Gossip Lab on both, and run gossiplab-cli models download %3 there.</source>
-        <translation>%1と%2で、事前学習済みモデル%3のバージョンが異なります。両方のPCに同じバージョンのGossip Labをインストールし、gossiplab-cli models download %3を実行してください。</translation>
+        <source>%1 and %2 have different versions of the pretrained model %3. Install the same version of Gossip Lab on both, and run %4 there.</source>
+        <translation>%1と%2で、事前学習済みモデル%3のバージョンが異なります。両方のPCに同じバージョンのGossip Labをインストールし、%4を実行してください。</translation>
     </message>
     <message>
         <source>Model: %1.</source>
@@ -5006,36 +5006,36 @@
         <translation>model.init：%1 に model.onnx がありません。完了した実行の結果フォルダー、エクスポートしたモデル、safetensorsファイルのいずれかを指定してください。導入評価のモデルは、先にエクスポートしてください。</translation>
     </message>
     <message>
-        <source>training.augment cannot be used with model.backbone, because the features of each image are computed only once. Set training.augment to {}, or let gossiplab-cli data propose all settings for the backbone.</source>
-        <translation>特徴量は画像ごとに1回だけ計算するため、training.augmentとmodel.backboneは併用できません。training.augmentを{}にするか、gossiplab-cli dataが提案する設定を使用してください。</translation>
+        <source>training.augment cannot be used with model.backbone, because the features of each image are computed only once. Set training.augment to {}, or let %1 propose all settings for the backbone.</source>
+        <translation>特徴量は画像ごとに1回だけ計算するため、training.augmentとmodel.backboneは併用できません。training.augmentを{}にするか、%1が提案する設定を使用してください。</translation>
     </message>
     <message>
         <source>model.init: %1 has other layers than this scenario&apos;s model. Use the same model.id or model.layers; the scenario.json of the earlier run names them.</source>
         <translation>model.init：%1 は、このシナリオのモデルと層の構成が異なります。model.id または model.layers を同じにしてください。元の設定は、以前の実行の scenario.json で確認できます。</translation>
     </message>
     <message>
-        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run gossiplab-cli cluster status with owner.member in the owner&apos;s folder.</source>
-        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにあるowner.memberでgossiplab-cli control statusを実行してください。</translation>
+        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run %1 with owner.member in the owner&apos;s folder.</source>
+        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにあるowner.memberで%1を実行してください。</translation>
     </message>
     <message>
-        <source>No node of %1 is responding. Check that gossiplab-cli cluster node is running and port %2 is open. Outside the LAN, give the address of a node.</source>
-        <translation>%1のどのPCからも応答がありません。gossiplab-cli nodeが動いているか、ポート%2が開いているかを確認してください。LANをまたぐ場合は、1台のアドレスを指定します。</translation>
+        <source>No node of %1 is responding. Check that %3 is running and port %2 is open. Outside the LAN, give the address of a node.</source>
+        <translation>%1のどのPCからも応答がありません。%3が動いているか、ポート%2が開いているかを確認してください。LANをまたぐ場合は、1台のアドレスを指定します。</translation>
     </message>
     <message>
-        <source>The run is paused. Resume it in the window, or with gossiplab-cli cluster resume.</source>
-        <translation>一時停止中です。ウィンドウかgossiplab-cli control resumeで再開できます。</translation>
+        <source>The run is paused. Resume it in the window, or with %1.</source>
+        <translation>一時停止中です。ウィンドウか%1で再開できます。</translation>
     </message>
     <message>
-        <source>%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run gossiplab-cli cluster status, and if that does not help, for a new invitation.</source>
-        <translation>%1は%2に接続を拒否されました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者にgossiplab-cli control statusを実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
+        <source>%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run %3, and if that does not help, for a new invitation.</source>
+        <translation>%1は%2に接続を拒否されました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者に%3を実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
     </message>
     <message>
-        <source>%1 stays out of the current run, because %2, which started it, is no longer a member. Stop that run with gossiplab-cli cluster stop, and start a new one.</source>
-        <translation>現在の実行を開始した%2がメンバーではなくなったため、%1は参加しません。gossiplab-cli control stopでその実行を終了し、新しい実行を開始してください。</translation>
+        <source>%1 stays out of the current run, because %2, which started it, is no longer a member. Stop that run with %3, and start a new one.</source>
+        <translation>現在の実行を開始した%2がメンバーではなくなったため、%1は参加しません。%3でその実行を終了し、新しい実行を開始してください。</translation>
     </message>
     <message>
-        <source>%1 holds only one PC&apos;s part of a run. Use the folder written by the window or by gossiplab-cli cluster observe.</source>
-        <translation>%1には、PC 1台分の記録しかありません。ウィンドウかgossiplab-cli observeが保存したフォルダーを使ってください。</translation>
+        <source>%1 holds only one PC&apos;s part of a run. Use the folder written by the window or by %2.</source>
+        <translation>%1には、PC 1台分の記録しかありません。ウィンドウか%2が保存したフォルダーを使ってください。</translation>
     </message>
     <message>
         <source>%1: another program is writing to this file; give each run its own folder</source>
@@ -6989,9 +6989,9 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Copy each member file to its PC, and run this command there. Port %1 must be open. Built-in data need no --data.
-gossiplab-cli cluster node --join NAME.member --data FOLDER</source>
+%2</source>
         <translation>招待ファイルを各PCにコピーし、次のコマンドを実行してください。ポート%1の開放が必要です。内蔵データの場合、--dataは不要です。
-gossiplab-cli cluster node --join PC名.member --data フォルダー</translation>
+%2</translation>
     </message>
     <message>
         <source>Ready for the study.</source>

@@ -105,17 +105,15 @@ Result<BackbonePtr> loadBackbone(const std::string& idOrPath)
     const PretrainedBackbone* pretrained = findPretrainedBackbone(idOrPath);
     const std::string path = pretrained != nullptr ? installedPath(*pretrained) : idOrPath;
     if (pretrained != nullptr && path.empty()) {
-        return error(GOSSIP_TEXT("The pretrained model %1 is not installed. Download it on the Data page or with "
-                                 "gossiplab-cli models download %2."),
-                     {pretrained->label, pretrained->id});
+        return error(GOSSIP_TEXT("The pretrained model %1 is not installed. Download it on the Data page or with %2."),
+                     {pretrained->label, downloadCommand(pretrained->id)});
     }
     const Result<std::string> bytes = readWeightsFile(path);
     GOSSIP_TRY(bytes);
     const std::string checksum = weightsChecksum(*bytes);
     if (pretrained != nullptr && checksum != pretrained->checksum) {
-        return error(
-            GOSSIP_TEXT("The pretrained model %1 is damaged. Replace it with gossiplab-cli models download %2."),
-            {path, pretrained->id});
+        return error(GOSSIP_TEXT("The pretrained model %1 is damaged. Replace it with %2."),
+                     {path, downloadCommand(pretrained->id)});
     }
     Result<nn::StoredWeights> stored = nn::parseSafetensors(*bytes, path);
     GOSSIP_TRY(stored);

@@ -294,6 +294,11 @@ const std::vector<PretrainedBackbone>& pretrainedBackbones()
     return backbones;
 }
 
+std::string downloadCommand(std::string_view id)
+{
+    return "gossiplab-cli models download " + std::string(id);
+}
+
 const PretrainedBackbone* findPretrainedBackbone(std::string_view id)
 {
     const auto& all = pretrainedBackbones();

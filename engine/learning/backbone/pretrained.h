@@ -28,6 +28,8 @@ struct PretrainedBackbone {
 const std::vector<PretrainedBackbone>& pretrainedBackbones();
 /// Returns nullptr if no pretrained backbone has this id.
 const PretrainedBackbone* findPretrainedBackbone(std::string_view id);
+/// Returns the command line that installs the backbone \p id.
+std::string downloadCommand(std::string_view id);
 
 /// Returns the SHA-256 of \p bytes, in hexadecimal.
 std::string weightsChecksum(std::string_view bytes);

@@ -82,9 +82,10 @@ Result<void> checkHeadCompatibility(const Scenario& scenario)
     }
     if (augmentsImages(scenario.training.augment)) {
         return error(
-            GOSSIP_TEXT("training.augment cannot be used with model.backbone, because the features of each image "
-                        "are computed only once. Set training.augment to {}, or let gossiplab-cli data propose all "
-                        "settings for the backbone."));
+            GOSSIP_TEXT(
+                "training.augment cannot be used with model.backbone, because the features of each image are computed "
+                "only once. Set training.augment to {}, or let %1 propose all settings for the backbone."),
+            {"gossiplab-cli data"});
     }
     return {};
 }

@@ -23,10 +23,9 @@ std::vector<LocalizedText> MemberProblems::ofConnections(const std::string& self
     }
     if (!m_rejectingAddresses.ofMembers.empty()) {
         problems.push_back(
-            {GOSSIP_TEXT(
-                 "%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner "
-                 "to run gossiplab-cli cluster status, and if that does not help, for a new invitation."),
-             {self, formatNameList(m_rejectingAddresses.ofMembers)}});
+            {GOSSIP_TEXT("%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask "
+                         "the owner to run %3, and if that does not help, for a new invitation."),
+             {self, formatNameList(m_rejectingAddresses.ofMembers), "gossiplab-cli cluster status"}});
     }
     if (!m_rejectingAddresses.ofOthers.empty()) {
         problems.push_back(
@@ -47,10 +46,9 @@ std::vector<LocalizedText> MemberProblems::ofConnections(const std::string& self
              {name, version, self, transport::wireVersion()}});
     }
     if (transport::steadyS() < m_declinedIssuer.second) {
-        problems.push_back(
-            {GOSSIP_TEXT("%1 stays out of the current run, because %2, which started it, is no longer a member. Stop "
-                         "that run with gossiplab-cli cluster stop, and start a new one."),
-             {self, m_declinedIssuer.first}});
+        problems.push_back({GOSSIP_TEXT("%1 stays out of the current run, because %2, which started it, is no longer a "
+                                        "member. Stop that run with %3, and start a new one."),
+                            {self, m_declinedIssuer.first, "gossiplab-cli cluster stop"}});
     }
     return problems;
 }
@@ -64,10 +62,9 @@ std::vector<LocalizedText> MemberProblems::ofMemberList(const std::vector<transp
                          "was restored. They have been merged: all invitations and all revocations of both hold."),
              {}});
     } else if (m_listFork == transport::ListFork::unresolved) {
-        notes.push_back(
-            {GOSSIP_TEXT("Two lists of members have diverged, probably because a backup was restored. To merge them, "
-                         "run gossiplab-cli cluster status with owner.member in the owner's folder."),
-             {}});
+        notes.push_back({GOSSIP_TEXT("Two lists of members have diverged, probably because a backup was restored. To "
+                                     "merge them, run %1 with owner.member in the owner's folder."),
+                         {"gossiplab-cli cluster status"}});
     }
     std::map<std::string, int> counts;
     for (const transport::Member& member : members) {

@@ -58,12 +58,10 @@ Error noRunError()
 
 Error noNodesError(const ClusterStatus& status)
 {
-    return status.problems.empty()
-               ? error(GOSSIP_TEXT(
-                           "No node of %1 is responding. Check that gossiplab-cli cluster node is running and port %2 "
-                           "is open. Outside the LAN, give the address of a node."),
-                       {status.name, std::to_string(kClusterPort)})
-               : Error{status.problems.front()};
+    return status.problems.empty() ? error(GOSSIP_TEXT("No node of %1 is responding. Check that %3 is running and port "
+                                                       "%2 is open. Outside the LAN, give the address of a node."),
+                                           {status.name, std::to_string(kClusterPort), "gossiplab-cli cluster node"})
+                                   : Error{status.problems.front()};
 }
 
 std::vector<std::string> invitedNodeNames(const ClusterStatus& status)

@@ -358,7 +358,7 @@ ClusterStatus NodeAgent::Impl::status() const
                        std::ranges::any_of(status.pcs, [](const PcStatus& pc) { return isRunState(pc.metrics.state); });
     if (status.isRunning && m_commandLog->isPaused()) {
         status.problems.push_back(
-            {GOSSIP_TEXT("The run is paused. Resume it in the window, or with gossiplab-cli cluster resume."), {}});
+            {GOSSIP_TEXT("The run is paused. Resume it in the window, or with %1."), {"gossiplab-cli cluster resume"}});
     }
     if (m_mesh->port() == 0 && !status.isRunning && m_session && m_session->phase() == SessionPhase::running) {
         status.problems.push_back(

@@ -4,6 +4,7 @@
 #include "engine/core/system/files.h"
 #include "engine/core/system/folder_lock.h"
 #include "engine/learning/backbone/backbone.h"
+#include "engine/learning/backbone/pretrained.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/remote/node/node_agent_impl.h"
 #include "engine/remote/node/past_runs.h"
@@ -183,9 +184,9 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
         if (!loaded) {
             const Error generic = reportLocally(loaded.error());
             if (const std::string& id = commandLog.run.scenario.model.backbone; !id.empty() && !loadBackbone(id)) {
-                return error(GOSSIP_TEXT("%1 does not have the pretrained model %2, or its copy is damaged. Run "
-                                         "gossiplab-cli models download %2 on that PC."),
-                             {m_name, id});
+                return error(
+                    GOSSIP_TEXT("%1 does not have the pretrained model %2, or its copy is damaged. Run %3 on that PC."),
+                    {m_name, id, downloadCommand(id)});
             }
             return describeMisfit(loaded.error(), commandLog.run.scenario.dataset, m_name).value_or(generic);
         }

@@ -127,8 +127,8 @@ Result<void> checkSameClasses(const std::string& name, const DatasetProfile& own
 Error otherPreprocessingError(const std::string& name, const std::string& other)
 {
     return error(GOSSIP_TEXT("%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs "
-                             "tables with the same columns; gossiplab-cli data shows what a PC has."),
-                 {name, other});
+                             "tables with the same columns; %3 shows what a PC has."),
+                 {name, other, "gossiplab-cli data"});
 }
 
 /// Returns a field of one column in a table's description, which comes from another PC; null if there is none.
@@ -297,8 +297,8 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
     }
     if (const std::string& backbone = scenario.model.backbone; !backbone.empty() && !findPretrainedBackbone(backbone)) {
         return error(GOSSIP_TEXT("model.backbone names a file, and file names are not sent to other PCs. Use %1, and "
-                                 "install it on each PC with gossiplab-cli models download %1."),
-                     {kDefaultBackbone});
+                                 "install it on each PC with %2."),
+                     {kDefaultBackbone, downloadCommand(kDefaultBackbone)});
     }
     dropSimulatedSettings(scenario);
     // Even a perfect network returns a message whose receiver has not begun the run or still takes its private steps.
@@ -363,10 +363,9 @@ Result<void> checkCompatible(const std::string& name, const DatasetProfile& own,
     GOSSIP_TRY(checkSameClasses(name, own, other, theirs));
     GOSSIP_TRY(checkSameOffsets(name, own, other, theirs));
     if (own.backbone != theirs.backbone) {
-        return error(
-            GOSSIP_TEXT("%1 and %2 have different versions of the pretrained model %3. Install the same version "
-                        "of Gossip Lab on both, and run gossiplab-cli models download %3 there."),
-            {name, other, run.scenario.model.backbone});
+        return error(GOSSIP_TEXT("%1 and %2 have different versions of the pretrained model %3. Install the same "
+                                 "version of Gossip Lab on both, and run %4 there."),
+                     {name, other, run.scenario.model.backbone, downloadCommand(run.scenario.model.backbone)});
     }
     if (own.preprocessing != theirs.preprocessing || (!own.columns.empty() && own.preprocessing.empty())) {
         return otherPreprocessingError(name, other);

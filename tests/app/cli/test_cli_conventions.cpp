@@ -6,6 +6,7 @@
 #include "tests/support/programs.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -62,6 +63,7 @@ private Q_SLOTS:
     void settingsWithoutEffectAreNotRecorded();
     void userDataAreNotRecordedAsABuiltInDataset();
     void thePythonExampleOfTheManualRuns();
+    void commandsThatMessagesNameExist();
 
 private:
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -247,6 +249,26 @@ void TestCliConventions::thePythonExampleOfTheManualRuns()
                                 "assert len(curves) == 3 and all(curve[-1] < curve[0] for curve in curves)\n");
     const Ended ended = shell("PATH=$(dirname \"$0\"):$PATH python3 example.py");
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
+}
+
+void TestCliConventions::commandsThatMessagesNameExist()
+{
+    const QRegularExpression pattern(R"("gossiplab-cli ((cluster |models )?[a-z]+))");
+    QSet<QString> names;
+    for (const QString part : {"/engine", "/datasets", "/ui"}) {
+        for (QDirIterator files(GOSSIP_SOURCE_DIR + part, {"*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
+             files.hasNext();) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            for (const QRegularExpressionMatch& match : pattern.globalMatch(QString::fromUtf8(file.readAll()))) {
+                names << match.captured(1);
+            }
+        }
+    }
+    QVERIFY(names.contains("cluster observe"));
+    for (const QString& name : names) {
+        QVERIFY2(command(name + " --help").out.contains("Usage: gossiplab-cli " + name + " "), qPrintable(name));
+    }
 }
 
 QTEST_GUILESS_MAIN(TestCliConventions)

@@ -72,6 +72,8 @@ private Q_SLOTS:
     void bannedWordsAreNotUsed();
     void terminologyIsConsistent();
     void theCompiledFileIsInTheProgram();
+    void commandsAreNotTranslated();
+    void menusThatTextsNameExist();
 
 private:
     /// Returns all Japanese text: the translations, the texts of scenarios and lessons, and the manual.
@@ -207,6 +209,30 @@ void TestTranslations::theCompiledFileIsInTheProgram()
     QVERIFY(translator.load(QStringLiteral(":/i18n/gossiplab_ja.qm")));
     QCOMPARE(translator.translate("gossip::ui::LabControls", "Disconnect"), QStringLiteral("切断"));
     QCOMPARE(translator.translate("engine", "Learning rate"), QStringLiteral("学習率"));
+}
+
+void TestTranslations::commandsAreNotTranslated()
+{
+    // A command is passed as an argument, because a translation would keep its old name after a change.
+    for (const Entry& entry : entriesOf(m_folder + QStringLiteral("gossiplab_ja.ts"))) {
+        QVERIFY2(!(entry.source + entry.translations.join(' ')).contains("gossiplab-cli"), qPrintable(entry.source));
+    }
+}
+
+void TestTranslations::menusThatTextsNameExist()
+{
+    const QList<Entry> entries = entriesOf(m_folder + QStringLiteral("gossiplab_ja.ts"));
+    QStringList menus;
+    for (const Entry& entry : entries) {
+        if (entry.source.contains('&')) {
+            menus << QString(entry.source).remove('&');
+        }
+    }
+    QVERIFY(!menus.contains("Run"));
+    for (const Entry& entry : entries) {
+        const QRegularExpressionMatch named = QRegularExpression("(\\w+) ▸").match(entry.source);
+        QVERIFY2(!named.hasMatch() || menus.contains(named.captured(1)), qPrintable(entry.source));
+    }
 }
 
 QTEST_GUILESS_MAIN(TestTranslations)

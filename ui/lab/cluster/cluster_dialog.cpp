@@ -238,8 +238,9 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
     }
     if (absent != status.pcs.end()) {
         return tr("Copy each member file to its PC, and run this command there. Port %1 must be open. Built-in data "
-                  "need no --data.\ngossiplab-cli cluster node --join NAME.member --data FOLDER")
-            .arg(gossip::kClusterPort);
+                  "need no --data.\n%2")
+            .arg(gossip::kClusterPort)
+            .arg(QStringLiteral("gossiplab-cli cluster node --join NAME.member --data FOLDER"));
     }
     if (status.pcs.empty()) {
         return tr("Invite each PC that will train, including this one if it takes part.");
