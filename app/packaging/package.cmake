@@ -7,7 +7,7 @@ set(changelog ${CMAKE_SOURCE_DIR}/resources/docs/CHANGELOG.md)
 set(CPACK_PACKAGE_CONTACT "Gossip Lab maintainers <maintainers@gossiplab.example>")
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${changelog} ${desktop}/releases.awk)
-file(STRINGS ${changelog} newest REGEX "^## " LIMIT_COUNT 1)
+file(STRINGS ${changelog} newest REGEX "^## [0-9]" LIMIT_COUNT 1)
 if(NOT newest MATCHES "^## ([0-9.]+) \\(([0-9-]+)\\)$" OR NOT CMAKE_MATCH_1 STREQUAL PROJECT_VERSION)
     message(FATAL_ERROR "This is version ${PROJECT_VERSION}, but resources/docs/CHANGELOG.md begins with \"${newest}\".")
 endif()

@@ -48,7 +48,7 @@ function end_release()
     }
 }
 
-/^## / {
+/^## [0-9]/ {
     end_release()
     date = $3
     between = ""

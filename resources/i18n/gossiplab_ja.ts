@@ -854,10 +854,6 @@
         <translation>%1 / %2ページ</translation>
     </message>
     <message>
-        <source>Cannot read %1</source>
-        <translation>%1を読み込めません</translation>
-    </message>
-    <message>
         <source>The Excel file cannot be written: %1</source>
         <translation>Excelファイルを書き込めません：%1</translation>
     </message>
@@ -1360,10 +1356,6 @@
     <message>
         <source>median</source>
         <translation>中央値</translation>
-    </message>
-    <message>
-        <source>random pairs</source>
-        <translation>ランダムなペア</translation>
     </message>
     <message>
         <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole models by adding:%3</source>
@@ -2384,22 +2376,6 @@
     <message>
         <source>The model cannot be exported to ONNX: %1</source>
         <translation>モデルをONNX形式でエクスポートできません：%1</translation>
-    </message>
-    <message>
-        <source>%1, line %2: the column &quot;%3&quot; is unknown or repeated; the valid columns, separated by commas, are %4</source>
-        <translation>%1、%2行目：列「%3」は不明か、重複しています。使用できる列は%4で、カンマで区切ります</translation>
-    </message>
-    <message>
-        <source>%1, line %2: the line has %3 cells; it must have %4, like the header</source>
-        <translation>%1、%2行目：セルが%3個あります。見出し行と同じ%4個にしてください</translation>
-    </message>
-    <message>
-        <source>%1, line %2: &quot;%3&quot; is unknown; use a worker&apos;s name or index (0 to %4), a site, server, or an empty cell for all</source>
-        <translation>%1、%2行目：「%3」は存在しません。PC名、PC番号（0～%4）、拠点名、server、空欄（全台）のいずれかを指定してください</translation>
-    </message>
-    <message>
-        <source>%1, line %2: %3 is not valid; the valid range is %4</source>
-        <translation>%1、%2行目：%3は指定できません。有効な範囲は%4です</translation>
     </message>
     <message>
         <source>%1 of the %2 layer is %3; it must be between %4 and %5.</source>
@@ -3578,10 +3554,6 @@
         <translation>終盤のみ減衰（WSD）</translation>
     </message>
     <message>
-        <source>protocol default</source>
-        <translation>方式の既定値</translation>
-    </message>
-    <message>
         <source>best-effort</source>
         <translation>再送なし</translation>
     </message>
@@ -3690,10 +3662,6 @@
         <translation>全体で調整（EL-Oracle）</translation>
     </message>
     <message>
-        <source>neighbors</source>
-        <translation>隣接PC</translation>
-    </message>
-    <message>
         <source>SGD</source>
         <translation>SGD</translation>
     </message>
@@ -3760,18 +3728,6 @@
     <message>
         <source>Topology changes</source>
         <translation>トポロジーの変更</translation>
-    </message>
-    <message>
-        <source>Per-link settings</source>
-        <translation>回線ごとの設定</translation>
-    </message>
-    <message>
-        <source>Network trace</source>
-        <translation>回線状態の時系列</translation>
-    </message>
-    <message>
-        <source>Worker speed trace</source>
-        <translation>PC速度の時系列</translation>
     </message>
     <message>
         <source>Scheduled faults</source>
@@ -4126,10 +4082,6 @@
         <translation>表面検査の合成データで、不良品の画像1枚あたりに生成する良品の画像の枚数です。</translation>
     </message>
     <message>
-        <source>%1: %2 cannot be read as a table; it must be a UTF-8 CSV file of at most %3 kB</source>
-        <translation>%1：%2を表として読み込めません。%3 kB以下のCSVファイル（UTF-8）を指定してください</translation>
-    </message>
-    <message>
         <source>Random vertical flip</source>
         <translation>ランダム上下反転</translation>
     </message>
@@ -4376,10 +4328,6 @@
     <message>
         <source>nodes.hosts: list at most %1 PCs, assign each of the workers 0 to %2 exactly once, and assign the server at most once</source>
         <translation>nodes.hosts：PCは%1台まで指定できます。0～%2の各番号を1回ずつ割り当て、サーバーの割り当ては1回までにしてください</translation>
-    </message>
-    <message>
-        <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0, and remove any traces</source>
-        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にし、時系列の指定を削除してください</translation>
     </message>
     <message>
         <source>nodes.silent_s: %1 is out of range; it must be between two heartbeat intervals and nodes.dead_after_s</source>
@@ -6613,6 +6561,34 @@
         <source>There is no worker %1 among the models in %2. Only a single run on one PC saves local models: those that it scores at its end.</source>
         <translation>%2には、PC %1のモデルがありません。各PCのモデルが保存されるのは、1台のPCで単独に実行し、最後に評価した場合だけです。</translation>
     </message>
+    <message>
+        <source>validation data</source>
+        <translation>検証データ</translation>
+    </message>
+    <message>
+        <source>sites</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>%1 has faults that are damaged or in the format of version 1.0. They took place, but are not shown.</source>
+        <translation>%1に、破損しているかバージョン1.0の形式で記録された障害があります。これらの障害は発生していますが、表示されません。</translation>
+    </message>
+    <message>
+        <source>The run has ended because of an error in the program: %1</source>
+        <translation>プログラムのエラーにより実行を終了しました：%1</translation>
+    </message>
+    <message>
+        <source>%1: this key was removed after version 1.0; use link or slow faults instead</source>
+        <translation>%1：このキーはバージョン1.0を最後に廃止されました。代わりにlinkまたはslowの障害を指定してください</translation>
+    </message>
+    <message>
+        <source>protocol.id: %1 was removed after version 1.0; choose another protocol</source>
+        <translation>protocol.id：%1はバージョン1.0を最後に廃止されました。別のプロトコルを選択してください</translation>
+    </message>
+    <message>
+        <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0</source>
+        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にしてください</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7000,13 +6976,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Ready for the study. Enter any prices now, because they cannot be changed later.</source>
         <translation>導入評価を開始できます。単価は後から変更できないため、使う場合は先に入力してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::WorkerMap</name>
-    <message>
-        <source>Map of the workers</source>
-        <translation>ネットワーク図</translation>
     </message>
 </context>
 <context>
@@ -8933,10 +8902,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>この実行には学習済みモデルがありません。モデルを学習する実行を開始してください。</translation>
     </message>
     <message>
-        <source>Saved to %1.</source>
-        <translation>%1に保存しました。</translation>
-    </message>
-    <message>
         <source>Export the model</source>
         <translation>モデルをエクスポート</translation>
     </message>
@@ -9549,6 +9514,13 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Saved to %1.</source>
         <translation>%1に保存しました。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::WorkerMap</name>
+    <message>
+        <source>Map of the workers</source>
+        <translation>ネットワーク図</translation>
     </message>
 </context>
 <context>

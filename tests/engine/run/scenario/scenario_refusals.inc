@@ -42,7 +42,6 @@ row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.ne
 row("number for a text", R"({"name": 1})", "name: 1 is not a string; it must be a quoted string of 1–100 characters");
 row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not valid; it must be one of training, averaging, random-walk");
 row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not valid; it must be one of softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn, resnet20");
-row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not valid; it must be one of gosgd, gosgd-rr, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, allreduce, local-sgd, d-psgd, gossip-pga, sparse-broadcast, easgd, eamsgd, downpour, diloco, isolated, pooled");
 row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not valid; it must be one of complete, ring, torus, exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
 row("another topology's parameter", R"({"topology": {"id": "ring", "degree": 4}})",
     "topology.degree: unknown key; valid keys are id");

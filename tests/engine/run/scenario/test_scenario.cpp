@@ -232,6 +232,12 @@ void TestScenario::refusals_data()
         QTest::newRow(name) << json << QString::fromUtf8(expected);
     };
 #include "tests/engine/run/scenario/scenario_refusals.inc"
+    QByteArrayList ids;
+    for (const ProtocolInfo& protocol : protocols()) {
+        ids << QByteArray::fromStdString(protocol.id);
+    }
+    row("unknown protocol", R"({"protocol": {"id": "telepathy"}})",
+        R"(protocol.id: "telepathy" is not valid; it must be one of )" + ids.join(", "));
     row("too big", QByteArray(1024 * 1024 + 1, ' '),
         "The scenario is too large: it has 1048577 bytes and the limit is 1048576");
     row("too deep", QByteArray(17, '['),
