@@ -4,6 +4,7 @@
 #include "engine/core/system/system_info.h"
 #include "engine/remote/session/distributed_run.h"
 
+#include <stdexcept>
 #include <utility>
 
 namespace gossip::remote {
@@ -142,6 +143,9 @@ void RankAgent::tick()
 void RankAgent::pollWorkers()
 {
     constexpr double kHeartbeatIntervalS = 0.2;
+    if (m_workers.run->hasEnded() && m_workers.run->wait().stoppedBy == "error") {
+        throw std::runtime_error(m_workers.run->wait().reason.str());
+    }
     m_workers.run->drain(m_update);
     m_workers.session->forwardToObservers(m_update.delta);
     if (transport::steadyS() - m_lastHeartbeatS < kHeartbeatIntervalS) {

@@ -35,6 +35,7 @@ public:
     Result<void> startWorkers(const Scenario& scenario, const DatasetPtr& dataset);
     /// Delivers messages until the run is over. Call it once all ranks have started their workers.
     /// \return The recorder's run, or null on the other ranks.
+    /// \throws std::runtime_error if the rank's workers fail. That aborts the job, which must not go on without them.
     std::unique_ptr<Run> serve();
 
 private:
