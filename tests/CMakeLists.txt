@@ -192,6 +192,16 @@ set_property(TEST test_many_comparison_kills APPEND PROPERTY ENVIRONMENT GOSSIP_
 set_tests_properties(test_cluster_long test_many_outages test_many_comparison_kills test_fault_schedules test_live_commands
     test_many_images PROPERTIES LABELS stress TIMEOUT 3600)
 
+# Only tests/run.sh --full runs these. They wait in real time, train on many seeds, or build another project.
+foreach(name
+    test_cluster_attacks test_cluster_failures test_cluster_lines test_cluster_members test_cluster_nat
+    test_cluster_networks test_cluster_outages test_cluster_own_data test_cluster_results test_cluster_site_limits
+    test_cluster_study test_mpi test_demo_study test_lesson_answers test_examples)
+    if(TEST ${name})
+        set_property(TEST ${name} APPEND PROPERTY LABELS slow)
+    endif()
+endforeach()
+
 # --- Scheduling ---
 
 # These depend on real time on all cores: a node that is kept from the processor counts as silent, for example.
