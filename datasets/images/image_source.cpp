@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "datasets/folders/folder_levels.h"
 #include "datasets/folders/name_rules.h"
 #include "datasets/images/lists/image_list.h"

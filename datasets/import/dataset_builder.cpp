@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/dataset_builder.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "datasets/import/class_labels.h"
 #include "datasets/import/split.h"
 #include "datasets/io/file_names.h"

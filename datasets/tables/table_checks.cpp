@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_checks.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/target_leakage.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_source.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
 #include "datasets/tables/column_roles.h"

@@ -2,9 +2,9 @@
 #include "engine/experiment/experiment_plan.h"
 
 #include "engine/core/text/utf8.h"
-#include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/protocols/protocol.h"
-#include "engine/experiment/comparison/axes.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/planning.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/run/scenario/parser.h"

@@ -3,7 +3,7 @@
 
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/metrics/learning_check.h"

@@ -3,7 +3,7 @@
 
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/exchange/network/active_faults.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/metrics/primary_metric.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/threshold.h"
 #include "engine/report/report_format.h"
 #include "engine/run/folder/cluster_result_text.h"

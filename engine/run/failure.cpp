@@ -3,7 +3,7 @@
 
 #include "engine/core/json/json_document.h"
 #include "engine/core/text/format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/class_scores.h"
 #include "engine/run/scenario/parser.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/summarize.h"
 
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/failure.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/primary_metric.h"

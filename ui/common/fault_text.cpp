@@ -2,8 +2,8 @@
 #include "ui/common/fault_text.h"
 
 #include "engine/core/spec/fault_kinds.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 
 #include <QStringList>
 

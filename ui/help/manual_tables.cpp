@@ -2,13 +2,13 @@
 #include "ui/help/manual_tables.h"
 
 #include "datasets/catalog/catalog.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/run/scenario/key_labels.h"
 #include "engine/run/scenario/parser.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/lab_controls.h"
 
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/common_protocols.h"

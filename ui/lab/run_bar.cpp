@@ -3,7 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/run/time_left.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"

@@ -2,7 +2,7 @@
 #include "ui/lab/run_list.h"
 
 #include "engine/run/metrics/primary_metric.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"

@@ -3,8 +3,8 @@
 
 #include "engine/experiment/lesson/lesson_catalog.h"
 #include "engine/report/worksheet.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
 #include "ui/common/save_dialog.h"

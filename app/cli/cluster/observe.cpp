@@ -6,7 +6,7 @@
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
-#include "cli/report.h"
+#include "cli/result_text.h"
 #include "cli/run_progress_printer.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"

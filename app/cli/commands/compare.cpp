@@ -4,10 +4,10 @@
 #include "cli/common/terminal_format.h"
 #include "cli/experiment_command.h"
 #include "cli/json.h"
-#include "cli/report.h"
+#include "cli/result_text.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_report.h"
 
 #include <CLI/CLI.hpp>

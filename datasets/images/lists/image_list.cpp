@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/lists/image_list.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "datasets/folders/name_rules.h"
 #include "datasets/io/unicode_normalization.h"
 #include "engine/core/text/class_names.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/cell_grid.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>

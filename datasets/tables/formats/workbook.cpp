@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/formats/workbook.h"
 
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
 #include "datasets/tables/formats/workbook_numbers.h"

@@ -3,8 +3,8 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/protocols/protocol.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <cstddef>
 #include <functional>

@@ -2,7 +2,7 @@
 #include "engine/experiment/comparison/comparison_result.h"
 
 #include "engine/core/text/format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/planning.h"
 #include "engine/experiment/study/measurement.h"
 #include "engine/run/folder/csv_builder.h"

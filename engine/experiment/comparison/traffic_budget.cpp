@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the exchange rate at which a protocol sends a given amount of data.
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/metrics/traffic.h"
 

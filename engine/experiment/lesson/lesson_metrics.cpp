@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/lesson/lesson.h"
 #include "engine/experiment/lesson/lesson_metric_names.h"
 #include "engine/run/metrics/primary_metric.h"

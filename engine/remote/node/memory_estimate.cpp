@@ -2,7 +2,7 @@
 #include "engine/remote/node/memory_estimate.h"
 
 #include "engine/core/system/system_info.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/remote/session/reliable_channel.h"

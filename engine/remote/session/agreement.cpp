@@ -3,7 +3,7 @@
 
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/remote/session/listed_values.h"

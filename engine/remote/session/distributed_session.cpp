@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/distributed_session.h"
 
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/remote/session/final_round.h"
 #include "engine/remote/session/outage_recovery.h"
 #include "engine/remote/session/run_synchronizer.h"

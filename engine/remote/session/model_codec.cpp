@@ -3,7 +3,7 @@
 
 #include "engine/core/archive.h"
 #include "engine/exchange/network/compression.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
 

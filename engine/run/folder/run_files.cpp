@@ -6,7 +6,7 @@
 #include "engine/core/system/files.h"
 #include "engine/core/system/folder_lock.h"
 #include "engine/exchange/network/event_format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/cluster_result.h"
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_tables.h"

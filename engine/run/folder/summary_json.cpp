@@ -4,7 +4,7 @@
 #include "engine/core/json/json_archive.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/system_info.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/nn/versions.h"
 #include "engine/learning/scores/class_scores.h"

@@ -2,7 +2,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 
 #include "engine/core/text/format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>

@@ -4,8 +4,8 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
-#include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/protocols/protocol.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/nn/model_catalog.h"
 

@@ -2,8 +2,8 @@
 #include "engine/run/scenario/effective_settings.h"
 
 #include "engine/core/spec/data_path.h"
-#include "engine/exchange/protocols/catalog.h"
 #include "engine/exchange/protocols/protocol.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/scenario_document.h"

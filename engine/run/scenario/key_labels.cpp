@@ -3,7 +3,7 @@
 
 #include "engine/core/text/format.h"
 #include "engine/core/text/utf8.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/protocol_overrides.h"
 

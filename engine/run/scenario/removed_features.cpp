@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/removed_features.h"
 
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/scenario_document.h"
 
 #include <array>

@@ -3,7 +3,7 @@
 
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/run/scenario/fields.h"

@@ -4,7 +4,7 @@
 #include "engine/core/rounding.h"
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/network/compression.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/workers/replica_context.h"
 #include "engine/run/workers/replica_directory.h"

@@ -2,7 +2,7 @@
 #include "engine/run/workers/message_router.h"
 
 #include "engine/exchange/network/compression.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 #include "engine/run/workers/replica_lifecycle.h"
 
 #include "engine/exchange/network/event_format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
 #include <memory>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/initial_model.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "tests/datasets/support/user_files.h"

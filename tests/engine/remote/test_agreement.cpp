@@ -2,7 +2,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/philox.h"
 #include "engine/core/system/files.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/remote/session/agreement.h"
 #include "engine/remote/session/command_log.h"

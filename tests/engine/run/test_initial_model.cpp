@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/remote/session/command_log.h"

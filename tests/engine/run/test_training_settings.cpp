@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/vector_ops.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/run_setup.h"
 #include "engine/run/workers/lost_weight_ledger.h"
 #include "tests/support/group_rig.h"

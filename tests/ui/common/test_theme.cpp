@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the colors of theme.json numerically: contrast (WCAG 2), and color difference (CIEDE2000) under protanopia,
 // deuteranopia and tritanopia (Machado, Oliveira and Fernandes 2009, severity 1).
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/dash_pattern.h"
 #include "engine/report/figure.h"
 #include "ui/common/theme/theme.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the manual matches the program and is complete in both languages.
 #include "engine/core/spec/enum_names.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/comparison_result.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/metrics/run_state_names.h"

@@ -3,7 +3,7 @@
 #include "engine/run/scenario/parser.h"
 #include "tests/support/programs.h"
 #include "tests/ui/support/user.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/language.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"

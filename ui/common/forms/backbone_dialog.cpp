@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/backbone_dialog.h"
 
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 

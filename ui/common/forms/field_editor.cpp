@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/field_editor.h"
 
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/forms/backbone_dialog.h"
 #include "ui/common/forms/choice_box.h"
 #include "ui/common/forms/scenario_form.h"

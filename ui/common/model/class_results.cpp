@@ -2,7 +2,7 @@
 #include "ui/common/model/class_results.h"
 
 #include "engine/learning/scores/class_scores.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/model/rotated_header.h"
 #include "ui/common/theme/theme.h"
 

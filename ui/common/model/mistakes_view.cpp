@@ -2,7 +2,7 @@
 #include "ui/common/model/mistakes_view.h"
 
 #include "engine/learning/scores/inspection.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/sample_grid.h"
 #include "ui/common/model/table_row.h"

@@ -2,8 +2,8 @@
 #include "ui/common/plot/plot_view.h"
 
 #include "engine/report/report.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
 #include <QHelpEvent>

@@ -3,8 +3,8 @@
 
 #include "engine/experiment/study/study.h"
 #include "engine/run/folder/prices_file.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 

@@ -2,8 +2,8 @@
 #include "ui/data/import/import_footer.h"
 
 #include "engine/run/scenario/model_label.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/forms/backbone_dialog.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"

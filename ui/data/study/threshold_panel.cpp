@@ -2,8 +2,8 @@
 #include "ui/data/study/threshold_panel.h"
 
 #include "engine/experiment/study/study_page.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"

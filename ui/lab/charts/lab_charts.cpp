@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/lab_charts.h"
 
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"

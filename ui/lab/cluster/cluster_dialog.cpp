@@ -3,8 +3,8 @@
 
 #include "engine/remote/session/run_start.h"
 #include "engine/run/scenario/parser.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/prices/price_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/session/dataset_loader.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/cluster/node_table_model.h"
 
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "ui/lab/demo/problem_view.h"
 
 #include "engine/learning/data/partition.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"

@@ -3,8 +3,8 @@
 
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/exchange/network/event_format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/fault_text.h"
-#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 
 #include <QHeaderView>

@@ -2,8 +2,8 @@
 #include "ui/lab/map/map_panel.h"
 
 #include "engine/run/scenario/parser.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/menu_heading.h"
 #include "ui/common/theme/role.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/replica_painter.h"
 
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/partition.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_faults.h"

@@ -5,9 +5,9 @@
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/fault_text.h"
-#include "ui/common/format.h"
 #include "ui/lab/session/lab_faults.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #include "engine/exchange/protocols/common/robust_aggregator.h"
 
 #include "engine/core/vector_ops.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
 #include <cmath>

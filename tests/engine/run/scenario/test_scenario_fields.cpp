@@ -2,7 +2,7 @@
 #include "datasets/import/import.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/command_line.h"
 #include "engine/run/scenario/key_labels.h"
 #include "engine/run/scenario/parser.h"

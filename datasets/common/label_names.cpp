@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/common/labels.h"
+#include "datasets/common/label_names.h"
 
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"

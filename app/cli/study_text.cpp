@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/study_report.h"
+#include "cli/study_text.h"
 
 #include "cli/common/terminal_format.h"
-#include "cli/report.h"
+#include "cli/result_text.h"
 #include "engine/experiment/study/study_page.h"
 
 #include <vector>

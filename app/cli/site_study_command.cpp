@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/site_study.h"
+#include "cli/site_study_command.h"
 
 #include "cli/common/output.h"
 #include "cli/common/signals.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/experiment/comparison/axes.h"
+#include "engine/experiment/comparison/varied_keys.h"
 
 #include "engine/core/json/simple_values.h"
 #include "engine/core/philox.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/format.h"
+#include "ui/common/display_text.h"
 
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/threshold.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/primary_metric.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/learning/nn/executor.h"
+#include "engine/learning/nn/bound_program.h"
 
 #include <algorithm>
 #include <cstring>

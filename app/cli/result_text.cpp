@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/report.h"
+#include "cli/result_text.h"
 
 #include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/exchange/protocols/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/report/run_result.h"
 #include "engine/report/sites_result.h"
