@@ -17,8 +17,9 @@ namespace gossip::datasets {
 /// share does not count.
 ///
 /// The search is exhaustive for a few thousand images. For more it is approximate and takes O(n log n). The result does
-/// not depend on the order of the samples. Of exact duplicates, only one takes part. \param samples  Sample i is image
-/// i. Only its name, its class and whether it is usable matter. \param fit  Tells which part of an image is padding.
+/// not depend on the order of the samples. Of exact duplicates, only one takes part.
+/// \param samples  Sample i is image i. Only its name, its class and whether it is usable matter.
+/// \param fit  Tells which part of an image is padding.
 /// \param progress  Is asked only whether to cancel.
 /// \return Enough pairs to connect the images of each group.
 Result<std::vector<SamplePair>> findSimilarImages(std::span<const Sample> samples, const DecodedImages& images,

@@ -14,7 +14,8 @@
 #include <vector>
 
 /// Reads tables as training data: each row is a sample, one column holds its class, and the others are features.
-/// column_roles.h has the rules that propose the roles. Threading: a scan is immutable, so any thread may use it.
+/// column_roles.h has the rules that propose the roles.
+/// Threading: a scan is immutable, so any thread may use it.
 namespace gossip::datasets {
 
 struct TableFile {
@@ -43,8 +44,8 @@ Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec);
 
 /// Sets the shape, the values, `preprocessing`, `labelColumn` and `isImputed` of \p data. The values of each split are
 /// in the order of Sample::indexInSplit. Fill values and categories that \p spec does not give are fitted to the
-/// training rows only. Fails if a training row has a category that is not among those listed for its column. \param
-/// samples  Those of manifestOf(), after the split.
+/// training rows only. Fails if a training row has a category that is not among those listed for its column.
+/// \param samples  Those of manifestOf(), after the split.
 Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec,
                          std::span<const Sample> samples);
 

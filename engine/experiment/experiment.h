@@ -58,7 +58,8 @@ class Experiment {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
     /// holds other files, or belongs to another plan or to other data. With "measure", the step time is measured once
-    /// for all runs. \param plan  This may also be the plan from readExperimentFolder() or from an earlier Experiment.
+    /// for all runs.
+    /// \param plan  This may also be the plan from readExperimentFolder() or from an earlier Experiment.
     static Result<std::unique_ptr<Experiment>> start(ExperimentPlan plan, DataLoader load,
                                                      const ExperimentOptions& options);
     ~Experiment();

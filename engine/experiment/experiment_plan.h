@@ -108,7 +108,8 @@ struct ScenarioText {
 using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
 
 /// Like planComparison(), for a comparison file, which can also list arms or draw them at random.
-/// resources/docs/files.md describes its keys. \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
+/// resources/docs/files.md describes its keys.
+/// \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
 /// \param folder  The folder that paths in the file are relative to.
 /// \param resolver  If empty, the scenario must be embedded in the file, as it is in experiment.json.
 Result<ExperimentPlan> readComparison(std::string_view json, const std::string& folder,

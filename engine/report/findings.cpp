@@ -73,7 +73,7 @@ LocalizedText describeBusiestReplica(const BusiestReplica& busiest, int replicas
     const TextArgument name = replicaName(scenario, busiest.replica);
     const std::string share = formatCompactPercent(busiest.share);
     const double even = 2.0 / double(std::max(replicas, 2));  // Every message involves two replicas.
-    if (busiest.replica == kServer) {
+    if (busiest.replica == kServerReplica) {
         return {GOSSIP_TEXT("Traffic goes through the server, which sends or receives %1 of all messages."), {share}};
     }
     if (busiest.share >= kHotSpotFactor * even) {

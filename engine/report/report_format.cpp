@@ -85,7 +85,7 @@ TextArgument classLabel(const std::string& name, bool isBuiltIn)
 
 TextArgument replicaName(const Scenario& scenario, int replica)
 {
-    return replica == kServer ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(replica);
+    return replica == kServerReplica ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(replica);
 }
 
 TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario& scenario)

@@ -20,7 +20,7 @@ std::vector<std::vector<std::uint64_t>> deliveredMessageCounts(const RunReportDa
     const auto size = std::size_t(replicas);
     std::vector<std::vector<std::uint64_t>> counts(size, std::vector<std::uint64_t>(size));
     const int workers = run.scenario().workers.count;
-    const auto indexOfReplica = [workers](int replica) { return replica == kServer ? workers : replica; };
+    const auto indexOfReplica = [workers](int replica) { return replica == kServerReplica ? workers : replica; };
     for (const ExchangeRow& row : run.files.exchanges) {
         const int from = indexOfReplica(row.from);
         const int to = row.to == kAllPeers ? replicas : indexOfReplica(row.to);
@@ -44,7 +44,7 @@ BusiestReplica findBusiestReplica(const std::vector<std::vector<std::uint64_t>>&
     }
     const auto most = std::max_element(handled.begin(), handled.end());
     const int replica = int(most - handled.begin());
-    return {replica == workers ? kServer : replica, all > 0 ? double(*most) / double(all) : 0.0};
+    return {replica == workers ? kServerReplica : replica, all > 0 ? double(*most) / double(all) : 0.0};
 }
 
 HeatMap exchangeMatrixOf(const RunReportData& run, const std::vector<std::vector<std::uint64_t>>& counts)
@@ -57,7 +57,7 @@ HeatMap exchangeMatrixOf(const RunReportData& run, const std::vector<std::vector
                    .cells = {}};
     for (int replica = 0; replica < int(counts.size()); ++replica) {
         const bool isServer = replica == run.scenario().workers.count;
-        matrix.rowNames.push_back(nameMessage(replicaName(run.scenario(), isServer ? kServer : replica)));
+        matrix.rowNames.push_back(nameMessage(replicaName(run.scenario(), isServer ? kServerReplica : replica)));
     }
     fillWithCounts(matrix, counts, false);
     return matrix;

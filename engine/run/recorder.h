@@ -50,7 +50,8 @@ public:
     /// Continues after \p past, the records up to the checkpoint, of which there must be at least one.
     void resume(const std::vector<Record>& past);
     /// Takes the final record, with an evaluation on all samples, and blocks until it is done. The worker group must
-    /// have ended. \return The record, and the models that it scores, with their probabilities.
+    /// have ended.
+    /// \return The record, and the models that it scores, with their probabilities.
     std::pair<Record, FinalModels> finish(std::optional<FlatArray> outputModel,
                                           const std::optional<RemoteSnapshot>& remote);
     /// Returns the latest published record, or an empty one, for a run that cannot take a final record.

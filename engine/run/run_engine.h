@@ -44,7 +44,8 @@ public:
 
     void begin();
     /// Lets the run proceed for a moment, after which the caller polls recorder(). On the simulated clock, it blocks
-    /// while the run is at its horizon. \return False if the run has ended or can no longer be recorded.
+    /// while the run is at its horizon.
+    /// \return False if the run has ended or can no longer be recorded.
     bool advance();
     [[nodiscard]] bool hasReachedTarget() const;
     /// Writes the new events, and returns true if a checkpoint is due. After halt(), that is the last checkpoint.

@@ -45,7 +45,7 @@ inline std::vector<Fault> recoveryFaults(int workers, bool server)
     Fault good = faultOf(FaultKind::network);
     good.latencyMs = good.jitterMs = good.bandwidthMbps = good.loss = 0.0;
     Fault rejoinAll = faultOf(FaultKind::rejoin);
-    for (int worker = server ? kServer : 0; worker < workers; ++worker) {
+    for (int worker = server ? kServerReplica : 0; worker < workers; ++worker) {
         rejoinAll.workers.push_back(worker);
     }
     return {faultOf(FaultKind::heal), good, rejoinAll};

@@ -21,7 +21,7 @@ inline Fault randomFault(RandomStream& random, bool corrupts, bool server = fals
                             FaultKind::heal,  FaultKind::network, FaultKind::link,
                             FaultKind::slow,  FaultKind::corrupt, FaultKind::probability}[random.below(corrupts ? 9
                                                                                                                 : 7)];
-    fault.workers = {worker == kFaultWorkers ? kServer : worker};
+    fault.workers = {worker == kFaultWorkers ? kServerReplica : worker};
     if (random.below(2) == 0) {
         fault.forS = 1.0 + 20.0 * random.uniform();
     }

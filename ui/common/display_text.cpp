@@ -192,7 +192,7 @@ QString scenarioDescription(const gossip::Scenario& scenario)
 
 QString workerText(const gossip::Scenario& scenario, int worker)
 {
-    if (worker == gossip::kServer) {
+    if (worker == gossip::kServerReplica) {
         return FormatTr::tr("the server");
     }
     return QString::fromStdString(scenario.workerName(worker));

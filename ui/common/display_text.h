@@ -80,7 +80,7 @@ QStringList conditionsOf(const gossip::Scenario& scenario);
 /// unchanged.
 QString siteText(const std::string& group);
 
-/// Returns the worker's name, or "the server" for kServer.
+/// Returns the worker's name, or "the server" for kServerReplica.
 QString workerText(const gossip::Scenario& scenario, int worker);
 /// Returns the workers' names as a comma-separated list.
 QString workerListText(const gossip::Scenario& scenario, const std::vector<int>& workers);

@@ -22,7 +22,8 @@ struct Worksheet {
 
 /// Reads the sheet called \p sheet, or the first visible one if that is empty. Fails if the results of its formulas
 /// were not saved. The input is untrusted: memory and time are bounded by the limits for tables, whatever the file
-/// claims. \param source  Name of the workbook in error messages.
+/// claims.
+/// \param source  Name of the workbook in error messages.
 Result<Worksheet> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source,
                                const std::string& sheet);
 

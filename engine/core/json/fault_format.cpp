@@ -24,9 +24,10 @@ struct FaultScope {
 ValueFormat<int> replicaFormat(int lastWorker)
 {
     return {[index = numberIn<int>(0, lastWorker)](const Json& json, const std::string& path) {
-                return json == "server" || json == kServer ? Result<int>(kServer) : index.read(json, path);
+                return json == "server" || json == kServerReplica ? Result<int>(kServerReplica)
+                                                                  : index.read(json, path);
             },
-            [](int replica) { return replica == kServer ? Json("server") : Json(replica); }};
+            [](int replica) { return replica == kServerReplica ? Json("server") : Json(replica); }};
 }
 
 /// Reads one side of a partition: a list of workers or the name of a site.
@@ -157,7 +158,8 @@ Result<Fault> readFault(const Json& json, const std::string& path, const FaultSc
             GOSSIP_TEXT("%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss"),
             {path, info.name});
     }
-    std::stable_partition(fault.workers.begin(), fault.workers.end(), [](int replica) { return replica != kServer; });
+    std::stable_partition(fault.workers.begin(), fault.workers.end(),
+                          [](int replica) { return replica != kServerReplica; });
     return fault;
 }
 

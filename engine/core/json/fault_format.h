@@ -15,7 +15,7 @@ inline constexpr double kMaxSeconds = 1e7;  ///< Latest time and longest duratio
 
 /// A non-empty list of distinct integers from 0 to \p maximum.
 ValueFormat<std::vector<int>> indicesFormat(int maximum);
-/// A non-empty list of distinct replicas: worker indices from 0 to \p lastWorker, or "server" for kServer.
+/// A non-empty list of distinct replicas: worker indices from 0 to \p lastWorker, or "server" for kServerReplica.
 ValueFormat<std::vector<int>> replicasFormat(int lastWorker);
 
 /// The fault schedule. An entry may refer to \p workers by index and to their groups by name. \p workers must outlive

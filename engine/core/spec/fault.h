@@ -14,7 +14,7 @@ enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 
 /// The replica index that denotes the server of a centralized protocol in a Fault. In message traces, the server's
 /// index is the number of workers instead.
-inline constexpr int kServer = -1;
+inline constexpr int kServerReplica = -1;
 /// Marks a replica number of a Fault as not set.
 inline constexpr int kNoReplica = -2;
 

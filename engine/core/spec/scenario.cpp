@@ -32,7 +32,7 @@ std::size_t Scenario::topologyChangeCountAt(double timeS) const
 
 std::string Scenario::workerName(int worker) const
 {
-    if (worker == kServer) {
+    if (worker == kServerReplica) {
         return "server";
     }
     const bool named = worker >= 0 && std::size_t(worker) < workers.names.size();

@@ -60,7 +60,7 @@ inline constexpr int kMaxMembers = 64;
 
 /// Settings of a distributed run on several PCs (`nodes`).
 struct NodesSpec {
-    /// Maps a PC to its workers and possibly kServer. If empty, they are distributed over the PCs present at the
+    /// Maps a PC to its workers and possibly kServerReplica. If empty, they are distributed over the PCs present at the
     /// start.
     Groups hosts;
     int minPeers = 0;  ///< Number of PCs required at the start; 0 requires all of `hosts`.
@@ -106,7 +106,7 @@ struct Scenario {
     [[nodiscard]] std::vector<int> groupOfWorker() const;
     /// Returns how many of `topologyChanges` have taken effect at \p timeS.
     [[nodiscard]] std::size_t topologyChangeCountAt(double timeS) const;
-    /// Returns the worker's name, its index if it has no name, or "server" for kServer.
+    /// Returns the worker's name, its index if it has no name, or "server" for kServerReplica.
     [[nodiscard]] std::string workerName(int worker) const;
     /// Returns the test accuracy (0 to 1) for which the time to target is measured: stop.target_accuracy if it is set,
     /// otherwise evaluation.goal. 0 means that there is no target.

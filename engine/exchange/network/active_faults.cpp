@@ -205,7 +205,7 @@ ActiveFaults::Change ActiveFaults::replay(const Event& event)
 std::optional<Fault> ActiveFaults::restrictedToExistingReplicas(const Fault& fault) const
 {
     const auto missing = [this](int replica) {
-        return replica >= m_workers || (replica < 0 && !(m_hasServer && replica == kServer));
+        return replica >= m_workers || (replica < 0 && !(m_hasServer && replica == kServerReplica));
     };
     Fault fitted = fault;
     std::erase_if(fitted.workers, missing);
@@ -301,7 +301,7 @@ void ActiveFaults::overlay(const Fault& fault)
 {
     const auto each = [&](const auto& change) {
         for (const int worker : fault.workers) {
-            change(m_replicas[std::size_t(worker == kServer ? m_workers : worker)]);
+            change(m_replicas[std::size_t(worker == kServerReplica ? m_workers : worker)]);
         }
     };
     switch (fault.kind) {
@@ -341,8 +341,8 @@ void ActiveFaults::applyPartition(const Fault& partition)
     bool serverListed = false;
     for (std::size_t side = 0; side < partition.groups.size(); ++side) {
         for (const int replica : partition.groups[side]) {
-            serverListed = serverListed || replica == kServer;
-            m_sides[std::size_t(replica == kServer ? m_workers : replica)] = int(side) + 1;
+            serverListed = serverListed || replica == kServerReplica;
+            m_sides[std::size_t(replica == kServerReplica ? m_workers : replica)] = int(side) + 1;
         }
     }
     if (m_hasServer && !serverListed) {

@@ -37,7 +37,7 @@ struct FaultInstance {
 /// without a duration ends earlier such faults that it completely overrides, so that moving a slider does not pile them
 /// up, and it is not recorded if it changes nothing.
 ///
-/// Workers are numbered as in Fault (kServer is the server); queries by replica also accept the server's replica
+/// Workers are numbered as in Fault (kServerReplica is the server); queries by replica also accept the server's replica
 /// number, which follows the workers'. This is a plain value type without synchronization. Queries by replica or link
 /// take constant time.
 ///
@@ -119,7 +119,7 @@ private:
         bool isDown = false;
     };
     [[nodiscard]] const ReplicaFaults& at(int replica) const { return m_replicas[std::size_t(replicaOf(replica))]; }
-    [[nodiscard]] int scenarioId(int replica) const { return replica == m_workers ? kServer : replica; }
+    [[nodiscard]] int scenarioId(int replica) const { return replica == m_workers ? kServerReplica : replica; }
     /// One link setting. `since` is the 1-based position of the active fault that set it, or 0 if the scenario's value
     /// applies.
     struct LinkSetting {
@@ -133,7 +133,7 @@ private:
     {
         return std::uint64_t(std::uint32_t(from)) << 32 | std::uint32_t(to);
     }
-    [[nodiscard]] int replicaOf(int name) const { return name == kServer ? m_workers : name; }
+    [[nodiscard]] int replicaOf(int name) const { return name == kServerReplica ? m_workers : name; }
     void set(LinkSettings& settings, const Fault& fault) const;
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Fault& fault) const;

@@ -38,7 +38,7 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 15> kEventKindNames
 
 std::string replicaText(int replica)
 {
-    return replica == kServer ? std::string(kServerSubject) : std::to_string(replica);
+    return replica == kServerReplica ? std::string(kServerSubject) : std::to_string(replica);
 }
 
 std::string joinReplicas(const std::vector<int>& replicas)
@@ -52,7 +52,7 @@ std::string joinReplicas(const std::vector<int>& replicas)
 
 std::string subjectOf(const Fault& fault)
 {
-    if (fault.from >= kServer) {
+    if (fault.from >= kServerReplica) {
         return replicaText(fault.from) + ">" + replicaText(fault.to);
     }
     return fault.workers.empty() ? std::string(kNetworkSubject) : joinReplicas(fault.workers);
@@ -66,7 +66,7 @@ Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::
 std::optional<int> parseEventReplica(std::string_view text)
 {
     if (text == kServerSubject) {
-        return kServer;
+        return kServerReplica;
     }
     int replica = -1;
     const char* end = std::from_chars(text.data(), text.data() + text.size(), replica).ptr;
@@ -140,7 +140,7 @@ Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int
 {
     Event event{nowS, kind, replicaText(worker), {}};
     if (from) {
-        event.detail = R"({"from":)" + (*from == kServer ? R"("server")" : replicaText(*from)) + "}";
+        event.detail = R"({"from":)" + (*from == kServerReplica ? R"("server")" : replicaText(*from)) + "}";
     }
     event.worker = worker;
     event.from = from;

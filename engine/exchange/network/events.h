@@ -55,7 +55,7 @@ struct Event {
     std::optional<Fault> fault = {};
     Phase phase = Phase::begins;     ///< Fault events only.
     std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
-    std::optional<int> worker = {};  ///< Worker events: the worker, or kServer for the server.
+    std::optional<int> worker = {};  ///< Worker events: the worker, or kServerReplica for the server.
     std::optional<int> from = {};    ///< Worker events: the peer. It is not read back from files.
     std::string unknownKind = {};    ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
 };
@@ -63,7 +63,7 @@ struct Event {
 /// The value of ExchangeRow::to in a row that totals everything a replica sent.
 inline constexpr int kAllPeers = -2;
 
-/// One row of exchanges.csv. The server is kServer.
+/// One row of exchanges.csv. The server is kServerReplica.
 struct ExchangeRow {
     int from = 0;
     int to = 0;

@@ -9,7 +9,7 @@ namespace gossip {
 
 void serializeFault(Archive& archive, Fault& fault, int replicas, bool hasServer)
 {
-    const int least = hasServer ? kServer : 0;
+    const int least = hasServer ? kServerReplica : 0;
     archive.seconds(fault.atS);
     archive.enumeration(fault.kind, faultKinds().back().kind);
     for (std::optional<double>* setting :
@@ -19,7 +19,7 @@ void serializeFault(Archive& archive, Fault& fault, int replicas, bool hasServer
     archive.boundedSequence(fault.workers, least, replicas - 1);
     for (int* end : {&fault.from, &fault.to}) {
         archive.bounded(*end, kNoReplica, replicas - 1);
-        archive.require(*end != kServer || hasServer);
+        archive.require(*end != kServerReplica || hasServer);
     }
     archive.sequence(fault.groups,
                      [&](std::vector<int>& group) { archive.boundedSequence(group, least, replicas - 1); });

@@ -197,13 +197,13 @@ std::vector<ExchangeRow> Network::exchanges() const
     std::vector<ExchangeRow> rows = countedRows();
     for (ExchangeRow& row : rows) {
         for (int* replica : {&row.from, &row.to}) {
-            *replica = m_server >= 0 && *replica == m_server ? kServer : *replica;
+            *replica = m_server >= 0 && *replica == m_server ? kServerReplica : *replica;
         }
     }
     return rows;
 }
 
-/// In these rows the server still has its replica number rather than kServer.
+/// In these rows the server still has its replica number rather than kServerReplica.
 std::vector<ExchangeRow> Network::countedRows() const
 {
     std::vector<ExchangeRow> rows;

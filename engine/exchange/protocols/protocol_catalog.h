@@ -54,7 +54,8 @@ struct ProtocolInfo {
 };
 
 /// Returns the built-in protocols followed by the registered ones. The first call closes the catalog (see
-/// registerProtocol()), so the list never changes and pointers into it stay valid. Threading: thread-safe.
+/// registerProtocol()), so the list never changes and pointers into it stay valid.
+/// Threading: thread-safe.
 const std::vector<ProtocolInfo>& protocols();
 /// Returns the element of protocols() with this id, or null.
 const ProtocolInfo* findProtocol(const std::string& id);

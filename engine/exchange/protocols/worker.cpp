@@ -56,9 +56,9 @@ std::optional<int> randomNeighbor(Worker& worker, double probability)
 WorkerSet reachableWorkers(const Worker& worker)
 {
     WorkerSet workers;
-    for (int peer = 0; peer < worker.workers(); ++peer) {
-        if (peer == worker.id() || worker.canReach(peer)) {
-            workers.insert(peer);
+    for (int id = 0; id < worker.workers(); ++id) {
+        if (id == worker.id() || worker.canReach(id)) {
+            workers.insert(id);
         }
     }
     return workers;

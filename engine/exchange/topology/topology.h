@@ -158,8 +158,8 @@ SpectralGap spectralGap(const Topology& topology);
 /// round, the gap is 1 − √ρ(E[W ⊗ W]) on the differences between workers, so the root-mean-square consensus distance
 /// eventually shrinks by the factor 1 − gap per round. On complete and circulant graphs and tori, this is also the
 /// exact rate at which push-sum's errors wᵢ(xᵢ − x̄) shrink, because its matrices are the transposes of these. On other
-/// graphs, it neglects that the weights differ. \return nullopt for a single worker, and for more than 100 unless the
-/// graph is complete or circulant.
+/// graphs, it neglects that the weights differ.
+/// \return nullopt for a single worker, and for more than 100 unless the graph is complete or circulant.
 std::optional<SpectralGap> pushSpectralGap(const Topology& topology);
 
 /// Returns whichever of these two gaps describes \p protocol, or nullopt if neither does.

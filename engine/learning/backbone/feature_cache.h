@@ -13,8 +13,8 @@ namespace gossip {
 
 /// Keeps the features of images in the user's cache folder. Each image has a file that is named after its pixels, so
 /// nothing is computed again after another split, with additional images or after a canceled attempt. A checksum
-/// detects half-written files, and every failure only costs time. Threading: any number of threads and processes may
-/// use the cache at once.
+/// detects half-written files, and every failure only costs time.
+/// Threading: any number of threads and processes may use the cache at once.
 class FeatureCache {
 public:
     FeatureCache(const Backbone& backbone, const ImageShape& images);

@@ -10,7 +10,8 @@
 #include <vector>
 
 /// The pretrained backbones that the user can install. downloadBackbone() is the only part of the program that uses the
-/// internet. Threading: every function is safe on any thread.
+/// internet.
+/// Threading: every function is safe on any thread.
 namespace gossip {
 
 inline constexpr const char* kDefaultBackbone = "resnet18";

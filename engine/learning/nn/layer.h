@@ -32,8 +32,8 @@ class ParameterTable {
 public:
     /// Reserves space for a parameter tensor.
     /// \param layout  holds the values of \p shape but may have other dimensions; for example, a linear layer that
-    /// reads images uses [out][C][H][W]. \return the tensor in the parameter array; gradientOf() gives the matching
-    /// tensor in the gradient array
+    /// reads images uses [out][C][H][W].
+    /// \return the tensor in the parameter array; gradientOf() gives the matching tensor in the gradient array
     Tensor add(const ParameterShape& shape, const Layout& layout);
     [[nodiscard]] const std::vector<Parameter>& all() const { return m_all; }
     [[nodiscard]] std::size_t floats() const { return m_floats; }

@@ -27,7 +27,8 @@ struct AuditRecord {
 /// A request is written at once. Its repeats within kWindowS are counted and written as one more line. Each sender has
 /// an allowance of lines for each kind of request and outcome; beyond it, requests are counted in lines with the
 /// outcome "too-many". A flood therefore grows the file slowly and visibly, and hides neither other members nor other
-/// kinds. Threading: thread-safe. Times are those of transport::steadyS().
+/// kinds.
+/// Threading: thread-safe. Times are those of transport::steadyS().
 class AuditLog {
 public:
     static constexpr double kWindowS = 600.0;

@@ -14,7 +14,7 @@ namespace gossip::remote {
 
 namespace {
 
-/// Returns the workers of the PC \p site, and kServer if it has the server.
+/// Returns the workers of the PC \p site, and kServerReplica if it has the server.
 std::vector<int> nodesOfSite(const Scenario& scenario, const std::string& site)
 {
     const auto host = std::ranges::find(scenario.nodes.hosts, site, &Groups::value_type::first);
@@ -30,7 +30,7 @@ double protocolParameter(const Scenario& scenario, const char* key, double other
 /// Returns the number of peers with which \p node exchanges a model at the same time.
 double simultaneousPeers(const Scenario& scenario, int node)
 {
-    if (node == kServer) {
+    if (node == kServerReplica) {
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
@@ -99,7 +99,7 @@ Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bo
                            const DatasetPtr& dataset)
 {
     NodeShare share{nodesOfSite(scenario, site), usesUserDataset};
-    std::erase(share.workers, kServer);
+    std::erase(share.workers, kServerReplica);
     return prepareRun(scenario, dataset, 1, share);
 }
 

@@ -44,7 +44,7 @@ struct PcStatus {
     std::string host;  ///< The address from which the PC was last heard.
     PcMetrics metrics;
     std::optional<double> heardAgoS;
-    std::vector<int> workers;  ///< Its workers in the newest run; may include kServer.
+    std::vector<int> workers;  ///< Its workers in the newest run; may include kServerReplica.
     // The following fields are set only while this process observes that run.
     std::optional<std::uint64_t> modelledBytes;  ///< The bytes that the network model counts for the same messages.
     std::optional<double> clockOffsetMs;         ///< How far the PC's run clock is ahead of the local one.

@@ -318,11 +318,11 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
         hosts = assignWorkersToPcs(scenario, pcs);
     }
     const auto holdsServer = [](const auto& host) {
-        return std::count(host.second.begin(), host.second.end(), kServer) > 0;
+        return std::count(host.second.begin(), host.second.end(), kServerReplica) > 0;
     };
     if (findProtocol(scenario.protocol.id)->hasServer && !hosts.empty() &&
         std::none_of(hosts.begin(), hosts.end(), holdsServer)) {
-        hosts.front().second.push_back(kServer);
+        hosts.front().second.push_back(kServerReplica);
     }
     return checkScenario(scenario);
 }

@@ -49,7 +49,7 @@ std::vector<int> CommandLog::hostByReplica() const
     std::vector<int> hosts(std::size_t(scenario.workers.count) + 1, 0);
     for (std::size_t host = 0; host < scenario.nodes.hosts.size(); ++host) {
         for (const int replica : scenario.nodes.hosts[host].second) {
-            hosts[std::size_t(replica == kServer ? scenario.workers.count : replica)] = int(host);
+            hosts[std::size_t(replica == kServerReplica ? scenario.workers.count : replica)] = int(host);
         }
     }
     if (!findProtocol(scenario.protocol.id)->hasServer) {
@@ -64,7 +64,7 @@ NodeShare CommandLog::shareOf(int host) const
         {}, manifest.usesUserDataset, manifest.data.scaling, manifest.data.samples, manifest.data.pixelStatistics};
     if (host != Placement::kObserver) {
         share.workers = run.scenario.nodes.hosts[std::size_t(host)].second;
-        std::erase(share.workers, kServer);
+        std::erase(share.workers, kServerReplica);
     }
     return share;
 }

@@ -60,7 +60,7 @@ std::string toJson(const std::vector<PcStatus>& pcs)
     Json all = Json::object();
     for (const PcStatus& pc : pcs) {
         Json workers = pc.workers;
-        std::replace(workers.begin(), workers.end(), Json(kServer), Json("server"));
+        std::replace(workers.begin(), workers.end(), Json(kServerReplica), Json("server"));
         all[pc.name] = {{"state", nameOf(pc.metrics.state)},
                         {"problem", pc.metrics.problem.str()},
                         {"host", pc.host},

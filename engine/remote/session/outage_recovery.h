@@ -16,7 +16,8 @@ public:
     OutageRecovery(const Roster& roster, const AttachedRun& run) : m_roster(roster), m_run(run) {}
 
     /// Discards the local models if \p report ends such an outage. Call it before the report enters the roster, and
-    /// before the first message to that host. \param arrivedS  What RemoteProcess::lastReportS is about to become.
+    /// before the first message to that host.
+    /// \param arrivedS  What RemoteProcess::lastReportS is about to become.
     void handleReport(int hostIndex, ProcessId from, const StatusReport& report, double arrivedS);
     void requestModelsIfDue();
     /// Returns true if the local models were found to be outdated too late to replace them.

@@ -62,7 +62,7 @@ ObserverDetails StatusReports::takeDetails()
     details.exchanges = m_run.group().network().exchanges();
     for (ExchangeRow& row : details.exchanges) {
         for (int* replica : {&row.from, &row.to}) {
-            *replica = *replica == kServer ? m_run.group().workers() : *replica;
+            *replica = *replica == kServerReplica ? m_run.group().workers() : *replica;
         }
     }
     details.bytesByReplica = m_run.group().network().bytesByReplica();
@@ -133,7 +133,7 @@ bool StatusReports::isValid(int host, const ObserverDetails& details) const
     const int workers = m_roster.log.run.scenario.workers.count;
     const auto isReplica = [this](int replica) { return std::size_t(replica) < m_roster.hostOf.size(); };
     const auto isNamed = [&](int replica) {
-        return replica == kServer ? isReplica(workers) : isReplica(replica) && replica < workers;
+        return replica == kServerReplica ? isReplica(workers) : isReplica(replica) && replica < workers;
     };
     const auto isItsWorker = [&](int replica) { return m_roster.holds(host, replica) && replica < workers; };
     const auto isScore = [](double value) { return value >= 0.0 && value <= 1.0; };

@@ -11,7 +11,8 @@
 namespace gossip::remote {
 
 /// Both ends of the StatusReport: tells the other processes about the local replicas, and updates the proxies of
-/// theirs. Threading: one thread at a time.
+/// theirs.
+/// Threading: one thread at a time.
 class StatusReports {
 public:
     /// Both arguments must outlive this object.
@@ -22,7 +23,8 @@ public:
     /// Makes the next call of sendReports() report to all processes.
     void reportSoon() { m_reportedLiving.clear(); }
     /// Reports to the other nodes after reportSoon() and whenever a local replica comes or goes. Observers get reports
-    /// more often. \param complete  Fills in how far the session has got.
+    /// more often.
+    /// \param complete  Fills in how far the session has got.
     void sendReports(MessageSender& sender, const std::map<ProcessId, transport::PeerInfo>& peers,
                      const std::function<void(StatusReport&)>& complete);
 

@@ -19,7 +19,8 @@ struct RejectingAddresses {
 };
 
 /// Keeps the addresses at which nodes may be listening, and opens a connection on each lane to every node that has
-/// none. Threading: one thread at a time.
+/// none.
+/// Threading: one thread at a time.
 class Dialer {
 public:
     /// All arguments must outlive this object.

@@ -31,12 +31,13 @@ enum class EventType : std::uint32_t {
 
 /// The future events of a worker group, ordered by (time, order): step starts and ends, messages in flight, timers, and
 /// the starts and ends of faults. Events at the same instant keep their insertion order, except that timeline entries
-/// and fault ends always come first and the time limit comes last. Threading: not thread-safe.
+/// and fault ends always come first and the time limit comes last.
+/// Threading: not thread-safe.
 class EventCalendar {
 public:
     static constexpr Ticks kNever = std::numeric_limits<Ticks>::max();
 
-    /// \param worker group  The worker group to which the messages and faults belong.
+    /// \param group  The worker group to which the messages and faults belong.
     explicit EventCalendar(const WorkerGroup& group) : m_group(group) {}
 
     /// Sets the current instant. Events added for this instant or earlier are queued at it. If it is never set, all

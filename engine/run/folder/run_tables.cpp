@@ -9,16 +9,16 @@ namespace gossip::io {
 
 namespace {
 
-/// Returns a column that holds a worker's index, "server" for kServer, or nothing for kAllPeers.
+/// Returns a column that holds a worker's index, "server" for kServerReplica, or nothing for kAllPeers.
 template <class Row>
 CsvColumn<Row> replicaColumn(const char* name, int Row::*member)
 {
     const auto write = [member](CsvBuilder& csv, const Row& row) {
         const int replica = row.*member;
-        csv.field(replica == kAllPeers ? "" : replica == kServer ? "server" : std::to_string(replica));
+        csv.field(replica == kAllPeers ? "" : replica == kServerReplica ? "server" : std::to_string(replica));
     };
     const auto read = [member](const std::string& field, Row& row) {
-        row.*member = field.empty() ? kAllPeers : kServer;
+        row.*member = field.empty() ? kAllPeers : kServerReplica;
         return field.empty() || field == "server" || parseCsvField(field, row.*member);
     };
     return {name, CsvConversion<Row>{write, read}};

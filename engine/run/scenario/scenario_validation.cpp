@@ -175,7 +175,7 @@ Result<void> checkHosts(const Scenario& s)
     for (const auto& [name, nodes] : s.nodes.hosts) {
         assignedReplicas.insert(nodes.begin(), nodes.end());
     }
-    const bool oneServer = assignedReplicas.erase(kServer) <= 1;
+    const bool oneServer = assignedReplicas.erase(kServerReplica) <= 1;
     const bool eachOnce =
         assignedReplicas.size() == std::size_t(s.workers.count) && *assignedReplicas.rbegin() < s.workers.count &&
         std::adjacent_find(assignedReplicas.begin(), assignedReplicas.end()) == assignedReplicas.end();

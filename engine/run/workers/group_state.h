@@ -45,8 +45,8 @@ struct GroupState {
     {
         return int(replicas.size()) > workers() ? std::optional(workers()) : std::nullopt;
     }
-    /// Returns the number by which scenarios and events refer to a replica (kServer for the server).
-    [[nodiscard]] int scenarioId(int replica) const { return replica == workers() ? kServer : replica; }
+    /// Returns the number by which scenarios and events refer to a replica (kServerReplica for the server).
+    [[nodiscard]] int scenarioId(int replica) const { return replica == workers() ? kServerReplica : replica; }
     [[nodiscard]] Replica& at(int replica) const { return *replicas[std::size_t(replica)]; }
     [[nodiscard]] std::span<const std::unique_ptr<Replica>> workerReplicas() const
     {

@@ -28,7 +28,8 @@ struct GroupSnapshot {
 };
 
 /// The observer's interface to a worker group, used for measuring, recording and display. No member affects the
-/// training. Threading: all members are thread-safe, but only one thread at a time may call snapshot().
+/// training.
+/// Threading: all members are thread-safe, but only one thread at a time may call snapshot().
 class GroupView {
 public:
     GroupView(const GroupView&) = delete;

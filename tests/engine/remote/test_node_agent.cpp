@@ -210,7 +210,7 @@ private Q_SLOTS:
                 setting.c_str());
         }
         const Scenario sent = *makeDistributedScenario(endless({R"(protocol={"id": "easgd"})"}), {"A", "B", "C"});
-        QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServer}}, {"B", {2}}, {"C", {3}}}));
+        QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServerReplica}}, {"B", {2}}, {"C", {3}}}));
         QVERIFY(!Run::start(sent, nullptr, {}));
         Scenario prying = sent;
         prying.dataset.path = "/home";

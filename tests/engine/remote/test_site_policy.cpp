@@ -135,11 +135,9 @@ private Q_SLOTS:
     {
         const nlohmann::json honest = nlohmann::json::parse(toJson(training()));
         QVERIFY(CommandLog::create(1, {1, honest.dump()}));
-        for (const char* change :
-             {R"({"network": {"matrix": "/etc/hostname"}})", R"({"network": {"trace": "/etc/hostname"}})",
-              R"({"workers": {"trace": "/etc/hostname"}})", R"({"dataset": {"import": {"exclude": ["OK/1.png"]}}})",
-              R"({"dataset": {"import": {"list": "labels.csv"}}})", R"({"name": "a\u001bc"})",
-              R"({"name": "../../escape"})", R"({"workers": {"count": 100000}})"}) {
+        for (const char* change : {R"({"dataset": {"import": {"exclude": ["OK/1.png"]}}})",
+                                   R"({"dataset": {"import": {"list": "labels.csv"}}})", R"({"name": "a\u001bc"})",
+                                   R"({"name": "../../escape"})", R"({"workers": {"count": 100000}})"}) {
             nlohmann::json scenario = honest;
             scenario.merge_patch(nlohmann::json::parse(change));
             QVERIFY2(!CommandLog::create(1, {1, scenario.dump()}), change);

@@ -126,7 +126,7 @@ void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
     const Scenario scenario = *parseScenario(R"({"schema_version": 1})");
     QVERIFY(containsText(describeBusiestReplica({3, 0.49}, 8, scenario), "no bottleneck"));
     QVERIFY(containsText(describeBusiestReplica({3, 0.5}, 8, scenario), "hot spot"));
-    QVERIFY(containsText(describeBusiestReplica({kServer, 1.0}, 9, scenario), "server"));
+    QVERIFY(containsText(describeBusiestReplica({kServerReplica, 1.0}, 9, scenario), "server"));
 }
 
 void TestReportFindings::fewImagesAreCalledFew()

@@ -144,7 +144,7 @@ private Q_SLOTS:
         const ThemeStore themes;
         Scenario scenario;
         scenario.workers.count = 1000;
-        const ExchangeMatrix pairs({{0, 999, 3, 3, 0, 0}, {999, kServer, 4, 4, 0, 0}}, scenario);
+        const ExchangeMatrix pairs({{0, 999, 3, 3, 0, 0}, {999, kServerReplica, 4, 4, 0, 0}}, scenario);
         QCOMPARE(int(std::get<report::HeatMap>(pairs.figure()).rowNames.size()), ExchangeMatrix::kMaxWorkerRows + 1);
         QCOMPARE(sumOf(pairs), 7.0);
         const ExchangeMatrix totals({{0, kAllPeers, 3, 3, 0, 0}, {1, kAllPeers, 4, 4, 0, 0}}, scenario);

@@ -25,7 +25,7 @@ QStringList NodeTableModel::cellsOf(const gossip::PcStatus& pc)
     const gossip::PcMetrics& reported = pc.metrics;
     const QString none = numberText(std::nullopt);
     const auto ifHeard = [&](const QString& text) { return pc.heardAgoS ? text : none; };
-    const auto servers = std::ranges::count(pc.workers, gossip::kServer);
+    const auto servers = std::ranges::count(pc.workers, gossip::kServerReplica);
     const QString workers = QString::number(std::ssize(pc.workers) - servers);
     std::uint64_t refused = 0;
     for (const auto& [why, count] : reported.refused) {

@@ -27,8 +27,8 @@ ExchangeMatrix::ExchangeMatrix(const std::vector<ExchangeRow>& exchanges, const 
 {
     const int workersPerRow = (scenario.workers.count + kMaxWorkerRows - 1) / kMaxWorkerRows;
     m_rows = workerRangeNames(scenario, workersPerRow);
-    if (std::ranges::any_of(exchanges,
-                            [](const ExchangeRow& row) { return row.from == kServer || row.to == kServer; })) {
+    if (std::ranges::any_of(
+            exchanges, [](const ExchangeRow& row) { return row.from == kServerReplica || row.to == kServerReplica; })) {
         m_rows << tr("Server");
     }
     // For very many workers, the engine counts only the total of each sender.

@@ -11,7 +11,7 @@
 
 namespace gossip::ui {
 
-/// A heat map of how many messages each replica has sent to each other replica. In a large cluster, a row or column
+/// A heat map of how many messages each replica has sent to each other replica. With many workers, a row or column
 /// sums several consecutive workers.
 class ExchangeMatrix : public PlotView {
     Q_OBJECT

@@ -8,7 +8,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kDotSpacingS = 0.55;        // Between two dots on one link, in one direction.
-constexpr std::size_t kMaxDotsPerBatch = 4;  // Spreads the dots of a large cluster over time.
+constexpr std::size_t kMaxDotsPerBatch = 4;  // Spreads the dots of many workers over time.
 
 }  // namespace
 

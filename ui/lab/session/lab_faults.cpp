@@ -15,7 +15,7 @@ constexpr double kSlowdownFactor = 4.0;
 
 Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> replicas)
 {
-    std::ranges::replace(replicas, int(status.workers.size()), kServer);
+    std::ranges::replace(replicas, int(status.workers.size()), kServerReplica);
     Fault fault;
     fault.kind = kind;
     fault.workers = std::move(replicas);

@@ -64,7 +64,7 @@ void RunReplay::fillStatus(const gossip::Record& record, gossip::RunUpdate& upda
         update.status.workers[std::size_t(worker.worker)] = statusOf(worker);
     }
     if (gossip::findProtocol(m_files.scenario.protocol.id)->hasServer) {
-        update.status.server = gossip::ServerStatus{!m_activeFaults.isDown(gossip::kServer), 0};
+        update.status.server = gossip::ServerStatus{!m_activeFaults.isDown(gossip::kServerReplica), 0};
     }
     update.status.islands = islandsOf(record);
 }

@@ -23,19 +23,19 @@ enum PushSumMessage : std::uint8_t {
 
 constexpr double kMaxScale = 10.0;
 
-/// Returns the worker to which \p peer sends in \p round, or \p peer itself if it has no out-neighbor.
-int pushTarget(const Topology& topology, int peer, std::uint32_t round)
+/// Returns the worker to which \p sender sends in \p round, or \p sender itself if it has no out-neighbor.
+int pushTarget(const Topology& topology, int sender, std::uint32_t round)
 {
     const int workers = topology.workers();
     if (topology.isComplete() && workers > 1) {
-        return (peer + 1 + int(round % std::uint32_t(workers - 1))) % workers;
+        return (sender + 1 + int(round % std::uint32_t(workers - 1))) % workers;
     }
     std::vector<int> hops;
-    for (const int to : topology.out(peer, round)) {
-        hops.push_back((to - peer + workers) % workers);
+    for (const int to : topology.out(sender, round)) {
+        hops.push_back((to - sender + workers) % workers);
     }
     std::sort(hops.begin(), hops.end());
-    return hops.empty() ? peer : (peer + hops[round % hops.size()]) % workers;
+    return hops.empty() ? sender : (sender + hops[round % hops.size()]) % workers;
 }
 
 /// Stochastic Gradient Push (Assran, Loizou, Ballas, Rabbat: "Stochastic Gradient Push for Distributed Deep Learning",

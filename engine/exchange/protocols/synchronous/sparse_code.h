@@ -9,7 +9,8 @@
 #include <string_view>
 #include <vector>
 
-/// Sparse quantization of a vector, and its lossless code. Threading: the functions share no state.
+/// Sparse quantization of a vector, and its lossless code.
+/// Threading: the functions share no state.
 namespace gossip {
 
 /// The nonzero values of a vector, which are multiples of one step.

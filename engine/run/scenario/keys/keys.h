@@ -14,7 +14,8 @@
 
 /// The table of all scenario keys. Parsing, validation, writing, forms, reports and the manual take what they know
 /// about a key from its row. A new key needs a member of Scenario, whose initializer is its default, and a row in one
-/// of the files keys_*.cpp. Threading: the table is immutable once it is built.
+/// of the files keys_*.cpp.
+/// Threading: the table is immutable once it is built.
 namespace gossip::scenario {
 
 using Condition = std::function<bool(const Scenario&)>;

@@ -48,21 +48,21 @@ Fault latency(double ms)
     return fault;
 }
 
-int anyNode(RandomStream& random)
+int anyReplica(RandomStream& random)
 {
-    const int node = int(random.below(test::kFaultWorkers + 1));
-    return node == test::kFaultWorkers ? kServer : node;
+    const int replica = int(random.below(test::kFaultWorkers + 1));
+    return replica == test::kFaultWorkers ? kServerReplica : replica;
 }
 
-/// Returns a fault of one link, of all links of two nodes, or of the whole network.
+/// Returns a fault of one link, of all links of two replicas, or of the whole network.
 Fault randomLinkFault(RandomStream& random)
 {
     Fault fault = faultOf(random.below(4) == 0 ? FaultKind::network : FaultKind::link);
     if (fault.kind == FaultKind::link && random.below(2) == 0) {
-        fault.workers = {anyNode(random), anyNode(random)};
+        fault.workers = {anyReplica(random), anyReplica(random)};
     } else if (fault.kind == FaultKind::link) {
-        fault.from = anyNode(random);
-        fault.to = anyNode(random);
+        fault.from = anyReplica(random);
+        fault.to = anyReplica(random);
     }
     for (auto* setting : {&fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.loss}) {
         *setting = random.below(3) > 0 ? std::optional(random.uniform()) : std::nullopt;
@@ -79,7 +79,9 @@ std::array<double, 4> settingsOf(const NetworkSpec& link)
 /// Reference implementation: computes a link's settings by applying the faults one after the other.
 NetworkSpec referenceLinkSettings(const ActiveFaults& faults, int from, int to)
 {
-    const auto isOf = [](int name, int node) { return name == (node == test::kFaultWorkers ? kServer : node); };
+    const auto isOf = [](int name, int replica) {
+        return name == (replica == test::kFaultWorkers ? kServerReplica : replica);
+    };
     NetworkSpec spec = eightWorkers().network;
     for (const FaultInstance& each : faults.active()) {
         const Fault& fault = each.fault;
@@ -249,8 +251,8 @@ private Q_SLOTS:
         ActiveFaults all(eightWorkers(), true);
         Fault fault = cut({0, 1});
         all.apply(fault, 1.0);
-        QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // Unlisted nodes join worker 0's side.
-        fault.groups = {{kServer, 5}};
+        QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // Unlisted replicas join worker 0's side.
+        fault.groups = {{kServerReplica, 5}};
         all.apply(fault, 2.0);
         QVERIFY(all.isPartitionedBetween(0, test::kFaultWorkers));
         QVERIFY(!all.isPartitionedBetween(5, test::kFaultWorkers));

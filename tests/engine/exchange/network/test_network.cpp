@@ -17,11 +17,11 @@ class TestNetwork : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void withoutSettingsAMessageArrivesAtOnce();
-    void manyNodesAreCountedBySender();
+    void manyReplicasAreCountedBySender();
     void theServersQueueIsWhatHasReachedItAndIsNotHandled();
     void latencyAndBandwidthAddUp();
-    void anUplinkSerialisesWhatItsNodeSends();
-    void aDownlinkSerialisesWhatItsNodeReceives();
+    void anUplinkSerialisesWhatItsReplicaSends();
+    void aDownlinkSerialisesWhatItsReplicaReceives();
     void messagesInFlightAreCounted();
     void lossHasItsRateAndStillOccupiesTheUplink();
     void jitterIsHalfNormal();
@@ -53,17 +53,17 @@ void TestNetwork::latencyAndBandwidthAddUp()
     QCOMPARE(network.arrive(0, 1, departure), 1.04);
 }
 
-void TestNetwork::anUplinkSerialisesWhatItsNodeSends()
+void TestNetwork::anUplinkSerialisesWhatItsReplicaSends()
 {
     NetworkSpec spec;
     spec.bandwidthMbps = 8.0;  // 1 MB/s
     Network network(spec, 3, 1);
     QCOMPARE(network.depart(0, 1, 1000000, 0.0).firstBitS, 0.0);
     QCOMPARE(network.depart(0, 2, 1000000, 0.0).firstBitS, 1.0);
-    QCOMPARE(network.depart(1, 2, 1000000, 0.0).firstBitS, 0.0);  // another node's uplink is free
+    QCOMPARE(network.depart(1, 2, 1000000, 0.0).firstBitS, 0.0);  // another replica's uplink is free
 }
 
-void TestNetwork::aDownlinkSerialisesWhatItsNodeReceives()
+void TestNetwork::aDownlinkSerialisesWhatItsReplicaReceives()
 {
     NetworkSpec spec;
     spec.bandwidthMbps = 8.0;
@@ -171,10 +171,10 @@ void TestNetwork::aLinkFaultTouchesOnlyItsLink()
     oneWay.from = 0;
     oneWay.to = 1;
     oneWay.latencyMs = 1000.0;
-    Fault allOfNode = faultOf(FaultKind::link);
-    allOfNode.workers = {2};
-    allOfNode.latencyMs = 500.0;
-    network.setActiveFaults(activeFaultsOf({}, 3, {oneWay, allOfNode}));
+    Fault allOfReplica = faultOf(FaultKind::link);
+    allOfReplica.workers = {2};
+    allOfReplica.latencyMs = 500.0;
+    network.setActiveFaults(activeFaultsOf({}, 3, {oneWay, allOfReplica}));
     QCOMPARE(network.depart(0, 1, 1, 0.0).firstBitS, 1.0);
     QCOMPARE(network.depart(1, 0, 1, 0.0).firstBitS, 0.0);
     QCOMPARE(network.depart(2, 0, 1, 0.0).firstBitS, 0.5);
@@ -199,7 +199,8 @@ void TestNetwork::everyMessageIsCounted()
     QCOMPARE(rows.size(), std::size_t(2));
     QCOMPARE(rows[0].sent, 5U);
     QCOMPARE(rows[0].bytes, 500U);
-    QCOMPARE(network.bytesByReplica(), (std::vector<std::uint64_t>{500, 100, 50}));  // nothing has reached node 0 yet
+    QCOMPARE(network.bytesByReplica(),
+             (std::vector<std::uint64_t>{500, 100, 50}));  // nothing has reached replica 0 yet
 }
 
 void TestNetwork::busyTimeIsThatOfTheBusiestPart()
@@ -221,7 +222,7 @@ void TestNetwork::busyTimeIsThatOfTheBusiestPart()
     QCOMPARE(network.busyByReplica(1.0)[1], 0.007);
 }
 
-void TestNetwork::manyNodesAreCountedBySender()
+void TestNetwork::manyReplicasAreCountedBySender()
 {
     Network network({}, 2000, 1);
     for (const int to : {1, 2, 1999}) {

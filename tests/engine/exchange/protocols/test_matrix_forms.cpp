@@ -279,7 +279,7 @@ void TestMatrixForms::serverMayCrash()
 {
     SerialRig rig(scenarioOf("easgd", {{"tau", 2.0}}, Workload::averaging, 11));
     Fault crash = faultOf(FaultKind::crash);
-    crash.workers = {kServer};
+    crash.workers = {kServerReplica};
     crash.forS = 20.0;
     rig.serial.round(nullptr);
     rig.serial.applyCommand(crash);

@@ -12,7 +12,7 @@ namespace test_worker_set {
 
 using namespace gossip;
 
-/// Tests that WorkerSet behaves like std::set, and that its size in bytes does not grow with the cluster.
+/// Tests that WorkerSet behaves like std::set, and that its size in bytes does not grow with the workers.
 class TestWorkerSet : public QObject {
     Q_OBJECT
 private Q_SLOTS:

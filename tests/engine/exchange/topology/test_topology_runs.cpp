@@ -23,7 +23,7 @@ using namespace gossip::test;
 
 namespace {
 
-constexpr int kNodes = 6;
+constexpr int kReplicas = 6;
 
 std::optional<double> predictedContraction(const Scenario& scenario)
 {
@@ -34,7 +34,7 @@ std::optional<double> predictedContraction(const Scenario& scenario)
 
 Scenario scenarioOnTopology(const std::string& id, std::vector<std::pair<int, int>> edges = {})
 {
-    Scenario scenario = vectorScenario(Workload::averaging, kNodes, 8, 1.0, 5);
+    Scenario scenario = vectorScenario(Workload::averaging, kReplicas, 8, 1.0, 5);
     scenario.topology.id = id;
     scenario.topology.edges = std::move(edges);
     return scenario;
@@ -99,7 +99,7 @@ void TestTopologyRuns::messagesFollowTheLinks()
 {
     QFETCH(QString, id);
     SerialRig rig(scenarioOnTopology(id.toStdString()));
-    const Topology topology = *Topology::make(rig.scenario.topology, kNodes, rig.scenario.seed);
+    const Topology topology = *Topology::make(rig.scenario.topology, kReplicas, rig.scenario.seed);
     for (int round = 0; round < 200; ++round) {
         rig.serial.round(nullptr);
     }
@@ -119,11 +119,11 @@ void TestTopologyRuns::onePeerTakesTurns()
     for (int round = 0; round < 30; ++round) {
         rig.serial.round(nullptr);
     }
-    std::vector<std::vector<int>> hops(kNodes);
+    std::vector<std::vector<int>> hops(kReplicas);
     std::set<std::uint64_t> seen;
     for (const MessageTrace& trace : rig.listener.traces) {
         if (seen.insert(trace.id).second) {
-            hops[std::size_t(trace.from)].push_back((trace.to - trace.from + kNodes) % kNodes);
+            hops[std::size_t(trace.from)].push_back((trace.to - trace.from + kReplicas) % kReplicas);
         }
     }
     for (const std::vector<int>& own : hops) {
@@ -160,7 +160,7 @@ void TestTopologyRuns::islandsFollowTheLinks()
     QCOMPARE(ring.group.islands(), (std::vector<std::vector<int>>{{1, 2}, {4, 5}}));
     SerialRig star(scenarioOnTopology("star"));
     star.serial.applyCommand(faultOf(FaultKind::crash, {0}));
-    QCOMPARE(star.group.islands().size(), std::size_t(kNodes - 1));
+    QCOMPARE(star.group.islands().size(), std::size_t(kReplicas - 1));
 }
 
 void TestTopologyRuns::oneWayIslands()

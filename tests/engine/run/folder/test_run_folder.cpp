@@ -231,7 +231,8 @@ void TestRunFolder::exchangesNameTheServer()
 {
     const auto folder = create();
     QVERIFY(folder);
-    QVERIFY(folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServer, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
+    QVERIFY(
+        folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServerReplica, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
     QCOMPARE(content("exchanges.csv"),
              QByteArray("from,to,sent,delivered,lost,bytes\n0,1,5,4,1,640\nserver,2,1,1,0,64\n3,,2,2,0,9\n"));
 }

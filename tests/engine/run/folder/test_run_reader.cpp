@@ -167,7 +167,8 @@ void TestRunReader::theServerHasOneName()
         }
         return pairs;
     };
-    const std::vector<std::pair<int, int>> expected{{0, kServer}, {1, kServer}, {kServer, 0}, {kServer, 1}};
+    const std::vector<std::pair<int, int>> expected{
+        {0, kServerReplica}, {1, kServerReplica}, {kServerReplica, 0}, {kServerReplica, 1}};
     const QByteArray written = contentOf(observedRun.folder + "/exchanges.csv");
     QVERIFY2(written.contains("\n0,server,"), written.constData());
     QVERIFY2(written.contains("\nserver,1,"), written.constData());
@@ -285,7 +286,7 @@ void TestRunReader::malformedEventsAreNotParsedAsFaults()
 {
     const auto fault = [](const char* kind, const char* detail) { return parseEvent(1.0, kind, "", detail).fault; };
     QVERIFY(fault("crash", R"({"workers":[3]})").has_value());
-    QCOMPARE(fault("link", R"({"from":"server","to":2,"latency_ms":5})").value().from, kServer);
+    QCOMPARE(fault("link", R"({"from":"server","to":2,"latency_ms":5})").value().from, kServerReplica);
     QVERIFY(!fault("crashed", R"({"workers":[3]})").has_value());
     QVERIFY(!fault("crash", R"({"workers":["three"]})").has_value());
     QVERIFY(!fault("crash", R"({"workers":[-3]})").has_value());

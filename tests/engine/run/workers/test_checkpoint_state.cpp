@@ -470,11 +470,11 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
 void TestCheckpointState::theServerIsKnownOnlyWhereThereIsOne()
 {
     std::vector<Fault> faults(3);
-    faults[0].workers = {0, kServer};
+    faults[0].workers = {0, kServerReplica};
     faults[1].kind = FaultKind::partition;
-    faults[1].groups = {{0}, {1, kServer}};
+    faults[1].groups = {{0}, {1, kServerReplica}};
     faults[2].kind = FaultKind::link;
-    faults[2].from = kServer;
+    faults[2].from = kServerReplica;
     faults[2].to = 1;
     for (Fault& fault : faults) {
         Archive out = Archive::forSaving();

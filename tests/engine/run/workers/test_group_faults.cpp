@@ -8,7 +8,7 @@ namespace test_group_faults {
 using namespace gossip;
 using namespace gossip::test;
 
-/// Tests that a worker group resolves the node numbers in a scenario's faults.
+/// Tests that a worker group resolves the replica numbers in a scenario's faults.
 class TestGroupFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -17,14 +17,14 @@ private Q_SLOTS:
 
 void TestGroupFaults::aPartitionMayNameTheServer()
 {
-    constexpr int kServer = 4;  // The server's node number.
+    constexpr int kServer = 4;  // The server's replica number.
     Scenario scenario = vectorScenario(Workload::averaging, kServer, 6, 0.5, 3);
     scenario.protocol.id = "easgd";
     scenario.protocol.parameters.clear();
     SerialRig rig(*checkScenario(scenario));
     Fault cut;
     cut.kind = FaultKind::partition;
-    cut.groups = {{0, 1}, {2, 3, kServer}};
+    cut.groups = {{0, 1}, {2, 3, kServerReplica}};
     rig.serial.applyCommand(cut);
     const Network& network = rig.group.network();
     QVERIFY(network.connected(2, kServer));
