@@ -140,13 +140,17 @@ const Scenario& Run::scenario() const
 }
 
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
-{
+try {
     return m_engine->models().exportModel(path, choice);
+} catch (const std::exception&) {
+    return errorOfCurrentException();
 }
 
 Result<Evaluation> Run::evaluate(ModelChoice choice, const EvaluateOptions& options)
-{
+try {
     return m_engine->models().evaluate(choice, options);
+} catch (const std::exception&) {
+    return errorOfCurrentException();
 }
 
 }  // namespace gossip

@@ -27,7 +27,7 @@ try {
     if (ofSystem != nullptr && ofSystem->code() == std::errc::resource_unavailable_try_again) {
         return threadLimitError();
     }
-    return error(GOSSIP_TEXT("The run has ended because of an error in the program: %1"), {failure.what()});
+    return error(GOSSIP_TEXT("An error has occurred in the program: %1"), {failure.what()});
 }
 
 RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
@@ -300,6 +300,10 @@ void RunEngine::fail(const Error& why)
     history.wallSeconds = m_checkpointer.wallSeconds();
     m_summary = summarize(m_setup, history, {});
     logRun(EventKind::failed, R"({"by":"error"})");
+    if (m_folder) {
+        (void)writeEvents();
+        m_folder->logSummary(m_summary);
+    }
     releaseFolderAndWaiters();
 }
 

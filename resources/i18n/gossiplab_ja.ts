@@ -6574,8 +6574,8 @@
         <translation>%1に、破損しているかバージョン1.0の形式で記録された障害があります。これらの障害は発生していますが、表示されません。</translation>
     </message>
     <message>
-        <source>The run has ended because of an error in the program: %1</source>
-        <translation>プログラムのエラーにより実行を終了しました：%1</translation>
+        <source>An error has occurred in the program: %1</source>
+        <translation>プログラムでエラーが発生しました：%1</translation>
     </message>
     <message>
         <source>%1: this key was removed after version 1.0; use link or slow faults instead</source>

@@ -78,10 +78,7 @@ try {
     saveIfDue();
     m_engine->finish(conclude());
 } catch (const std::exception&) {
-    if (m_session->phase() == SessionPhase::running) {
-        leave();
-        m_session->drain();  // This tells the other processes to go on without this one.
-    }
+    m_session->withdraw();
     m_engine->fail(errorOfCurrentException());
 }
 

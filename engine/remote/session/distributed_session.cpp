@@ -406,6 +406,14 @@ void DistributedSession::drain()
     beginSnapshot();  // A snapshot that is already being collected predates the end.
 }
 
+void DistributedSession::withdraw()
+{
+    const Lock lock(m_mutex);
+    if (m_run) {
+        setPhase(SessionPhase::left);
+    }
+}
+
 /// Returns how long to wait for a PC that is still connected. It may be sending a large model over a slow link.
 double DistributedSession::finalTimeoutS() const
 {

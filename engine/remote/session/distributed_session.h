@@ -55,6 +55,8 @@ public:
     /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
     /// contains the final weight account, unless the run continues without this process.
     void drain();
+    /// Tells the other processes to go on without this one, whose run has failed.
+    void withdraw();
     /// Called after drain() in a training run. Blocks until the reachable PCs have averaged their models.
     /// \return The common model, or nullopt if there is none or this process may not have it.
     std::optional<FlatArray> averageFinalModels();

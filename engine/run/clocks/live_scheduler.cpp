@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <limits>
 #include <memory>
 #include <utility>
 
@@ -155,9 +154,10 @@ void LiveScheduler::runFrozen(const std::function<void()>& callback)
         // Polls, because this is too rare to justify a notification from every step.
         m_wake.waitFor(m_mutex, std::chrono::microseconds(100));
     }
-    callback();
+    // The lock keeps the workers still from here on. Thawing first ensures that an exception cannot leave them frozen.
     m_frozen = false;
     m_wake.notifyAll();
+    callback();
 }
 
 void LiveScheduler::catchUp(double nowS)
@@ -457,8 +457,8 @@ void LiveScheduler::runStep(int worker)
         ticket = m_group.beginStep(worker, m_clock.now(), outbox);
         flushOutbox(outbox);
         if (ticket) {
-            const float loss = compute(*ticket);
-            stepped = m_group.finishStep(*ticket, loss, m_clock.now(), outbox);
+            const std::optional<float> loss = compute(*ticket);
+            stepped = loss && m_group.finishStep(*ticket, *loss, m_clock.now(), outbox);
             flushOutbox(outbox);
         }
     });
@@ -478,11 +478,12 @@ void LiveScheduler::runStep(int worker)
     }
 }
 
-float LiveScheduler::compute(const StepTicket& ticket)
+/// Returns the loss, or nullopt if computing the gradient has thrown.
+std::optional<float> LiveScheduler::compute(const StepTicket& ticket)
 {
     const Lock lock(m_mutex);
     ++m_computing;
-    float loss = std::numeric_limits<float>::quiet_NaN();  // A gradient that has failed must not be applied.
+    std::optional<float> loss;
     {
         const ScopedUnlock meanwhile(m_mutex);
         attempt([&] { loss = m_group.computeStep(ticket, m_slots.at(Executor::threadIndex())); });

@@ -93,7 +93,7 @@ private:
     void attempt(const auto& action);
     void runNextJob();
     void runStep(int worker);
-    float compute(const StepTicket& ticket);
+    std::optional<float> compute(const StepTicket& ticket);
     void flushOutbox(Outbox& outbox);
     void schedule(int worker) GOSSIP_REQUIRES(m_mutex);
     void reschedulePacedWorkers() GOSSIP_REQUIRES(m_mutex);

@@ -300,6 +300,11 @@ Result<void> RunFolder::append(const Event& event)
     return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
 }
 
+void RunFolder::logSummary(const Summary& summary)
+{
+    m_impl->log->addSummary(summary);
+}
+
 Result<void> RunFolder::writeExchanges(const std::vector<ExchangeRow>& rows)
 {
     return writeFile(exchangesTable().fileName, exchangesTable().text(rows));

@@ -59,6 +59,8 @@ public:
 
     Result<void> append(const Record& record);  ///< Appends to metrics.csv, workers.csv and groups.csv.
     Result<void> append(const Event& event);    ///< Appends to events.csv. The log is written even after an error.
+    /// Logs the summary of a run that cannot write its results.
+    void logSummary(const Summary& summary);
     Result<void> writeExchanges(const std::vector<ExchangeRow>& rows);
     /// Writes summary.json. This is attempted even after an error, so that the directory records why the run failed.
     /// Nothing is written, not even the log, once another process has taken over the directory.

@@ -51,7 +51,7 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
     RunScore score;
     score.metric = scenario.evaluation.metric;
     const std::optional<double> value = scoreOf(last, score.metric);
-    if (!value) {
+    if (!value || summary.isCutShort()) {
         return std::nullopt;
     }
     score.value = *value;

@@ -225,6 +225,9 @@ struct Summary {
     {
         return std::find(warnings.begin(), warnings.end(), warning) != warnings.end();
     }
+
+    /// Returns true if an error has prevented the final evaluation, so that `final` is merely the latest record.
+    [[nodiscard]] bool isCutShort() const { return stoppedBy == "error" && !evaluation; }
 };
 
 }  // namespace gossip

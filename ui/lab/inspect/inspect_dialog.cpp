@@ -74,7 +74,7 @@ struct InspectDialog::Findings {
         : cluster(readClusterResult(folder))
     {
         // The summary of an interrupted run is empty, so that run is read from its tables like one in progress.
-        if (summary && !summary->final.workers.empty()) {
+        if (summary && !summary->final.workers.empty() && !summary->isCutShort()) {
             describe(scenario, *summary, readInspection(folder));
             exchanges = summary->exchanges;
         } else if (Result<RunFiles> files = readRunFolder(folder); files && !files->records.empty()) {
