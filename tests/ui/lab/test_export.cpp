@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/model_file.h"
+#include "tests/support/cluster_results.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
 
@@ -20,6 +21,7 @@ namespace {
 struct Outcome {
     QString proposedName;
     QString path;  ///< Empty unless the file was written.
+    QStringList warnings;
     QString message;
 };
 
@@ -29,7 +31,10 @@ Outcome exportTo(Kind kind, const LabRunPtr& run, const QString& path)
     Outcome outcome;
     QWidget window;
     RunExporter exporter(&window);
-    QObject::connect(&exporter, &RunExporter::exported, [&](const QString& written) { outcome.path = written; });
+    QObject::connect(&exporter, &RunExporter::exported, [&](const QString& written, const QStringList& warnings) {
+        outcome.path = written;
+        outcome.warnings = warnings;
+    });
     QObject::connect(&exporter, &RunExporter::failed, [&](const QString& message) { outcome.message = message; });
     QTimer typist;
     QObject::connect(&typist, &QTimer::timeout, [&] {
@@ -98,6 +103,16 @@ private Q_SLOTS:
         QCOMPARE(exportTo(Kind::model, run, path).path, path);
         QVERIFY(QFile::remove(run->folder + QStringLiteral("/model.onnx")));
         QVERIFY(exportTo(Kind::model, run, path).message.contains(QStringLiteral("no trained model")));
+    }
+
+    void anExportWithAWarningHasNotFailed()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.openedRun(lab.finishedRun(TinyLab::training(200))->folder);
+        test::writeClusterResult(test::threeSites(), run->folder.toStdString());
+        const Outcome outcome = exportTo(Kind::model, run, lab.path(QStringLiteral("partial.onnx")));
+        QVERIFY(outcome.warnings.join(u' ').contains(QStringLiteral("Partial model")));
+        QCOMPARE(outcome.message, QString());
     }
 };
 
