@@ -6575,7 +6575,7 @@
     </message>
     <message>
         <source>An error has occurred in the program: %1</source>
-        <translation>プログラムでエラーが発生しました：%1</translation>
+        <translation>プログラムの不具合により続行できません：%1</translation>
     </message>
     <message>
         <source>%1: this key was removed after version 1.0; use link or slow faults instead</source>

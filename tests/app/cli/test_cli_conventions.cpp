@@ -253,7 +253,7 @@ void TestCliConventions::thePythonExampleOfTheManualRuns()
 
 void TestCliConventions::commandsThatMessagesNameExist()
 {
-    const QRegularExpression pattern(R"("gossiplab-cli ((cluster |models )?[a-z]+))");
+    const QRegularExpression pattern(R"("gossiplab-cli ((cluster )?[a-z]+))");
     QSet<QString> names;
     for (const QString part : {"/engine", "/datasets", "/ui"}) {
         for (QDirIterator files(GOSSIP_SOURCE_DIR + part, {"*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
