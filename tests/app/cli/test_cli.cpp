@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/csv_splitter.h"
 #include "engine/core/text/format.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/cifar_files.h"
@@ -31,7 +32,10 @@ QList<QByteArrayList> rowsOf(const QString& path)
     lines.removeLast();  // The last element is empty or an incomplete line.
     QList<QByteArrayList> rows;
     for (const QByteArray& line : lines) {
-        rows << line.split(',');
+        QByteArrayList& row = rows.emplaceBack();
+        for (const std::string& cell : gossip::splitCsvLine(line.toStdString(), gossip::CsvSpaces::keep).cells) {
+            row << QByteArray::fromStdString(cell);
+        }
         if (rows.last().size() != rows.first().size()) {
             return {};
         }

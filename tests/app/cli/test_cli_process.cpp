@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/text/csv_splitter.h"
 #include "engine/learning/nn/kernels/simd.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/support/programs.h"
@@ -76,8 +77,8 @@ void TestCliProcess::closedStreamDescriptorsAreNotReused()
         QVERIFY(lines.size() > 2);
         QVERIFY(lines.last().isEmpty());
         for (const QByteArray& line : lines.first(lines.size() - 1)) {
-            QVERIFY2(line.count(',') == lines.first().count(','),
-                     line.constData());  // No message may be mixed into the rows.
+            const auto cells = gossip::splitCsvLine(line.toStdString(), gossip::CsvSpaces::keep).cells;
+            QCOMPARE(std::ssize(cells), lines.first().count(',') + 1);  // No message may be mixed into the rows.
         }
     }
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json")).value(QStringLiteral("outcome")).toString(),
