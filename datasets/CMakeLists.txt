@@ -7,7 +7,7 @@ gossip_add_module(gossip_datasets_io common io HOT
     LIBRARIES LibArchive::LibArchive EXPAT::EXPAT Iconv::Iconv gossip::utf8proc)
 gossip_add_module(gossip_datasets_builtin builtin HOT
     MODULES gossip_datasets_io)
-gossip_add_module(gossip_datasets_tables tables tables/formats
+gossip_add_module(gossip_datasets_tables tables tables/formats HOT
     MODULES gossip_datasets_io
     LIBRARIES gossip::utf8proc gossip::xxhash)
 gossip_add_module(gossip_datasets_folders folders

@@ -14,7 +14,7 @@ target_precompile_headers(gossip_headers_cold PRIVATE <nlohmann/json.hpp>)
 # gossip_add_module(<target> <folder>... [HOT] [MODULES <target>...] [LIBRARIES <library>...])
 #
 # Defines a static library from the sources directly in the given folders.
-#   HOT        optimizes it fully. Use it for code that runs per step, per message or per pixel.
+#   HOT        optimizes it fully. Use it for code that runs per step, per message, per pixel or per cell.
 #   MODULES    are the modules and layers that it builds on. They must be defined already, which rules out cycles.
 #              tests/arch checks that it includes only their headers and those that they build on.
 #   LIBRARIES  are third-party libraries that it uses privately.
