@@ -18,10 +18,11 @@
 /// objects are composed from those of their entries, such as `listOf(numberIn<double>(0, 1), 100)`.
 namespace gossip::scenario {
 
-/// Returns the value with which a key is left out of the document.
+/// Returns the value with which a key is left out of the document. No JSON text can produce it. The library's
+/// "discarded" value would not do, because it is neither equal nor unequal to anything.
 inline Json omitted()
 {
-    return Json(Json::value_t::discarded);
+    return Json::binary({});
 }
 
 template <class T>
@@ -249,7 +250,7 @@ Json writeFields(const ObjectFields<Struct>& fields, const Struct& object)
 {
     Json json = Json::object();
     for (const ObjectField<Struct>& field : fields) {
-        if (Json value = field.write(object); !value.is_discarded()) {
+        if (Json value = field.write(object); value != omitted()) {
             json[field.key] = std::move(value);
         }
     }

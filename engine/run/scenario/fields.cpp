@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/fields.h"
 
+#include "engine/core/json/value_format.h"
 #include "engine/core/text/utf8.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/protocol_overrides.h"
@@ -53,7 +54,7 @@ std::string fieldValue(const Scenario& scenario, std::string_view path)
     const Key* key = scenario::findKey(path, scenario);
     Json value = key != nullptr ? key->write(scenario) : Json("");
     scenario::normalizeWholeNumbers(value);
-    return value.is_discarded() ? "\"\"" : value.dump(-1, ' ', false, Json::error_handler_t::replace);
+    return value == scenario::omitted() ? "\"\"" : value.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue)

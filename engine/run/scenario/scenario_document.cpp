@@ -2,6 +2,7 @@
 #include "engine/run/scenario/scenario_document.h"
 
 #include "engine/core/json/simple_values.h"
+#include "engine/core/json/value_format.h"
 #include "engine/core/text/utf8.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/protocol_overrides.h"
@@ -258,7 +259,7 @@ Json documentOf(const Scenario& scenario, const std::function<bool(const Key&)>&
     Json document = Json::object();
     for (const Key& key : keys()) {
         Json value = key.write(scenario);
-        if (value.is_discarded() || (isWanted && !isWanted(key))) {
+        if (value == omitted() || (isWanted && !isWanted(key))) {
             continue;
         }
         if (document.contains(key.info.path)) {  // Parameters are merged with the section's other keys.

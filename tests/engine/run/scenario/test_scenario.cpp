@@ -2,7 +2,9 @@
 #include "datasets/import/import.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/random_scenario.h"
 
@@ -64,6 +66,7 @@ private Q_SLOTS:
     void anotherProtocolDropsTheOldOnesParameters();
     void lognormalSpeedsAreNumbersThatTheSeedFixes();
     void aScenarioInMemoryIsCheckedToo();
+    void everyImportSettingIsRecorded();
 };
 
 void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
@@ -497,6 +500,29 @@ void TestScenario::aScenarioInMemoryIsCheckedToo()
     s.faults.resize(1);
     QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("faults[0].workers: the list is empty; it must contain at least one number"));
+}
+
+void TestScenario::everyImportSettingIsRecorded()
+{
+    const std::string json = R"({"dataset": {"path": "/parts"}})";
+    const std::string unchanged = toJson(*parseScenario(json));
+    for (const gossip::scenario::Key& key : gossip::scenario::keys()) {
+        if (!key.info.path.starts_with("dataset.import.")) {
+            continue;
+        }
+        std::vector<std::string> values = key.info.choices;
+        values.insert(values.end(),
+                      {"2", R"(["class"])", "(a)", "[16, 32]", R"({"a": "b"})", R"({"a": ["b"]})", R"({"a": 1})"});
+        bool isTried = false;
+        for (const std::string& value : values) {
+            const Result<Scenario> changed = parseScenario(json, {key.info.path + "=" + value});
+            if (changed && toJson(*changed) != unchanged) {
+                isTried = true;
+                QCOMPARE(toJson(*parseScenario(toEffectiveJson(*changed))), toJson(*changed));
+            }
+        }
+        QVERIFY2(isTried, key.info.path.c_str());
+    }
 }
 
 QTEST_GUILESS_MAIN(TestScenario)
