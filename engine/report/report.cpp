@@ -221,6 +221,10 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                       .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), plan.keys);
     std::vector<LocalizedText> warnings = armWarnings(result);
+    const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
+    if (run) {
+        warnings.insert(warnings.end(), run->files.readWarnings.begin(), run->files.readWarnings.end());
+    }
     if (!result.isComplete) {
         const LocalizedText note{GOSSIP_TEXT("This comparison is incomplete. Only the finished runs are counted."), {}};
         warnings.insert(warnings.begin(), note);
@@ -236,7 +240,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
     blocks.emplace_back(Description{scenario.description});
 
-    const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     Section results{{GOSSIP_TEXT("Results"), {}}, {armTable(result)}};
     for (Figure& figure : armFigures(result)) {
         if (auto* curves = std::get_if<LineFigure>(&figure); curves != nullptr && run && !curves->x.isBytes) {

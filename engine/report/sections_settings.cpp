@@ -190,7 +190,8 @@ Section limitationsSection(const LimitationsInput& input)
             {GOSSIP_TEXT("Model parameters can reveal information about the data; there is no differential privacy."),
              {}});
     }
-    if (input.run != nullptr ? input.run->faultImpacts.empty() : scenario.faults.empty()) {
+    if (input.run != nullptr ? input.run->faultImpacts.empty() && input.run->files.readWarnings.empty()
+                             : scenario.faults.empty()) {
         add(GOSSIP_TEXT("Faults."),
             {GOSSIP_TEXT("No worker or link failed here. To test fault tolerance, run a scenario with faults."), {}});
     }

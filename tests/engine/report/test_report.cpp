@@ -118,6 +118,7 @@ private Q_SLOTS:
     void misclassifiedImagesNeedTheSplitOfTheRun();
     void otherFoldersAreRefused();
     void withoutATargetNoneIsMentioned();
+    void faultsThatCannotBeReadAreNotDenied();
 };
 
 void TestReport::aRunBecomesADocument()
@@ -430,6 +431,21 @@ void TestReport::withoutATargetNoneIsMentioned()
         QVERIFY2(!texts.filter(QLatin1String(answer)).isEmpty(), answer);
         QVERIFY(!keyMetricsOf(document).empty() || experimentKindOf(folder));
         QVERIFY(isWhole(document));
+    }
+}
+
+void TestReport::faultsThatCannotBeReadAreNotDenied()
+{
+    const QTemporaryDir dir;
+    const std::string folder = protocolsComparedIn(dir, {"gosgd"}, {1});
+    QVERIFY(textsOf(read(folder)).join(' ').contains("No worker or link failed"));
+    QFile events(QString::fromStdString(folder + "/runs/gosgd-1/events.csv"));
+    QVERIFY(events.open(QIODevice::WriteOnly));
+    events.write("time_s,kind,subject,detail\n0,crash,1,for_s=5;id=1\n");
+    events.close();
+    for (const std::string& each : {folder, folder + "/runs/gosgd-1"}) {
+        const QString text = textsOf(read(each)).join(' ');
+        QVERIFY(text.contains("They took place") && !text.contains("No worker or link failed"));
     }
 }
 
