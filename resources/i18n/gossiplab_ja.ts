@@ -2230,8 +2230,8 @@
         <translation>%1はそれまでの実行とデータが異なるため、比較できません</translation>
     </message>
     <message>
-        <source>%1 holds no trained model: the run has not finished, or does not train one.</source>
-        <translation>%1に学習済みモデルがありません。実行が完了していないか、モデルを学習しないシナリオです。</translation>
+        <source>%1 holds no trained model: the run has not finished, or does not train one. Resume an interrupted run first.</source>
+        <translation>%1に学習済みモデルがありません。実行が完了していないか、モデルを学習しないシナリオです。中断した実行は、先に再開してください。</translation>
     </message>
     <message>
         <source>%1 holds no run metrics (metrics.csv).</source>
@@ -6558,8 +6558,8 @@
         <translation>%1：解説のないステップは自由課題のため、limitsは指定できません</translation>
     </message>
     <message>
-        <source>There is no worker %1 among the models in %2. Only a single run on one PC saves local models: those that it scores at its end.</source>
-        <translation>%2には、PC %1のモデルがありません。各PCのモデルが保存されるのは、1台のPCで単独に実行し、最後に評価した場合だけです。</translation>
+        <source>There is no worker %1 among the models in %2. A single run on one PC saves the local models that it scores at its end, so none of a crashed worker. Version 1.0 saved none.</source>
+        <translation>%2には、PC %1のモデルがありません。各PCのモデルが保存されるのは、1台のPCで単独に実行し、最後に評価した場合だけです。停止中のPCのモデルと、バージョン1.0の実行のモデルは含まれません。</translation>
     </message>
     <message>
         <source>validation data</source>

@@ -10,6 +10,7 @@
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/removed_features.h"
 #include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
@@ -63,6 +64,7 @@ Result<std::vector<T>> readDistinctList(const Json& file, const char* key, const
 
 Result<std::string> readProtocolId(const Json& id, const std::string& path)
 {
+    GOSSIP_TRY(scenario::refuseRemovedProtocol(id));
     GOSSIP_TRY(scenario::readChoice(id, path, scenario::idsOf(protocols())));
     return id.get<std::string>();
 }

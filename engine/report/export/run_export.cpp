@@ -140,13 +140,15 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     }
     GOSSIP_TRY(checkModelChoice(folder, model));
     const std::string source = modelFileIn(folder, model);
-    if (source.empty() && model.worker >= 0) {
-        return error(GOSSIP_TEXT("There is no worker %1 among the models in %2. Only a single run on one PC saves "
-                                 "local models: those that it scores at its end."),
-                     {std::to_string(model.worker), folder});
+    if (source.empty() && model.worker >= 0 && !modelFileIn(folder, {}).empty()) {
+        return error(
+            GOSSIP_TEXT("There is no worker %1 among the models in %2. A single run on one PC saves the local models "
+                        "that it scores at its end, so none of a crashed worker. Version 1.0 saved none."),
+            {std::to_string(model.worker), folder});
     }
     if (source.empty()) {
-        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one."),
+        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one. Resume "
+                                 "an interrupted run first."),
                      {folder});
     }
     GOSSIP_TRY(ModelFile::convert(source, path));

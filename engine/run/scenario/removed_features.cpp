@@ -25,13 +25,21 @@ Result<void> dropRemovedFeatures(Json& document)
         eraseValue(document, path);
     }
     for (const char* id : kRemovedProtocols) {
-        if (findProtocol(id) != nullptr) {
-            continue;  // A program has registered its own protocol under this id.
+        if (findProtocol(id) == nullptr) {  // A program may have registered its own protocol under this id.
+            eraseValue(document, pathTo("protocol_overrides", id));
         }
-        if (const Json* value = findValue(document, "protocol.id"); value != nullptr && *value == id) {
-            return error(GOSSIP_TEXT("protocol.id: %1 was removed after version 1.0; choose another protocol"), {id});
+    }
+    const Json* id = findValue(document, "protocol.id");
+    return id != nullptr ? refuseRemovedProtocol(*id) : Result<void>();
+}
+
+Result<void> refuseRemovedProtocol(const Json& id)
+{
+    for (const char* removed : kRemovedProtocols) {
+        if (id == removed && findProtocol(removed) == nullptr) {
+            return error(GOSSIP_TEXT("protocol.id: %1 was removed after version 1.0; choose another protocol"),
+                         {removed});
         }
-        eraseValue(document, pathTo("protocol_overrides", id));
     }
     return {};
 }

@@ -9,4 +9,7 @@ namespace gossip::scenario {
 /// Returns an error that names the first one that the scenario really uses.
 Result<void> dropRemovedFeatures(Json& document);
 
+/// Returns an error if \p id names a protocol of version 1.0 that no longer exists.
+Result<void> refuseRemovedProtocol(const Json& id);
+
 }  // namespace gossip::scenario

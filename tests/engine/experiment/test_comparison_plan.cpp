@@ -26,6 +26,7 @@ private Q_SLOTS:
     void everyReadyComparisonPlans();
     void badFilesAreRefused_data();
     void badFilesAreRefused();
+    void aRemovedProtocolIsNamedAsRemoved();
 };
 
 void TestComparisonPlan::armsAreAllCombinationsThatDiffer()
@@ -155,6 +156,13 @@ void TestComparisonPlan::badFilesAreRefused()
     const Result<ExperimentPlan> plan = tryPlan(smallComparison(rest.toStdString()));
     QVERIFY(!plan);
     QVERIFY2(QString::fromStdString(plan.error().str()).contains(part), plan.error().str().c_str());
+}
+
+void TestComparisonPlan::aRemovedProtocolIsNamedAsRemoved()
+{
+    const Result<ExperimentPlan> plan =
+        planComparison({.scenario = scenarioFrom(kSmallScenario), .protocols = {"gosgd", "noloco"}});
+    QVERIFY(plan.error().str().find("noloco was removed") != std::string::npos);
 }
 
 QTEST_GUILESS_MAIN(TestComparisonPlan)
