@@ -42,6 +42,13 @@ public:
     // A message may arrive during a step, when the parameters must not change, so it waits for beforeStep().
     void receive(Worker&, Message message) override { m_inbox.push_back(std::move(message)); }
 
+    void handle(Worker&, const Notice& notice) override
+    {
+        if (notice.kind == Notice::crashed) {
+            m_inbox.clear();
+        }
+    }
+
     void serialize(Archive& archive) override
     {
         archive(m_steps, m_inbox);

@@ -4,12 +4,18 @@
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/protocols/common/robust_aggregator.h"
 
+#include <cstdio>
+#include <cstdlib>
 #include <utility>
 
 namespace gossip {
 
 void Worker::mix(Message& message, double share)
 {
+    if (isStepping()) {
+        std::fputs("A protocol called mix() during a step. It must keep the message until beforeStep().\n", stderr);
+        std::abort();
+    }
     mixInto(message.partOf(parameters()), message.partOf(read(message, share)), float(share));
 }
 

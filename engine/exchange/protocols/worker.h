@@ -82,7 +82,7 @@ public:
 
     // --- Receiving ---
 
-    /// Mixes the message's values v into the parameters, x ← x + share (v − x), by way of read().
+    /// Mixes the message's values v into the parameters, x ← x + share (v − x), by way of read(). Aborts during a step.
     void mix(Message& message, double share);
     /// Returns the values of a message, as in Message::rawValues(), for a protocol with its own mixing rule. It applies
     /// robust aggregation and records staleness.

@@ -32,6 +32,7 @@ struct Scripted : Protocol {
     static inline Hook script;
     static inline std::uint32_t lastToken = 0;
     static inline int lastTau = 0;
+    static inline bool mixesOnArrival = false;
 
     struct Options {
         int tau = 7;
@@ -40,6 +41,12 @@ struct Scripted : Protocol {
     explicit Scripted(const Options& options) { lastTau = options.tau; }
 
     void afterStep(Worker& worker) override { script(worker); }
+    void receive(Worker& worker, Message message) override
+    {
+        if (mixesOnArrival) {
+            worker.mix(message, 0.5);
+        }
+    }
     void handle(Worker&, const Notice& notice) override { lastToken = notice.token; }
     void serialize(Archive&) override {}
 };
@@ -89,14 +96,21 @@ void runScript(const Hook& script)
     }
 }
 
+/// Runs the script with so much latency that messages arrive in the middle of steps.
+void runScriptWithLatency(const Hook& script)
+{
+    Scripted::script = script;
+    const DriftingRig rig({"protocol.id=scripted", "network.latency_ms=3"});
+}
+
 /// Runs the script in a child process and returns true if that aborts.
-bool aborts(const Hook& script)
+bool aborts(const Hook& script, void (*run)(const Hook&) = runScript)
 {
     const pid_t child = fork();
     if (child == 0) {
         prctl(PR_SET_DUMPABLE, 0);
         std::signal(SIGABRT, SIG_DFL);  // Qt Test's handler would start a debugger.
-        runScript(script);
+        run(script);
         _exit(0);
     }
     int status = 0;
@@ -113,6 +127,7 @@ private Q_SLOTS:
     void scenariosCanNameARegisteredProtocol();
     void theCatalogClosesWhenItIsRead();
     void invalidMessagesAndReplicasAbort();
+    void mixingDuringAStepAborts();
     void theLargestTimerTokenComesBack();
     void mixingRecordsStaleness();
     void mixingAppliesRobustAggregation();
@@ -295,6 +310,17 @@ void TestRegistration::anExceptionFailsTheRunWhichCanBeResumed()
 
         Scripted::script = [](Worker&) {};
         QCOMPARE((*runTo(80))->wait().final.metrics.steps, 80U);
+    }
+}
+
+void TestRegistration::mixingDuringAStepAborts()
+{
+    for (const bool mixes : {false, true}) {
+        const auto push = [mixes](Worker& worker) {
+            Scripted::mixesOnArrival = mixes;
+            worker.send({.to = (worker.id() + 1) % worker.workers(), .values = worker.parameters()});
+        };
+        QCOMPARE(aborts(push, runScriptWithLatency), mixes);
     }
 }
 

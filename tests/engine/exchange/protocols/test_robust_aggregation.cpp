@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
+
+#include <set>
 
 #include <QTest>
 
@@ -64,24 +67,15 @@ void TestRobustAggregation::rulesByHand()
 void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
 {
     QTest::addColumn<double>("weight");  // The largest mixing weight of one message.
-    for (const auto& [id, weight] :
-         std::vector<std::pair<const char*, double>>{{"gosgd", 1.0},
-                                                     {"gosgd-rr", 1.0},
-                                                     {"push-sum", 1.0},
-                                                     {"gossip-average", 0.5},
-                                                     {"elastic-gossip", 0.5},
-                                                     {"ad-psgd", 0.5},
-                                                     {"epidemic", 0.5},
-                                                     {"d-psgd", 0.5},
-                                                     {"choco", 0.5},
-                                                     {"gossip-pga", 1.0},
-                                                     {"allreduce", 1.0},
-                                                     {"local-sgd", 1.0},
-
-                                                     {"diloco", 0.7 / (1 - 0.9)},  // Momentum amplifies an update.
-                                                     {"easgd", 0.9 / 8},
-                                                     {"eamsgd", 0.9 / 8}}) {
-        QTest::newRow(id) << weight;
+    // DiLoCo's momentum amplifies an update.
+    const std::map<std::string, double> otherThanOne{
+        {"gossip-average", 0.5}, {"elastic-gossip", 0.5},     {"ad-psgd", 0.5},   {"epidemic", 0.5},  {"d-psgd", 0.5},
+        {"choco", 0.5},          {"diloco", 0.7 / (1 - 0.9)}, {"easgd", 0.9 / 8}, {"eamsgd", 0.9 / 8}};
+    const std::set<std::string> sendNoModels{"downpour", "sparse-broadcast", "isolated", "pooled"};
+    for (const ProtocolInfo& info : protocols()) {
+        if (!sendNoModels.contains(info.id)) {
+            QTest::newRow(info.id.c_str()) << (otherThanOne.contains(info.id) ? otherThanOne.at(info.id) : 1.0);
+        }
     }
 }
 

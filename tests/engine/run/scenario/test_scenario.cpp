@@ -108,7 +108,11 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
         "checkpoint": {"every_s": 30}
     })");
     for (const char* text : {R"({"schema_version": 1})", "{}", R"({"stop": {}, "protocol": {}})"}) {
-        QCOMPARE(QString::fromStdString(toJson(parsed(text))), QString::fromStdString(expected.dump(2) + "\n"));
+        // New keys need not be listed above, but a changed default would change the meaning of existing files.
+        for (const auto& change : nlohmann::json::diff(expected, nlohmann::json::parse(toJson(parsed(text))))) {
+            QVERIFY2(change["op"] == "add" && !change["path"].get<std::string>().ends_with("/-"),
+                     change.dump().c_str());
+        }
     }
 }
 
@@ -396,9 +400,7 @@ void TestScenario::overridesThatCannotBeAreRefused_data()
     row("training.batch=", "training.batch: \"\" is not a whole number; it must be between 1 and 4096");
     row("training.batch=many", "training.batch: \"many\" is not a whole number; it must be between 1 and 4096");
     row("training.batch.x=1", "training.batch.x: training.batch is not a section, so it has no keys");
-    row("training.bach=1",
-        "training.bach: unknown key; did you mean batch? Valid keys are batch, learning_rate, optimizer, momentum, "
-        "nesterov, weight_decay, clip_norm, label_smoothing, sampling, class_weights, augment, schedule");
+    row("topology.ib=ring", "topology.ib: unknown key; did you mean id? Valid keys are id");
     row("seed=NaN", "seed: \"NaN\" is not a whole number; it must be between 0 and 9007199254740991");
     row("seed=1e999", "seed: \"1e999\" is not a whole number; it must be between 0 and 9007199254740991");
     row("network={\"loss\": 0, \"loss\": 1}", "network: invalid value: loss: this key appears twice");

@@ -20,8 +20,8 @@ private Q_SLOTS:
     void aPartitionHoldsOneModelPerSender();
     void slowLinksHoldFewModels_data();
     void slowLinksHoldFewModels();
-    void aWorkerNeedsNoMoreInALargerCluster_data();
-    void aWorkerNeedsNoMoreInALargerCluster();
+    void aWorkerNeedsNoMoreInALargerGroup_data();
+    void aWorkerNeedsNoMoreInALargerGroup();
 };
 
 namespace {
@@ -128,18 +128,17 @@ void TestAllocations::slowLinksHoldFewModels_data()
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<double>("serverMs");
     QTest::addColumn<int>("most");  // Maximum models in flight among eight workers.
-    for (const char* protocol : {"gosgd", "gosgd-rr", "gossip-average", "push-sum"}) {
-        QTest::newRow(protocol) << protocol << 0.0 << 2 * kWorkers;
+    // A push holds two models per worker, a request and its reply four, and whole rounds three for each of seven peers.
+    const std::map<std::string, int> fewerThanRounds{{"gosgd", 2},    {"gosgd-rr", 2},       {"gossip-average", 2},
+                                                     {"push-sum", 2}, {"elastic-gossip", 4}, {"ad-psgd", 4},
+                                                     {"easgd", 4},    {"downpour", 4},       {"epidemic", 6}};
+    for (const ProtocolInfo& info : protocols()) {
+        if (info.id != "isolated" && info.id != "pooled") {
+            const int perWorker = fewerThanRounds.contains(info.id) ? fewerThanRounds.at(info.id) : 3 * 7;
+            QTest::newRow(info.id.c_str()) << info.id.c_str() << 0.0 << perWorker * kWorkers;
+        }
     }
-    for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {
-        QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // Requests and replies.
-    }
-    QTest::newRow("epidemic") << "epidemic" << 0.0 << 3 * 2 * kWorkers;  // Two messages per round.
     QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
-    for (const char* protocol :
-         {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd", "sparse-broadcast"}) {  // whole rounds to 7 others
-        QTest::newRow(protocol) << protocol << 0.0 << 3 * 7 * kWorkers;
-    }
     QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << 2 * kWorkers;
 }
 
@@ -175,7 +174,7 @@ void TestAllocations::slowLinksHoldFewModels()
     QVERIFY(rig.group.network().totals().delivered > 60);
 }
 
-void TestAllocations::aWorkerNeedsNoMoreInALargerCluster_data()
+void TestAllocations::aWorkerNeedsNoMoreInALargerGroup_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const ProtocolInfo& info : protocols()) {
@@ -186,7 +185,7 @@ void TestAllocations::aWorkerNeedsNoMoreInALargerCluster_data()
     }
 }
 
-void TestAllocations::aWorkerNeedsNoMoreInALargerCluster()
+void TestAllocations::aWorkerNeedsNoMoreInALargerGroup()
 {
     QFETCH(QString, protocol);
     const auto needs = [&](int workers) {  // Returns bytes per worker: allocated, and checkpointed.

@@ -5,6 +5,7 @@
 #include "engine/run/run_setup.h"
 #include "engine/run/workers/lost_weight_ledger.h"
 #include "tests/support/group_rig.h"
+#include "tests/support/protocol_rig.h"
 #include "tests/support/random_fault.h"
 
 #include <QTest>
@@ -99,15 +100,15 @@ struct TrainingRig {
 class TestCheckpointRoundTrip : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aRestoredClusterContinuesBitForBit_data();
-    void aRestoredClusterContinuesBitForBit();
+    void aRestoredGroupContinuesBitForBit_data();
+    void aRestoredGroupContinuesBitForBit();
     void trainingContinuesBitForBit();
     void sumWeightsStillMakeOne();
     void damagedStatesAreRefused();
-    void statesOfOtherClustersAreRefused();
+    void statesOfOtherGroupsAreRefused();
 };
 
-void TestCheckpointRoundTrip::aRestoredClusterContinuesBitForBit_data()
+void TestCheckpointRoundTrip::aRestoredGroupContinuesBitForBit_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<quint64>("seed");
@@ -118,13 +119,13 @@ void TestCheckpointRoundTrip::aRestoredClusterContinuesBitForBit_data()
     }
 }
 
-void TestCheckpointRoundTrip::aRestoredClusterContinuesBitForBit()
+void TestCheckpointRoundTrip::aRestoredGroupContinuesBitForBit()
 {
     QFETCH(QString, protocol);
     QFETCH(quint64, seed);
     Scenario scenario = vectorScenario(Workload::randomWalk, kFaultWorkers, 16, 0.3, seed);
     scenario.protocol.id = protocol.toStdString();
-    scenario.protocol.parameters.clear();
+    scenario.protocol.parameters = often(protocol);  // Otherwise, inboxes would hardly ever hold a message.
     for (const ParameterInfo& parameter : findProtocol(scenario.protocol.id)->parameters) {
         if (!parameter.choices.empty()) {  // Covers every choice of every parameter.
             scenario.protocol.parameters[parameter.key] = double(seed % parameter.choices.size());
@@ -218,7 +219,7 @@ void TestCheckpointRoundTrip::damagedStatesAreRefused()
     }
 }
 
-void TestCheckpointRoundTrip::statesOfOtherClustersAreRefused()
+void TestCheckpointRoundTrip::statesOfOtherGroupsAreRefused()
 {
     SerialRig rig(vectorScenario(Workload::randomWalk, 8, 16, 0.4, 3));
     rig.serial.round(nullptr);
