@@ -101,6 +101,11 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
         if (totals.sent != totals.delivered + totals.lost + rig.serial.inFlight()) {
             return QStringLiteral("round %1: messages are missing").arg(round);
         }
+        for (const ReplicaReport& report : rig.group.directory().localReports(rig.serial.now())) {
+            if (report.state == ReplicaState::crashed && report.inbox > 0) {
+                return QStringLiteral("round %1: a crashed worker has kept its inbox").arg(round);
+            }
+        }
     }
     std::vector<Fault> mending = recoveryFaults(kWorkers, rig.group.server().has_value());
     mending.push_back(faultOf(FaultKind::probability));

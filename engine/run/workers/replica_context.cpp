@@ -39,7 +39,7 @@ void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
 void ReplicaContext::require(bool condition, const char* violation) const
 {
     if (!condition) {
-        std::fprintf(stderr, "Protocol \"%s\" on node %d %s.\n", m_shared.scenario.protocol.id.c_str(), id(),
+        std::fprintf(stderr, "Protocol \"%s\" on replica %d %s.\n", m_shared.scenario.protocol.id.c_str(), id(),
                      violation);
         std::abort();
     }
@@ -47,7 +47,7 @@ void ReplicaContext::require(bool condition, const char* violation) const
 
 void ReplicaContext::requireReplica(int replica) const
 {
-    require(replica >= 0 && std::size_t(replica) < m_shared.replicas.size(), "named a node that does not exist");
+    require(replica >= 0 && std::size_t(replica) < m_shared.replicas.size(), "named a replica that does not exist");
 }
 
 Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
