@@ -438,10 +438,12 @@ void TestReport::faultsThatCannotBeReadAreNotDenied()
 {
     const QTemporaryDir dir;
     const std::string folder = protocolsComparedIn(dir, {"gosgd"}, {1});
-    QVERIFY(textsOf(read(folder)).join(' ').contains("No worker or link failed"));
     QFile events(QString::fromStdString(folder + "/runs/gosgd-1/events.csv"));
     QVERIFY(events.open(QIODevice::WriteOnly));
-    events.write("time_s,kind,subject,detail\n0,crash,1,for_s=5;id=1\n");
+    events.write("time_s,kind,subject,detail\n");
+    events.flush();
+    QVERIFY(textsOf(read(folder)).join(' ').contains("No worker or link failed"));
+    events.write("0,crash,1,for_s=5;id=1\n");
     events.close();
     for (const std::string& each : {folder, folder + "/runs/gosgd-1"}) {
         const QString text = textsOf(read(each)).join(' ');
