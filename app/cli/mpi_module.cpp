@@ -25,12 +25,25 @@ int launchedRanks()
     if (const int ranks = numberInEnvironment("OMPI_COMM_WORLD_SIZE"); ranks > 0) {
         return ranks;
     }
-    const int tasks = numberInEnvironment("SLURM_STEP_NUM_TASKS");
-    return tasks > 1 ? tasks : 0;
+    // These are set by Slurm, and by the launchers of MPICH, Intel MPI and MVAPICH.
+    for (const char* name : {"SLURM_STEP_NUM_TASKS", "PMI_SIZE", "MPI_LOCALNRANKS", "MV2_COMM_WORLD_SIZE"}) {
+        if (const int tasks = numberInEnvironment(name); tasks > 1) {
+            return tasks;
+        }
+    }
+    return 0;
 }
 
 Result<std::unique_ptr<RankLink>> openMpiLink()
 {
+    const int launched = launchedRanks();
+    const Error unconnected =
+        error("This process is one of %1 tasks that MPI has not connected. To train together, start "
+              "them with OpenMPI's mpirun or with srun --mpi=pmix. To run each by itself, add --no-mpi.",
+              {std::to_string(launched)});
+    if (std::getenv("OMPI_COMM_WORLD_SIZE") == nullptr && std::getenv("PMIX_RANK") == nullptr) {
+        return unconnected;  // OpenMPI might abort the process.
+    }
     const std::filesystem::path prefix = std::filesystem::path(resourceFolder()).parent_path().parent_path();
     const std::string path = (prefix / "lib" / "gossiplab" / "gossiplab-mpi.so").string();
     // The plugins of MPI need its symbols to be global. The module is never unloaded.
@@ -38,14 +51,13 @@ Result<std::unique_ptr<RankLink>> openMpiLink()
     void* entry = handle == nullptr ? nullptr : ::dlsym(handle, "gossiplabOpenMpiLink");
     if (entry == nullptr) {
         const char* cause = ::dlerror();
-        return error("MPI is not available; install the package gossiplab-mpi, or build Gossip Lab with OpenMPI (%1)",
+        return error("MPI is not available; install the package gossiplab-mpi, or build Gossip Lab with OpenMPI. To "
+                     "run this process by itself, add --no-mpi. (%1)",
                      {cause == nullptr ? "" : cause});
     }
-    const int launched = launchedRanks();
     std::unique_ptr<RankLink> link(reinterpret_cast<RankLink* (*)()>(entry)());
     if (link->size() != launched) {
-        return error("%1 tasks were started, but MPI has connected %2; with srun, add --mpi=pmix",
-                     {std::to_string(launched), std::to_string(link->size())});
+        return unconnected;
     }
     return link;
 }

@@ -29,7 +29,7 @@ struct AlignedAllocator {
 /// A flat parameter array that holds the whole model of one worker.
 using FlatArray = std::vector<float, AlignedAllocator<float>>;
 
-/// A pool of equally sized flat arrays for message payloads, so that no allocation is needed in the steady state.
+/// A pool of flat arrays for message payloads, so that no allocation is needed in the steady state.
 /// Threading: thread-safe. The pool must outlive every array acquired from it.
 class ArrayPool {
 public:
@@ -42,18 +42,22 @@ public:
     };
     using PooledArray = std::unique_ptr<FlatArray, Deleter>;
 
-    /// Returns the number of floats in each array.
+    /// Returns the number of floats in a whole array.
     [[nodiscard]] std::size_t arraySize() const { return m_size; }
 
     /// Returns a free array, allocating one if necessary. A reused array keeps its previous contents.
-    [[nodiscard]] PooledArray acquire()
+    [[nodiscard]] PooledArray acquire() { return acquire(m_size); }
+    /// Like acquire(), for an array of \p size floats, which must not exceed arraySize().
+    [[nodiscard]] PooledArray acquire(std::size_t size)
     {
         const Lock lock(m_mutex);
-        if (m_free.empty()) {
-            return PooledArray(new FlatArray(m_size), Deleter{this});
+        auto& free = size == m_size ? m_free : m_freeParts;
+        if (free.empty()) {
+            return PooledArray(new FlatArray(size), Deleter{this});
         }
-        PooledArray loan(m_free.back().release(), Deleter{this});
-        m_free.pop_back();
+        free.back()->resize(size);
+        PooledArray loan(free.back().release(), Deleter{this});
+        free.pop_back();
         return loan;
     }
 
@@ -61,12 +65,14 @@ private:
     void recycle(std::unique_ptr<FlatArray> array)
     {
         const Lock lock(m_mutex);
-        m_free.push_back(std::move(array));
+        auto& free = array->size() == m_size ? m_free : m_freeParts;
+        free.push_back(std::move(array));
     }
 
     std::size_t m_size;
     Mutex m_mutex;
     std::vector<std::unique_ptr<FlatArray>> m_free GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<std::unique_ptr<FlatArray>> m_freeParts GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip

@@ -38,6 +38,13 @@ int automaticWorkers(const RunSetup& setup, std::size_t runs)
     return setup.scenario.clock == Clock::simulated ? std::max(1, int(most)) : 1;
 }
 
+std::string settingsApartFromSeeds(const ExperimentPlan& plan)
+{
+    auto document = scenario::Json::parse(plan.specification);
+    document.erase("seeds");
+    return document.dump();
+}
+
 }  // namespace
 
 /// Writes the plan into the folder, or adopts the one that is there.
@@ -57,7 +64,18 @@ Result<void> Experiment::Impl::adoptPlan(const ExperimentPlan& wanted)
     Result<ExperimentPlan> there = experiment::readPlan(m_options.folder);
     const Result<ExperimentPlan> measured =
         there ? experiment::withMeasuredSettings(wanted, there->firstScenario) : there;
-    if (!measured || measured->specification != there->specification) {
+    if (measured && wanted.experiment == ExperimentKind::comparison && measured->seeds != there->seeds &&
+        settingsApartFromSeeds(*measured) == settingsApartFromSeeds(*there)) {
+        if (!m_options.resume) {
+            return error(
+                GOSSIP_TEXT(
+                    "%1 holds this comparison with other seeds; add yours with --resume, or choose another folder"),
+                {m_options.folder});
+        }
+        there = withMoreSeeds(*there, wanted.seeds);
+        GOSSIP_TRY(there);
+        m_hasNewSeeds = true;
+    } else if (!measured || measured->specification != there->specification) {
         return error(GOSSIP_TEXT("%1 holds an experiment with other settings; choose another folder"),
                      {m_options.folder});
     }
@@ -167,15 +185,20 @@ Result<void> Experiment::Impl::checkFirstRun()
 Result<void> Experiment::Impl::prepare()
 {
     const std::shared_ptr<const ExperimentPlan> wanted = plan();
-    queueRuns(0);
     const bool hasPlan = experimentKindOf(m_options.folder).has_value();
+    GOSSIP_TRY(hasPlan ? joinFolder(*wanted) : Result<void>());
+    queueRuns(0);
     if (hasPlan) {
-        GOSSIP_TRY(joinFolder(*wanted));
         const Lock folderLock(m_folderMutex);
         GOSSIP_TRY(catchUp());
     }
     GOSSIP_TRY(checkFirstRun());
     GOSSIP_TRY(hasPlan ? Result<void>() : joinFolder(*wanted));  // A refused experiment leaves no folder behind.
+    if (m_hasNewSeeds) {
+        const Result<platform::FolderLock> held = experiment::lockSharedFiles(m_options.folder);
+        GOSSIP_TRY(held);
+        GOSSIP_TRY(experiment::writePlan(*plan(), m_options.folder));
+    }
     const Lock lock(m_mutex);
     m_endedBeforeResume = m_rows.size();
     m_began = Steady::now();  // Loading the data says nothing about the time left.

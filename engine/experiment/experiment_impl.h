@@ -88,8 +88,9 @@ struct Experiment::Impl {
     [[nodiscard]] ExperimentProgress progress() const;
 
     const ExperimentOptions m_options;
-    int m_workers = 1;  // Runs in parallel. This and m_threads are set before the control thread starts.
-    int m_threads = 1;  // Training threads per run.
+    int m_workers = 1;           // Runs in parallel. This and m_threads are set before the control thread starts.
+    int m_threads = 1;           // Training threads per run.
+    bool m_hasNewSeeds = false;  // True if the plan in the folder is to be replaced.
     experiment::DatasetCache m_datasetCache;
     std::atomic<bool> m_isStopRequested{false};
 

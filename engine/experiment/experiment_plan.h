@@ -43,13 +43,14 @@ struct Arm {
 /// Identifies one run of an experiment. trialScenario() returns its full scenario.
 struct Trial {
     /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the arm comes first if arms
-    /// share a protocol ("07-gosgd-2"), and a tuned learning rate comes last ("gosgd-2-lr0.03").
+    /// share a protocol ("07-gosgd-2"), and tuned values come last ("gosgd-2-lr0.03-x0.1").
     std::string name;
     std::string protocol;
     std::uint64_t seed = 0;
     std::size_t arm = 0;                 ///< Index into ExperimentPlan::arms.
     std::optional<double> learningRate;  ///< Set if the plan tunes it.
-    int round = 0;  ///< Counted from 0. With tuning, the second round depends on the results of the first.
+    int round = 0;  ///< Counted from 0. With tuning, each round depends on the results of the earlier ones.
+    std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey(), if the plan tunes it.
 };
 
 /// All runs of an experiment and what they have in common.
@@ -59,8 +60,10 @@ struct ExperimentPlan {
     ExperimentKind experiment = ExperimentKind::comparison;
     std::string description;  ///< See ComparisonRequest::description.
     /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
-    /// the one with the best validation score, or the earliest of equally good ones. A study chooses per model.
+    /// the best one; see chosenTrials(). A study chooses per model.
     std::vector<double> learningRates;
+    /// If true, every arm instead searches for its best learning rate and exchange rate, starting from its own.
+    bool searches = false;
     std::string scenario;                ///< The base scenario as JSON.
     std::vector<std::string> protocols;  ///< The distinct protocols of the arms.
     std::vector<std::string> keys;       ///< The other keys that any arm sets.
@@ -72,6 +75,8 @@ struct ExperimentPlan {
     std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
     /// Further files that Experiment::start() puts into the folder. A plan that was read from there has none.
     std::shared_ptr<const Files> attachments;
+
+    [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
 };
 
 /// A scenario key and the values to try.
@@ -88,15 +93,18 @@ struct ComparisonRequest {
     std::vector<VariedKey> vary = {};
     std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
     std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on.
-    /// Lets every arm try the scenario's learning rate times 1, 0.3 and 3. A scenario without a validation set gets
-    /// one.
-    bool tunesLearningRate = false;
+    /// See ExperimentPlan::searches. The arms of a study try the scenario's learning rate times 1, 0.3 and 3 instead. A
+    /// scenario without a validation set gets one.
+    bool tunes = false;
+    /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
+    /// given and no arm has its own limit. A study never does this.
+    bool hasEqualTime = true;
     std::string description = {};  ///< Empty, or a JSON object that is stored with the plan and not interpreted.
 };
 
 /// Plans a comparison for Experiment::start(), and validates every arm. An error names the key, its value and what is
 /// allowed. Arms that differ in how results are measured are refused, and arms that would be the same run only once.
-/// \param load  Needed only for traffic budgets, because the traffic depends on the data. Planning then blocks on it.
+/// \param load  Needed for traffic budgets and to turn epochs into time. Planning then blocks on it.
 Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
 
 /// The text of a scenario and the folder that its paths are relative to.
@@ -117,6 +125,9 @@ Result<ExperimentPlan> readComparison(std::string_view json, const std::string& 
 
 /// Returns true if \p json is a valid JSON object with the key `scenario`, which a scenario does not have.
 bool isComparisonFile(std::string_view json);
+
+/// Returns the first round of \p plan, with those of \p seeds appended that it lacks. Fails if they become too many.
+Result<ExperimentPlan> withMoreSeeds(const ExperimentPlan& plan, const std::vector<std::uint64_t>& seeds);
 
 /// Returns the scenario that the arms share, with its `protocol_overrides`.
 Scenario comparisonScenario(const ExperimentPlan& plan);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/json/json_document.h"
+#include "engine/core/spec/parameter_info.h"
 #include "engine/experiment/experiment_plan.h"
 #include "engine/experiment/trial_result.h"
 
@@ -22,14 +23,27 @@ Result<Scenario> armScenario(scenario::Json document, const scenario::Json& sett
 /// Adds the runs of the first round to a plan that has its arms and seeds, and sets its first scenario.
 Result<void> addFirstRound(ExperimentPlan& plan);
 
-/// Appends the other seeds at the chosen learning rates, once every rate has been tried. Returns false otherwise.
+/// Once all tuning runs so far have ended, appends the next ones or, if there are none, the other seeds at the chosen
+/// rates. Returns false if it appends nothing.
 /// Fails if the runs of a study cannot be read from its \p folder.
 Result<bool> addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
 
 /// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
 Result<ExperimentPlan> withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured);
 
-/// Returns the value of exchangeRateKey() whose expected traffic without faults is closest to \p budget bytes per run.
+/// Returns the description of exchangeRateKey(), or null if \p protocol has none.
+const ParameterInfo* exchangeRateParameter(const std::string& protocol);
+
+/// Returns the steps of all workers that stop.steps and stop.epochs allow, or infinity if that is unknown.
+double stepLimit(const Scenario& scenario, const DatasetPtr& data);
+
+/// Keeps a protocol from spending a traffic budget on a direct exchange, unless \p scenario asks for one.
+void preferLeastTraffic(Scenario& scenario);
+
+/// Returns the positive \p value with \p digits significant digits, which keeps names and tables short.
+double roundedToDigits(double value, int digits);
+
+/// Returns the value of exchangeRateKey() whose expected traffic is closest to \p budget bytes per run.
 /// Fails if the scenario's stop limits do not tell the number of steps.
 /// \param data  Null for workloads without data.
 Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget);

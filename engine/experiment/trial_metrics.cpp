@@ -77,8 +77,11 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
     for (const std::string& key : plan.keys) {
         csv.field(key);
     }
-    if (!plan.learningRates.empty()) {
+    if (plan.tunes()) {
         csv.field(experiment::kLearningRateKey);
+    }
+    if (plan.searches) {
+        csv.field("exchange_rate");
     }
     csv.field("outcome").field("stopped_by").field("busiest_node").field("bottleneck_node");
     for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
@@ -93,6 +96,9 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
         }
         if (run.learningRate) {
             csv.field(*run.learningRate);
+        }
+        if (plan.searches) {
+            csv.field(run.exchangeRate);
         }
         csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestReplica).field(row.bottleneckReplica);
         for (const experiment::MetricColumn& column : experiment::kMetricColumns) {

@@ -84,16 +84,15 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
 
 /// The runs that are one arm's results. The runs that lost the tuning are not among them.
 struct ChosenTrials {
-    std::string protocol;
-    std::optional<double> learningRate;  ///< Unset if the plan does not tune. The first rate until `isTuned`.
-    bool isTuned = false;                ///< True once every arm has tried every rate.
+    bool isTuned = false;  ///< True if all tuning runs that are planned so far have ended.
     /// Indices into ExperimentPlan::runs, in the order of the seeds. They need not have ended. Until `isTuned`, a plan
     /// that tunes has only the first seed.
     std::vector<std::size_t> runs;
 };
 
-/// Returns one entry per arm, in the order of the plan. The rate with the best validation score
-/// is chosen. Diverged runs come last, and ties and missing scores go to the earliest rate.
+/// Returns one entry per arm, in the order of the plan. Of the tuning runs, the first to reach the target on the
+/// validation set is chosen, and then the one with the best validation score. Diverged runs come last, and ties go to
+/// the earliest in the plan.
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip

@@ -27,14 +27,32 @@ ArmCell meanCell(std::optional<Estimate> ArmResult::*metric, std::string (*forma
     };
 }
 
-LocalizedText exchangeRateText(const ExperimentPlan& plan, const Arm& arm)
+/// Returns nullopt unless the comparison has chosen exchange rates.
+std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, const ArmResult& arm)
 {
-    if (arm.trafficBudget <= 0.0) {
-        return {GOSSIP_TEXT("not matched"), {}};
+    const std::string key = exchangeRateKey(arm.arm.protocol);
+    const std::string name = key.substr(key.find('.') + 1) + " ";
+    if (arm.firstRun.exchangeRate) {
+        return verbatim(name + formatSignificant(*arm.firstRun.exchangeRate, 7));
     }
-    const std::string key = exchangeRateKey(arm.protocol);
-    const auto index = std::size_t(std::ranges::find(plan.keys, key) - plan.keys.begin());
-    return verbatim(index < arm.values.size() ? key.substr(key.find('.') + 1) + " " + arm.values[index] : "–");
+    const auto index = std::size_t(std::ranges::find(result.plan.keys, key) - result.plan.keys.begin());
+    if (arm.arm.trafficBudget > 0.0 && index < arm.arm.values.size()) {
+        return verbatim(name + arm.arm.values[index]);
+    }
+    return result.matchesTraffic() ? std::optional(LocalizedText{GOSSIP_TEXT("not matched"), {}}) : std::nullopt;
+}
+
+ArmCell targetCell(std::optional<Estimate> ArmResult::*metric, std::string (*format)(double))
+{
+    return [metric, format](const ArmResult& arm) {
+        return arm.runs > 0 ? targetText(arm, verbatim(format((arm.*metric).value_or(Estimate()).mean)))
+                            : verbatim("–");
+    };
+}
+
+LocalizedText timeTitle(const ComparisonResult& result)
+{
+    return {GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy())}};
 }
 
 /// Returns curves without groups.
@@ -110,26 +128,33 @@ LocalizedText measureTitle(const ComparisonResult& result)
 /// Shades the cells from the worst to the best mean.
 HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, const GridSide& down)
 {
-    HeatMap map{.title = measureTitle(result),
+    HeatMap map{.title = result.ranksByTime ? timeTitle(result) : measureTitle(result),
                 .rowTitle = down.title,
                 .columnTitle = across.title,
                 .rowNames = down.names,
                 .columnNames = across.names,
                 .cells = {down.names.size(), std::vector<HeatMap::Cell>(across.names.size())}};
+    const auto rankedBy = [&](const ArmResult& arm) {
+        return result.ranksByTime ? arm.timeToTargetS : result.measureOf(arm);
+    };
     std::vector<double> means;
     for (const ArmResult& arm : result.arms) {
-        if (result.measureOf(arm)) {
-            means.push_back(result.measureOf(arm)->mean);
+        if (rankedBy(arm)) {
+            means.push_back(rankedBy(arm)->mean);
         }
     }
     for (std::size_t i = 0; i < result.arms.size(); ++i) {
-        if (const std::optional<Estimate>& measure = result.measureOf(result.arms[i])) {
+        HeatMap::Cell& cell = map.cells[down.placeOfArm[i]][across.placeOfArm[i]];
+        if (const std::optional<Estimate> measure = rankedBy(result.arms[i])) {
             const auto [low, high] = std::ranges::minmax(means);
-            map.cells[down.placeOfArm[i]][across.placeOfArm[i]] = {
-                .text = verbatim(result.isTraining() ? formatPercent(measure->mean) : formatDistance(measure->mean)),
-                .score = result.isTraining() ? sharePosition(low, high, measure->mean)
-                                             : sharePosition(high, low, measure->mean),
-                .isBest = result.hasWinner && result.leader == i};
+            cell = {.text =
+                        verbatim(result.isTraining() ? formatPercent(measure->mean) : formatDistance(measure->mean)),
+                    .score = result.isTraining() && !result.ranksByTime ? sharePosition(low, high, measure->mean)
+                                                                        : sharePosition(high, low, measure->mean),
+                    .isBest = result.hasWinner && result.leader == i};
+        }
+        if (result.ranksByTime) {
+            cell.text = *targetCell(&ArmResult::timeToTargetS, formatSeconds)(result.arms[i]);
         }
     }
     return map;
@@ -151,38 +176,35 @@ Table armTable(const ComparisonResult& result)
             }
         }
     };
-    if (result.matchesTraffic()) {
-        addColumn({GOSSIP_TEXT("Exchange rate"), {}},
-                  [&](const ArmResult& arm) { return exchangeRateText(result.plan, arm.arm); });
+    if (emptyCurveSet(result.plan.firstScenario).targetAccuracy > 0.0) {
+        addColumn(timeTitle(result), targetCell(&ArmResult::timeToTargetS, formatSeconds));
+        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(&ArmResult::bytesToTarget, formatBytes));
     }
-    addColumn({GOSSIP_TEXT("Learning rate"), {}}, [](const ArmResult& arm) {
-        const std::optional<double>& rate = arm.firstRun.learningRate;
-        return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
-    });
     addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, [&](const ArmResult& arm) {
         const std::optional<Estimate>& measure = result.measureOf(arm);
         const auto format = result.isTraining() ? formatPercentagePoints : formatDistance;
         return measure ? std::optional(verbatim(formatEstimate(*measure, format))) : std::nullopt;
     });
-    addColumn({GOSSIP_TEXT("Lowest worker"), {}}, meanCell(&ArmResult::lowestScore, formatPercentagePoints));
+    addColumn({GOSSIP_TEXT("Share waited"), {}},
+              meanCell(&ArmResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
     addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&ArmResult::averagedScore, formatPercentagePoints));
     addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&ArmResult::bytesSent, formatBytes));
-    if (const double target = emptyCurveSet(result.plan.firstScenario).targetAccuracy; target > 0.0) {
-        addColumn({GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(target)}}, [](const ArmResult& arm) {
-            return arm.timeToTargetS ? verbatim(formatSeconds(arm.timeToTargetS->mean))
-                   : arm.reached > 0 ? LocalizedText{GOSSIP_TEXT("%1 of %2 seeds"),
-                                                     {std::to_string(arm.reached), std::to_string(arm.runs)}}
-                   : arm.runs > 0    ? LocalizedText{GOSSIP_TEXT("not reached"), {}}
-                                     : verbatim("–");
-        });
-        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, meanCell(&ArmResult::bytesToTarget, formatBytes));
-    }
+    addColumn({GOSSIP_TEXT("Exchange rate"), {}}, [&](const ArmResult& arm) { return exchangeRateText(result, arm); });
+    addColumn({GOSSIP_TEXT("Learning rate"), {}}, [](const ArmResult& arm) {
+        const std::optional<double>& rate = arm.firstRun.learningRate;
+        return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
+    });
     table.note = {result.isTraining()
                       ? GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
                                     "parentheses covers the seeds and the choice of test samples.")
                       : GOSSIP_TEXT("Means over the seeds and the last half of each run. From three seeds, the 95 % "
                                     "confidence interval is in parentheses."),
                   {}};
+    const StopSpec& stop = result.plan.firstScenario.stop;
+    if (stop.seconds > 0.0 && stop.epochs == 0.0 && stop.steps == 0 &&
+        std::ranges::none_of(result.plan.keys, [](const std::string& key) { return key.starts_with("stop"); })) {
+        table.note = {GOSSIP_TEXT("Every variant had %2 s. %1"), {table.note, formatSeconds(stop.seconds)}};
+    }
     if (std::ranges::count(result.plan.protocols, "pooled") > 0) {
         table.note = {
             GOSSIP_TEXT("%1 For centralized training, the table includes the data upload, but the curves do not."),

@@ -230,10 +230,11 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         warnings.insert(warnings.begin(), note);
         document.chartContext.push_back(note);
     }
-    const LocalizedText question{result.isTraining()
-                                     ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
-                                     : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
-                                 {arms}};
+    const LocalizedText question{
+        result.ranksByTime    ? GOSSIP_TEXT("Which of %1 settings reaches the target accuracy first?")
+        : result.isTraining() ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
+                              : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
+        {arms}};
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warnings);
     addParagraph(blocks, Paragraph::Kind::question, {question});

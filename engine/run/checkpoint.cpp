@@ -156,11 +156,14 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
     const ScheduleSpec& schedule = saved->training.schedule;
     if (setup.data && schedule.needsLength() && schedule.epochs == 0.0) {
         const double end = epochsAtStop(saved->stop, *setup.work);
-        if (end != epochsAtStop(wanted.stop, *setup.work)) {
+        if (end != epochsAtStop(wanted.stop, *setup.work) ||
+            (end == 0.0 && saved->stop.seconds != wanted.stop.seconds)) {
             return error(GOSSIP_TEXT("The learning rate schedule of the run in %1 ends at %2, so the length of the run "
                                      "cannot change; start a new run with the new limit, or with a fixed length in "
                                      "training.schedule.epochs"),
-                         {m_folder, end == saved->stop.epochs ? "stop.epochs" : "stop.steps"});
+                         {m_folder, end == 0.0                  ? "stop.seconds"
+                                    : end == saved->stop.epochs ? "stop.epochs"
+                                                                : "stop.steps"});
         }
     }
     saved->stop = wanted.stop;

@@ -319,7 +319,7 @@ void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pen
     }
     const bool isAlone = m_group.isTrainingAlone();
     FlatArray model =
-        snapshot.server && !isAlone ? *snapshot.server : metrics::averageModels(snapshot.parameters, largest);
+        snapshot.server && !isAlone ? *snapshot.server : metrics::averageModels(snapshot.scoredModels(), largest);
     if (m_usesValidation && (pending.record.averagedModelAttainable || isAlone)) {
         pending.bestCandidate =
             pending.job->add(model, {.samples = m_scenario.evaluation.samples, .onValidation = true});
@@ -337,7 +337,7 @@ void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending
     const FlatArray* previous = nullptr;
     for (std::size_t i = 0; i < count; ++i) {
         const int worker = snapshot.living[i * living / count];
-        const FlatArray& model = snapshot.parameters[i * living / count];
+        const FlatArray& model = snapshot.scoredModels()[i * living / count];
         // The workers of a synchronous protocol hold the same model, which is evaluated only once.
         const bool isSame = previous != nullptr && model == *previous;
         pending.workers.push_back(isSame ? pending.workers.back() : planModel(worker, model, pending));

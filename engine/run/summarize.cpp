@@ -127,7 +127,7 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
 }
 
 /// Computes the communication that the run needs besides the protocol's messages.
-void accountForTransfers(const RunSetup& setup, const History& history, Summary& summary)
+void accountForTransfers(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
     const Scenario& scenario = setup.scenario;
     if (!setup.data || !history.needsAveraging) {
@@ -138,7 +138,12 @@ void accountForTransfers(const RunSetup& setup, const History& history, Summary&
         return;
     }
     summary.averagedWorkers = history.largestIsland;
-    if (summary.final.metrics.consensusDistance != 0.0) {  // Workers that hold the same model have nothing to send.
+    const bool areAlike = std::ssize(models.local) >= summary.averagedWorkers &&
+                          std::ranges::all_of(models.local, [&](const ScoredModel& each) {
+                              return each.parameters == models.local.front().parameters;
+                          });
+    // Workers that hold the same model have nothing to send.
+    if (summary.final.metrics.consensusDistance != 0.0 && !areAlike) {
         summary.finalAveraging = finalAveraging(history.network, summary.averagedWorkers, setup.work->parameterCount());
     }
 }
@@ -157,7 +162,7 @@ Summary summarize(const RunSetup& setup, const History& history, const FinalMode
     summary.wallSeconds = history.wallSeconds;
     summary.evaluationShare = history.evaluationCpuSeconds / (history.wallSeconds * setup.threads);
     addCommunication(setup, history, summary);
-    accountForTransfers(setup, history, summary);
+    accountForTransfers(setup, history, models, summary);
     summary.target = history.target;
     if (const auto& reached = history.atTarget) {
         summary.timeToTargetS = reached->timeS + summary.dataUpload.seconds;

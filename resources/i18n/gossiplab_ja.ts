@@ -1246,10 +1246,6 @@
         <translation>テストデータが異なるため、正解率は比較できません。</translation>
     </message>
     <message>
-        <source>%1 of %2 seeds</source>
-        <translation>試行%2回中%1回で到達</translation>
-    </message>
-    <message>
         <source>constant</source>
         <translation>一定</translation>
     </message>
@@ -2794,10 +2790,6 @@
         <translation>All-reduce SGD</translation>
     </message>
     <message>
-        <source>Synchronous SGD: after every step, a ring all-reduce computes the exact average, which is equivalent to one worker with a larger batch. Every step waits for the slowest worker, and one crash stalls all workers.</source>
-        <translation>毎ステップ全PCで正確な平均をとる同期型の方式で、バッチサイズを大きくした1台での学習と同等です。常に最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
-    </message>
-    <message>
         <source>Local SGD</source>
         <translation>Local SGD</translation>
     </message>
@@ -3970,10 +3962,6 @@
         <translation>タイムアウト</translation>
     </message>
     <message>
-        <source>How long a worker waits for others before it continues training. 0 waits indefinitely.</source>
-        <translation>ほかのPCを待つ時間の上限です。これを過ぎると学習を続行します。0の場合は無期限に待ちます。</translation>
-    </message>
-    <message>
         <source>Epoch limit</source>
         <translation>エポック数の上限</translation>
     </message>
@@ -4154,20 +4142,12 @@
         <translation>ウォームアップの期間を、エポック数の代わりに学習全体に対する割合で指定します。0で無効になります。</translation>
     </message>
     <message>
-        <source>The epoch at which cosine, linear and WSD schedules reach 0; the warm-up and decay fractions refer to it. 0 uses the run&apos;s epoch or step limit, whichever comes first.</source>
-        <translation>学習率が0になるエポックです。ウォームアップと減衰期間の割合の基準にもなります。0の場合は、エポック数とステップ数の上限のうち先に達するほうを使用します。</translation>
-    </message>
-    <message>
         <source>Number of workers. Each trains its own copy of the model on its own share of the data.</source>
         <translation>学習に参加するPCの台数です。各PCがそれぞれのデータで、それぞれのモデルを学習します。</translation>
     </message>
     <message>
         <source>Step time</source>
         <translation>ステップ時間</translation>
-    </message>
-    <message>
-        <source>In simulated time, the duration of one training step. In real time, the minimum time between a worker&apos;s steps; 0 runs at full speed.</source>
-        <translation>シミュレーション時間では、1ステップの所要時間です。実時間ではステップの最短間隔で、0の場合は最速で実行します。</translation>
     </message>
     <message>
         <source>Batch size</source>
@@ -4304,10 +4284,6 @@
     <message>
         <source>training.schedule: both warmup_epochs and warmup_share are set; use only one of them</source>
         <translation>training.schedule：warmup_epochsとwarmup_shareの両方が設定されています。どちらか一方にしてください</translation>
-    </message>
-    <message>
-        <source>training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs</source>
-        <translation>training.schedule：%1には学習の長さが必要です。stop.epochs、stop.steps、training.schedule.epochsのいずれかを設定してください</translation>
     </message>
     <message>
         <source>workers.step_ms: &quot;measure&quot; requires the simulated clock; on the live clock, it must be between 0 and 60000</source>
@@ -5186,18 +5162,6 @@
         <translation>%1は指定した通信量に合いませんでした。最も近い通信頻度での通信量は%2です。</translation>
     </message>
     <message>
-        <source>%1: %2 is ahead with %3, but a winner needs at least three seeds.</source>
-        <translation>%1：%2が%3で上回っていますが、最良と判定するにはシードが3つ以上必要です。</translation>
-    </message>
-    <message>
-        <source>%1: %2 (%3) is best, ahead of %4 (%5).</source>
-        <translation>%1：%2（%3）が最良で、次は%4（%5）です。</translation>
-    </message>
-    <message>
-        <source>%1: %2 (%3) is ahead of %4 (%5), but has a warning.</source>
-        <translation>%1：%2（%3）は%4（%5）より良い結果ですが、警告があります。</translation>
-    </message>
-    <message>
         <source>Nothing is decided yet: %1 of %2 runs have finished.</source>
         <translation>結論はまだ出ていません。%2回中%1回の実行が終了しました。</translation>
     </message>
@@ -5220,10 +5184,6 @@
     <message>
         <source>Exchange rate</source>
         <translation>通信頻度</translation>
-    </message>
-    <message>
-        <source>Lowest worker</source>
-        <translation>最も低いPC</translation>
     </message>
     <message>
         <source>Means over the seeds. From three seeds, the 95 % confidence interval in parentheses covers the seeds and the choice of test samples.</source>
@@ -6486,14 +6446,6 @@
         <translation>通信量%2での%1</translation>
     </message>
     <message>
-        <source>%1: %3 for %2; no other variant has a comparable result.</source>
-        <translation>%1：%2は%3です。比較できる結果はほかにありません。</translation>
-    </message>
-    <message>
-        <source>%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance.</source>
-        <translation>%1：優劣は判定できません。試行%6回では、%2（%3）と%4（%5）の差は偶然の可能性があります。</translation>
-    </message>
-    <message>
         <source>%3 defects · false alarms: %1 alone, %2 together</source>
         <translation>不良%3件で評価 · 過検出：単独%1、共同%2</translation>
     </message>
@@ -6588,6 +6540,122 @@
     <message>
         <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0</source>
         <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にしてください</translation>
+    </message>
+    <message>
+        <source>Averaging algorithm</source>
+        <translation>平均のアルゴリズム</translation>
+    </message>
+    <message>
+        <source>How all workers compute their average. A direct exchange costs one latency but sends the most. A sharded exchange costs two, and a ring two per worker; both send the least. By default, the fastest for the network at the start is used.</source>
+        <translation>全PCの平均を求める方法です。直接交換は遅延1回分で済みますが、通信量が最大です。分割交換は遅延2回分、リングは1台あたり2回分かかり、どちらも通信量は最小です。既定では、開始時のネットワークで最も速い方法を使います。</translation>
+    </message>
+    <message>
+        <source>Model push period</source>
+        <translation>モデルの送信間隔</translation>
+    </message>
+    <message>
+        <source>Steps between two pushes of the whole model. 0 pushes only to workers that have missed an update: every 20 steps, or less often at a low update density.</source>
+        <translation>モデル全体を送る間隔のステップ数です。0の場合は、更新を受け取り損ねたPCにだけ20ステップごとに送ります。更新の密度が低いと、間隔は長くなります。</translation>
+    </message>
+    <message>
+        <source>Update gossip</source>
+        <translation>更新ゴシップ</translation>
+    </message>
+    <message>
+        <source>After every step, each worker sends the largest values of its update to all peers. No worker waits, which pays off on slow links and with stragglers. It ignores the topology, and suits tens of workers, not thousands.</source>
+        <translation>各PCが毎ステップ、更新のうち大きい値をほかの全PCへ送ります。待ち合わせがないため、遅い回線や低速PCがある場合に有利です。トポロジーは使いません。数十台までに向き、数千台には向きません。</translation>
+    </message>
+    <message>
+        <source>Synchronous SGD: at every step, the workers average their gradients, which is equivalent to one worker with a larger batch. Every step waits for the slowest worker, and one crash stalls all workers.</source>
+        <translation>毎ステップ全PCで勾配を平均する同期型の方式で、バッチサイズを大きくした1台での学習と同等です。常に最も遅いPCを待ち、1台が停止すると全体が止まります。</translation>
+    </message>
+    <message>
+        <source>%1 is at least %3 times as fast as %2.</source>
+        <translation>%1の速さは、%2の少なくとも%3倍です。</translation>
+    </message>
+    <message>
+        <source>%1 is %3 times as fast as %2.</source>
+        <translation>%1の速さは、%2の%3倍です。</translation>
+    </message>
+    <message>
+        <source>%2 for %1; no other variant has a comparable result.</source>
+        <translation>%1は%2です。比較できる結果はほかにありません。</translation>
+    </message>
+    <message>
+        <source>the runs are too short to decide between %1 (%2) and %3 (%4).</source>
+        <translation>実行時間が短いため、%1（%2）と%3（%4）の優劣は判定できません。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) and %3 (%4) are equal.</source>
+        <translation>%1（%2）と%3（%4）は同等です。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) is ahead of %3 (%4).</source>
+        <translation>%1（%2）は%3（%4）より良い結果です。</translation>
+    </message>
+    <message>
+        <source>%1 A winner needs at least three seeds.</source>
+        <translation>%1最良と判定するには3回以上の試行が必要です。</translation>
+    </message>
+    <message>
+        <source>%1 There is no clear winner: with %2 seeds and %3 variants, this could be chance.</source>
+        <translation>%1ただし、%3条件で試行%2回では偶然の可能性があり、優劣は判定できません。</translation>
+    </message>
+    <message>
+        <source>%1 It is the clear winner.</source>
+        <translation>%1ほかのどの条件よりも明らかに優れています。</translation>
+    </message>
+    <message>
+        <source>%1 However, it has a warning.</source>
+        <translation>%1ただし、警告があります。</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>%1以上</translation>
+    </message>
+    <message>
+        <source>%1 holds this comparison with other seeds; add yours with --resume, or choose another folder</source>
+        <translation>%1には、同じ比較がほかのシードで保存されています。--resumeでシードを追加するか、別のフォルダーを選んでください</translation>
+    </message>
+    <message>
+        <source>Share waited</source>
+        <translation>待ち時間の割合</translation>
+    </message>
+    <message>
+        <source>Every variant had %2 s. %1</source>
+        <translation>どの条件も制限時間は%2秒です。%1</translation>
+    </message>
+    <message>
+        <source>Which of %1 settings reaches the target accuracy first?</source>
+        <translation>%1通りの設定のうち、目標の正解率に最も早く達するのはどれですか。</translation>
+    </message>
+    <message>
+        <source>fastest</source>
+        <translation>最速の方法</translation>
+    </message>
+    <message>
+        <source>sharded exchange</source>
+        <translation>分割交換</translation>
+    </message>
+    <message>
+        <source>direct exchange</source>
+        <translation>直接交換</translation>
+    </message>
+    <message>
+        <source>How long a worker waits for others before it continues training. 0 waits indefinitely. The default of 1 s grows with the delay of the network.</source>
+        <translation>ほかのPCを待つ時間の上限です。これを過ぎると学習を続行します。0の場合は無期限に待ちます。既定値の1秒は、ネットワークの遅延に応じて長くなります。</translation>
+    </message>
+    <message>
+        <source>The duration of one training step, without waiting. In real time, it is a minimum, and 0 runs at full speed.</source>
+        <translation>待ち時間を除いた、1ステップの所要時間です。実時間では最短の時間で、0の場合は最速で実行します。</translation>
+    </message>
+    <message>
+        <source>The epoch at which cosine, linear and WSD schedules reach 0; the warm-up and decay fractions refer to it. 0 uses the run&apos;s epoch or step limit, whichever comes first, or else its time limit.</source>
+        <translation>学習率が0になるエポックです。ウォームアップと減衰期間の割合の基準にもなります。0の場合は、エポック数とステップ数の上限のうち先に達するほうを使用し、どちらもなければ時間の上限を使用します。</translation>
+    </message>
+    <message>
+        <source>training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps, stop.seconds or training.schedule.epochs</source>
+        <translation>training.schedule：%1には学習の長さが必要です。stop.epochs、stop.steps、stop.seconds、training.schedule.epochsのいずれかを設定してください</translation>
     </message>
 </context>
 <context>

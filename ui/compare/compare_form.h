@@ -26,7 +26,7 @@ struct CompareForm {
 
     Vary vary = Vary::protocol;
     /// The protocols and the traffic apply only to Vary::protocol.
-    std::vector<std::string> protocols = {"gosgd-rr", "local-sgd", "allreduce", "isolated"};
+    std::vector<std::string> protocols = {"gosgd-rr", "update-gossip", "local-sgd", "allreduce", "isolated"};
     bool hasEqualTraffic = false;
     QString trafficMb = QStringLiteral("2, 10, 30");
     std::array<VariedSetting, 2> settings = {variableSettings()[0], variableSettings()[1]};

@@ -33,6 +33,7 @@ struct CompareArguments {
     std::vector<std::string> vary;  ///< Each is "KEY=a,b,c".
     std::vector<std::string> trafficBudgets;
     std::vector<std::uint64_t> seeds;
+    std::string equal;
     bool tunes = false;
     ExperimentArguments common;
 
@@ -87,6 +88,9 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
     }
     if (!arguments.seeds.empty()) {
         file["seeds"] = arguments.seeds;
+    }
+    if (!arguments.equal.empty()) {
+        file["equal"] = arguments.equal;
     }
     if (arguments.tunes) {
         file["tune"] = true;
@@ -151,12 +155,17 @@ Result<int> compareCommand(CompareArguments arguments)
         const ComparisonResult result = comparisonResult(outcome, folder);
         return printOutput(arguments.common.json ? comparisonJson(result) : comparisonText(result, folder));
     };
-    const bool changesPlan =
-        arguments.variesSomething() || !arguments.settings.empty() || !arguments.seeds.empty() || arguments.tunes;
+    const bool changesPlan = arguments.variesSomething() || !arguments.settings.empty() || !arguments.equal.empty() ||
+                             arguments.tunes || (!arguments.seeds.empty() && !arguments.common.options.resume);
     if (!changesPlan && experimentKindOf(arguments.source)) {
         Result<ExperimentOutcome> there =
             openExperiment(arguments.source, ExperimentKind::comparison, arguments.common);
         GOSSIP_TRY(there);
+        if (!arguments.seeds.empty()) {
+            Result<ExperimentPlan> extended = withMoreSeeds(there->plan, arguments.seeds);
+            GOSSIP_TRY(extended);
+            there->plan = std::move(*extended);
+        }
         return revisitExperiment(std::move(*there), arguments.common, load, print);
     }
     Result<ExperimentPlan> plan = planFromArguments(arguments, experimentLoader(arguments.common.quiet));
@@ -176,7 +185,8 @@ constexpr const char* kCompareHelp =
     {"protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}}}
 
 )"
-    "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
+    "Ctrl-C stops and saves everything, and --resume continues, also with more --seeds. A second Ctrl-C exits "
+    "immediately.\n"
     "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or input, "
     "128+N stopped by signal N.\n"
     R"(
@@ -213,7 +223,12 @@ void addCompareCommand(CLI::App& app, int& exitCode)
     addSeedsOption(*command, arguments->seeds);
     addSetOption(*command, arguments->settings, "protocol_overrides.easgd.tau=20");
     command->add_flag("--tune", arguments->tunes,
-                      "Tune each: try 1, 0.3 and 3 times the learning rate and keep the best on validation data");
+                      "Search for each variant's best learning rate and exchange rate on validation data");
+    command
+        ->add_option("--equal", arguments->equal,
+                     "What all variants get: the time that the scenario takes without waiting (default), or its epochs "
+                     "and steps")
+        ->type_name("time|epochs");
     addExperimentOptions(*command, arguments->common);
     command->footer(kCompareHelp);
     command->callback([arguments, &exitCode] { exitCode = exitCodeOf(compareCommand(*arguments)); });

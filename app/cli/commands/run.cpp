@@ -65,6 +65,7 @@ struct RunArguments {
     bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
     int threads = 0;
     LogLevel logLevel = LogLevel::info;
+    bool ignoresLauncher = false;
     bool dryRun = false;
     bool json = false;
     bool quiet = false;
@@ -209,7 +210,7 @@ Result<int> runCommand(const RunArguments& given)
     if (arguments.dryRun) {
         return printOutput(toEffectiveJson(withoutProtocolOverrides(*scenario)));
     }
-    if (launchedRanks() > 0) {
+    if (!arguments.ignoresLauncher && launchedRanks() > 0) {
         return runAsRank(arguments, *scenario);
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
@@ -288,6 +289,8 @@ void addRunCommand(CLI::App& app, int& exitCode)
                   "Resume a run from its latest checkpoint. Give its folder as SCENARIO or with --out; with --out, the "
                   "run starts if there is nothing to resume. Only the stop "
                   "conditions and, if the data has moved, dataset.path may change");
+    run->add_flag("--no-mpi", arguments->ignoresLauncher,
+                  "Run by itself, even as one of several tasks of mpirun or srun");
     addThreadsOption(*run, arguments->threads, "Number of training threads");
     run->add_option_function<std::string>(
            "--log-level", [arguments](const std::string& name) { arguments->logLevel = parseLogLevel(name); },

@@ -30,8 +30,7 @@ enum class Evaluator { observer, local };
 struct WorkersSpec {
     int count = 8;
     std::vector<double> speed;  ///< Relative speed of each worker. If empty, all speeds are 1.
-    /// On the live clock, the minimum interval between the starts of a worker's steps. On the simulated clock, the mean
-    /// duration of a step.
+    /// The duration of a step, without waiting: its minimum on the live clock, and its mean on the simulated clock.
     double stepMs = 0.0;
     bool measureStep = false;        ///< Simulated clock: measure stepMs when the run starts.
     double stepJitter = 0.0;         ///< Simulated clock: σ of the log-normal step durations.

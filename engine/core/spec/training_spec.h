@@ -71,6 +71,7 @@ struct ScheduleSpec {
     double factor = 0.1;
     double warmupEpochs = 0.0;  ///< Length of the linear warm-up, which applies to every kind.
     /// The length of the schedule. If 0, it ends with the run, at stop.epochs or stop.steps, whichever comes first.
+    /// A run without these limits has a schedule in time, which ends at stop.seconds.
     double epochs = 0.0;
     double warmupShare = 0.0;  ///< The warm-up as a fraction of the length. It excludes `warmupEpochs`.
     /// For `wsd` (warm-up, stable, decay): the last fraction of the length, in which the rate falls linearly to 0.

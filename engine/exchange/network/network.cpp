@@ -13,12 +13,12 @@ namespace {
 constexpr std::size_t kMaxReplicasForPairCounts = 1024;  ///< Above this, a table of all pairs would be too large.
 constexpr double kMinRetryS = 0.01;
 
-double durationOn(const NetworkSpec& link, std::size_t bytes)
+}  // namespace
+
+double serializationS(const NetworkSpec& link, std::size_t bytes)
 {
     return link.bandwidthMbps > 0.0 ? 8.0 * double(bytes) / (link.bandwidthMbps * 1e6) : 0.0;
 }
-
-}  // namespace
 
 Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
     : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
@@ -56,7 +56,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     }
 
     Departure departure;
-    departure.durationS = durationOn(link, bytes);
+    departure.durationS = serializationS(link, bytes);
     const double txS = sender.uplink.serve(nowS, departure.durationS);
     departure.leftS = txS + departure.durationS;
     std::vector<double>& occupied = sender.occupiedUntilS;

@@ -18,6 +18,9 @@ namespace gossip {
 /// The per-message overhead on the wire [bytes].
 inline constexpr std::size_t kHeaderBytes = 64;
 
+/// Returns the time for which \p bytes occupy a link [s].
+double serializationS(const NetworkSpec& link, std::size_t bytes);
+
 /// The modeled network between the replicas: links with latency, jitter, bandwidth and loss, network partitions, and
 /// traffic counters.
 ///

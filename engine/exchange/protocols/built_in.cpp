@@ -15,6 +15,7 @@ std::vector<ProtocolEntry> builtInEntries()
     std::vector<ProtocolEntry> entries;  // Lists and menus show the protocols in this order.
     GOSSIP_ADD_PROTOCOL(goSgdEntry);
     GOSSIP_ADD_PROTOCOL(goSgdRoundRobinEntry);
+    GOSSIP_ADD_PROTOCOL(updateGossipEntry);
     GOSSIP_ADD_PROTOCOL(gossipAverageEntry);
     GOSSIP_ADD_PROTOCOL(elasticGossipEntry);
     GOSSIP_ADD_PROTOCOL(adPsgdEntry);

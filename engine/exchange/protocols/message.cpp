@@ -4,6 +4,7 @@
 #include "engine/core/vector_ops.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 #include <vector>
 
@@ -43,18 +44,19 @@ void Message::serialize(Archive& archive)
     if (archive.isLoading()) {
         parameters = carriesValues ? archive.arrayPool().acquire() : nullptr;
     }
-    const std::size_t size = parameters ? parameters->size() : 0;
+    const std::size_t size = parameters ? parameters.get_deleter().pool->arraySize() : 0;
     archive.bounded(offset, 0, size);
     archive.bounded(count, 0, size - offset);
     if (parameters) {
-        archive.floats(std::span(*parameters).subspan(offset, count));  // The rest of the array holds stale data.
+        archive.floats(rawValues().first(count));  // The rest of the array holds stale data.
     }
     archive.enumeration(content, MessageContent::stateRequest);
     archive.require(content != MessageContent::model || isWhole());  // A rejoining worker copies the whole array.
     if (content == MessageContent::encoded) {
         serializeCode(archive, code);
     }
-    archive(senderStep, weight, kind, isTrusted, round, tag);
+    archive(senderStep, weight, kind, isTrusted, round, tag, scalar);
+    archive.require(std::isfinite(scalar) && scalar >= 0.0F);
     serializeMembership(archive, members);
 }
 

@@ -58,6 +58,7 @@ struct OutgoingMessage {
     std::uint8_t kind = 0;    ///< Protocol-defined message type; delivered unchanged.
     std::uint32_t round = 0;  ///< Protocol-defined, usually the communication round.
     std::uint32_t tag = 0;    ///< Protocol-defined extra value.
+    float scalar = 0.0F;      ///< Protocol-defined extra value; finite and not negative.
     std::size_t offset = 0;   ///< Index in the parameter array at which `values` begin.
     /// Payload size on the wire. By default, the size of the values or the code, plus kWeightBytes for a weight.
     std::optional<std::size_t> bytes = {};
@@ -87,16 +88,17 @@ public:
     bool isTrusted = false;
     std::uint32_t round = 0;
     std::uint32_t tag = 0;
+    float scalar = 0.0F;
     std::shared_ptr<const Membership> members;
 
     [[nodiscard]] bool hasValues() const { return parameters != nullptr; }
     [[nodiscard]] std::size_t valueCount() const { return count; }
     /// Returns true if the message carries a complete parameter array.
-    [[nodiscard]] bool isWhole() const { return parameters && count == parameters->size(); }
+    [[nodiscard]] bool isWhole() const { return parameters && count == parameters.get_deleter().pool->arraySize(); }
     /// Returns the part of \p array, which is as long as the parameters, for which the message carries values.
     [[nodiscard]] std::span<float> partOf(std::span<float> array) const { return array.subspan(offset, count); }
-    /// Returns an array as long as the parameters, of which only partOf() is valid, or an empty one if there are no
-    /// values. Calling Worker::robustify() and Worker::recordMix() is then up to the protocol.
+    /// Returns an array that begins with the valueCount() values, or an empty one if there are none. Calling
+    /// Worker::robustify() and Worker::recordMix() is then up to the protocol.
     [[nodiscard]] std::span<float> rawValues() const { return parameters ? *parameters : std::span<float>(); }
     /// Returns the payload of MessageContent::encoded, or null. Pass what it decodes to Worker::admit().
     [[nodiscard]] const std::shared_ptr<const std::string>& rawCode() const { return code; }
@@ -110,7 +112,7 @@ protected:
     friend class Worker;
 
     ArrayPool::PooledArray parameters;  ///< A copy taken when the message was sent; null if it carries no values.
-    std::size_t offset = 0;             ///< Index of the first valid value in `parameters`.
+    std::size_t offset = 0;             ///< Index in the parameter array to which the first value belongs.
     std::size_t count = 0;              ///< Number of valid values.
     std::shared_ptr<const std::string> code;
 };

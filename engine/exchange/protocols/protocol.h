@@ -33,6 +33,8 @@ struct SynchronizedModels {
     std::uint32_t round = 0;  ///< Counts the synchronization points up to `latest`.
     std::span<const float> latest;
     std::span<const float> previous;
+    /// If false, the parameters in between are only intermediate results, and do not count for the consensus distance.
+    bool hasLocalSteps = true;
 };
 
 /// What a protocol shows of itself to the metrics and to the accounting of sum-weights. The pointers and spans are
@@ -49,7 +51,7 @@ struct ProtocolState {
     std::optional<SynchronizedModels> synchronized = {};
 };
 
-/// Something that has happened to a worker, other than a step or a usable message. The last three kinds only inform:
+/// Something that has happened to a worker, other than a step or a usable message. The last four kinds only inform:
 /// whatever the protocol sends or schedules in response is discarded.
 struct Notice {
     enum Kind {
@@ -61,8 +63,9 @@ struct Notice {
         /// The worker has crashed or diverged, and its step in progress is dropped. Discard pending messages, waits and
         /// all sum-weight, which the engine has already written off.
         crashed,
-        returned,        ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
-        probabilitySet,  ///< The exchange probability is now `probability`, which may be the same as before.
+        returned,         ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
+        probabilitySet,   ///< The exchange probability is now `probability`, which may be the same as before.
+        corruptionEnded,  ///< The worker's messages are no longer corrupted.
     };
     Kind kind;
     Message* message = nullptr;  ///< The protocol may move from it.

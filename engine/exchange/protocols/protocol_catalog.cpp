@@ -159,6 +159,16 @@ void applyProtocolOverrides(Scenario& scenario)
     }
 }
 
+RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount)
+{
+    return {.workers = scenario.workers.count,
+            .seed = scenario.seed,
+            .parameterCount = parameterCount,
+            .modelBytes = wireBytes(parameterCount, scenario.network.compression),
+            .network = scenario.network,
+            .isDistributed = scenario.clock == Clock::distributed};
+}
+
 ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters)
 {
     const int workers = effectiveWorkerCount(scenario);
@@ -177,14 +187,9 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
         }
         return sum / workers;
     };
-    ExpectedTraffic sent = entry.traffic(
-        scenario.protocol, {.workers = workers,
-                            .neighbors = allNeighbors / topology->period(),
-                            .allNeighbors = allNeighbors,
-                            .modelParameters = modelParameters,
-                            .modelBytes = double(wireBytes(modelParameters, effective.network.compression)),
-                            .stepS = scenario.workers.stepMs * 1e-3,
-                            .cappedNeighbors = cappedNeighbors});
+    ExpectedTraffic sent = entry.traffic(effective.protocol,
+                                         {runConstantsOf(effective, modelParameters), allNeighbors / topology->period(),
+                                          allNeighbors, scenario.workers.stepMs * 1e-3, cappedNeighbors});
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;
 }

@@ -16,14 +16,11 @@
 /// Adds protocols to the catalog, so that scenarios and comparisons can name them like the built-in ones.
 namespace gossip {
 
-/// The inputs from which a protocol's expected traffic is computed.
-struct TrafficInputs {
-    int workers;          ///< At least two.
+/// The inputs from which a protocol's expected traffic is computed. There are at least two workers.
+struct TrafficInputs : RunConstants {
     double neighbors;     ///< Mean number of out-neighbors in one round.
     double allNeighbors;  ///< Mean number of out-neighbors over all rounds together.
-    std::size_t modelParameters;
-    double modelBytes;  ///< Size of one model on the wire.
-    double stepS;       ///< Duration of a step [s]; 0 if unknown.
+    double stepS;         ///< Duration of a step [s]; 0 if unknown.
     /// Like `neighbors`, with each worker's count capped at the argument.
     std::function<double(double limit)> cappedNeighbors;
 };

@@ -16,7 +16,7 @@ void Worker::mix(Message& message, double share)
         std::fputs("A protocol called mix() during a step. It must keep the message until beforeStep().\n", stderr);
         std::abort();
     }
-    mixInto(message.partOf(parameters()), message.partOf(read(message, share)), float(share));
+    mixInto(message.partOf(parameters()), read(message, share).first(message.count), float(share));
 }
 
 std::span<float> Worker::read(Message& message, double share)
@@ -41,7 +41,7 @@ void Worker::robustify(Message& message, std::optional<std::span<const float>> r
 {
     if (hasRobustAggregator() && message.hasValues() && !std::exchange(message.isTrusted, true)) {
         m_parts.aggregator->apply(
-            {message.from, message.partOf(message.rawValues()), message.offset, message.weight, modelCount},
+            {message.from, message.rawValues().first(message.count), message.offset, message.weight, modelCount},
             reference.value_or(message.partOf(parameters())));
     }
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/philox.h"
+#include "engine/core/spec/network_spec.h"
 #include "engine/exchange/protocols/message.h"
 #include "engine/exchange/topology/topology.h"
 
@@ -14,14 +15,38 @@
 namespace gossip {
 
 class RobustAggregator;
+struct Scenario;
 
 /// What is the same for all workers throughout a run.
 struct RunConstants {
     int workers = 1;                 ///< Including crashed ones and excluding the server.
-    double timeoutS = 0.0;           ///< Longest wait for other workers [s]; 0 means no limit.
     std::uint64_t seed = 0;          ///< For random draws on which all workers must agree.
     std::size_t parameterCount = 0;  ///< The parameter array also contains padding, which is zero on every worker.
     std::size_t modelBytes = 0;      ///< Size of one model on the wire, without the header.
+    NetworkSpec network = {};        ///< The modeled network without faults.
+    bool isDistributed = false;      ///< True if a real network, of which nothing is known, carries messages too.
+};
+
+/// \param scenario  Has had applyProtocolOverrides() applied.
+RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount);
+
+/// A worker's optimizer, for a protocol that combines the workers' gradients before they are applied. Use it only
+/// between steps.
+class WorkerOptimizer {
+public:
+    /// Makes the next step compute its gradient without clipping or applying it. The learning rate is then that of one
+    /// step with the combined batch of all workers.
+    virtual void deferUpdate() = 0;
+    /// Returns the gradient of the latest deferred step. It is as long as the parameters, and may be changed.
+    [[nodiscard]] virtual std::span<float> gradient() = 0;
+    [[nodiscard]] virtual float learningRate() const = 0;  ///< Of the latest step.
+    /// Clips gradient() and updates \p x with it.
+    virtual void applyDeferred(std::span<float> x, float learningRate) = 0;
+    /// Clears the momentum, or the moments of AdamW.
+    virtual void reset() = 0;
+
+protected:
+    ~WorkerOptimizer() = default;
 };
 
 /// A protocol's access to its own worker, or to the server, and to the network. Valid only during the call that passes
@@ -38,7 +63,8 @@ public:
     [[nodiscard]] int id() const { return m_parts.id; }
     [[nodiscard]] const RunConstants& run() const { return *m_parts.run; }
     [[nodiscard]] int workers() const { return run().workers; }
-    [[nodiscard]] double timeoutS() const { return run().timeoutS; }
+    /// Returns the longest wait for other workers [s], which can change with the network. 0 means no limit.
+    [[nodiscard]] double timeoutS() const { return m_parts.timeoutS; }
     /// Returns the time of this call on the run's clock (simulated or live) [s].
     [[nodiscard]] double nowS() const { return m_parts.nowS; }
     /// Returns this worker's random stream for exchange decisions, which is saved in checkpoints.
@@ -54,6 +80,8 @@ public:
     /// array of its own. Call it only between steps, with arrays as long as x; \p shift may also be empty.
     virtual void setGradientPoint(std::span<const float> point, std::span<const float> shift = {},
                                   float factor = 1.0F) = 0;
+    /// Returns null for the server and in workloads without gradients.
+    [[nodiscard]] virtual WorkerOptimizer* optimizer() = 0;
 
     // --- Sending ---
 
@@ -119,6 +147,7 @@ protected:
     struct Parts {
         int id;
         double nowS;
+        double timeoutS;
         const RunConstants* run;
         const Topology* topology;
         FlatArray* x;

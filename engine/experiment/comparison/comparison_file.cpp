@@ -14,7 +14,9 @@
 #include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <numeric>
 #include <set>
 #include <utility>
 
@@ -91,9 +93,7 @@ std::vector<double> learningRateGrid(double rate)
 {
     std::vector<double> grid{rate};
     for (const double factor : {0.3, 3.0}) {
-        // Three significant digits keep the names of the runs short.
-        const double scale = std::pow(10.0, 2.0 - std::floor(std::log10(rate * factor)));
-        const double other = std::min(std::round(rate * factor * scale) / scale,
+        const double other = std::min(experiment::roundedToDigits(rate * factor, 3),
                                       scenario::findKey(experiment::kLearningRateKey)->info.maximum);
         if (other > 0.0 && std::ranges::count(grid, other) == 0) {
             grid.push_back(other);
@@ -138,6 +138,7 @@ public:
         GOSSIP_TRY(readListedArms());
         GOSSIP_TRY(varyArms());
         GOSSIP_TRY(findProtocols());
+        GOSSIP_TRY(equalizeTime());
         GOSSIP_TRY(matchTraffic());
         GOSSIP_TRY(addArms());
         GOSSIP_TRY(writeSpecification());
@@ -148,10 +149,10 @@ public:
 private:
     Result<void> readHeader()
     {
-        GOSSIP_TRY(
-            scenario::requireObject(m_file, "",
-                                    {"schema_version", "experiment", "description", "scenario", "set", "protocols",
-                                     "vary", "random", "arms", "match_traffic", "seeds", "tune", "learning_rates"}));
+        GOSSIP_TRY(scenario::requireObject(m_file, "",
+                                           {"schema_version", "experiment", "description", "scenario", "set",
+                                            "protocols", "vary", "random", "arms", "match_traffic", "seeds", "tune",
+                                            "learning_rates", "equal"}));
         if (m_file.value("schema_version", Json(1)) != 1) {
             return scenario::notAllowed("schema_version", m_file["schema_version"], {"1"});
         }
@@ -217,8 +218,10 @@ private:
         GOSSIP_TRY(rates);
         const Result<bool> tunes = scenario::readBoolean(m_file.value("tune", Json(false)), "tune");
         GOSSIP_TRY(tunes);
-        m_plan.learningRates = *tunes && rates->empty() ? learningRateGrid(m_common.training.learningRate) : *rates;
-        if (!m_plan.learningRates.empty() && m_common.dataset.split.validationShare <= 0.0) {
+        m_plan.searches = *tunes && rates->empty() && m_plan.experiment == ExperimentKind::comparison;
+        m_plan.learningRates =
+            *tunes && rates->empty() && !m_plan.searches ? learningRateGrid(m_common.training.learningRate) : *rates;
+        if (m_plan.tunes() && m_common.dataset.split.validationShare <= 0.0) {
             m_common.dataset.split.validationShare = experiment::kDefaultValidationShare;
             return scenario::overrideValue(m_scenario, "dataset.split.validation_share",
                                            experiment::kDefaultValidationShare);
@@ -321,7 +324,7 @@ private:
             Json own{{"protocol.id", draft.protocol}};
             for (const auto& item : draft.settings.items()) {
                 const std::string& key = item.key();
-                if (key == "seed" || (key == experiment::kLearningRateKey && !m_plan.learningRates.empty())) {
+                if (key == "seed" || (key == experiment::kLearningRateKey && m_plan.tunes())) {
                     return alreadySet(key);
                 }
                 const auto isFor = [&key](const std::string& id) {
@@ -336,6 +339,38 @@ private:
             changePaths(own, absolutePath, m_folder);
             draft.settings = std::move(own);
         }
+        return {};
+    }
+
+    /// See ComparisonRequest::hasEqualTime.
+    Result<void> equalizeTime()
+    {
+        // Only a stored plan names its kind of experiment, and its limits are settled.
+        const Json equal = m_file.value("equal", Json(m_file.contains("experiment") ? "epochs" : "time"));
+        GOSSIP_TRY(scenario::readChoice(equal, "equal", {"time", "epochs"}));
+        const WorkersSpec& workers = m_common.workers;
+        StopSpec& stop = m_common.stop;
+        const auto hasOwnLimit = [](const Draft& draft) {
+            return std::ranges::any_of(std::array{"stop", "stop.epochs", "stop.steps"},
+                                       [&](const char* key) { return draft.settings.contains(key); });
+        };
+        if (equal != "time" || m_common.workload != Workload::training || workers.stepMs <= 0.0 ||
+            workers.measureStep || std::ranges::any_of(m_drafts, hasOwnLimit)) {
+            return {};
+        }
+        const Result<DatasetPtr> data =
+            m_hasLoader && stop.epochs > 0.0 ? m_data.get(m_common) : Result<DatasetPtr>(DatasetPtr());
+        GOSSIP_TRY(data);
+        const double speed =
+            workers.speed.empty() ? workers.count : std::accumulate(workers.speed.begin(), workers.speed.end(), 0.0);
+        const double seconds = 1e-3 * workers.stepMs * std::ceil(experiment::stepLimit(m_common, *data) / speed);
+        if (!std::isfinite(seconds)) {
+            return {};
+        }
+        const double most = stop.seconds > 0.0 ? stop.seconds : scenario::findKey("stop.seconds")->info.maximum;
+        stop = {.seconds = std::min(most, experiment::roundedToDigits(seconds, 4)),
+                .targetAccuracy = stop.targetAccuracy};
+        m_scenario["stop"] = scenario::documentOf(m_common)["stop"];
         return {};
     }
 
@@ -426,7 +461,8 @@ private:
         }
         Json all{{"schema_version", 1},    {"experiment", m_file.value("experiment", Json("comparison"))},
                  {"scenario", m_scenario}, {"arms", Json::array()},
-                 {"seeds", m_plan.seeds},  {"learning_rates", m_plan.learningRates}};
+                 {"seeds", m_plan.seeds},  {"learning_rates", m_plan.learningRates},
+                 {"tune", m_plan.searches}};
         for (const Draft& draft : m_drafts) {
             all["arms"].push_back(
                 Json{{"name", draft.name}, {"set", draft.settings}, {"traffic_budget", draft.trafficBudget}});
@@ -483,7 +519,8 @@ Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const Da
               {"protocols", request.protocols},
               {"match_traffic", request.trafficBudgets},
               {"seeds", request.seeds},
-              {"tune", request.tunesLearningRate}};
+              {"tune", request.tunes},
+              {"equal", request.hasEqualTime && request.experiment != ExperimentKind::study ? "time" : "epochs"}};
     for (const VariedKey& varied : request.vary) {
         for (const std::string& text : varied.values) {
             const Result<Json> value = scenario::parseStrictJson(text);
@@ -497,6 +534,17 @@ Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const Da
         file["description"] = *description;
     }
     return ComparisonReader(std::move(file), ".", {}, load).read();
+}
+
+Result<ExperimentPlan> withMoreSeeds(const ExperimentPlan& plan, const std::vector<std::uint64_t>& seeds)
+{
+    Json document = Json::parse(plan.specification);
+    for (const std::uint64_t seed : seeds) {
+        if (std::ranges::count(plan.seeds, seed) == 0) {
+            document["seeds"].push_back(seed);
+        }
+    }
+    return readComparison(document.dump(), ".");
 }
 
 std::string experimentJson(const ExperimentPlan& plan, const std::string& folder)

@@ -26,6 +26,8 @@ struct ArmEvidence {
     std::vector<std::uint16_t> testLabels;
     std::string testSet;  ///< The fingerprint of the test samples.
     SeedValues distances;
+    SeedValues timesS;         ///< To the target, or to the end of a run that did not reach it.
+    double resolutionS = 0.0;  ///< The mean time between the evaluations at which the target was missed and reached.
 };
 
 LocalizedText joinedName(const LocalizedText& first, TextArgument second)
@@ -39,8 +41,13 @@ LocalizedText seriesName(const ExperimentPlan& plan, const Arm& arm)
 {
     const TextArgument protocol = translatable(findProtocol(arm.protocol)->label);
     LocalizedText name;
-    if (!arm.name.empty() || plan.protocols.size() > 1) {
-        name = joinedName(name, arm.name.empty() ? protocol : TextArgument(arm.name));
+    if (!arm.name.empty()) {
+        name = joinedName(name, arm.name);
+    }
+    if (std::ranges::any_of(plan.arms, [&](const Arm& other) {
+            return (arm.name.empty() || other.name == arm.name) && other.protocol != arm.protocol;
+        })) {
+        name = joinedName(name, protocol);
     }
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         const std::string& key = plan.keys[i];
@@ -148,6 +155,33 @@ void addArmWarnings(const ArmRows& rows, ArmResult& result)
     }
 }
 
+void measureTarget(const ExperimentPlan& plan, const ArmRows& rows, ArmResult& result, ArmEvidence& evidence)
+{
+    evidence.timesS = valuesBySeed(rows, [&](const TrialResult& row) {
+        // A run that has stalled or diverged would not have reached the target in the rest of its time either.
+        const bool hasGivenUp = row.outcome == RunState::failed || row.stoppedBy == "stall";
+        const double endS = row.curve.empty() ? row.timeS : row.curve.back().timeS;
+        return row.timeToTargetS.value_or(
+            std::max(row.protocol == kPooledId ? row.timeS : endS, hasGivenUp ? plan.firstScenario.stop.seconds : 0.0));
+    });
+    for (const TrialResult* row : rows) {
+        double evaluatedS = 0.0;
+        double intervalS = 0.0;
+        for (const CurvePoint& point : row->curve) {
+            if (std::isfinite(point.accuracy) && point.timeS - 1e-6 <= row->timeToTargetS) {
+                intervalS = point.timeS - std::exchange(evaluatedS, point.timeS);
+            }
+        }
+        evidence.resolutionS += intervalS / double(rows.size());
+    }
+    if (result.reached > 0) {
+        result.timeToTargetS = meanOverSeeds(evidence.timesS);
+        result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) {
+            return row.bytesToTarget || row.curve.empty() ? row.bytesToTarget : double(row.curve.back().bytes);
+        }));
+    }
+}
+
 ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
                      ArmEvidence& evidence)
 {
@@ -173,8 +207,8 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
     result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore), 1.0);
     result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
-    result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesToTarget));
-    result.timeToTargetS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeToTargetS));
+    result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);
+    measureTarget(plan, rows, result, evidence);
     addArmWarnings(rows, result);
     if (!valuesBySeed(rows, &TrialResult::score).empty()) {
         if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
@@ -197,26 +231,116 @@ std::vector<std::size_t> rankedArms(const ComparisonResult& result)
         }
     }
     std::ranges::stable_sort(order, {}, [&result](std::size_t i) {
-        return (result.isTraining() ? -1.0 : 1.0) * result.measureOf(result.arms[i])->mean;
+        const ArmResult& arm = result.arms[i];
+        return std::pair(arm.timeToTargetS ? arm.timeToTargetS->mean : HUGE_VAL,
+                         (result.isTraining() ? -1.0 : 1.0) * result.measureOf(arm)->mean);
     });
     return order;
 }
 
+/// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
+/// seeds.
+Difference logTimeRatio(const ArmEvidence& slower, const ArmEvidence& faster)
+{
+    const auto linearizedLogs = [](SeedValues times) {
+        const double mean = std::max(estimateMean(times).mean, 1e-9);
+        for (auto& [seed, time] : times) {
+            time = std::log(mean) + time / mean - 1.0;
+        }
+        return times;
+    };
+    constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
+    return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
+                            kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
+}
+
 /// Returns the first arm of \p order that the leader has not been shown to beat, or nullopt if it beats all.
 std::optional<std::size_t> unbeatenRival(const std::vector<std::size_t>& order,
-                                         const std::vector<ArmEvidence>& evidence)
+                                         const std::vector<ArmEvidence>& evidence, bool byTime)
 {
     const ArmEvidence& first = evidence[order.front()];
     std::vector<Difference> leads;
     for (std::size_t place = 1; place < order.size(); ++place) {
         const ArmEvidence& rival = evidence[order[place]];
-        leads.push_back(first.scores.empty()
+        leads.push_back(byTime ? logTimeRatio(rival, first)
+                        : first.scores.empty()
                             ? pairedDifference(rival.distances, first.distances)
                             : study::differenceOverSeeds(first.scores, rival.scores, first.testLabels));
     }
     applyHolmCorrection(leads, order.size() * (order.size() - 1) / 2);
-    const auto tie = std::ranges::find(leads, false, &Difference::isSignificant);
+    const auto tie =
+        std::ranges::find_if(leads, [](const Difference& lead) { return !lead.isSignificant || lead.mean <= 0.0; });
     return tie == leads.end() ? std::nullopt : std::optional(order[std::size_t(tie - leads.begin()) + 1]);
+}
+
+/// Says by how much the arm \p first is faster than the arm \p rival.
+LocalizedText timeLead(const ComparisonResult& result, const std::vector<ArmEvidence>& evidence, std::size_t first,
+                       std::size_t rival)
+{
+    const ArmResult& other = result.arms[rival];
+    const Difference ratio = logTimeRatio(evidence[rival], evidence[first]);
+    const auto factor = [](double logarithm) { return formatFixed(std::exp(logarithm), 2); };
+    return {other.reached < other.runs ? GOSSIP_TEXT("%1 is at least %3 times as fast as %2.")
+                                       : GOSSIP_TEXT("%1 is %3 times as fast as %2."),
+            {result.arms[first].name, other.name, formatEstimate(ratio, factor)}};
+}
+
+LocalizedText verdictSubject(const ComparisonResult& result)
+{
+    const Scenario& scenario = result.plan.firstScenario;
+    const LocalizedText measure =
+        result.ranksByTime
+            ? LocalizedText{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}}
+            : LocalizedText{result.isTraining() ? metricTitle(scenario.evaluation.metric)
+                                                : GOSSIP_TEXT("Consensus distance"),
+                            {}};
+    const double budget = result.arms[*result.leader].arm.trafficBudget;
+    return budget > 0.0 ? LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {measure, formatBytes(budget)}} : measure;
+}
+
+/// Returns the value by which \p arm is ranked, as the table shows it.
+LocalizedText rankedValue(const ComparisonResult& result, const ArmResult& arm)
+{
+    if (result.ranksByTime) {
+        return targetText(arm, {GOSSIP_TEXT("%1 s"), {formatSeconds(arm.timeToTargetS.value_or(Estimate()).mean)}});
+    }
+    const double mean = result.measureOf(arm)->mean;
+    return {"%1", {result.isTraining() ? formatPercent(mean) : formatDistance(mean)}};
+}
+
+/// Says how the leader compares with its closest rival and how certain that is, and sets `hasWinner`.
+LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vector<ArmEvidence>& evidence,
+                          ComparisonResult& result)
+{
+    const ArmResult& leader = result.arms[order.front()];
+    const LocalizedText value = rankedValue(result, leader);
+    if (order.size() == 1) {
+        return {GOSSIP_TEXT("%2 for %1; no other variant has a comparable result."), {leader.name, value}};
+    }
+    const std::optional<std::size_t> unbeaten = unbeatenRival(order, evidence, result.ranksByTime);
+    const std::size_t rival = unbeaten.value_or(order[1]);
+    const LocalizedText rivalValue = rankedValue(result, result.arms[rival]);
+    const std::vector<TextArgument> both{leader.name, value, result.arms[rival].name, rivalValue};
+    // A lower bound of the leader's time bounds no ratio, and neither does a rival that was stopped earlier.
+    if (result.ranksByTime && (leader.reached < leader.runs ||
+                               estimateMean(evidence[rival].timesS).mean < 0.999 * leader.timeToTargetS->mean)) {
+        return {GOSSIP_TEXT("the runs are too short to decide between %1 (%2) and %3 (%4)."), both};
+    }
+    if (value.str() == rivalValue.str()) {
+        return {GOSSIP_TEXT("%1 (%2) and %3 (%4) are equal."), both};
+    }
+    const LocalizedText lead = result.ranksByTime ? timeLead(result, evidence, order.front(), rival)
+                                                  : LocalizedText{GOSSIP_TEXT("%1 (%2) is ahead of %3 (%4)."), both};
+    if (int(result.plan.seeds.size()) < kMinSeedsForClaim) {
+        return {GOSSIP_TEXT("%1 A winner needs at least three seeds."), {lead}};
+    }
+    if (unbeaten) {
+        return {GOSSIP_TEXT("%1 There is no clear winner: with %2 seeds and %3 variants, this could be chance."),
+                {lead, std::to_string(result.plan.seeds.size()), std::to_string(order.size())}};
+    }
+    result.hasWinner = leader.warnings.empty();
+    return {result.hasWinner ? GOSSIP_TEXT("%1 It is the clear winner.") : GOSSIP_TEXT("%1 However, it has a warning."),
+            {lead}};
 }
 
 LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector<ArmEvidence>& evidence,
@@ -231,35 +355,7 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
         })) {
         return {GOSSIP_TEXT("Accuracy cannot be compared here: the models were tested on different data."), {}};
     }
-    std::vector<TextArgument> arguments{translatable(result.isTraining()
-                                                         ? metricTitle(result.plan.firstScenario.evaluation.metric)
-                                                         : GOSSIP_TEXT("Consensus distance"))};
-    if (const double budget = result.arms[order.front()].arm.trafficBudget; budget > 0.0) {
-        arguments.front() = LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {arguments.front(), formatBytes(budget)}};
-    }
-    const auto addArm = [&](std::size_t i) {
-        const double mean = result.measureOf(result.arms[i])->mean;
-        arguments.emplace_back(result.arms[i].name);
-        arguments.emplace_back(result.isTraining() ? formatPercent(mean) : formatDistance(mean));
-    };
-    addArm(order.front());
-    if (order.size() == 1) {
-        return {GOSSIP_TEXT("%1: %3 for %2; no other variant has a comparable result."), arguments};
-    }
-    if (int(result.plan.seeds.size()) < kMinSeedsForClaim) {
-        return {GOSSIP_TEXT("%1: %2 is ahead with %3, but a winner needs at least three seeds."), arguments};
-    }
-    const std::optional<std::size_t> rival = unbeatenRival(order, evidence);
-    addArm(rival.value_or(order[1]));
-    if (rival) {
-        arguments.emplace_back(std::to_string(result.plan.seeds.size()));
-        return {GOSSIP_TEXT("%1: no clear winner; with %6 seeds, the lead of %2 (%3) over %4 (%5) could be chance."),
-                arguments};
-    }
-    result.hasWinner = result.arms[order.front()].warnings.empty();
-    return {result.hasWinner ? GOSSIP_TEXT("%1: %2 (%3) is best, ahead of %4 (%5).")
-                             : GOSSIP_TEXT("%1: %2 (%3) is ahead of %4 (%5), but has a warning."),
-            arguments};
+    return {GOSSIP_TEXT("%1: %2"), {verdictSubject(result), judgeLeader(order, evidence, result)}};
 }
 
 /// Returns one row of comparison.csv as an object, in which a missing value is null.
@@ -273,6 +369,9 @@ scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
     if (result.firstRun.learningRate) {
         row[experiment::kLearningRateKey] = *result.firstRun.learningRate;
     }
+    if (plan.searches) {
+        row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
+    }
     row["traffic_budget"] = result.arm.trafficBudget > 0.0 ? Json(std::uint64_t(result.arm.trafficBudget)) : Json();
     row["runs"] = result.runs;
     row["reached"] = result.reached;
@@ -282,6 +381,7 @@ scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
                                        {"consensus_distance", &ArmResult::consensusDistance},
                                        {"bytes_sent", &ArmResult::bytesSent},
                                        {"time_s", &ArmResult::timeS},
+                                       {"waited_share", &ArmResult::waitedShare},
                                        {"bytes_to_target", &ArmResult::bytesToTarget},
                                        {"time_to_target_s", &ArmResult::timeToTargetS}}) {
         const std::optional<Estimate>& value = result.*metric;
@@ -316,12 +416,22 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
     const std::vector<std::size_t> order = rankedArms(result);
     if (!order.empty()) {
         result.leader = order.front();
+        // A target that the untrained model meets says nothing about speed.
+        result.ranksByTime = result.arms[order.front()].timeToTargetS.value_or(Estimate()).mean > 0.0;
     }
     result.verdict = result.isComplete
                          ? judgeArms(order, evidence, result)
                          : LocalizedText{GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
                                          {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
     return result;
+}
+
+LocalizedText targetText(const ArmResult& arm, const LocalizedText& amount)
+{
+    if (arm.reached == 0) {
+        return {GOSSIP_TEXT("not reached"), {}};
+    }
+    return arm.reached < arm.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
 }
 
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))

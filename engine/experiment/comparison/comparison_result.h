@@ -20,7 +20,7 @@ struct ArmResult {
     Arm arm;
     LocalizedText name;    ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
     LocalizedText series;  ///< The name without the traffic budget.
-    Trial firstRun;        ///< With tuning, it has the chosen learning rate.
+    Trial firstRun;        ///< With tuning, it has the chosen rates.
     int runs = 0;          ///< Number of its runs that have ended.
     int reached = 0;       ///< Number of runs that reached the target accuracy.
 
@@ -30,6 +30,9 @@ struct ArmResult {
     std::optional<Estimate> consensusDistance;  ///< The mean over the last half of each run.
     std::optional<Estimate> bytesSent;
     std::optional<Estimate> timeS;
+    std::optional<Estimate> waitedShare;
+    /// These two are set if any run reached the target. A run that did not counts with all its time and traffic, which
+    /// makes them lower bounds.
     std::optional<Estimate> bytesToTarget;
     std::optional<Estimate> timeToTargetS;
     std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
@@ -41,13 +44,14 @@ struct ComparisonResult {
     ExperimentPlan plan;
     std::vector<ArmResult> arms;  ///< In the order of the plan.
     bool isComplete = false;
-    LocalizedText verdict;  ///< It is about the score or, for workloads without data, the consensus distance.
+    bool ranksByTime = false;  ///< True if a competing arm reached the target. Otherwise measureOf() ranks the arms.
+    LocalizedText verdict;
     std::optional<std::size_t> leader;  ///< The arm with the best mean among those that compete.
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
 
     [[nodiscard]] bool isTraining() const { return plan.firstScenario.workload == Workload::training; }
     [[nodiscard]] bool matchesTraffic() const;
-    /// Returns the measure by which the arms are ranked.
+    /// Returns the score or, for workloads without data, the consensus distance.
     [[nodiscard]] const std::optional<Estimate>& measureOf(const ArmResult& arm) const
     {
         return isTraining() ? arm.score : arm.consensusDistance;
@@ -57,6 +61,9 @@ struct ComparisonResult {
 /// Computes the result of the experiment in \p folder. Blocks while it reads the predictions of the runs. An arm whose
 /// predictions are unreadable gets a warning and no score.
 ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::string& folder);
+
+/// Qualifies the time or traffic \p amount that \p arm needed for the target, if some or all of its runs missed that.
+LocalizedText targetText(const ArmResult& arm, const LocalizedText& amount);
 
 /// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));

@@ -1,18 +1,59 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the exchange rate at which a protocol sends a given amount of data.
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/planning.h"
+#include "engine/run/clocks/simulated_scheduler.h"
 #include "engine/run/metrics/traffic.h"
+#include "engine/run/workers/lost_weight_ledger.h"
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
+#include <utility>
 
 namespace gossip {
 
 namespace {
 
-const ParameterInfo* exchangeRateParameter(const std::string& protocol)
+/// Returns the steps that all workers take within the time limit. The waiting depends on protocol, network, stragglers
+/// and faults together, so this simulates the run, without data and with a tiny model on links that are as much slower.
+double stepsInTime(Scenario pilot, std::size_t parameters)
+{
+    constexpr double kMaxStepsPerWorker = 2000.0;  // Longer runs are extrapolated.
+    struct : GroupListener {
+        void onEvent(const Event&) override {}
+        void onMessage(const MessageTrace&) override {}
+    } listener;
+    const double limitS = pilot.stop.seconds;
+    applyProtocolOverrides(pilot);
+    const double bytes = expectedTraffic(pilot, parameters).bytes;
+    pilot.workload = Workload::randomWalk;
+    pilot.dimension = 16;
+    pilot.clock = Clock::simulated;
+    pilot.stop = {.seconds = std::min(limitS, kMaxStepsPerWorker * 1e-3 * pilot.workers.stepMs)};
+    const double scale = bytes > 0.0 ? expectedTraffic(pilot, std::size_t(pilot.dimension)).bytes / bytes : 1.0;
+    pilot.network.bandwidthMbps *= scale;
+    const ActiveFaults replicas(pilot, findProtocol(pilot.protocol.id)->hasServer);
+    for (Fault& fault : std::exchange(pilot.faults, {})) {
+        if (fault.bandwidthMbps) {
+            *fault.bandwidthMbps *= scale;
+        }
+        if (const std::optional<Fault> kept = replicas.restrictedToExistingReplicas(fault)) {
+            pilot.faults.push_back(*kept);
+        }
+    }
+    LostWeightLedger ledger;
+    SimulatedScheduler scheduler({pilot, makeWorkFactory(pilot, nullptr, nullptr), listener, ledger}, nullptr,
+                                 {.threads = 1});
+    for (scheduler.start(); !scheduler.ended();) {
+        scheduler.advance(2.0 * pilot.stop.seconds);
+    }
+    return double(scheduler.group().stepsDone()) * limitS / pilot.stop.seconds;
+}
+
+}  // namespace
+
+const ParameterInfo* experiment::exchangeRateParameter(const std::string& protocol)
 {
     if (const ProtocolInfo* info = findProtocol(protocol); info != nullptr && info->exchanges) {
         for (const char* key : {"probability", "tau", "period", "density"}) {
@@ -25,40 +66,54 @@ const ParameterInfo* exchangeRateParameter(const std::string& protocol)
     return nullptr;
 }
 
-/// Returns the steps of all workers until the first stop limit if nobody waits, or infinity if that is unknown.
-double plannedSteps(const Scenario& scenario, const DatasetPtr& data)
+double experiment::stepLimit(const Scenario& scenario, const DatasetPtr& data)
 {
     const StopSpec& stop = scenario.stop;
-    double steps = stop.steps > 0 ? double(stop.steps) : std::numeric_limits<double>::infinity();
-    if (stop.epochs > 0.0 && data) {
-        steps = std::min(steps, stop.epochs * double(data->train.count()) / scenario.training.batch);
-    }
-    if (stop.seconds > 0.0 && scenario.workers.stepMs > 0.0) {
-        steps = std::min(steps, stop.seconds * 1000.0 / scenario.workers.stepMs * scenario.workers.count);
-    }
-    return steps;
+    return std::min(stop.steps > 0 ? double(stop.steps) : HUGE_VAL,
+                    stop.epochs > 0.0 && data ? stop.epochs * double(data->train.count()) / scenario.training.batch
+                                              : HUGE_VAL);
 }
 
-}  // namespace
+void experiment::preferLeastTraffic(Scenario& scenario)
+{
+    const auto found = scenario.protocol.parameters.find(collectiveKey().key);
+    // Between two workers, a direct exchange sends no more than the others.
+    if (found != scenario.protocol.parameters.end() && Collective(found->second) == Collective::fastest &&
+        scenario.workers.count > 2 &&
+        chosenCollective(Collective::fastest, runConstantsOf(scenario, 0)) == Collective::direct) {
+        found->second = double(Collective::sharded);
+    }
+}
 
 std::string exchangeRateKey(const std::string& protocol)
 {
-    const ParameterInfo* rate = exchangeRateParameter(protocol);
+    const ParameterInfo* rate = experiment::exchangeRateParameter(protocol);
     return rate != nullptr ? "protocol." + rate->key : "";
 }
 
 Result<double> experiment::rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget)
 {
-    const double steps = plannedSteps(scenario, data);
+    preferLeastTraffic(scenario);
+    const double limit = stepLimit(scenario, data);
+    const bool isTimed = scenario.stop.seconds > 0.0 && scenario.workers.stepMs > 0.0;
+    const double steps = std::min(
+        limit, isTimed ? 1e3 * scenario.stop.seconds / scenario.workers.stepMs * scenario.workers.count : limit);
     const std::optional<double> model = modelBytes(scenario, data, 0, 0);
     if (!std::isfinite(steps) || !model) {
         return error(GOSSIP_TEXT("To match the traffic, the model must fit the data and the number of steps must be "
                                  "known; set stop.steps or stop.epochs"));
     }
     const ParameterInfo& rate = *exchangeRateParameter(scenario.protocol.id);
-    const auto excessAt = [&](double value) {
+    const std::size_t parameters = std::size_t(*model) / sizeof(float);
+    const double firstAttempts =
+        isReliable(scenario.network.delivery, scenario.protocol) ? 1.0 - scenario.network.loss : 1.0;
+    const auto stepsAt = [&](double value) {
         scenario.protocol.parameters[rate.key] = value;
-        return steps * expectedTraffic(scenario, std::size_t(*model) / sizeof(float)).bytes - budget;
+        return isTimed ? std::min(limit, stepsInTime(scenario, parameters)) : limit;
+    };
+    const auto excessAt = [&](double value) {
+        const double taken = stepsAt(value);
+        return taken * expectedTraffic(scenario, parameters).bytes - firstAttempts * budget;
     };
 
     // The traffic rises with a fraction and falls with a period. Every worker must get to exchange at least once.
@@ -66,19 +121,26 @@ Result<double> experiment::rateForTraffic(Scenario scenario, const DatasetPtr& d
     const double stepsPerWorker = std::max(1.0, std::floor(steps / scenario.workers.count));
     const double lowestFraction = rate.key == "probability" ? 1.0 / stepsPerWorker : 0.0;
     double rare = std::clamp(isPeriod ? stepsPerWorker : lowestFraction, rate.minimum, rate.maximum);
-    double frequent = isPeriod ? rate.minimum : rate.maximum;
-    constexpr int kBisections = 30;
-    for (int i = 0; i < kBisections; ++i) {
+    constexpr double kMaxDensity = 0.3;  // The size of denser updates cannot be predicted.
+    double frequent = isPeriod ? rate.minimum : rate.key == "density" ? kMaxDensity : rate.maximum;
+    while (isPeriod ? rare - frequent > 0.5 : frequent > 1.0005 * rare) {
         const double middle = std::sqrt(rare * frequent);
         (excessAt(isPeriod ? std::round(middle) : middle) > 0.0 ? frequent : rare) = middle;
     }
     if (!isPeriod) {
-        const double scale = std::pow(10.0, 2.0 - std::floor(std::log10(rare)));  // Keeps three significant digits.
-        return std::round(rare * scale) / scale;
+        return roundedToDigits(rare, 3);
     }
     rare = std::round(rare);
     frequent = std::round(frequent);
-    return std::abs(excessAt(rare)) < std::abs(excessAt(frequent)) ? rare : frequent;
+    const double period = std::abs(excessAt(rare)) < std::abs(excessAt(frequent)) ? rare : frequent;
+
+    // Steps after the last completed round are wasted, so a few rounds are made to end shortly before the run does.
+    constexpr double kFewRounds = 10.0;
+    constexpr double kUsedShare = 0.96;
+    const double stepsEach = stepsAt(period) / scenario.workers.count;
+    const double rounds = std::max(1.0, std::round(stepsEach / period));
+    return rounds > kFewRounds ? period
+                               : std::clamp(std::floor(kUsedShare * stepsEach / rounds), rate.minimum, rate.maximum);
 }
 
 }  // namespace gossip

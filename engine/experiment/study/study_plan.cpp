@@ -162,7 +162,7 @@ Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& dat
                         .scenario = first,
                         .protocols = {"isolated", scenario.protocol.id, "pooled"},  // In the order of StudyArm.
                         .seeds = std::move(seeds),
-                        .tunesLearningRate = data->validation.count() > 0,
+                        .tunes = data->validation.count() > 0,
                         .description = study::dataJson(described->data)});
     GOSSIP_TRY(plan);
     auto files = std::make_shared<ExperimentPlan::Files>();

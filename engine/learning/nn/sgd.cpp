@@ -59,11 +59,12 @@ void clipGradientNorm(std::span<float> gradient, double maxNorm)
     }
 }
 
-double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs)
+double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs,
+                      double timeShare)
 {
     const ScheduleSpec& schedule = training.schedule;
     const double end = schedule.epochs > 0.0 ? schedule.epochs : stopEpochs;
-    const double progress = end > 0.0 ? std::clamp(epoch / end, 0.0, 1.0) : 0.0;
+    const double progress = std::clamp(end > 0.0 ? epoch / end : timeShare, 0.0, 1.0);
     double rate = training.learningRate;
     if (schedule.kind == Schedule::step) {
         const auto passed =
@@ -81,6 +82,8 @@ double learningRateAt(const TrainingSpec& training, double epoch, double stepEpo
     const double warmupEpochs = schedule.warmupShare > 0.0 ? schedule.warmupShare * end : schedule.warmupEpochs;
     if (epoch + stepEpochs < warmupEpochs) {
         rate *= (epoch + stepEpochs) / warmupEpochs;
+    } else if (end == 0.0 && progress < schedule.warmupShare) {
+        rate *= progress / schedule.warmupShare;
     }
     return rate;
 }

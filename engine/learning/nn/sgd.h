@@ -21,6 +21,8 @@ void clipGradientNorm(std::span<float> gradient, double maxNorm);
 /// Returns the scheduled learning rate for a step that begins at the given global epoch.
 /// \param stepEpochs  length of one step in epochs; during warm-up, step n has n times the learning rate of the first
 /// \param stopEpochs  end of the run in epochs, used by a schedule that has no length of its own
-double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs);
+/// \param timeShare  the fraction of the time limit that has passed, which a schedule follows if it has neither length
+double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs,
+                      double timeShare = 0.0);
 
 }  // namespace gossip::nn

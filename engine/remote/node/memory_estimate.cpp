@@ -2,6 +2,7 @@
 #include "engine/remote/node/memory_estimate.h"
 
 #include "engine/core/system/system_info.h"
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/backbone/pretrained.h"
@@ -30,7 +31,8 @@ double protocolParameter(const Scenario& scenario, const char* key, double other
 /// Returns the number of peers with which \p node exchanges a model at the same time.
 double simultaneousPeers(const Scenario& scenario, int node)
 {
-    if (node == kServerReplica) {
+    const auto collective = Collective(protocolParameter(scenario, "collective", double(Collective::ring)));
+    if (node == kServerReplica || chosenCollective(collective, runConstantsOf(scenario, 0)) != Collective::ring) {
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
@@ -43,7 +45,7 @@ double simultaneousPeers(const Scenario& scenario, int node)
 /// Returns the number of arrays of the model's size that \p node needs.
 double modelCopiesOfNode(const Scenario& scenario, int node)
 {
-    constexpr double kModelAndProtocol = 3.0;  // The model, and up to two arrays of the protocol.
+    constexpr double kModelAndProtocol = 5.0;  // The model, and about four arrays of the protocol.
     constexpr double kPerPeer = 1.5;           // Messages of one round, and some of the next.
     constexpr double kWithCheckpoint = 3.0;    // A checkpoint is built in memory, in a buffer that grows by doubling.
     constexpr double kNotSaved = 4.0;          // The gradient, and the snapshots for evaluation and observers.

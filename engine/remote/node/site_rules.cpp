@@ -92,7 +92,9 @@ bool spreadsOverSteps(std::uint64_t minSteps, const Scenario& scenario, std::uin
     EffectiveCount count;
     for (std::uint64_t step = 0; step < steps; ++step) {
         const double epoch = double(step) * scenario.workers.count * stepEpochs;
-        const double rate = nn::learningRateAt(scenario.training, epoch, stepEpochs, stopEpochs);
+        // The private steps may take all of a time limit.
+        const double rate =
+            nn::learningRateAt(scenario.training, epoch, stepEpochs, stopEpochs, double(step) / double(steps));
         count.scale(std::abs(1.0 - rate * scenario.training.weightDecay));
         count.add(rate);
     }

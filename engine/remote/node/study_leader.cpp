@@ -77,10 +77,11 @@ Result<void> StudyLeader::runSeeds()
 {
     while (m_sites.countedSeeds < m_sites.seeds.size()) {
         const Result<ExperimentPlan> plan =
-            planComparison({.scenario = m_sites.scenario,
+            planComparison({.experiment = ExperimentKind::study,
+                            .scenario = m_sites.scenario,
                             .protocols = {"isolated", m_sites.scenario.protocol.id, "allreduce"},  // As in StudyArm.
                             .seeds = m_sites.seeds,
-                            .tunesLearningRate = true});
+                            .tunes = true});
         GOSSIP_TRY(plan);
         m_fewestRuns = plan->totalRuns;
         const std::uint64_t seed = m_sites.seeds[m_sites.countedSeeds];

@@ -50,7 +50,7 @@ void FinalRound::contribute(bool areOutdated)
     FlatArray model;
     for (int worker = 0; worker < m_run.group().workers(); ++worker) {
         if (counts(worker)) {
-            m_run.group().copyParameters(worker, model);
+            m_run.group().copyScoredModel(worker, model);
             mean.resize(model.size());
             mixInto(mean, model, 1.0F / float(++own.workers));
         }

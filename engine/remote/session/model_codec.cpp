@@ -6,6 +6,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace gossip::remote {
 
@@ -19,7 +20,8 @@ void serializeHeader(Archive& archive, RoutedMessage& message, int replicas)
     archive.replica(message.to);
     archive(message.offset, message.count, message.weight);
     archive.enumeration(message.content, MessageContent::stateRequest);
-    archive(message.kind, message.round, message.tag);
+    archive(message.kind, message.round, message.tag, message.scalar);
+    archive.require(std::isfinite(message.scalar) && message.scalar >= 0.0F);
     archive.enumeration(message.mergePolicy, MergePolicy::bySum);
     archive.bounded(message.senderStep, 0, kMaxReportedSteps);
     archive(message.id, message.sentS, message.attempts);
@@ -122,7 +124,7 @@ std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, 
     }
     if (values > 0) {
         message.parameters = arrays.acquire();
-        const auto carried = std::span(*message.parameters).subspan(message.offset, message.count);
+        const auto carried = message.rawValues().first(message.count);
         m_usesMemoryLayout ? unpack(*body, m_compression, carried) : decodePlain(*body, m_compression, carried);
     }
     return message;

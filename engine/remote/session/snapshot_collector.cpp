@@ -26,7 +26,7 @@ std::map<int, MessageBody> SnapshotCollector::models() const
     FlatArray x;
     for (int replica = 0; replica <= m_group.server().value_or(m_group.workers() - 1); ++replica) {
         if (m_group.isLocal(replica) && !m_group.isPrivate(replica)) {
-            m_group.copyParameters(replica, x);
+            m_group.copyScoredModel(replica, x);
             all[replica] = m_codec.encodeModel(x);
         }
     }

@@ -15,7 +15,7 @@
 namespace gossip::transport {
 
 /// Version of the wire format. Increment it whenever the serialized form of any message changes.
-inline constexpr std::uint32_t kWireVersion = 7;
+inline constexpr std::uint32_t kWireVersion = 8;
 /// Returns kWireVersion and kStateVersion as one string, such as "2.17".
 std::string wireVersion();
 /// Returns the id of the process that greets with \p nonce and holds the member key \p key.

@@ -18,7 +18,7 @@ constexpr double kMaxWaitS = std::chrono::duration<double>(RunClock::kMaxPollInt
 LiveScheduler::LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net,
                              const SchedulerOptions& options)
     : Scheduler(setup),
-      m_stepS(setup.scenario.workers.stepMs * 1e-3),
+      m_stepS(setup.scenario.workers.stepMs * 1e-3 / maxWorkerSpeed(setup.scenario.workers)),
       m_isDistributed(setup.scenario.clock == Clock::distributed),
       m_options(options),
       m_schedules(std::size_t(m_group.workers())),
@@ -357,8 +357,9 @@ void LiveScheduler::schedule(int worker)
         return;
     }
     entry.phase = WorkerPhase::waiting;
-    entry.suspendedS = entry.startedS < 0.0 ? 0.0 : m_clock.now() - entry.startedS - entry.computeS;
-    const double dueS = entry.startedS < 0.0 ? 0.0 : entry.startedS + minStepInterval(worker);
+    // A paced step stands for work that cannot begin while the worker waits, so the two times add up.
+    entry.suspendedS = entry.suspendedS.value_or(m_clock.now() - entry.startedS - entry.computeS);
+    const double dueS = entry.startedS < 0.0 ? 0.0 : entry.startedS + *entry.suspendedS + minStepInterval(worker);
     if (dueS > m_clock.now()) {
         m_calendar.add(toTicks(dueS), EventType::stepDue, std::uint32_t(worker));
         m_wake.notifyAll();
@@ -437,11 +438,12 @@ bool LiveScheduler::tryStartStep(int worker)
     ++m_running;
     const double nowS = m_clock.now();
     if (entry.startedS >= 0.0) {
-        const double intervalS = nowS - entry.startedS - entry.suspendedS;
+        const double intervalS = nowS - entry.startedS - *entry.suspendedS;
         entry.intervalS =
             entry.intervalS > 0.0 ? entry.intervalS + kSmoothing * (intervalS - entry.intervalS) : intervalS;
     }
     entry.startedS = nowS;
+    entry.suspendedS.reset();
     return true;
 }
 

@@ -64,8 +64,9 @@ private:
 
     struct WorkerSchedule {
         WorkerPhase phase = WorkerPhase::idle;
-        double startedS = -1.0;   ///< Start of the latest step; negative before the first.
-        double suspendedS = 0.0;  ///< Time from the end of the latest step until the worker could continue.
+        double startedS = -1.0;  ///< Start of the latest step; negative before the first.
+        /// Time from the end of the latest step until the worker could continue. It is unset until then.
+        std::optional<double> suspendedS;
         /// Running mean of the time between step starts. Suspension is excluded, so that waiting for a straggler does
         /// not make a worker look slow.
         double intervalS = 0.0;

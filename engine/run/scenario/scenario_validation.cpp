@@ -125,10 +125,13 @@ Result<void> checkTraining(const Scenario& s)
         return error(
             GOSSIP_TEXT("training.schedule: both warmup_epochs and warmup_share are set; use only one of them"));
     }
-    if (schedule.needsLength() && schedule.epochs == 0.0 && s.stop.epochs == 0.0 && s.stop.steps == 0) {
-        return error(GOSSIP_TEXT("training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps or "
-                                 "training.schedule.epochs"),
-                     {schedule.decaysToZero() ? nameOf(schedule.kind) : "warmup_share"});
+    if (schedule.needsLength() && schedule.epochs == 0.0 && s.stop.epochs == 0.0 && s.stop.steps == 0 &&
+        s.stop.seconds == 0.0) {
+        return error(
+            GOSSIP_TEXT(
+                "training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps, stop.seconds or "
+                "training.schedule.epochs"),
+            {schedule.decaysToZero() ? nameOf(schedule.kind) : "warmup_share"});
     }
     return {};
 }

@@ -3,7 +3,6 @@
 
 #include "engine/core/rounding.h"
 #include "engine/core/vector_ops.h"
-#include "engine/exchange/network/compression.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/workers/replica_context.h"
@@ -46,8 +45,7 @@ double maxWorkerSpeed(const WorkersSpec& workers)
 GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
     : scenario(setup.scenario),
       work(setup.work),
-      constants{workers(), effectiveTimeout(scenario.protocol), scenario.seed, work->parameterCount(),
-                wireBytes(work->parameterCount(), scenario.network.compression)},
+      constants(runConstantsOf(scenario, work->parameterCount())),
       driver(owner),
       listener(setup.listener),
       ledger(setup.ledger),
@@ -61,6 +59,7 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       m_maxSpeed(maxWorkerSpeed(scenario.workers)),
       m_activeFaults(std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer))
 {
+    updateTimeout(*m_activeFaults);
     for (int id = 0; id < int(stepsByReplica.size()); ++id) {
         const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
             replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),
@@ -140,8 +139,33 @@ std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
     return m_activeFaults;
 }
 
+void GroupState::updateTimeout(const ActiveFaults& faults)
+{
+    NetworkSpec slowest = faults.network();
+    for (const FaultInstance& each : faults.active()) {
+        if (each.fault.kind == FaultKind::network) {  // It overrides what earlier faults did to single links.
+            slowest.latencyMs = each.fault.latencyMs.value_or(slowest.latencyMs);
+            slowest.jitterMs = each.fault.jitterMs.value_or(slowest.jitterMs);
+            slowest.bandwidthMbps = each.fault.bandwidthMbps.value_or(slowest.bandwidthMbps);
+        }
+        slowest.latencyMs = std::max(slowest.latencyMs, each.fault.latencyMs.value_or(0.0));
+        slowest.jitterMs = std::max(slowest.jitterMs, each.fault.jitterMs.value_or(0.0));
+        if (const double limit = each.fault.bandwidthMbps.value_or(0.0); limit > 0.0) {
+            slowest.bandwidthMbps = slowest.bandwidthMbps > 0.0 ? std::min(slowest.bandwidthMbps, limit) : limit;
+        }
+    }
+    // A question and its answer take two delays, and a retransmission two more. Both may queue behind all other models.
+    const double delayS = 1e-3 * (slowest.latencyMs + 2.0 * slowest.jitterMs);
+    const double perWorkerS =
+        2.0 * serializationS(slowest, constants.modelBytes + kHeaderBytes) + 1e-3 * slowest.serverMs;
+    answerS = 4.0 * delayS + workers() * perWorkerS;
+    const double givenS = effectiveTimeout(scenario.protocol);
+    timeoutS = scenario.protocol.timeoutS || givenS == 0.0 ? givenS : std::max(givenS, answerS.load());
+}
+
 void GroupState::setActiveFaults(std::shared_ptr<const ActiveFaults> now)
 {
+    updateTimeout(*now);
     network.setActiveFaults(now);
     const Lock lock(m_activeFaultsMutex);
     m_activeFaults = std::move(now);

@@ -97,6 +97,9 @@ struct GroupState {
     std::vector<std::atomic<std::uint64_t>>
         stepsByReplica;  ///< Stored contiguously, because other replicas read them often.
 
+    /// The time that the slowest link now needs for an answer, even if one message has to be retransmitted.
+    std::atomic<double> answerS{0.0};
+    std::atomic<double> timeoutS{0.0};       ///< See Worker::timeoutS(). The protocol's default is raised to `answerS`.
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
     std::atomic<std::uint64_t> lostExchangeReplies{0};
@@ -105,6 +108,7 @@ struct GroupState {
     mutable Mutex faultChangeMutex;
 
 private:
+    void updateTimeout(const ActiveFaults& faults);
     [[nodiscard]] FlatArray initialParameters(int worker) const;
     [[nodiscard]] FlatArray meanInitialParameters() const;
 

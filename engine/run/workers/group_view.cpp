@@ -171,6 +171,7 @@ GroupSnapshot GroupView::snapshot(double nowS)
     }
     result.islands = islands();
     StepStatistics all;
+    std::optional<bool> hasLocalSteps;  // It is set if the protocol has rounds.
     for (const auto& owned : m_shared.workerReplicas()) {
         Replica& worker = *owned;
         const double slow = m_shared.slowFactor(worker.id);
@@ -182,6 +183,9 @@ GroupSnapshot GroupView::snapshot(double nowS)
         row.alive = worker.state == ReplicaState::running;
         row.speed = 1.0 / slow;
         const ProtocolState shown = worker.protocol->state();
+        if (shown.synchronized) {
+            hasLocalSteps = shown.synchronized->hasLocalSteps;
+        }
         row.inbox = shown.inbox;
         row.waitedS = worker.waitedUntil(nowS);
         if (worker.tally.lossCount > 0 && m_shared.work->samplesPerStep() > 0) {
@@ -210,8 +214,11 @@ GroupSnapshot GroupView::snapshot(double nowS)
         std::erase_if(island, [&](int worker) { return !result.rows[std::size_t(worker)].alive; });
     }
     std::erase_if(result.islands, [](const std::vector<int>& island) { return island.empty(); });
-    for (const std::vector<int>& island : result.islands) {
-        useSynchronizedModels(island, result.living, result.parameters);
+    if (hasLocalSteps) {
+        std::vector<FlatArray>& models = *hasLocalSteps ? result.atLastRound = result.parameters : result.parameters;
+        for (const std::vector<int>& island : result.islands) {
+            useSynchronizedModels(island, result.living, models);
+        }
     }
     for (std::size_t i = 0; i < result.living.size() && m_shared.work->samplesPerStep() == 0; ++i) {
         result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
@@ -271,11 +278,20 @@ void GroupView::copyParameters(int id, FlatArray& out) const
     out = worker.x;
 }
 
+void GroupView::copyScoredModel(int id, FlatArray& out) const
+{
+    const Replica& worker = m_shared.at(id);
+    const Lock lock(worker.mutex);
+    const std::span<const float> latest = worker.protocol->state().synchronized.value_or(SynchronizedModels()).latest;
+    const std::span<const float> model = latest.empty() || work().samplesPerStep() == 0 ? worker.x : latest;
+    out.assign(model.begin(), model.end());
+}
+
 std::vector<FlatArray> GroupView::modelsOf(const std::vector<int>& workers) const
 {
     std::vector<FlatArray> models(workers.size());
     for (std::size_t i = 0; i < workers.size(); ++i) {
-        copyParameters(workers[i], models[i]);
+        copyScoredModel(workers[i], models[i]);
     }
     for (const std::vector<int>& island : islands()) {
         useSynchronizedModels(island, workers, models);
@@ -289,11 +305,17 @@ std::vector<FlatArray> GroupView::modelsOf(const std::vector<int>& workers) cons
 void GroupView::useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
                                       std::vector<FlatArray>& models) const
 {
+    if (m_shared.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
+        for (std::size_t i = 0; i < workers.size(); ++i) {
+            copyScoredModel(workers[i], models[i]);
+        }
+        return;
+    }
     // No further round can complete while one worker is locked, so the others keep the models of the common round.
     const Replica& first = m_shared.at(island.front());
     const Lock holdsRound(first.mutex);
     const std::optional<SynchronizedModels> ofFirst = first.protocol->state().synchronized;
-    if (!ofFirst || m_shared.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
+    if (!ofFirst) {
         return;
     }
     const auto visitAll = [&](const auto& visit) {

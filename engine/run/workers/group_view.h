@@ -20,11 +20,18 @@ struct GroupSnapshot {
     double timeS = 0.0;
     std::vector<int> living;            ///< Live workers whose parameters are included.
     std::vector<FlatArray> parameters;  ///< One array per entry of `living`.
-    std::optional<FlatArray> server;    ///< The server's parameters, if the protocol has a server.
-    std::vector<WorkerRow> rows;        ///< One row per worker; distance and accuracy are not filled in yet.
-    MetricsRow metrics;                 ///< Counters, and the loss and staleness since the previous snapshot.
+    /// Like `parameters`, at the last completed round. Empty unless the workers train locally between rounds.
+    std::vector<FlatArray> atLastRound;
+    std::optional<FlatArray> server;  ///< The server's parameters, if the protocol has a server.
+    std::vector<WorkerRow> rows;      ///< One row per worker; distance and accuracy are not filled in yet.
+    MetricsRow metrics;               ///< Counters, and the loss and staleness since the previous snapshot.
     std::vector<std::vector<int>> islands;
     bool isComplete = true;  ///< False if the parameters of some live replicas are in another process and missing here.
+
+    [[nodiscard]] const std::vector<FlatArray>& scoredModels() const
+    {
+        return atLastRound.empty() ? parameters : atLastRound;
+    }
 };
 
 /// The observer's interface to a worker group, used for measuring, recording and display. No member affects the
@@ -88,7 +95,9 @@ public:
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
     /// Copies one replica's parameters. For a remote replica these are the last ones received, or empty.
     void copyParameters(int replica, FlatArray& out) const;
-    /// Returns the models of \p workers (in ascending order) as snapshot() does. They are the workers' parameters
+    /// Like copyParameters(), but in training it prefers the latest of ProtocolState::synchronized.
+    void copyScoredModel(int replica, FlatArray& out) const;
+    /// Returns the models of \p workers (in ascending order) as they are scored. They are the workers' parameters
     /// unless the protocol has ProtocolState::synchronized.
     [[nodiscard]] std::vector<FlatArray> modelsOf(const std::vector<int>& workers) const;
 

@@ -93,7 +93,7 @@ void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)
 bool MessageRouter::isWeightPerishable(const RoutedMessage& message, double nowS) const
 {
     const bool isAwaited =
-        message.mergePolicy == MergePolicy::never && (nowS <= message.deadlineS || m_shared.constants.timeoutS == 0.0);
+        message.mergePolicy == MergePolicy::never && (nowS <= message.deadlineS || m_shared.timeoutS == 0.0);
     return m_isTraining && !message.weight.isZero() && !isAwaited;
 }
 

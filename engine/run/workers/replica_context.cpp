@@ -103,6 +103,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.kind = outgoing.kind;
     message.round = outgoing.round;
     message.tag = outgoing.tag;
+    message.scalar = outgoing.scalar;
     message.mergePolicy = outgoing.mergePolicy;
     message.members = outgoing.members;
     message.code = outgoing.code;
@@ -112,8 +113,8 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? nowS() + outgoing.deliveryTimeoutS : 0.0;
     if (!outgoing.values.empty()) {
         message.offset = outgoing.offset;
-        message.parameters = m_shared.arrays.acquire();
-        const auto carried = std::span<float>(*message.parameters).subspan(outgoing.offset, outgoing.values.size());
+        message.parameters = m_shared.arrays.acquire(message.count);
+        const std::span<float> carried = message.rawValues();
         std::copy(outgoing.values.begin(), outgoing.values.end(), carried.begin());
         applyCorruption(carried);
         quantizeInPlace(carried, compressionOf(outgoing));

@@ -17,14 +17,16 @@ using Outbox = std::vector<RoutedMessage>;
 class ReplicaContext final : public Worker {
 public:
     ReplicaContext(GroupState& shared, Replica& replica, double atS, Outbox& outbox)
-        : Worker({replica.id, atS, &shared.constants, &shared.topologyAt(atS), &replica.x, &replica.stepping,
-                  &replica.steps, &replica.exchangeRandom, replica.aggregator.get()}),
+        : Worker({replica.id, atS, shared.timeoutS.load(std::memory_order_relaxed), &shared.constants,
+                  &shared.topologyAt(atS), &replica.x, &replica.stepping, &replica.steps, &replica.exchangeRandom,
+                  replica.aggregator.get()}),
           m_shared(shared),
           m_replica(replica),
           m_outbox(outbox)
     {}
 
     void setGradientPoint(std::span<const float> point, std::span<const float> shift, float factor) override;
+    [[nodiscard]] WorkerOptimizer* optimizer() override { return dynamic_cast<WorkerOptimizer*>(m_replica.work.get()); }
     [[nodiscard]] bool canReach(int replica) const override;
     [[nodiscard]] bool linkIsFree(std::size_t receivers) const override;
     [[nodiscard]] double uplinkBusyS() const override { return m_shared.network.uplinkBusyS(id(), nowS()); }

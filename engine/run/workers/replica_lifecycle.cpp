@@ -109,7 +109,9 @@ void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, d
         const bool isDown = m_isAway || now->isDown(worker->id);
         {
             const Lock lock(worker->mutex);
-            worker->corruption = now->corruption(worker->id);
+            if (std::exchange(worker->corruption, now->corruption(worker->id)) && !worker->corruption) {
+                m_shared.inform(*worker, {Notice::corruptionEnded}, nowS);
+            }
             if (hasProbability) {
                 m_shared.inform(*worker, {.kind = Notice::probabilitySet, .probability = now->probability(worker->id)},
                                 nowS);
@@ -211,9 +213,9 @@ void ReplicaLifecycle::repeatStateRequests(std::uint64_t changedHosts, double no
 void ReplicaLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
 {
     std::optional<int> peer;
-    const double protocolTimeoutS = m_shared.constants.timeoutS;
+    const double protocolTimeoutS = m_shared.timeoutS;
     const double timeoutS =
-        std::max(protocolTimeoutS > 0.0 ? protocolTimeoutS : kRejoinTimeoutS,
+        std::max(protocolTimeoutS > 0.0 ? protocolTimeoutS : std::max(kRejoinTimeoutS, m_shared.answerS.load()),
                  m_shared.scenario.clock == Clock::distributed ? kMinDistributedRejoinTimeoutS : 0.0);
     ReplicaContext view(m_shared, rejoiner, nowS, outbox);
     {

@@ -26,7 +26,7 @@ struct RoutedMessage : Message {
     /// Returns the values that the message carries, or an empty span.
     [[nodiscard]] std::span<const float> values() const
     {
-        return parameters ? partOf(*parameters) : std::span<float>();
+        return parameters ? rawValues().first(count) : std::span<float>();
     }
     /// Merges another message of the same kind and sender into this one, according to `mergePolicy`.
     void merge(const RoutedMessage& other) { Message::merge(other, mergePolicy); }

@@ -3,6 +3,7 @@
 
 #include "engine/core/aligned.h"
 #include "engine/core/gaussian_noise.h"
+#include "engine/exchange/protocols/worker.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/data/initial_vector.h"
 #include "engine/learning/data/labels.h"
@@ -11,6 +12,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -22,12 +24,14 @@ namespace {
 using Sampler = std::variant<data::BatchSampler, data::BalancedSampler>;
 
 /// Mini-batch training on one worker's shard of the data.
-class TrainingWork : public LocalWork {
+class TrainingWork : public LocalWork, public WorkerOptimizer {
 public:
     TrainingWork(const Scenario& scenario, const nn::Net& net, std::shared_ptr<const TrainingData> data, int worker,
                  Sampler sampler, double stopEpochs)
         : m_training(scenario.training),
           m_stopEpochs(stopEpochs),
+          m_stopS(scenario.stop.seconds),
+          m_workers(scenario.workers.count),
           m_seed(scenario.seed),
           m_worker(std::uint32_t(worker)),
           m_data(std::move(data)),
@@ -57,8 +61,8 @@ public:
             const std::uint16_t label = m_data->labels[m_images[i]];
             m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
         }
-        const double stepEpochs = double(m_images.size()) / double(m_data->samplesPerEpoch);
-        m_learningRate = float(nn::learningRateAt(m_training, input.epoch, stepEpochs, m_stopEpochs));
+        m_isDeferred = std::exchange(m_defersNext, false);
+        m_learningRate = scheduledRate(input);
         m_dropout = {m_seed, m_worker, input.step};
         const AugmentSpec& augment = m_training.augment;
         const ImageShape& images = m_data->dataset->shape;
@@ -79,20 +83,26 @@ public:
             m_data->gather(train, m_images, m_views, slot->trainingInput());
         }
         const float loss = slot->gradient(x, m_gradient, m_labels, m_dropout);
-        if (m_training.clipNorm > 0.0) {
-            nn::clipGradientNorm(m_gradient, m_training.clipNorm);
+        if (!m_isDeferred) {
+            clip();
         }
         return loss;
     }
 
     void apply(std::span<float> x) override
     {
-        if (m_training.optimizer == Optimizer::adamw) {
-            return nn::adamwUpdate(x, m_moments, m_gradient, m_learningRate, float(m_training.weightDecay),
-                                   ++m_updates);
+        if (!m_isDeferred || !allFinite(m_gradient)) {  // The engine recognizes a divergence by the parameters.
+            update(x, m_learningRate);
         }
-        nn::sgdUpdate(x, m_moments, m_gradient, m_learningRate, float(m_training.momentum),
-                      float(m_training.weightDecay), m_training.nesterov);
+    }
+
+    void deferUpdate() override { m_defersNext = true; }
+    [[nodiscard]] std::span<float> gradient() override { return m_gradient; }
+    [[nodiscard]] float learningRate() const override { return m_learningRate; }
+    void applyDeferred(std::span<float> x, float rate) override
+    {
+        clip();
+        update(x, rate);
     }
 
     void reset() override
@@ -107,16 +117,45 @@ public:
             archive(*order);
         }
         archive.floats(m_moments);
-        archive(m_updates);
-        if (computed) {
+        archive(m_updates, m_isDeferred);
+        if (computed || m_isDeferred) {
             archive.floats(m_gradient);
             archive.anyNumber(m_learningRate);
         }
     }
 
 private:
+    [[nodiscard]] float scheduledRate(const StepInput& input) const
+    {
+        const double batchEpochs = double(m_images.size()) / double(m_data->samplesPerEpoch);
+        const double stepEpochs = m_isDeferred ? m_workers * batchEpochs : batchEpochs;
+        // Other workers may already have finished their part of a combined step.
+        const double epoch =
+            m_isDeferred ? stepEpochs * std::floor((input.epoch + batchEpochs / 2) / stepEpochs) : input.epoch;
+        return float(nn::learningRateAt(m_training, epoch, stepEpochs, m_stopEpochs,
+                                        m_stopS > 0.0 ? input.timeS / m_stopS : 0.0));
+    }
+
+    void clip()
+    {
+        if (m_training.clipNorm > 0.0) {
+            nn::clipGradientNorm(m_gradient, m_training.clipNorm);
+        }
+    }
+
+    void update(std::span<float> x, float rate)
+    {
+        if (m_training.optimizer == Optimizer::adamw) {
+            return nn::adamwUpdate(x, m_moments, m_gradient, rate, float(m_training.weightDecay), ++m_updates);
+        }
+        nn::sgdUpdate(x, m_moments, m_gradient, rate, float(m_training.momentum), float(m_training.weightDecay),
+                      m_training.nesterov);
+    }
+
     TrainingSpec m_training;
     double m_stopEpochs;
+    double m_stopS;
+    int m_workers;
     std::uint64_t m_seed;
     std::uint32_t m_worker;
     std::shared_ptr<const TrainingData> m_data;
@@ -130,6 +169,8 @@ private:
     FlatArray m_moments;          ///< The velocity of SGD, or the two moments of AdamW.
     std::uint64_t m_updates = 0;  ///< Number of AdamW updates in m_moments.
     float m_learningRate = 0.0F;
+    bool m_defersNext = false;
+    bool m_isDeferred = false;  ///< True if the protocol applies the gradient of the latest step.
     nn::DropoutKey m_dropout;
 };
 

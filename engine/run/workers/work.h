@@ -18,6 +18,7 @@ struct StepInput {
     std::uint64_t step = 0;    ///< Number of local steps that the worker has completed.
     double epoch = 0.0;        ///< Global epoch at the start of the step.
     bool flipsLabels = false;  ///< If true, class k of n is labeled as class n − 1 − k.
+    double timeS = 0.0;        ///< The start of the step on the run's clock.
 };
 
 /// The local computation of one worker: its data, optimizer state and gradient.

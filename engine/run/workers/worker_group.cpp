@@ -43,7 +43,7 @@ std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& ou
             worker.protocol->beforeStep(view);
         }
         worker.work->prepareStep(
-            {worker.steps.load(), m_shared.epochsDone(), worker.corruption == CorruptMode::labelFlip});
+            {worker.steps.load(), m_shared.epochsDone(), worker.corruption == CorruptMode::labelFlip, nowS});
         worker.gradientPoint = std::exchange(worker.usesSeparatePoint, false) ? worker.separatePoint : worker.x;
         worker.stepping = true;
     }

@@ -167,9 +167,9 @@ void TestCliConventions::tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet()
 
 void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
 {
-    // Each protocol tries three learning rates with the first seed, and then runs four more seeds.
+    // The first seed tries three learning rates each and two more gossip probabilities. Four more seeds follow.
     const Ended dry = command("compare small.json --protocols gosgd,isolated --tune --dry-run -q");
-    QVERIFY2(dry.out.contains("\nRuns in total: 14\n"), qPrintable(dry.out + dry.err));
+    QVERIFY2(dry.out.contains("\nRuns in total: 16\n"), qPrintable(dry.out + dry.err));
     QVERIFY(!QFile::exists("runs"));
 }
 

@@ -48,6 +48,7 @@ private Q_SLOTS:
     void modelsDoNotContainTheDataPath();
     void noFileContainsTheHomePath();
     void installedItFindsItsScenariosWithoutTheSources();
+    void tasksThatMpiHasNotConnectedAreRefused();
 
 private:
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -325,6 +326,20 @@ void TestCliProcess::aStudySavesDespiteARepeatedSigterm()
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitCode(), 128 + SIGTERM);
     QVERIFY(process.readAllStandardOutput().contains("--resume"));
+}
+
+void TestCliProcess::tasksThatMpiHasNotConnectedAreRefused()
+{
+    for (const char* name : {"PMI_SIZE", "MV2_COMM_WORLD_SIZE", "SLURM_STEP_NUM_TASKS"}) {
+        const QTemporaryDir dir;
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(name, "2");
+        const QStringList command{"run", "averaging", "--set", "stop.steps=8", "-o", dir.filePath("run")};
+        const Ended refused = cli(command, environment);
+        QCOMPARE(refused.code, 2);
+        QVERIFY(refused.err.contains("OpenMPI's mpirun") && refused.err.contains("--no-mpi"));
+        QCOMPARE(cli(command + QStringList{"--no-mpi"}, environment).code, 0);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestCliProcess)

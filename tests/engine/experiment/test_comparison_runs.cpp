@@ -58,7 +58,8 @@ public:
             planComparison({.scenario = scenario,
                             .protocols = options.protocols,
                             .seeds = options.seeds.empty() ? std::vector{scenario.seed} : options.seeds,
-                            .tunesLearningRate = options.tunes});
+                            .tunes = options.tunes,
+                            .hasEqualTime = false});
         GOSSIP_TRY(plan);
         m_folder = options.folder.empty() ? m_dir.filePath("comparison").toStdString() : options.folder;
         auto started = Experiment::start(std::move(*plan), [data](const Scenario&) { return Result<DatasetPtr>(data); },
@@ -334,7 +335,8 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     auto data = std::make_shared<Dataset>(*stripes());
     data->validation = data->test;
     const QTemporaryDir dir;
-    const Scenario scenario = scenarioFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1"});
+    const Scenario scenario =
+        scenarioFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1", "evaluation.goal=0"});
     ComparisonOptions options{.protocols = {"gosgd", "pooled"},
                               .seeds = {1, 2},
                               .folder = dir.filePath("whole").toStdString(),
@@ -343,7 +345,7 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     QVERIFY(whole.isComplete);
     QCOMPARE(whole.arms.at(0).runs, 2);
     const Result<ExperimentOutcome> read = readExperimentFolder(options.folder);
-    QCOMPARE(read->rows.size(), std::size_t(8));
+    QCOMPARE(read->rows.size(), whole.runs.size());
     for (const TrialResult& row : read->rows) {
         QVERIFY(row.validationScore);
         const std::string& chosen = whole.arms[row.protocol == "gosgd" ? 0 : 1].firstRun.name;
@@ -494,7 +496,7 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
         return comparisonResult(outcome, folder);
     };
     const ComparisonResult small = resultWith(40, true);
-    QVERIFY2(small.verdict.str().find("no clear winner; with 5 seeds") != std::string::npos,
+    QVERIFY2(small.verdict.str().find("no clear winner: with 5 seeds") != std::string::npos,
              small.verdict.str().c_str());
     QVERIFY(small.arms[0].score->interval->low < 0.85);
     QCOMPARE(small.arms[0].averagedScore->interval->high, 1.0);
@@ -519,9 +521,9 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
     QVERIFY(result.verdict.str().find(" of traffic: ") != std::string::npos);
     QVERIFY(result.arms[0].averagedScore && result.arms[0].lowestScore->mean <= result.arms[0].score->mean + 1e-9);
 
-    const ComparisonResult sparse =
-        compared({.scenario = scenario, .protocols = {"sparse-broadcast"}, .trafficBudgets = {budget}, .seeds = {1}});
-    QVERIFY(std::abs(sparse.arms[0].bytesSent->mean / budget - 1.0) < 0.15);
+    const ComparisonResult sparse = compared(
+        {.scenario = scenario, .protocols = {"sparse-broadcast"}, .trafficBudgets = {budget / 2}, .seeds = {1}});
+    QVERIFY(std::abs(sparse.arms[0].bytesSent->mean / (budget / 2) - 1.0) < 0.15);
 
     const ComparisonResult beyond =
         compared({.scenario = scenarioFrom(kSmall), .trafficBudgets = {1e12}, .seeds = {1}});

@@ -250,7 +250,7 @@ void TestReport::aComparisonIsReadBack()
     QVERIFY(warningsOf(document).empty());
     QCOMPARE(document.kind.str(), std::string("Comparison of 2 variants"));
     QCOMPARE(answerOf(document).size(), std::size_t(1));
-    QVERIFY(answerOf(document)[0].str().ends_with("a winner needs at least three seeds."));
+    QVERIFY(answerOf(document)[0].str().ends_with("A winner needs at least three seeds."));
     QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Results"))->rows.size(), std::size_t(2));
     const auto* exchanges = firstBlock<report::FigureRow>(sectionOf(document, "Messages between workers"));
     QVERIFY(exchanges != nullptr);
@@ -361,7 +361,7 @@ void TestReport::anUnreachedTargetIsReported()
     const BlockSpan settings = sectionOf(document, "Results");
     const auto& map = std::get<report::HeatMap>(firstBlock<report::FigureRow>(settings)->figures.at(0));
     QCOMPARE(map.title.str(), std::string("Accuracy"));
-    QCOMPARE(firstBlock<report::Table>(settings)->rows.at(0).cells.back().str(), std::string("not reached"));
+    QCOMPARE(firstBlock<report::Table>(settings)->rows.at(0).cells.at(1).str(), std::string("not reached"));
 }
 
 void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()

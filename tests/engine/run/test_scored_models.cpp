@@ -240,7 +240,7 @@ void TestScoredModels::aResumedRunKeepsNoModelOfAWorkerThatHasCrashedSince()
 
 void TestScoredModels::theFinalAveragingIsASeparateCost()
 {
-    const SmallRun run({"protocol.id=local-sgd", "protocol.tau=7"});
+    const SmallRun run({"protocol.id=gosgd"});
     const Summary& saved = *run.files.summary;
     QCOMPARE(saved.finalAveraging.bytes, 6 * (kModelBytes + kHeader));
     QVERIFY(saved.finalAveraging.seconds > 0.0);
@@ -256,6 +256,7 @@ void TestScoredModels::theFinalAveragingIsASeparateCost()
 
 void TestScoredModels::aModelThatExistsCostsNothingExtra()
 {
+    QCOMPARE(SmallRun({"protocol.id=local-sgd", "protocol.tau=7"}).summary.finalAveraging.bytes, std::uint64_t{0});
     for (const char* setting : {"protocol.id=allreduce", "protocol.id=easgd", "workers.count=1"}) {
         const SmallRun run({setting, "stop.steps=8"});
         QCOMPARE(run.summary.finalAveraging.bytes, std::uint64_t{0});

@@ -102,7 +102,7 @@ private:
 void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
 {
     using Vary = CompareForm::Vary;
-    for (const auto& [vary, arms] : {std::pair(Vary::protocol, 4), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
+    for (const auto& [vary, arms] : {std::pair(Vary::protocol, 5), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
         CompareForm form;
         form.vary = vary;
         const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front().scenario));
@@ -125,11 +125,11 @@ void TestComparePage::protocolsGiveTheVerdictAndTableOfTheEngine()
     const report::Table table = report::armTable(result);
     QVERIFY(user::visibleText(*rig.page).contains(engineText(result.verdict)));
     QVERIFY(!user::visibleText(*rig.page).contains("press Start"));
-    QCOMPARE(rig.table().rowCount(), 3);
+    QCOMPARE(rig.table().rowCount(), 4);
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         QCOMPARE(rig.table().item(2, int(column))->text(), engineText(table.rows[2].cells[column]));
     }
-    QCOMPARE(std::get<report::LineFigure>(rig.figure()).lines.size(), std::size_t(3));
+    QCOMPARE(std::get<report::LineFigure>(rig.figure()).lines.size(), std::size_t(4));
     QCOMPARE(recentFiles(RecentKind::experiments).value(0), rig.session.folder());
 }
 
@@ -200,7 +200,7 @@ void TestComparePage::aComparisonCanBeStopped()
     Rig rig;
     QCOMPARE(rig.lab.setField("stop.steps", "100000000"), QString());
     user::click(*rig.page, "Start");
-    QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains("0 of 4 runs"), user::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains("0 of 5 runs"), user::kPatienceMs);
     user::click(*rig.page, "Stop");
     QTRY_VERIFY_WITH_TIMEOUT(!rig.session.isActive(), user::kPatienceMs);
     QVERIFY(user::control<QAbstractButton>(*rig.page, "Start").isEnabled());
@@ -214,7 +214,7 @@ void TestComparePage::anEarlierComparisonOpensAndExports()
     Rig rig;
     rig.session.open(earlier.session.folder());
     QVERIFY(rig.waitForResult());
-    QCOMPARE(rig.table().rowCount(), 4);
+    QCOMPARE(rig.table().rowCount(), 5);
     for (const char* name : {"a.pdf", "a.csv", "a.xlsx", "a.png", "a.svg"}) {
         const QString path = m_folder.filePath(name);
         rig.session.exportTo(path);

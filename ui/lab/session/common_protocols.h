@@ -6,6 +6,7 @@
 namespace gossip::ui {
 
 /// The protocols that the window lists first. The others are under "More".
-inline constexpr std::array kCommonProtocols = {"gosgd", "gosgd-rr", "local-sgd", "allreduce", "easgd", "isolated"};
+inline constexpr std::array kCommonProtocols = {"gosgd",     "gosgd-rr", "update-gossip", "local-sgd",
+                                                "allreduce", "easgd",    "isolated"};
 
 }  // namespace gossip::ui

@@ -55,7 +55,7 @@ private:
     /// Returns the message that counts as the neighbor's parameters for the current round, or null if none has arrived.
     [[nodiscard]] Message* messageFrom(const Worker& worker, int neighbor);
     void send(Worker& worker, int to, std::uint8_t kind);
-    /// Always odd; RingAverage uses the even tokens.
+    /// Always odd; GlobalAverage uses the even tokens.
     [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_waitCount + 1); }
 
     bool m_open = false;  ///< True if the parameters were sent but not yet mixed.

@@ -35,7 +35,7 @@ private:
 ProtocolEntry adPsgdEntry()
 {
     const auto traffic = [](const AdPsgd::Options&, const TrafficInputs& run) {
-        return trafficOf(2.0, run.modelBytes);
+        return trafficOf(2.0, double(run.modelBytes));
     };
     return makeEntry<AdPsgd>(
         {.id = "ad-psgd",

@@ -363,7 +363,7 @@ private:
 ProtocolEntry chocoEntry()
 {
     const auto traffic = [](const Choco::Options& options, const TrafficInputs& run) {
-        return trafficOf(run.allNeighbors, double(options.messageBytes(run.modelParameters)));
+        return trafficOf(run.allNeighbors, double(options.messageBytes(run.parameterCount)));
     };
     return makeEntry<Choco>(
         {.id = "choco",

@@ -72,7 +72,7 @@ private:
 ProtocolEntry elasticGossipEntry()
 {
     const auto traffic = [](const ElasticGossip::Options& options, const TrafficInputs& run) {
-        return trafficOf(2.0 * options.probability, run.modelBytes);
+        return trafficOf(2.0 * options.probability, double(run.modelBytes));
     };
     return makeEntry<ElasticGossip>(
         {.id = "elastic-gossip",

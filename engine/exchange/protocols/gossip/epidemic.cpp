@@ -174,7 +174,7 @@ ProtocolEntry epidemicEntry()
         const auto wanted = double(options.receivers);
         const double receivers =
             options.draw == Epidemic::Draw::local ? run.cappedNeighbors(wanted) : std::min(wanted, run.workers - 1.0);
-        return trafficOf(receivers / options.tau, run.modelBytes);
+        return trafficOf(receivers / options.tau, double(run.modelBytes));
     };
     return makeEntry<Epidemic>(
         {.id = "epidemic",

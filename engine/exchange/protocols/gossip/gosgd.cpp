@@ -81,7 +81,7 @@ ProtocolState GoSgd::state() const
 
 ExpectedTraffic GoSgd::traffic(const Options& options, const TrafficInputs& run)
 {
-    const double bytes = run.modelBytes + double(kWeightBytes);
+    const double bytes = double(run.modelBytes) + double(kWeightBytes);
     const double paid = options.bytesPerS() * run.stepS / (bytes + double(kHeaderBytes));
     const bool isByBudget =
         options.kind == AdaptiveProbability::Kind::tokens && paid > 0.0 && options.probability > 0.0;

@@ -93,7 +93,7 @@ private:
 ProtocolEntry gossipAverageEntry()
 {
     const auto traffic = [](const GossipAverage::Options& options, const TrafficInputs& run) {
-        return trafficOf(options.probability, run.modelBytes);
+        return trafficOf(options.probability, double(run.modelBytes));
     };
     return makeEntry<GossipAverage>(
         {.id = "gossip-average",

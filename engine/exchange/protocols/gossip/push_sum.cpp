@@ -298,7 +298,7 @@ private:
 ProtocolEntry pushSumEntry()
 {
     const auto traffic = [](const PushSum::Options&, const TrafficInputs& run) {
-        return trafficOf(1.0, run.modelBytes + double(kWeightBytes));
+        return trafficOf(1.0, double(run.modelBytes) + double(kWeightBytes));
     };
     return makeEntry<PushSum>(
         {.id = "push-sum",

@@ -26,10 +26,25 @@ public:
         ServerClient::beforeStep(worker);
     }
 
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        const bool wasWaiting = isWaiting();
+        ServerClient::handle(worker, notice);
+        if ((wasWaiting && !isWaiting()) || notice.kind == Notice::rejoined) {  // The worker goes on without a reply.
+            m_pulled.clear();
+        }
+    }
+
+    [[nodiscard]] ProtocolState state() const override
+    {
+        return {.inbox = ServerClient::state().inbox, .synchronized = SynchronizedModels{0, m_pulled, {}}};
+    }
+
     void serialize(Archive& archive) override
     {
         ServerClient::serialize(archive);
         archive.parameters(m_base);
+        archive.parameters(m_pulled);
     }
 
 private:
@@ -59,12 +74,14 @@ private:
             x[i] = answer[i] + (x[i] - m_base[i]);
             m_base[i] = answer[i];
         }
+        m_pulled = m_base;
     }
 
     void onStateRestored(std::span<const float> x) override { m_base.assign(x.begin(), x.end()); }
 
     FlatArray m_base;  ///< x at the latest pull or push; the next push is x minus this.
     FlatArray m_sum;
+    FlatArray m_pulled;  ///< The server's latest reply, by which the worker is scored.
 };
 
 /// The parameter server of Downpour SGD: adds each pushed update to its parameters and replies with the result.
@@ -86,7 +103,7 @@ private:
 ProtocolEntry downpourEntry()
 {
     const auto traffic = [](const Downpour::Options& options, const TrafficInputs& run) {
-        return trafficOf(2.0 / options.tau, run.modelBytes);
+        return trafficOf(2.0 / options.tau, double(run.modelBytes));
     };
     ProtocolEntry entry = makeEntry<Downpour>(
         {.id = "downpour",

@@ -113,7 +113,7 @@ void deriveAlpha(Scenario& scenario)
 }
 
 constexpr auto kElasticTraffic = [](const auto& options, const TrafficInputs& run) {
-    return trafficOf(2.0 / options.tau, run.modelBytes);
+    return trafficOf(2.0 / options.tau, double(run.modelBytes));
 };
 
 }  // namespace

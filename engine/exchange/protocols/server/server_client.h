@@ -24,6 +24,7 @@ public:
     void serialize(Archive& archive) override;
 
 protected:
+    [[nodiscard]] bool isWaiting() const { return m_waiting; }
     /// Returns the values to push. They must stay valid until the message has been copied.
     virtual std::span<const float> valuesToPush(Worker& worker) = 0;
     /// Applies the server's reply. Called only when the parameters may be written.

@@ -1,70 +1,114 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/common/ring_average.h"
+#include "engine/exchange/protocols/common/global_average.h"
 #include "engine/exchange/protocols/registration.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace gossip {
 
 namespace {
 
-/// All-reduce SGD (x ← x − η mean_j g_j), which is local SGD with tau = 1. The workers start identically, and the
-/// update (including momentum, Nesterov and weight decay) is linear in parameters, momentum and gradient. Averaging the
-/// updated parameters at every step, with each worker keeping its own momentum, therefore gives the same parameters as
-/// averaging the gradients. With gradient clipping, these are the workers' clipped gradients.
+/// All-reduce SGD. The workers average their gradients at every step, and each clips the mean and gives it to its
+/// optimizer. This equals one worker with the combined batch. They use the first member's learning rate, because a
+/// schedule in time gives each a slightly different one.
 ///
-/// The parameters that a worker contributes to a round are only an intermediate result, so it keeps its synchronized
-/// models for measurements. It needs two, because the workers do not finish a round at the same instant.
-class AllReduceSgd : public RingAverage {
+/// Equal updates keep the models equal but cannot make them so. After a fault, a new group therefore first averages
+/// its parameters and restarts its optimizers. Robust aggregation gives each worker its own result, and some workloads
+/// have no gradients; there the workers average their updated parameters at every step.
+class AllReduceSgd : public GlobalAverage {
 public:
-    AllReduceSgd(const Options&, int workers) : RingAverage(1, workers) {}
+    struct Options {
+        Collective collective = Collective::fastest;
+        void describe(OptionKeys& keys) { keys.add(collective, collectiveKey()); }
+    };
+    AllReduceSgd(const Options& options, int workers) : GlobalAverage(1, options.collective, workers) {}
 
     void beforeStep(Worker& worker) override
     {
-        RingAverage::beforeStep(worker);
-        if (m_latest.empty()) {  // The worker starts from the initial model or from one that it has adopted.
-            m_latest.assign(worker.parameters().begin(), worker.parameters().end());
+        GlobalAverage::beforeStep(worker);
+        if (sharesGradients(worker)) {
+            worker.optimizer()->deferUpdate();
         }
     }
 
-    [[nodiscard]] ProtocolState state() const override
+    void afterStep(Worker& worker) override
     {
-        return {.synchronized = SynchronizedModels{round(), m_latest, m_previous}};
+        m_gradient = sharesGradients(worker) ? Gradient::computed : Gradient::none;
+        GlobalAverage::afterStep(worker);
+    }
+
+    void handle(Worker& worker, const Notice& notice) override
+    {
+        if (notice.kind == Notice::corruptionEnded && sharesGradients(worker)) {
+            requestNewGroup();
+        }
+        GlobalAverage::handle(worker, notice);
     }
 
     void serialize(Archive& archive) override
     {
-        archive.parameters(m_latest);
-        archive.parameters(m_previous);
-        RingAverage::serialize(archive);
+        archive.enumeration(m_gradient, Gradient::sent);
+        archive(m_optimizersDiffer);
+        GlobalAverage::serialize(archive);
     }
 
 private:
-    void onAveraged(Worker&) override
+    enum class Gradient { none, computed, sent };
+
+    static bool sharesGradients(Worker& worker)
     {
-        m_previous.swap(m_latest);
-        takeMean(m_latest);
+        return worker.optimizer() != nullptr && !worker.hasRobustAggregator();
     }
 
-    void onStateReplaced(Worker&) override
+    Operand contribution(Worker& worker) override
     {
-        m_latest.clear();
-        m_previous.clear();
+        WorkerOptimizer* optimizer = sharesGradients(worker) ? worker.optimizer() : nullptr;
+        if (optimizer != nullptr && !isNewGroup()) {
+            m_gradient = Gradient::sent;
+            return {optimizer->gradient(), optimizer->learningRate()};
+        }
+        if (optimizer != nullptr && m_gradient == Gradient::sent) {
+            // Training has to go on even if a short timeout interrupts every average of gradients.
+            optimizer->applyDeferred(worker.parameters(), optimizer->learningRate());
+            m_gradient = Gradient::none;
+        }
+        return {worker.parameters()};
     }
 
-    FlatArray m_latest;
-    FlatArray m_previous;
+    void applyMean(Worker& worker, const Operand& mean) override
+    {
+        if (!sharesGradients(worker) || isNewGroup()) {
+            m_optimizersDiffer = true;
+            return GlobalAverage::applyMean(worker, mean);
+        }
+        WorkerOptimizer& optimizer = *worker.optimizer();
+        if (std::exchange(m_optimizersDiffer, false)) {
+            optimizer.reset();
+        }
+        std::ranges::copy(mean.values, optimizer.gradient().begin());
+        optimizer.applyDeferred(worker.parameters(), mean.scalar);
+        m_gradient = Gradient::none;
+    }
+
+    [[nodiscard]] bool hasMoreToAverage() const override { return m_gradient == Gradient::computed; }
+    void onStateReplaced(Worker&) override { m_gradient = Gradient::none; }
+
+    Gradient m_gradient = Gradient::none;  ///< What has become of the latest step's gradient, until it is applied.
+    bool m_optimizersDiffer = false;
 };
 
 }  // namespace
 
 ProtocolEntry allReduceEntry()
 {
-    const auto traffic = [](const AllReduceSgd::Options&, const TrafficInputs& run) {
-        return ringAllReduceTraffic(run, 1.0);
+    const auto traffic = [](const AllReduceSgd::Options& options, const TrafficInputs& run) {
+        return collectiveTraffic(options.collective, run, 1.0);
     };
     ProtocolEntry entry = makeEntry<AllReduceSgd>(
         {.id = "allreduce",
          .label = GOSSIP_TEXT("All-reduce SGD"),
-         .help = GOSSIP_TEXT("Synchronous SGD: after every step, a ring all-reduce computes the exact average, "
+         .help = GOSSIP_TEXT("Synchronous SGD: at every step, the workers average their gradients, "
                              "which is equivalent to one worker with a larger batch. Every step waits for the "
                              "slowest worker, and one crash stalls all workers."),
          .source = "Patarasuk, Yuan 2009",
@@ -75,8 +119,7 @@ ProtocolEntry allReduceEntry()
          .clipsOnly = true},
         traffic);
     entry.applyOverrides = [](Scenario& scenario) {
-        // The ring carries parameters, and its result replaces them. Rounding them after every step would erase
-        // each update that is smaller than the rounding error, so the training would stall or drift.
+        // All-reduce is the exact reference. Sparse broadcast is its compressed counterpart.
         if (scenario.workload == Workload::training) {
             scenario.network.compression = Compression::none;
         }

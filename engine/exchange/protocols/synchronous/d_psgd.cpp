@@ -180,7 +180,7 @@ private:
 ProtocolEntry dPsgdEntry()
 {
     const auto traffic = [](const DPsgd::Options&, const TrafficInputs& run) {
-        return trafficOf(run.neighbors, run.modelBytes);
+        return trafficOf(run.neighbors, double(run.modelBytes));
     };
     return makeEntry<DPsgd>(
         {.id = "d-psgd",

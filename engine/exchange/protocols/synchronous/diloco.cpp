@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/common/ring_average.h"
+#include "engine/exchange/protocols/common/global_average.h"
 #include "engine/exchange/protocols/registration.h"
 
 namespace gossip {
@@ -15,12 +15,13 @@ namespace {
 ///
 /// A worker that adopts another worker's parameters starts without outer momentum; the gap between its θ and the
 /// others' then shrinks by a factor of about √(γ (1 − η)) per round.
-class Diloco : public RingAverage {
+class Diloco : public GlobalAverage {
 public:
     struct Options {
         int tau = 50;
         double rate = 0.7;
         double momentum = 0.9;
+        Collective collective = Collective::fastest;
 
         void describe(OptionKeys& keys)
         {
@@ -37,19 +38,23 @@ public:
                                 .label = GOSSIP_TEXT("Outer momentum"),
                                 .help = GOSSIP_TEXT("Momentum of the outer optimizer. Without global averaging, a high "
                                                     "value drives the models apart.")});
+            keys.add(collective, collectiveKey());
         }
     };
-    Diloco(const Options& options, int workers) : RingAverage(options.tau, workers), m_options(options) {}
+    Diloco(const Options& options, int workers)
+        : GlobalAverage(options.tau, options.collective, workers),
+          m_options(options)
+    {}
 
     void beforeStep(Worker& worker) override
     {
-        RingAverage::beforeStep(worker);
+        GlobalAverage::beforeStep(worker);
         startIfNew(worker.parameters());
     }
 
     void serialize(Archive& archive) override
     {
-        RingAverage::serialize(archive);
+        GlobalAverage::serialize(archive);
         archive.parameters(m_anchor);
         archive.parameters(m_previousU);
     }
@@ -63,8 +68,9 @@ private:
         }
     }
 
-    void onAveraged(Worker& worker) override
+    void applyMean(Worker& worker, const Operand& mean) override
     {
+        GlobalAverage::applyMean(worker, mean);
         const std::span<float> x = worker.parameters();
         startIfNew(x);
         for (std::size_t i = 0; i < x.size(); ++i) {
@@ -86,7 +92,7 @@ private:
 ProtocolEntry dilocoEntry()
 {
     const auto traffic = [](const Diloco::Options& options, const TrafficInputs& run) {
-        return ringAllReduceTraffic(run, options.tau);
+        return collectiveTraffic(options.collective, run, options.tau);
     };
     return makeEntry<Diloco>(
         {.id = "diloco",

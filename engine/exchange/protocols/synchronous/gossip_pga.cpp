@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/common/global_average.h"
 #include "engine/exchange/protocols/common/neighbor_rounds.h"
-#include "engine/exchange/protocols/common/ring_average.h"
 #include "engine/exchange/protocols/registration.h"
 
 #include <utility>
@@ -11,15 +11,16 @@ namespace {
 
 /// Gossip-PGA (Chen, Yuan, Zhang, Pan, Xu, Yin: "Accelerating Gossip SGD with Periodic Global Averaging", ICML 2021,
 /// arXiv 2105.09080, algorithm 1). After each update, neighbors mix: x_i ← Σ_j W_ij (x_j − η g_j). Every H-th step, all
-/// workers compute the exact mean by ring all-reduce instead.
+/// workers compute the exact mean instead.
 /// Matrix form: X ← W (X − η G), and X ← 11ᵀ/M (X − η G) when H divides t. Messages: one per neighbor and step, except
-/// that every H-th step costs 2(M − 1) chunks of 1/M of the parameters.
+/// that every H-th step costs one Collective.
 /// If a timeout let groups continue separately during a partition, the next global average reunites them (see
-/// RingAverage).
-class GossipPga : public RingAverage {
+/// GlobalAverage).
+class GossipPga : public GlobalAverage {
 public:
     struct Options {
         int period = 10;
+        Collective collective = Collective::fastest;
 
         void describe(OptionKeys& keys)
         {
@@ -29,20 +30,21 @@ public:
                               .label = GOSSIP_TEXT("Global averaging period H"),
                               .help = GOSSIP_TEXT(
                                   "Number of steps between global averages. 1 averages globally at every step.")});
+            keys.add(collective, collectiveKey());
         }
     };
-    GossipPga(const Options& options, int workers) : RingAverage(options.period, workers) {}
+    GossipPga(const Options& options, int workers) : GlobalAverage(options.period, options.collective, workers) {}
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override
     {
         return NeighborRounds::handles(message) ? message.isWhole() && message.content == MessageContent::part
-                                                : RingAverage::accepts(message, size);
+                                                : GlobalAverage::accepts(message, size);
     }
 
     void receive(Worker& worker, Message message) override
     {
         if (!NeighborRounds::handles(message)) {
-            return RingAverage::receive(worker, std::move(message));
+            return GlobalAverage::receive(worker, std::move(message));
         }
         m_neighbors.receive(worker, std::move(message));
         tryFinishMixing(worker);
@@ -54,7 +56,7 @@ public:
             notice.message->dropValues();
             return receive(worker, std::move(*notice.message));
         }
-        RingAverage::handle(worker, notice);
+        GlobalAverage::handle(worker, notice);
         if (notice.kind == Notice::timer) {
             m_neighbors.onTimer(worker, notice.token);
             tryFinishMixing(worker);
@@ -64,12 +66,17 @@ public:
         }
     }
 
-    [[nodiscard]] ProtocolState state() const override { return m_neighbors.state(); }
+    [[nodiscard]] ProtocolState state() const override
+    {
+        ProtocolState shown = m_neighbors.state();
+        shown.synchronized = GlobalAverage::state().synchronized;
+        return shown;
+    }
 
     void serialize(Archive& archive) override
     {
         archive(m_mixing, m_neighbors);
-        RingAverage::serialize(archive);
+        GlobalAverage::serialize(archive);
     }
 
 private:
@@ -109,8 +116,8 @@ ProtocolEntry gossipPgaEntry()
 {
     const auto traffic = [](const GossipPga::Options& options, const TrafficInputs& run) {
         const double period = options.period;
-        const ExpectedTraffic mixing = trafficOf(run.neighbors * (period - 1.0) / period, run.modelBytes);
-        const ExpectedTraffic average = ringAllReduceTraffic(run, period);
+        const ExpectedTraffic mixing = trafficOf(run.neighbors * (period - 1.0) / period, double(run.modelBytes));
+        const ExpectedTraffic average = collectiveTraffic(options.collective, run, period);
         return ExpectedTraffic{mixing.messages + average.messages, mixing.bytes + average.bytes};
     };
     return makeEntry<GossipPga>(

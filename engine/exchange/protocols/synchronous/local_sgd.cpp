@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/common/ring_average.h"
+#include "engine/exchange/protocols/common/global_average.h"
 #include "engine/exchange/protocols/registration.h"
 
 namespace gossip {
@@ -7,15 +7,21 @@ namespace gossip {
 namespace {
 
 /// Local SGD (Stich: "Local SGD Converges Fast and Communicates Little", arXiv 1805.09767): every tau local steps, all
-/// workers average their parameters by ring all-reduce.
-/// Matrix form: K = 11ᵀ/M when tau divides t, otherwise I. Messages: 2(M − 1)/tau per step, each 1/M of the parameters.
-class LocalSgd : public RingAverage {
+/// workers average their parameters.
+/// Matrix form: K = 11ᵀ/M when tau divides t, otherwise I. Messages: one Collective every tau steps.
+class LocalSgd : public GlobalAverage {
 public:
     struct Options {
         int tau = 50;
-        void describe(OptionKeys& keys) { keys.add(tau, localStepsKey()); }
+        Collective collective = Collective::fastest;
+
+        void describe(OptionKeys& keys)
+        {
+            keys.add(tau, localStepsKey());
+            keys.add(collective, collectiveKey());
+        }
     };
-    LocalSgd(const Options& options, int workers) : RingAverage(options.tau, workers) {}
+    LocalSgd(const Options& options, int workers) : GlobalAverage(options.tau, options.collective, workers) {}
 };
 
 }  // namespace
@@ -23,7 +29,7 @@ public:
 ProtocolEntry localSgdEntry()
 {
     const auto traffic = [](const LocalSgd::Options& options, const TrafficInputs& run) {
-        return ringAllReduceTraffic(run, options.tau);
+        return collectiveTraffic(options.collective, run, options.tau);
     };
     return makeEntry<LocalSgd>(
         {.id = "local-sgd",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/common/sparse_code.h"
 #include "engine/exchange/protocols/registration.h"
-#include "engine/exchange/protocols/synchronous/sparse_code.h"
 
 #include <algorithm>
 #include <bit>
@@ -45,25 +45,7 @@ std::uint32_t checksumOfModel(std::span<const float> x)
 /// Workers that start from different models agree on one of them in the same way; they do not average them.
 class SparseBroadcast : public Protocol {
 public:
-    struct Options {
-        double density = 0.049;
-
-        void describe(OptionKeys& keys)
-        {
-            keys.add(density, {.key = "density",
-                               .minimum = 0.0001,
-                               .label = GOSSIP_TEXT("Update density"),
-                               .help = GOSSIP_TEXT(
-                                   "Fraction of the parameters in each update. A lower density saves traffic, but "
-                                   "small changes are sent later.")});
-        }
-
-        /// Returns the number of values in an update.
-        [[nodiscard]] std::size_t valueCount(std::size_t parameters) const
-        {
-            return std::max<std::size_t>(1, std::size_t(std::llround(density * double(parameters))));
-        }
-    };
+    using Options = SparseOptions;
     explicit SparseBroadcast(const Options& options) : m_options(options) {}
 
     void beforeStep(Worker& worker) override
@@ -236,7 +218,9 @@ private:
             return;
         }
         bool isComplete = true;
-        for (int peer = 0; peer < worker.workers(); ++peer) {
+        // Each worker begins with its successor, so that no downlink gets several updates at once.
+        for (int hop = 1; hop < worker.workers(); ++hop) {
+            const int peer = (worker.id() + hop) % worker.workers();
             if (!m_sentTo.contains(peer) && worker.canReach(peer)) {
                 m_sentTo.insert(peer);
                 send(worker,
@@ -306,8 +290,7 @@ private:
 ProtocolEntry sparseBroadcastEntry()
 {
     const auto traffic = [](const SparseBroadcast::Options& options, const TrafficInputs& run) {
-        const std::size_t count = options.valueCount(run.modelParameters);
-        return trafficOf(run.workers - 1, expectedSparseBytes(count, run.modelParameters));
+        return options.updateTraffic(run);
     };
     ProtocolEntry entry = makeEntry<SparseBroadcast>(
         {.id = "sparse-broadcast",

@@ -182,6 +182,10 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
                                        {"network", GOSSIP_TEXT("by network capacity")},
                                        {"schedule", GOSSIP_TEXT("by schedule")},
                                        {"tokens", GOSSIP_TEXT("by traffic budget (tokens)")},
+                                       {"auto", GOSSIP_TEXT("fastest")},
+                                       {"ring", GOSSIP_TEXT("ring")},
+                                       {"sharded", GOSSIP_TEXT("sharded exchange")},
+                                       {"direct", GOSSIP_TEXT("direct exchange")},
                                        {"clip", GOSSIP_TEXT("clipping")},
                                        {"trimmed", GOSSIP_TEXT("trimmed mean")},
                                        {"median", GOSSIP_TEXT("median")},
@@ -270,7 +274,8 @@ void addExchangeKeys(const Rows& rows)
     rows.custom("protocol.timeout_s", readTimeout, [](const Scenario& s) { return Json(effectiveTimeout(s.protocol)); })
         .takes(Type::number, 0, kMaxTimeoutS)
         .texts(GOSSIP_TEXT("Timeout"),
-               GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely."),
+               GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely. "
+                           "The default of 1 s grows with the delay of the network."),
                "s")
         .perProtocol();
     rows.custom("protocol", readProtocolSection, writeProtocolSection);

@@ -207,8 +207,8 @@ void addWorkersKeys(const Rows& rows)
                 [](const Scenario& s) { return s.workers.measureStep ? Json("measure") : Json(s.workers.stepMs); })
         .takes(Type::number, 0, kMaxStepMs)
         .texts(GOSSIP_TEXT("Step time"),
-               GOSSIP_TEXT("In simulated time, the duration of one training step. In real time, the minimum time "
-                           "between a worker's steps; 0 runs at full speed."),
+               GOSSIP_TEXT("The duration of one training step, without waiting. In real time, it is a minimum, and 0 "
+                           "runs at full speed."),
                "ms")
         .reported(Reported::always);
     rows.number("workers.step_jitter", GOSSIP_MEMBER(workers.stepJitter), 0, 2)

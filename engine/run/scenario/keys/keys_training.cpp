@@ -140,7 +140,8 @@ void addScheduleKeys(const Rows& rows)
     rows.number("training.schedule.epochs", GOSSIP_MEMBER(training.schedule.epochs), 0, 1e6)
         .texts(GOSSIP_TEXT("Schedule length"),
                GOSSIP_TEXT("The epoch at which cosine, linear and WSD schedules reach 0; the warm-up and decay "
-                           "fractions refer to it. 0 uses the run's epoch or step limit, whichever comes first."),
+                           "fractions refer to it. 0 uses the run's epoch or step limit, whichever comes first, or "
+                           "else its time limit."),
                GOSSIP_TEXT("epochs"))
         .onlyIf([](const Scenario& s) { return s.training.schedule.needsLength(); });
 }

@@ -35,13 +35,13 @@ struct TrainingRig {
     nn::ExecutionSlot slot;
 };
 
-Scenario scenarioOf(const char* protocol)
+Scenario scenarioOf(const char* protocol, const std::vector<std::string>& settings)
 {
     const std::string text = "{\"schema_version\": 1, \"dataset\": {\"id\": \"stripes\"}, \"model\": {\"id\": "
                              "\"lenet5\"}, \"workers\": {\"count\": 4}, "
                              "\"training\": {\"batch\": 8, \"learning_rate\": 0.05, \"momentum\": 0.9, \"nesterov\": "
                              "true, \"weight_decay\": 0.001, \"clip_norm\": 0}, \"protocol\": {\"id\": \"";
-    return *parseScenario(text + protocol + "\"}}");
+    return *parseScenario(text + protocol + "\"}}", settings);
 }
 
 std::shared_ptr<Dataset> stripes()
@@ -96,21 +96,33 @@ private Q_SLOTS:
 void TestAllreducePooled::allReduceIsPooled_data()
 {
     QTest::addColumn<QString>("id");
-    QTest::newRow("all-reduce") << "allreduce";
-    QTest::newRow("gossip-pga, an average in every step") << "gossip-pga";
+    QTest::addColumn<QString>("training");
+    QTest::newRow("all-reduce") << "allreduce"
+                                << "clip_norm=0";
+    QTest::newRow("clipping") << "allreduce"
+                              << "clip_norm=0.2";
+    QTest::newRow("AdamW") << "allreduce"
+                           << "nesterov=false momentum=0 optimizer=adamw learning_rate=0.0003 clip_norm=0.2";
+    QTest::newRow("gossip-pga, an average in every step") << "gossip-pga"
+                                                          << "clip_norm=0";
 }
 
 void TestAllreducePooled::allReduceIsPooled()
 {
     QFETCH(QString, id);
+    QFETCH(QString, training);
+    std::vector<std::string> settings;
+    for (const QString& each : training.split(' ')) {
+        settings.push_back("training." + each.toStdString());
+    }
     const std::shared_ptr<Dataset> set = stripes();
-    Scenario together = scenarioOf(qPrintable(id));
+    Scenario together = scenarioOf(qPrintable(id), settings);
     if (id == "gossip-pga") {
         together.protocol.parameters["period"] = 1.0;
     }
     const Result<RunSetup> many = prepareRun(together, set, 1);
     QVERIFY(many);
-    Scenario scenario = scenarioOf("pooled");
+    Scenario scenario = scenarioOf("pooled", settings);
     scenario.protocol.parameters["batch_multiple"] = kWorkers;
     const Result<RunSetup> one = prepareRun(scenario, asPooledDraws(*set, *many), 1);
     QVERIFY(one);

@@ -71,7 +71,7 @@ void TestRobustAggregation::noMessageMovesAModelByMoreThanTheRadius_data()
     const std::map<std::string, double> otherThanOne{
         {"gossip-average", 0.5}, {"elastic-gossip", 0.5},     {"ad-psgd", 0.5},   {"epidemic", 0.5},  {"d-psgd", 0.5},
         {"choco", 0.5},          {"diloco", 0.7 / (1 - 0.9)}, {"easgd", 0.9 / 8}, {"eamsgd", 0.9 / 8}};
-    const std::set<std::string> sendNoModels{"downpour", "sparse-broadcast", "isolated", "pooled"};
+    const std::set<std::string> sendNoModels{"downpour", "sparse-broadcast", "update-gossip", "isolated", "pooled"};
     for (const ProtocolInfo& info : protocols()) {
         if (!sendNoModels.contains(info.id)) {
             QTest::newRow(info.id.c_str()) << (otherThanOne.contains(info.id) ? otherThanOne.at(info.id) : 1.0);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/synchronous/sparse_code.h"
+#include "engine/exchange/protocols/common/sparse_code.h"
 #include "engine/remote/session/model_codec.h"
 #include "tests/support/protocol_rig.h"
 #include "tests/support/simulated_rig.h"

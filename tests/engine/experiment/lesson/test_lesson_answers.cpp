@@ -138,7 +138,7 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     row("04-gossip/skewed", 0.4, "04-gossip/often");
     row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the next two.
     row("05-waiting/gossip", 4.0, "05-waiting/allreduce");
-    row("05-waiting/straggler", 4.0, "05-waiting/barrier");
+    row("05-waiting/straggler", 3.0, "05-waiting/barrier");
     row("06-failures/cut", 0.02, "06-failures/gossip");
 }
 

@@ -167,14 +167,14 @@ row("pool padding", R"({"model": {"layers": [{"kind": "max-pool", "kernel": 2, "
     "model.layers[0].padding: 2 is out of range; it must be between 0 and 1");
 row("epochs fall", R"({"training": {"schedule": {"at_epochs": [3, 2]}}})",
     "training.schedule.at_epochs[1]: 2 is not greater than 3; the epochs must be in ascending order");
-row("cosine without end", R"({"training": {"schedule": {"kind": "cosine"}}, "stop": {"seconds": 3}})",
-    "training.schedule: cosine requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+row("cosine without end", R"({"training": {"schedule": {"kind": "cosine"}}, "stop": {"target_accuracy": 0.9}})",
+    "training.schedule: cosine requires the length of the run; set stop.epochs, stop.steps, stop.seconds or training.schedule.epochs");
 row("linear without end", R"({"training": {"schedule": {"kind": "linear"}}, "stop": {"target_accuracy": 0.9}})",
-    "training.schedule: linear requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
-row("wsd without end", R"({"training": {"schedule": {"kind": "wsd"}}, "stop": {"seconds": 3}})",
-    "training.schedule: wsd requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
-row("warm-up share without end", R"({"training": {"schedule": {"warmup_share": 0.1}}, "stop": {"seconds": 3}})",
-    "training.schedule: warmup_share requires the length of the run; set stop.epochs, stop.steps or training.schedule.epochs");
+    "training.schedule: linear requires the length of the run; set stop.epochs, stop.steps, stop.seconds or training.schedule.epochs");
+row("wsd without end", R"({"training": {"schedule": {"kind": "wsd"}}, "stop": {"target_accuracy": 0.9}})",
+    "training.schedule: wsd requires the length of the run; set stop.epochs, stop.steps, stop.seconds or training.schedule.epochs");
+row("warm-up share without end", R"({"training": {"schedule": {"warmup_share": 0.1}}, "stop": {"target_accuracy": 0.9}})",
+    "training.schedule: warmup_share requires the length of the run; set stop.epochs, stop.steps, stop.seconds or training.schedule.epochs");
 row("two warm-ups", R"({"training": {"schedule": {"warmup_share": 0.1, "warmup_epochs": 1}}})",
     "training.schedule: both warmup_epochs and warmup_share are set; use only one of them");
 row("sampling", R"({"training": {"sampling": "fair"}})", "training.sampling: \"fair\" is not valid; it must be one of shuffle, balanced");

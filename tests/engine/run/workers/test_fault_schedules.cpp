@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/protocol_rig.h"
+#include "tests/support/seeds.h"
 
 #include <QTest>
 
@@ -30,7 +31,7 @@ void TestFaultSchedules::survive_data()
 void TestFaultSchedules::survive()
 {
     QFETCH(QString, id);
-    for (std::uint64_t seed = 1001; seed <= 11000; ++seed) {
+    for (std::uint64_t seed = 1001; seed <= 1000 + std::uint64_t(seeds(10000)); ++seed) {
         Scenario scenario = scenarioOf(id.toStdString(), often(id), Workload::averaging, seed, kWorkers, 8);
         if (seed % 2 == 0) {
             scenario.protocol.timeoutS = 3.0;  // Barriers time out too.

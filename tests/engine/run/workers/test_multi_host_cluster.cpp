@@ -126,7 +126,7 @@ void forge(RoutedMessage& message, ArrayPool& arrays, RandomStream& random)
     const auto odd = [&] { return std::array<std::uint32_t, 4>{0, random.below(20), random(), ~0U}[random.below(4)]; };
     switch (random.below(11)) {
     case 0:
-        message.kind = std::uint8_t(50 * random.below(3) + random.below(5));
+        message.kind = std::uint8_t(50 * random.below(3) + random.below(7));
         break;
     case 1:
         message.content = MessageContent(random.below(4));
@@ -136,6 +136,7 @@ void forge(RoutedMessage& message, ArrayPool& arrays, RandomStream& random)
         break;
     case 3:
         message.tag = odd();
+        message.scalar = float(odd());
         break;
     case 4:
         message.mergePolicy = MergePolicy(random.below(3));
@@ -325,7 +326,9 @@ private Q_SLOTS:
     {
         addRows({"protocol.id=allreduce", "protocol.id=local-sgd protocol.tau=3", "protocol.id=d-psgd topology.id=ring",
                  "protocol.id=gossip-pga topology.id=ring", "protocol.id=push-sum", "protocol.id=diloco protocol.tau=3",
-                 "protocol.id=sparse-broadcast", "protocol.id=allreduce network.compression=bf16"},
+                 "protocol.id=sparse-broadcast", "protocol.id=allreduce protocol.collective=direct",
+                 "protocol.id=local-sgd protocol.tau=2 protocol.collective=sharded",
+                 "protocol.id=allreduce network.compression=bf16"},
                 1);
     }
     void synchronousProtocolsMatchASingleProcess()
@@ -497,7 +500,7 @@ private Q_SLOTS:
     {
         addRows(multiHostProtocols() +
                     multiHostProtocols().replaceInStrings("protocol.id", "protocol.merge=clip protocol.id"),
-                4);
+                8);
     }
     void forgedMessagesBreakNoProtocol()
     {
@@ -511,7 +514,8 @@ private Q_SLOTS:
         rig.beforeDelivery = [&](SplitRig::InTransit& each) {
             auto push = contentOf<Push>(each);
             auto message = push ? rig.codec.decodeMessage(push->message, each.wireMessage.body, arrays) : std::nullopt;
-            for (; message && random.below(3) == 0; ++forged) {
+            // A forgery can cause several answers, and no time passes here, so an endless attack would never settle.
+            for (; message && forged < 5000 && random.below(3) == 0; ++forged) {
                 forge(*message, arrays, random);
                 push->message = ModelCodec::encodeHeader(*message);
                 each.wireMessage = {encodeEnvelope({0, *push}), rig.codec.encodeBody(*message)};

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/exchange/protocols/registration.h"
+
+#include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -44,5 +48,30 @@ std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size
 
 /// Estimates the length of the code of \p count values among \p size [bytes], if few of them are far above the step.
 double expectedSparseBytes(std::size_t count, std::size_t size);
+
+/// The options of a protocol that sends a sparse update to all peers at every step.
+struct SparseOptions {
+    double density = 0.049;
+
+    void describe(OptionKeys& keys)
+    {
+        keys.add(density,
+                 {.key = "density",
+                  .minimum = 0.0001,
+                  .label = GOSSIP_TEXT("Update density"),
+                  .help = GOSSIP_TEXT("Fraction of the parameters in each update. A lower density saves traffic, but "
+                                      "small changes are sent later.")});
+    }
+
+    /// Returns the number of values in an update.
+    [[nodiscard]] std::size_t valueCount(std::size_t parameters) const
+    {
+        return std::max<std::size_t>(1, std::size_t(std::llround(density * double(parameters))));
+    }
+    [[nodiscard]] ExpectedTraffic updateTraffic(const RunConstants& run) const
+    {
+        return trafficOf(run.workers - 1, expectedSparseBytes(valueCount(run.parameterCount), run.parameterCount));
+    }
+};
 
 }  // namespace gossip

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/protocols/synchronous/sparse_code.h"
+#include "engine/exchange/protocols/common/sparse_code.h"
 
 #include "engine/core/vector_ops.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <cmath>
 #include <functional>
@@ -127,8 +128,24 @@ SparseVector quantizeLargest(std::span<const float> dense, std::size_t count)
     if (!allFinite(dense)) {
         return {};
     }
-    std::vector<float> magnitudes(dense.size() + 1);  // The extra zero is the threshold if all values are to be kept.
-    std::ranges::transform(dense, magnitudes.begin(), [](float value) { return std::abs(value); });
+    // Selecting among all values would cost as much as a gradient, so a histogram first rules out the small ones.
+    const auto binOf = [](float value) { return std::bit_cast<std::uint32_t>(std::abs(value)) >> 21U; };
+    std::array<std::uint32_t, 1024> histogram{};
+    for (const float value : dense) {
+        ++histogram[binOf(value)];
+    }
+    std::size_t lowestBin = histogram.size();
+    std::size_t candidates = 0;
+    while (lowestBin > 0 && candidates <= count) {
+        candidates += histogram[--lowestBin];
+    }
+    std::vector<float> magnitudes(candidates + 1);
+    std::size_t next = 0;
+    for (const float value : dense) {
+        magnitudes[next] = std::abs(value);
+        next += binOf(value) >= lowestBin ? 1 : 0;
+    }
+    magnitudes.back() = 0.0F;  // This is the threshold if all values are to be kept.
     const auto firstDropped = magnitudes.begin() + std::ptrdiff_t(std::min(count, dense.size()));
     std::nth_element(magnitudes.begin(), firstDropped, magnitudes.end(), std::greater());
     const float threshold = *firstDropped;
@@ -180,6 +197,8 @@ std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size
         return std::nullopt;
     }
     const unsigned lowBits = riceBits(count, size);
+    sparse.positions.reserve(std::min(count, 8 * code.size()));
+    sparse.values.reserve(sparse.positions.capacity());
     std::uint64_t next = 0;
     for (std::uint64_t i = 0; i < count; ++i) {
         const std::uint64_t highPart = reader.unary((size >> lowBits) + 1) << lowBits;

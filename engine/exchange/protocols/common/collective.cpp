@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/common/collective.h"
+
+#include "engine/exchange/network/network.h"
+
+namespace gossip {
+
+OptionKey collectiveKey()
+{
+    return {.key = "collective",
+            .label = GOSSIP_TEXT("Averaging algorithm"),
+            .help =
+                GOSSIP_TEXT("How all workers compute their average. A direct exchange costs one latency but sends the "
+                            "most. A sharded exchange costs two, and a ring two per worker; both send the least. "
+                            "By default, the fastest for the network at the start is used."),
+            .choices = {"auto", "ring", "sharded", "direct"}};
+}
+
+Collective chosenCollective(Collective wanted, const RunConstants& run)
+{
+    // Without a ring, n² messages are under way at once, and one process may have to hold them all.
+    constexpr std::size_t kMaxWorkersWithoutRing = 128;
+    constexpr std::size_t kMaxValuesInFlight = std::size_t{1} << 26U;
+    if (wanted != Collective::fastest) {
+        return wanted;
+    }
+    const auto n = std::size_t(run.workers);
+    // Real PCs reserve memory for few messages at a time, and are assumed to share a LAN unless a latency is modeled.
+    if (n > kMaxWorkersWithoutRing || (run.isDistributed && run.network.latencyMs == 0.0)) {
+        return Collective::ring;
+    }
+    const auto stageS = [&](std::size_t bytes) {
+        return 1e-3 * (run.network.latencyMs + run.network.jitterMs) +
+               double(n - 1) * serializationS(run.network, bytes + kHeaderBytes);
+    };
+    const bool isDirectFaster = stageS(run.modelBytes) < 2.0 * stageS(run.modelBytes / n);
+    return isDirectFaster && n * n * run.parameterCount <= kMaxValuesInFlight ? Collective::direct
+                                                                              : Collective::sharded;
+}
+
+ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps)
+{
+    const double peers = run.workers - 1;
+    return chosenCollective(wanted, run) == Collective::direct
+               ? trafficOf(peers / steps, double(run.modelBytes))
+               : trafficOf(2.0 * peers / steps, double(run.modelBytes) / run.workers);
+}
+
+}  // namespace gossip

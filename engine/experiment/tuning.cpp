@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plans the runs of an experiment round by round. With tuning, the first seed chooses the settings of the others.
+#include "engine/experiment/comparison/varied_keys.h"
+#include "engine/experiment/planning.h"
+#include "engine/experiment/study/study_folder.h"
+#include "engine/run/scenario/key_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr int kMaxSearchRounds = 12;
+
+/// Names \p run and appends it.
+void addTrial(ExperimentPlan& plan, Trial run)
+{
+    run.name = run.protocol + "-" + std::to_string(run.seed) +
+               (run.learningRate ? "-lr" + experiment::canonicalJson(*run.learningRate) : "") +
+               (run.exchangeRate ? "-x" + experiment::canonicalJson(*run.exchangeRate) : "");
+    if (plan.arms.size() > plan.protocols.size()) {
+        const std::string number = std::to_string(run.arm + 1);
+        run.name = std::string(std::to_string(plan.arms.size()).size() - number.size(), '0') + number + "-" + run.name;
+    }
+    plan.runs.push_back(std::move(run));
+}
+
+/// Gives \p run the values from which its arm's search starts. An exchange rate that the arm sets is not searched.
+Result<void> setSearchStart(const ExperimentPlan& plan, Trial& run)
+{
+    const Result<Scenario> own = trialScenario(plan, run);
+    GOSSIP_TRY(own);
+    run.learningRate = own->training.learningRate;
+    const ParameterInfo* rate = experiment::exchangeRateParameter(run.protocol);
+    for (std::size_t i = 0; rate != nullptr && i < plan.keys.size(); ++i) {
+        const bool isRate = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + rate->key);
+        rate = isRate && !plan.arms[run.arm].values[i].empty() ? nullptr : rate;
+    }
+    run.exchangeRate = rate != nullptr ? std::optional(own->protocol.parameters.at(rate->key)) : std::nullopt;
+    return {};
+}
+
+/// Appends the settings next to \p center that its arm has not tried, so that the best one ends up surrounded.
+/// \param isFarOff  True if nothing has learned yet, in which case close neighbors would not show the way.
+void addNeighbors(ExperimentPlan& plan, Trial center, int round, bool isFarOff)
+{
+    const auto isClose = [](std::optional<double> a, std::optional<double> b) {
+        return a == b || std::max(*a, *b) < 1.4 * std::min(*a, *b);
+    };
+    const auto addIfNew = [&](double learningRate, std::optional<double> exchangeRate) {
+        if (std::ranges::none_of(plan.runs, [&](const Trial& run) {
+                return run.arm == center.arm && isClose(run.learningRate, learningRate) &&
+                       isClose(run.exchangeRate, exchangeRate);
+            })) {
+            addTrial(plan, {{}, center.protocol, center.seed, center.arm, learningRate, round, exchangeRate});
+        }
+    };
+    const FieldInfo range = describeKey(experiment::kLearningRateKey);
+    for (const double factor : isFarOff ? std::vector{0.5, 2.0, 0.125, 8.0, 1.0 / 64, 512.0} : std::vector{0.5, 2.0}) {
+        addIfNew(
+            std::clamp(experiment::roundedToDigits(factor * *center.learningRate, 3), range.minimum, range.maximum),
+            center.exchangeRate);
+    }
+    for (const double factor : center.exchangeRate ? std::vector{1.0 / 3, 3.0} : std::vector<double>()) {
+        const ParameterInfo& rate = *experiment::exchangeRateParameter(center.protocol);
+        const double value = experiment::roundedToDigits(factor * *center.exchangeRate, 2);
+        addIfNew(*center.learningRate,
+                 std::clamp(rate.integer ? std::round(value) : value, rate.minimum, rate.maximum));
+    }
+}
+
+/// A study may choose several learning rates per arm, one for each of its models.
+Result<void> addOtherSeeds(ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder,
+                           int round)
+{
+    std::vector<Trial> best;
+    for (const ChosenTrials& chosen : chosenTrials(plan, rows)) {
+        best.push_back(plan.runs[chosen.runs.front()]);
+    }
+    if (plan.experiment == ExperimentKind::study) {
+        const Result<study::StudyFolder> files = study::StudyFolder::open(folder, plan);
+        const Result<study::TunedRates> rates = files ? study::tunedRates(*files, plan, rows) : files.error();
+        GOSSIP_TRY(rates);
+        for (const Trial& run : std::exchange(best, {})) {
+            for (const double rate : std::set<double>((*rates)[run.arm].begin(), (*rates)[run.arm].end())) {
+                best.emplace_back(run).learningRate = rate;
+            }
+        }
+    }
+    for (std::size_t i = 1; i < plan.seeds.size(); ++i) {
+        for (Trial run : best) {
+            run.seed = plan.seeds[i];
+            run.round = round;
+            addTrial(plan, std::move(run));
+        }
+    }
+    return {};
+}
+
+void countRuns(ExperimentPlan& plan)
+{
+    const bool hasAllSeeds = plan.runs.back().seed == plan.seeds.back();
+    plan.totalRuns = plan.runs.size() + (hasAllSeeds ? 0 : plan.arms.size() * (plan.seeds.size() - 1));
+}
+
+}  // namespace
+
+Result<void> experiment::addFirstRound(ExperimentPlan& plan)
+{
+    const std::size_t runsPerArm = plan.searches ? 1 : plan.tunes() ? plan.learningRates.size() : plan.seeds.size();
+    for (std::size_t i = 0; i < runsPerArm; ++i) {
+        for (std::size_t arm = 0; arm < plan.arms.size(); ++arm) {
+            Trial run{{},
+                      plan.arms[arm].protocol,
+                      plan.seeds[plan.tunes() ? 0 : i],
+                      arm,
+                      plan.learningRates.empty() ? std::nullopt : std::optional(plan.learningRates[i])};
+            GOSSIP_TRY(plan.searches ? setSearchStart(plan, run) : Result<void>());
+            addTrial(plan, std::move(run));
+        }
+    }
+    for (std::size_t arm = 0; plan.searches && arm < plan.arms.size(); ++arm) {
+        addNeighbors(plan, plan.runs[arm], 0, false);
+    }
+    countRuns(plan);
+    Result<Scenario> first = trialScenario(plan, plan.runs.front());
+    GOSSIP_TRY(first);
+    plan.firstScenario = std::move(*first);
+    return {};
+}
+
+std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+{
+    std::vector<std::optional<std::tuple<bool, double, std::optional<double>>>> merits(plan.runs.size());
+    for (const TrialResult& row : rows) {
+        if (row.run < merits.size() && row.isDone()) {
+            merits[row.run].emplace(row.outcome != RunState::failed, -row.timeToTargetS.value_or(HUGE_VAL),
+                                    row.validationScore);
+        }
+    }
+    // The runs of the first seed come first in the plan.
+    const auto tried = std::ranges::count(plan.runs, plan.seeds.front(), &Trial::seed);
+    const bool isTuned = plan.tunes() && std::count(merits.begin(), merits.begin() + tried, std::nullopt) == 0;
+    std::vector<ChosenTrials> all(plan.arms.size(), {isTuned, {}});
+    for (std::size_t run = 0; run < plan.runs.size(); ++run) {
+        std::vector<std::size_t>& chosen = all[plan.runs[run].arm].runs;
+        if (chosen.empty() || run >= std::size_t(tried)) {
+            chosen.push_back(run);
+        } else if (merits[run] > merits[chosen.front()]) {
+            chosen.front() = run;
+        }
+    }
+    return all;
+}
+
+Result<bool> experiment::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows,
+                                       const std::string& folder)
+{
+    const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
+    if (!chosen.front().isTuned || plan.runs.back().seed != plan.seeds.front()) {
+        return false;
+    }
+    const std::size_t before = plan.runs.size();
+    const int round = plan.runs.back().round + 1;
+    for (std::size_t arm = 0; plan.searches && round < kMaxSearchRounds && arm < chosen.size(); ++arm) {
+        const TrialResult& best = *std::ranges::find(rows, chosen[arm].runs.front(), &TrialResult::run);
+        addNeighbors(plan, plan.runs[best.run], round, best.outcome == RunState::failed || best.hasNotLearned);
+    }
+    if (plan.runs.size() == before && plan.seeds.size() > 1) {
+        GOSSIP_TRY(addOtherSeeds(plan, rows, folder, round));
+    }
+    countRuns(plan);
+    return plan.runs.size() > before;
+}
+
+}  // namespace gossip
