@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints results/protocols.md: accuracy against traffic for the five scenarios that differ most.
+"""Prints the tables of results/which-protocol.md, and draws its figure into OUT. The figure needs Matplotlib.
 
 Comparisons that OUT already holds are resumed or only read. All statistics are those of `gossiplab-cli compare`.
 """
@@ -8,57 +8,111 @@ Comparisons that OUT already holds are resumed or only read. All statistics are 
 import argparse
 import json
 import subprocess
+from pathlib import Path
 
-SCENARIOS = "healthy-cluster,uneven-data,slow-network,straggler,many-workers"
-PROTOCOLS = "gosgd,gosgd-rr,local-sgd,easgd,sparse-broadcast,allreduce"
-BUDGETS = "15MB,50MB,150MB"
-# Only the final models count, so frequent evaluations would just take time.
-SETTINGS = ["evaluation.every_s=5", "evaluation.goal=0"]
+NAMES = {"gosgd": "GoSGD", "gosgd-rr": "Round-robin GoSGD", "update-gossip": "Update gossip", "allreduce": "All-reduce",
+         "local-sgd": "Local SGD", "diloco": "DiLoCo", "sparse-broadcast": "Sparse broadcast",
+         "easgd": "EASGD", "downpour": "Downpour"}
+
+EQUAL_TIME = ["stop.epochs=0", "stop.seconds=3.3", "training.nesterov=true", "dataset.test_limit=2000",
+              "dataset.split.validation_share=0.02", "evaluation.every_s=5", "evaluation.samples=10", "evaluation.goal=0",
+              "protocol_overrides=" + json.dumps({"allreduce": {"learning_rate": 0.2}, "sparse-broadcast": {"learning_rate": 0.2},
+                                                  "local-sgd": {"learning_rate": 0.2, "tau": 6}})]
+WAN = ["network.latency_ms=30", "network.bandwidth_mbps=100"]
+STRAGGLER = ["workers.speed=[0.25,1,1,1,1,1,1,1]"]
+IID = ['dataset.partition={"kind":"iid"}']
+# Sparse broadcast does better if it waits for a cut to end.
+TIMEOUTS = [f"protocol_overrides.{name}.timeout_s=0.15" for name in ("allreduce", "local-sgd")]
+# Each condition has its settings, the density of sparse broadcast and the parameters of Local SGD. These keep the traffic
+# below 55 MB. A tau that is not given is tuned.
+SHARDED = {"collective": "sharded"}
+CONDITIONS = {
+    "non-IID, fast network": ([], 0.05, {**SHARDED, "tau": 5}),
+    "non-IID, 30 ms": (WAN, 0.15, {**SHARDED, "tau": 6}),
+    "non-IID, 100 ms": ([*WAN, "network.latency_ms=100"], 0.3, {"collective": "direct", "tau": 9}),
+    "non-IID, straggler": (STRAGGLER, 0.2, {**SHARDED, "tau": 2}),
+    "non-IID, 30 ms, 30 % loss": ([*WAN, "network.loss=0.3"], 0.3, SHARDED),
+    "non-IID, 30 ms, cut in two for 1 s": ([*WAN, 'faults=[{"at_s":1,"for_s":1,"kind":"partition","groups":[[0,1,2,3]]}]',
+                                            *TIMEOUTS], 0.15, {**SHARDED, "tau": 6}),
+    "IID, 30 ms": (WAN + IID, 0.15, SHARDED),
+    "IID, straggler": (STRAGGLER + IID, 0.2, {**SHARDED, "tau": 2}),
+}
 
 
-def compare(arguments, scenario):
-    command = [arguments.cli, "compare", scenario, "--protocols", arguments.protocols, "--match-traffic",
-               arguments.budgets, "--seeds", arguments.seeds, "--out", f"{arguments.out}/{scenario}", "--resume",
-               "--json", "--quiet"]
-    for setting in SETTINGS:
-        command += ["--set", setting]
-    return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
+def compare(cli, source, folder):
+    command = [cli, "compare", source, "--out", folder, "--resume", "--json", "--quiet"]
+    return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)["arms"]
 
 
-def cell(arm):
-    if arm["score"] is None:
-        return "no score"
-    interval = f" ({100 * arm['score_low']:.1f}–{100 * arm['score_high']:.1f})" if arm["score_low"] is not None else ""
-    return f"{100 * arm['score']:.1f}{interval} at {arm['bytes_sent'] / 1e6:.0f} MB, {arm['time_s']:.1f} s"
+def print_table(rows, cell, rank):
+    """Prints one line per condition, with the arm of the lowest rank in bold."""
+    first = next(iter(rows.values()))
+    print("\n| | " + " | ".join(NAMES[arm["protocol"]] for arm in first) + " |\n|---|" + "--:|" * len(first))
+    for condition, arms in rows.items():
+        best = min(map(rank, arms))
+        print(f"| {condition} | " + " | ".join(f"**{cell(a)}**" if rank(a) == best else cell(a) for a in arms) + " |")
 
 
-def print_table(scenario, result, budgets):
-    print(f"\n## {scenario}\n\n| protocol | " + " | ".join(budgets) + " | not matched |")
-    print("|---|" + "--:|" * (len(budgets) + 1))
-    for protocol in dict.fromkeys(arm["protocol"] for arm in result["arms"]):
-        arms = [arm for arm in result["arms"] if arm["protocol"] == protocol]
-        cells = [cell(arm) for arm in arms]
-        cells = cells + [""] if arms[0]["traffic_budget"] else [""] * len(budgets) + cells
-        print(f"| {protocol} | " + " | ".join(cells) + " |")
-    print("\n" + " ".join([result["verdict"]] + [arm["warnings"] for arm in result["arms"] if arm["warnings"]]))
+def seconds(arm):
+    return round(arm["time_to_target_s"] or float("inf"), 2)
+
+
+def to_target(arm, text):
+    return "–" if arm["reached"] == 0 else ("≥ " if arm["reached"] < arm["runs"] else "") + text()
+
+
+def draw(rows, path):
+    import matplotlib.pyplot as plt
+    figure, panels = plt.subplots(1, 2, figsize=(12, 3.6), sharey=True, layout="constrained")
+    latencies, skews = ["1 ms", "30 ms", "100 ms"], ["IID", "non-IID"]
+    for panel, suffix, title in zip(panels, ["", ", straggler"], ["Equal workers", "One worker at a quarter of the speed"]):
+        panel.set(title=title, xlabel="Latency", xlim=(-0.5, 2.5), ylim=(-0.5, 1.5), frame_on=False)
+        panel.set_xticks(range(3), latencies)
+        panel.set_yticks(range(2), skews)
+        for x, latency in enumerate(latencies):
+            for y, skew in enumerate(skews):
+                best, *others = sorted(rows[f"{skew}, {latency}{suffix}"], key=seconds)
+                is_gossip = "gos" in best["protocol"]
+                rival = next(arm for arm in others if ("gos" in arm["protocol"]) != is_gossip)
+                color = "#e4e4e4" if seconds(rival) < 1.2 * seconds(best) else "#bcd9f5" if is_gossip else "#f8d3a8"
+                panel.add_patch(plt.Rectangle((x - 0.49, y - 0.48), 0.98, 0.96, color=color))
+                for arm, offset, style in (best, 0.17, {"weight": "bold", "size": 11}), (rival, -0.23, {"size": 9}):
+                    text = NAMES[arm["protocol"]] + "\n" + to_target(arm, lambda: f"{seconds(arm):.2f} s")
+                    panel.text(x, y + offset, text, ha="center", va="center", **style)
+    figure.savefig(path, dpi=90)
+
+
+def time_to_target(cli, out):
+    rows = {}
+    for arm in compare(cli, "which-protocol", out / "which"):
+        straggler = "" if arm["workers.speed"] == 1 else ", straggler"
+        rows.setdefault(f"{arm['arm'].split(',')[0]}, {arm['network.latency_ms']} ms{straggler}", []).append(arm)
+    print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.2f} ± {a['time_to_target_s_high'] - seconds(a):.2f}"), seconds)
+    print_table(rows, lambda a: to_target(a, lambda: f"{a['bytes_to_target'] / 1e6:.0f}") + f" ({100 * a['waited_share']:.0f} %)",
+                lambda a: a["bytes_to_target"] or float("inf"))
+    draw(rows, out / "which-protocol.png")
+
+
+def accuracy_at_equal_time(cli, out):
+    rows = {}
+    for number, (condition, (settings, density, local)) in enumerate(CONDITIONS.items()):
+        protocols = {"update-gossip": {"density": 0.035}, "gosgd-rr": {"probability": 0.32}, "allreduce": {},
+                     "local-sgd": local, "sparse-broadcast": {"density": density}}
+        arms = [{"set": {f"protocol.{key}": value for key, value in {"id": name, **own}.items()}} for name, own in protocols.items()]
+        file = out / f"equal-time-{number}.json"
+        file.write_text(json.dumps({"scenario": "uneven-data", "set": EQUAL_TIME + settings, "arms": arms, "tune": True}))
+        rows[condition] = compare(cli, file, file.with_suffix(""))
+    print_table(rows, lambda a: f"{100 * a['score']:.1f} ({a['bytes_sent'] / 1e6:.0f})", lambda a: -a["score"])
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("out", metavar="OUT", help="the folder for the comparisons")
+    parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
-    parser.add_argument("--scenarios", default=SCENARIOS)
-    parser.add_argument("--protocols", default=PROTOCOLS)
-    parser.add_argument("--budgets", default=BUDGETS)
-    parser.add_argument("--seeds", default="1-3")
     arguments = parser.parse_args()
-    print("# Accuracy against traffic\n")
-    print(f"Made by `tests/bench/protocols.py` with the seeds {arguments.seeds}. Each cell has the accuracy of the\n"
-          "workers' own models in percent, its 95 % confidence interval, and the traffic and simulated time of a\n"
-          "run. Each protocol's exchange rate was set for the budget of its column. Learning rates are those of the\n"
-          "scenario. A run ends after the scenario's epochs, or after 15 s, so protocols that wait pay mostly in time.")
-    for scenario in arguments.scenarios.split(","):
-        print_table(scenario, compare(arguments, scenario), arguments.budgets.split(","))
+    arguments.out.mkdir(parents=True, exist_ok=True)
+    time_to_target(arguments.cli, arguments.out)
+    accuracy_at_equal_time(arguments.cli, arguments.out)
 
 
 if __name__ == "__main__":
