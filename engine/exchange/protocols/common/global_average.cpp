@@ -230,8 +230,9 @@ void GlobalAverage::processBufferedChunks(Worker& worker)
     const Collective collective = chosenCollective(m_collective, worker.run());
     while (m_active) {
         const int needed = collective == Collective::ring ? 1 : m_members->workers.size() - 1;
-        const auto due = std::ranges::partition(
-            m_early, [this](const Message& m) { return m.round != m_round || m.tag != m_stage; });
+        const auto first = std::partition(m_early.begin(), m_early.end(),
+                                          [this](const Message& m) { return m.round != m_round || m.tag != m_stage; });
+        const std::span<Message> due(first, m_early.end());
         if (due.empty() || std::ssize(due) < needed) {
             return;
         }
@@ -239,7 +240,7 @@ void GlobalAverage::processBufferedChunks(Worker& worker)
         // The first member's scalar reaches all others, directly or along the ring.
         m_scalar = due.front().from < worker.id() ? due.front().scalar : m_scalar;
         collective == Collective::ring ? addRingChunk(worker, due.front()) : addChunksOfAll(worker, due);
-        m_early.erase(due.begin(), due.end());
+        m_early.erase(first, m_early.end());
         ++m_stage < stageCount(collective, m_members->workers) ? sendStage(worker) : finish(worker);
     }
 }
