@@ -7,6 +7,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/planning.h"
+#include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 #include "engine/run/scenario/protocol_overrides.h"
 #include "engine/run/scenario/scenario_document.h"
@@ -41,9 +42,17 @@ std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
 
 Result<Scenario> experiment::armScenario(Json document, const Json& settings)
 {
+    // Another number of workers takes their names, sites and speeds with it, unless the arm sets those too.
+    constexpr const char* kCount = "workers.count";
+    const auto hasWorkerLists = [](const Json& object, const std::string& prefix) {
+        return object.contains(prefix + "names") || object.contains(prefix + "groups") ||
+               object.contains(prefix + "speed");
+    };
+    const bool resizes = settings.contains(kCount) && !hasWorkerLists(settings, "workers.") &&
+                         hasWorkerLists(document.value("workers", Json()), "");
     for (const int priority : {0, 1, 2}) {
         for (const auto& [key, value] : settings.items()) {
-            if (keyPriority(key) == priority) {
+            if (keyPriority(key) == priority && !(resizes && key == kCount)) {
                 GOSSIP_TRY(scenario::overrideValue(document, key, value));
             }
         }
@@ -54,6 +63,7 @@ Result<Scenario> experiment::armScenario(Json document, const Json& settings)
     if (!checked) {
         return error(GOSSIP_TEXT("For %1: %2"), {read->protocol.id, checked.error().message});
     }
+    GOSSIP_TRY(resizes ? setFieldValue(*checked, kCount, settings[kCount].dump()) : Result<void>());
     checked->stop.steps = stepsWithEqualSamples(*checked);
     return checked;
 }

@@ -6,6 +6,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/folder/csv_builder.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/metrics/run_state_names.h"
@@ -133,7 +134,7 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
         for (const WorkerRow& worker : record.workers) {
             *row.waitedS += worker.waitedS / double(record.workers.size());
         }
-        row.waitedShare = shareOfTime(row.waitedS, metrics.timeS);
+        row.waitedShare = waitedShare(record);
         if (const std::optional<double> accuracy = scoreOf(metrics, metric)) {
             row.curve.push_back(curvePointOf(record, metric));
             row.score = accuracy;

@@ -95,6 +95,11 @@ bool Run::runUntil(double untilS)
     return m_engine->runUntil(untilS);
 }
 
+void Run::setHorizon(double untilS)
+{
+    m_engine->setHorizon(untilS);
+}
+
 void Run::setPace(double timesRealTime)
 {
     m_engine->scheduler().setPace(timesRealTime);

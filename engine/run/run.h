@@ -40,6 +40,8 @@ struct RunOptions {
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
     LogLevel logLevel = LogLevel::info;
+    std::vector<int> tracedWorkers =
+        {};  ///< The few workers whose steps and waits are reported as RunDelta::activities.
 };
 
 /// Selects one of the models of a run for export or evaluation.
@@ -93,13 +95,14 @@ public:
     /// Like requestStop(), but only for this process. A distributed run continues on the other nodes.
     void leave();
     /// Simulated clock only: limits the speed to this many virtual seconds per real second. 0, the default, means as
-    /// fast as possible.
+    /// fast as possible. With a pace, time also passes while the run is stalled.
     void setPace(double timesRealTime);
     /// Blocks until the run's time reaches \p untilS and all events due by then are processed, or until the run ends.
     /// The simulated clock then stops until the next call; the live clock keeps running. Must not be called while
     /// paused.
     /// \return false if the run has ended
     bool runUntil(double untilS);
+    void setHorizon(double untilS);  ///< Like runUntil(), but returns at once, and may be called while paused.
     /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
     void post(const Fault& command);
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have

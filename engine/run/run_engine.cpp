@@ -35,6 +35,7 @@ RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, c
     : m_options(options),
       m_setup(std::move(prepared)),
       m_folder(std::move(folder)),
+      m_updates(options.tracedWorkers),
       m_scheduler(
           makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
                         {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->archive() : nullptr})),
@@ -408,11 +409,17 @@ RunState RunEngine::state() const
     return m_scheduler->isStalled() ? RunState::stalled : RunState::running;
 }
 
-bool RunEngine::runUntil(double untilS)
+void RunEngine::setHorizon(double untilS)
 {
     const Lock lock(m_mutex);
     m_horizonS = toSeconds(toTicks(untilS));
     m_changed.notifyAll();
+}
+
+bool RunEngine::runUntil(double untilS)
+{
+    setHorizon(untilS);
+    const Lock lock(m_mutex);
     while (!m_hasEnded && m_settledS < m_horizonS) {
         m_changed.wait(m_mutex);
     }

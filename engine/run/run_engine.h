@@ -69,6 +69,7 @@ public:
     /// \param atS  See PostedCommand::atS.
     void apply(const RunCommand& command, std::optional<double> atS = {});
     bool runUntil(double untilS);
+    void setHorizon(double untilS);
     const Summary& wait();
     [[nodiscard]] bool hasEnded() const;
     [[nodiscard]] RunState state() const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/update_queue.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace gossip {
@@ -8,6 +9,7 @@ namespace gossip {
 namespace {
 
 constexpr std::size_t kMessageCapacity = 4096;
+constexpr std::size_t kActivityCapacity = 8192;
 
 }  // namespace
 
@@ -23,6 +25,17 @@ void UpdateQueue::onMessage(const MessageTrace& trace)
     const Lock lock(m_mutex);
     if (m_messages.size() < kMessageCapacity) {
         m_messages.push_back(trace);
+    }
+}
+
+void UpdateQueue::onActivity(const Activity& activity)
+{
+    if (std::ranges::count(m_tracedWorkers, activity.worker) > 0) {
+        const Lock lock(m_mutex);
+        if (m_activities.size() == kActivityCapacity) {
+            m_activities.erase(m_activities.begin(), m_activities.begin() + kActivityCapacity / 2);
+        }
+        m_activities.push_back(activity);
     }
 }
 
@@ -53,6 +66,7 @@ void UpdateQueue::drain(RunUpdate& update)
     update.delta.records = std::exchange(m_records, {});
     update.delta.previews = std::exchange(m_previews, {});
     update.delta.events = std::exchange(m_events, {});
+    update.delta.activities = std::exchange(m_activities, {});
     // Swap so that the buffers are reused and the steady state needs no allocation.
     update.delta.messages.clear();
     update.delta.messages.swap(m_messages);

@@ -14,6 +14,10 @@ namespace gossip {
 /// Threading: thread-safe; no call waits for training.
 class UpdateQueue : public GroupListener {
 public:
+    /// \param tracedWorkers  See RunOptions.
+    explicit UpdateQueue(std::vector<int> tracedWorkers = {}) : m_tracedWorkers(std::move(tracedWorkers)) {}
+
+    void onActivity(const Activity& activity) override;
     void onEvent(const Event& event) override;
     void onMessage(const MessageTrace& trace) override;
     void onRecord(const Record& record);
@@ -28,7 +32,9 @@ public:
     std::vector<Event> takeUnwrittenEvents();
 
 private:
+    const std::vector<int> m_tracedWorkers;
     Mutex m_mutex;
+    std::vector<Activity> m_activities GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_previews GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Event> m_events GOSSIP_GUARDED_BY(m_mutex);

@@ -4,20 +4,12 @@
 <context>
     <name>ChartContents</name>
     <message>
-        <source>#%1 %2</source>
-        <translation>#%1 %2</translation>
-    </message>
-    <message>
         <source>server’s model</source>
         <translation>サーバー</translation>
     </message>
     <message>
         <source>averaged model</source>
         <translation>共同モデル</translation>
-    </message>
-    <message>
-        <source>#%1</source>
-        <translation>#%1</translation>
     </message>
     <message>
         <source>true mean</source>
@@ -47,10 +39,6 @@
         <translation>各PCのクラスが少ないため、方式によって差が出ます。</translation>
     </message>
     <message>
-        <source>Run gossip and then All-reduce SGD, which mostly waits.</source>
-        <translation>ゴシップの後にAll-reduce SGDを実行すると、待ち時間の差が分かります。</translation>
-    </message>
-    <message>
         <source>One slow worker holds back All-reduce SGD, but not gossip.</source>
         <translation>遅いPCが1台あるとAll-reduce SGDは遅れますが、ゴシップは遅れません。</translation>
     </message>
@@ -61,6 +49,10 @@
     <message>
         <source>There is no model here: watch plain numbers find their mean.</source>
         <translation>モデルは使いません。数値が平均に集まる様子をご覧ください。</translation>
+    </message>
+    <message>
+        <source>Race against All-reduce SGD, which mostly waits.</source>
+        <translation>大半が待ち時間になるAll-reduce SGDと競わせてみてください。</translation>
     </message>
 </context>
 <context>
@@ -109,6 +101,10 @@
     <message>
         <source>Weight w: %1</source>
         <translation>重み w：%1</translation>
+    </message>
+    <message>
+        <source>slow (1/%1)</source>
+        <translation>低速（1/%1）</translation>
     </message>
 </context>
 <context>
@@ -166,10 +162,6 @@
         <translation>%2秒から%1</translation>
     </message>
     <message>
-        <source>No changes</source>
-        <translation>変更なし</translation>
-    </message>
-    <message>
         <source>, </source>
         <comment>between the differences of a run</comment>
         <translation>、</translation>
@@ -193,6 +185,38 @@
     <message>
         <source>All workers are running and connected again.</source>
         <translation>すべてのPCが復旧し、再びつながりました。</translation>
+    </message>
+    <message>
+        <source>Gossip: %1</source>
+        <translation>ゴシップ：%1</translation>
+    </message>
+    <message>
+        <source>Server: %1</source>
+        <translation>サーバー：%1</translation>
+    </message>
+    <message>
+        <source>Synchronous: %1</source>
+        <translation>同期：%1</translation>
+    </message>
+    <message>
+        <source>%1 has failed.</source>
+        <translation>%1は失敗しました。</translation>
+    </message>
+    <message>
+        <source>%1 stands still: every worker is waiting or down.</source>
+        <translation>%1は全PCが待機中または停止中です。</translation>
+    </message>
+    <message>
+        <source>%1 reached %2 after %3.</source>
+        <translation>%1は%3で%2に到達しました。</translation>
+    </message>
+    <message>
+        <source>%1 did not reach %2.</source>
+        <translation>%1は%2に届きませんでした。</translation>
+    </message>
+    <message>
+        <source>This PC’s processor is the limit. Use fewer workers or the simulated clock.</source>
+        <translation>このPCのCPU性能が上限です。台数を減らすか、シミュレーション時間を使ってください。</translation>
     </message>
 </context>
 <context>
@@ -5242,10 +5266,6 @@
         <translation>異なる2つの設定を選んでください。</translation>
     </message>
     <message>
-        <source>The number of workers cannot be varied, because they have names or belong to sites. Choose another example in the Lab.</source>
-        <translation>PCに名前や拠点が設定されているため、台数は変えられません。ラボで別の例を選んでください。</translation>
-    </message>
-    <message>
         <source>%1: only accuracies can be predicted as a number; add limits between the answers, such as [0.1, 0.5]</source>
         <translation>%1：数値で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
@@ -7112,6 +7132,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>More</source>
         <translation>その他</translation>
     </message>
+    <message>
+        <source>Protocol and latency</source>
+        <translation>プロトコルと遅延</translation>
+    </message>
+    <message>
+        <source>Protocol and message loss</source>
+        <translation>プロトコルと欠落率</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ComparePage</name>
@@ -7937,10 +7965,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
 <context>
     <name>gossip::ui::InspectDialog</name>
     <message>
-        <source>Inspect run #%1</source>
-        <translation>実行#%1の詳細</translation>
-    </message>
-    <message>
         <source>Progress</source>
         <translation>進捗</translation>
     </message>
@@ -8177,6 +8201,18 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Stop the run to change this.</source>
         <translation>変更するには、実行を停止してください。</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Runs a second protocol with the same data, sliders and faults. A race uses the simulated clock, so that neither can take the processor from the other.</source>
+        <translation>同じデータ、スライダー、障害で、別のプロトコルを同時に実行します。CPUの取り合いが結果に影響しないよう、シミュレーション時間を使います。</translation>
+    </message>
+    <message>
+        <source>Race against</source>
+        <translation>競争相手</translation>
     </message>
 </context>
 <context>
@@ -8473,6 +8509,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>This link stays: without it the graph is disconnected, its spectral gap is 0, and the workers never agree. Add another link first.</source>
         <translation>この回線は外せません。外すとグラフが分断されてスペクトルギャップが0になり、各PCの値が一致しなくなります。先に別の回線を追加してください。</translation>
+    </message>
+    <message>
+        <source>A worker’s color is its value. Dots are messages.</source>
+        <translation>色は各PCの値、点はメッセージです。</translation>
+    </message>
+    <message>
+        <source>Each card shows which classes the worker has.</source>
+        <translation>各カードは、そのPCが持つクラスを示します。</translation>
     </message>
 </context>
 <context>
@@ -8958,6 +9002,18 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>%1 done</source>
         <translation>%1完了</translation>
     </message>
+    <message>
+        <source>Replay</source>
+        <translation>再現</translation>
+    </message>
+    <message>
+        <source>Run the selected run again, with the slider changes and faults at the same times</source>
+        <translation>選択した実行を、スライダー操作と障害も同じ時刻で再現します</translation>
+    </message>
+    <message>
+        <source>Both protocols run in simulated time, with the same data and faults.</source>
+        <translation>同じデータと障害で、両方をシミュレーション時間で実行しています。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RunExporter</name>
@@ -9017,10 +9073,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>実行</translation>
     </message>
     <message>
-        <source>What differs</source>
-        <translation>変更点</translation>
-    </message>
-    <message>
         <source>Divergence</source>
         <translation>ばらつき</translation>
     </message>
@@ -9029,16 +9081,28 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>通信量</translation>
     </message>
     <message>
-        <source>Messages delivered</source>
-        <translation>届いたメッセージ</translation>
+        <source>Time to %1</source>
+        <translation>目標%1までの時間</translation>
     </message>
     <message>
-        <source>#%1</source>
-        <translation>#%1</translation>
+        <source>Time</source>
+        <translation>時間</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
+        <source>Traffic to %1</source>
+        <translation>%1到達の通信量</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>待ち時間</translation>
+    </message>
+    <message>
+        <source>not reached</source>
+        <translation>未到達</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>未到達</translation>
     </message>
 </context>
 <context>
@@ -9445,6 +9509,25 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::Timeline</name>
+    <message>
+        <source>Timeline</source>
+        <translation>タイムライン</translation>
+    </message>
+    <message>
+        <source>Each row is a worker, each block is one step, and gray is waiting. At most eight workers are shown.</source>
+        <translation>各行が1台のPC、各ブロックが1ステップ、灰色が待ち時間です。最大8台を表示します。</translation>
+    </message>
+    <message>
+        <source>%1: %2 waiting</source>
+        <translation>%1：待ち時間%2</translation>
+    </message>
+    <message>
+        <source>steps in the last %1 s</source>
+        <translation>直近%1秒のステップ</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::TopRow</name>
     <message>
         <source>Lab</source>
@@ -9589,6 +9672,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Map of the workers</source>
         <translation>ネットワーク図</translation>
+    </message>
+    <message>
+        <source>Slow links: %1</source>
+        <translation>低速な回線：%1</translation>
     </message>
 </context>
 <context>

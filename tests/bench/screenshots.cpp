@@ -74,11 +74,8 @@ void runToTheEnd(MainWindow& window)
 void captureLab(MainWindow& window)
 {
     window.setPage(MainWindow::Page::lab);
-    const std::string gossipProtocol = window.lab().experiment().protocol.id;
     window.lab().setField("stop.seconds", "30");  // This also shortens the comparison, which uses the Lab's settings.
-    user::choose(window, LabControls::tr("Protocol"), protocolText("isolated"));
-    runToTheEnd(window);
-    user::choose(window, LabControls::tr("Protocol"), protocolText(gossipProtocol));
+    user::choose(window, LabControls::tr("Race against"), RunTexts::protocolName("allreduce"));
     user::click(window, RunBar::tr("Start"));
     waitForRunTime(window.lab(), 16.0);
     user::click(window, LabControls::tr("Disconnect"));

@@ -64,7 +64,8 @@ CompareControls::CompareControls(CompareForm& form, QWidget* origin, QWidget* pa
     column->addWidget(origin);
 
     auto* vary = new QComboBox;
-    vary->addItems({tr("Protocol"), tr("One setting"), tr("Two settings")});
+    vary->addItems({tr("Protocol"), tr("One setting"), tr("Two settings"), tr("Protocol and latency"),
+                    tr("Protocol and message loss")});
     vary->setCurrentIndex(int(form.vary));
     connect(vary, &QComboBox::activated, this, [this](int index) {
         m_form.vary = CompareForm::Vary(index);
@@ -177,7 +178,7 @@ void CompareControls::selectProtocol(const std::string& id, bool isSelected)
 
 void CompareControls::refresh()
 {
-    m_protocols->setVisible(m_form.vary == CompareForm::Vary::protocol);
+    m_protocols->setVisible(m_form.settingCount() == 0);
     m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol);
     for (std::size_t i = 0; i < m_settings.size(); ++i) {
         m_settings[i]->setVisible(i < m_form.settingCount());

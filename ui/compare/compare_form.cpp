@@ -57,7 +57,11 @@ Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& requ
         return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
     }
     request.protocols = form.protocols;
-    if (form.hasEqualTraffic) {
+    if (form.vary == CompareForm::Vary::protocolAndLatency) {
+        request.vary.push_back({"network.latency_ms", {"1", "30", "150"}});
+    } else if (form.vary == CompareForm::Vary::protocolAndLoss) {
+        request.vary.push_back({"network.loss", {"0", "0.1", "0.3"}});
+    } else if (form.hasEqualTraffic) {
         const auto budgets = readNumberList(form.trafficMb, {QT_TRANSLATE_NOOP("engine", "Equal traffic"), {}},
                                             kMinTrafficMb, kMaxTrafficMb);
         GOSSIP_TRY(budgets);
@@ -73,12 +77,7 @@ Result<void> addVariedSettings(const CompareForm& form, ComparisonRequest& reque
     if (form.settingCount() == 2 && form.settings[0].key == form.settings[1].key) {
         return error(QT_TRANSLATE_NOOP("engine", "Choose two different settings."));
     }
-    const WorkersSpec& workers = request.scenario.workers;
     for (std::size_t i = 0; i < form.settingCount(); ++i) {
-        if (form.settings[i].key == "workers.count" && !(workers.groups.empty() && workers.names.empty())) {
-            return error(QT_TRANSLATE_NOOP("engine", "The number of workers cannot be varied, because they have names "
-                                                     "or belong to sites. Choose another example in the Lab."));
-        }
         const Result<VariedKey> varied = readVariedSetting(form.settings[i]);
         GOSSIP_TRY(varied);
         request.vary.push_back(*varied);
@@ -108,8 +107,7 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     for (int i = 0; i < form.seeds; ++i) {
         request.seeds.push_back(scenario.seed + std::uint64_t(i));
     }
-    GOSSIP_TRY(form.vary == CompareForm::Vary::protocol ? addVariedProtocols(form, request)
-                                                        : addVariedSettings(form, request));
+    GOSSIP_TRY(form.settingCount() == 0 ? addVariedProtocols(form, request) : addVariedSettings(form, request));
     return request;
 }
 

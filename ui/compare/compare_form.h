@@ -22,10 +22,10 @@ const std::vector<VariedSetting>& variableSettings();
 
 /// What the user has entered on the Compare page.
 struct CompareForm {
-    enum class Vary { protocol, oneSetting, twoSettings };
+    enum class Vary { protocol, oneSetting, twoSettings, protocolAndLatency, protocolAndLoss };
 
     Vary vary = Vary::protocol;
-    /// The protocols and the traffic apply only to Vary::protocol.
+    /// The protocols apply if no setting is varied, and the traffic only to Vary::protocol.
     std::vector<std::string> protocols = {"gosgd-rr", "update-gossip", "local-sgd", "allreduce", "isolated"};
     bool hasEqualTraffic = false;
     QString trafficMb = QStringLiteral("2, 10, 30");
@@ -33,7 +33,7 @@ struct CompareForm {
     int seeds = int(kDefaultSeedCount);
 
     /// Returns how many of `settings` are varied.
-    [[nodiscard]] std::size_t settingCount() const { return std::size_t(vary); }
+    [[nodiscard]] std::size_t settingCount() const { return vary <= Vary::twoSettings ? std::size_t(vary) : 0; }
 };
 
 /// Returns the comparison that \p form describes, of \p scenario on the simulated clock. An error says which entry to

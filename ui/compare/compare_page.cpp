@@ -148,8 +148,7 @@ void ComparePage::showResult(const ComparisonResult& result)
     if (const Result<Scenario> common = parseScenario(result.plan.scenario);
         common && common->name == experiment.name) {
         std::vector<std::string> namedElsewhere = result.plan.keys;
-        namedElsewhere.insert(namedElsewhere.end(),
-                              {"protocol.id", "clock", "stop.seconds", "stop.steps", "stop.epochs"});
+        namedElsewhere.insert(namedElsewhere.end(), {"clock", "stop.seconds", "stop.steps", "stop.epochs"});
         conditions << RunTexts::settingDifferences(*common, experiment, namedElsewhere);
     }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))

@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
@@ -51,12 +52,13 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
       m_column(new QVBoxLayout(this)),
       m_example(new QComboBox),
       m_protocol(new QComboBox),
+      m_rival(new QComboBox),
       m_workers(new QSpinBox),
       m_clock(new QComboBox)
 {
     setRole(this, "sidebar");
     m_column->setContentsMargins(16, 12, 16, 8);
-    m_column->setSpacing(10);
+    m_column->setSpacing(7);
     addChoices();
     addSliders();
     addFaultButtons();
@@ -90,7 +92,7 @@ void LabControls::addRow(LabControl control, const QString& name, QWidget* edito
 
 void LabControls::addChoices()
 {
-    for (QComboBox* box : {m_example, m_protocol, m_clock}) {
+    for (QComboBox* box : {m_example, m_protocol, m_rival, m_clock}) {
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMaxVisibleItems(30);
     }
@@ -98,14 +100,26 @@ void LabControls::addChoices()
         m_example->addItem(scenarioTitle(example.scenario), QString::fromStdString(example.scenario.name));
         m_example->setItemData(m_example->count() - 1, example.advice, Qt::ToolTipRole);
     }
-    connect(m_example, &QComboBox::activated, this,
-            [this](int index) { m_lab.load(m_examples[std::size_t(index)].scenario); });
+    connect(m_example, &QComboBox::activated, this, [this](int index) {
+        const Scenario& example = m_examples[std::size_t(index)].scenario;
+        // Choosing the current example again restores its settings, and keeps the runs.
+        toJson(example) == toJson(m_lab.experiment()) ? m_lab.restore({example, example, m_lab.snapshot().runs})
+                                                      : m_lab.load(example);
+    });
     addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
 
-    fillProtocols();
+    fillProtocols(m_protocol);
     connect(m_protocol, &QComboBox::activated, this,
             [this] { set("protocol.id", jsonString(m_protocol->currentData().toString())); });
     addRow(LabControl::protocol, tr("Protocol"), m_protocol, Qt::Vertical);
+
+    m_rival->addItem(tr("None"), QString());
+    fillProtocols(m_rival);
+    m_rival->setToolTip(tr("Runs a second protocol with the same data, sliders and faults. A race uses the simulated "
+                           "clock, so that neither can take the processor from the other."));
+    connect(m_rival, &QComboBox::activated, this,
+            [this] { m_lab.setRivalProtocol(m_rival->currentData().toString().toStdString()); });
+    addRow(LabControl::rival, tr("Race against"), m_rival, Qt::Vertical);
 
     m_workers->setKeyboardTracking(false);
     connect(m_workers, &QSpinBox::valueChanged, this,
@@ -122,19 +136,18 @@ void LabControls::addChoices()
     addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Vertical);
 }
 
-void LabControls::fillProtocols()
+void LabControls::fillProtocols(QComboBox* box)
 {
-    const auto add = [this](const ProtocolInfo& protocol) {
-        m_protocol->addItem(protocolText(protocol.id), QString::fromStdString(protocol.id));
-        m_protocol->setItemData(m_protocol->count() - 1, QStringLiteral("<p>%1</p>").arg(engineText(protocol.help)),
-                                Qt::ToolTipRole);
+    const auto add = [box](const ProtocolInfo& protocol) {
+        box->addItem(RunTexts::protocolName(protocol.id), QString::fromStdString(protocol.id));
+        box->setItemData(box->count() - 1, QStringLiteral("<p>%1</p>").arg(engineText(protocol.help)), Qt::ToolTipRole);
     };
     for (const char* id : kCommonProtocols) {
         add(*findProtocol(id));
     }
-    m_protocol->insertSeparator(m_protocol->count());
-    m_protocol->addItem(tr("More"));
-    static_cast<QStandardItemModel*>(m_protocol->model())->item(m_protocol->count() - 1)->setEnabled(false);
+    box->insertSeparator(box->count());
+    box->addItem(tr("More"));
+    static_cast<QStandardItemModel*>(box->model())->item(box->count() - 1)->setEnabled(false);
     for (const ProtocolInfo& protocol : protocols()) {
         if (std::ranges::find(kCommonProtocols, protocol.id) == kCommonProtocols.end()) {
             add(protocol);
@@ -241,7 +254,10 @@ void LabControls::refresh()
     m_example->setPlaceholderText(scenarioTitle(next));
     m_example->setCurrentIndex(m_example->findData(QString::fromStdString(next.name)));
     m_protocol->setCurrentIndex(m_protocol->findData(QString::fromStdString(next.protocol.id)));
-    m_clock->setCurrentIndex(m_clock->findData(QString::fromStdString(clockName(next.clock))));
+    const bool isRace = !m_lab.rivalProtocol().empty();
+    m_rival->setCurrentIndex(isRace ? m_rival->findData(QString::fromStdString(m_lab.rivalProtocol())) : 0);
+    m_clock->setCurrentIndex(
+        m_clock->findData(QString::fromStdString(clockName(isRace ? Clock::simulated : next.clock))));
     const QSignalBlocker blocker(m_workers);
     m_workers->setRange(1, std::max(kMaxLabWorkers, next.workers.count));
     m_workers->setValue(next.workers.count);
@@ -264,12 +280,12 @@ void LabControls::refresh()
     m_faultHeading->setVisible(isShown(LabControl::faults));
 
     const bool isFixed = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
-    for (QWidget* fixed :
-         std::initializer_list<QWidget*>{m_example, m_protocol, m_workers, m_clock, m_sliders.at("protocol.tau")}) {
-        fixed->setEnabled(!isFixed);
+    for (QWidget* fixed : std::initializer_list<QWidget*>{m_example, m_protocol, m_rival, m_workers, m_clock,
+                                                          m_sliders.at("protocol.tau")}) {
+        fixed->setEnabled(!isFixed && !(isRace && fixed == m_clock));
     }
     for (const LabControl control :
-         {LabControl::example, LabControl::protocol, LabControl::workers, LabControl::clock}) {
+         {LabControl::example, LabControl::protocol, LabControl::rival, LabControl::workers, LabControl::clock}) {
         m_rows.at(control)->setToolTip(isFixed ? tr("Stop the run to change this.") : QString());
     }
     refreshFaultButtons();

@@ -25,6 +25,7 @@ enum class LabFault;
 enum class LabControl {
     example,
     protocol,
+    rival,
     workers,
     clock,
     exchangeRate,
@@ -59,7 +60,7 @@ private:
     ValueSlider* addSlider(const QString& name, const std::string& key, std::vector<double> values,
                            std::function<QString(double)> format);
     QWidget* addHeading(const QString& text);
-    void fillProtocols();
+    static void fillProtocols(QComboBox* box);
     void set(const std::string& key, const std::string& json);
     void refresh();
     [[nodiscard]] bool isShown(LabControl control) const { return !m_only || m_only->contains(control); }
@@ -73,6 +74,7 @@ private:
     std::map<LabFault, QPushButton*> m_faultButtons;
     QComboBox* m_example;
     QComboBox* m_protocol;
+    QComboBox* m_rival;
     QSpinBox* m_workers;
     QComboBox* m_clock;
     QWidget* m_sliderHeading = nullptr;

@@ -24,6 +24,7 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
       m_lab(lab),
       m_start(new QPushButton),
       m_stop(new QPushButton(tr("Stop"))),
+      m_replay(new QPushButton(tr("Replay"))),
       m_sentence(new QLabel),
       m_synthetic(new QLabel(tr("Synthetic images"))),
       m_time(new QLabel)
@@ -32,6 +33,7 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     setRole(m_synthetic, "badge");
     m_start->setToolTip(tr("Start, pause or resume (F5)"));
     m_stop->setToolTip(tr("Stop the run and keep its results (Shift+F5)"));
+    m_replay->setToolTip(tr("Run the selected run again, with the slider changes and faults at the same times"));
     m_sentence->setTextFormat(Qt::PlainText);
     m_sentence->setWordWrap(true);
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -41,12 +43,14 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->setSpacing(8);
     row->addWidget(m_start);
     row->addWidget(m_stop);
+    row->addWidget(m_replay);
     row->addSpacing(10);
     row->addWidget(m_sentence, 1);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
     row->addWidget(m_time);
     connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
+    connect(m_replay, &QPushButton::clicked, &lab, &LabSession::replay);
     connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, m_start, &QPushButton::click);
     connect(new QShortcut(Qt::SHIFT | Qt::Key_F5, this), &QShortcut::activated, m_stop, &QPushButton::click);
     connect(&lab.control(), &RunSession::loadProgress, this, [this](double share) {
@@ -79,6 +83,8 @@ void RunBar::refresh(const QString& advice)
     m_stop->setFixedHeight(m_start->sizeHint().height());
     m_start->setEnabled(m_lab.control().isInProgress() || m_startBlocker.isEmpty());
     m_stop->setEnabled(m_lab.control().isInProgress() || phase == RunPhase::loading);
+    m_replay->setFixedHeight(m_stop->height());
+    m_replay->setVisible(m_lab.canReplay() && !m_lab.isInLesson());
     m_sentence->setText(sentence(advice));
     const Scenario& scenario = m_lab.shownScenario();
     m_synthetic->setVisible(scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset));
@@ -99,6 +105,10 @@ QString RunBar::sentence(const QString& advice) const
     }
     if (!m_startBlocker.isEmpty() && !m_lab.control().isActive()) {
         return m_startBlocker;
+    }
+    if (const std::vector<LabRunPtr> race = m_lab.shownRuns(); race.size() > 1) {
+        const QString both = (RunTexts::standing(*race[0]) + u' ' + RunTexts::standing(*race[1])).trimmed();
+        return both.isEmpty() ? tr("Both protocols run in simulated time, with the same data and faults.") : both;
     }
     const QString state = m_lab.selected() ? RunTexts::state(*m_lab.selected()) : QString();
     return state.isEmpty() ? advice : state;

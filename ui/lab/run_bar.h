@@ -31,6 +31,7 @@ private:
     double m_loadedShare = 0.0;
     QPushButton* m_start;
     QPushButton* m_stop;
+    QPushButton* m_replay;
     QLabel* m_sentence;
     QLabel* m_synthetic;
     QLabel* m_time;

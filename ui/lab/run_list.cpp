@@ -4,6 +4,7 @@
 #include "engine/run/metrics/primary_metric.h"
 #include "ui/common/display_text.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
 
@@ -14,7 +15,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kRunRowHeight(21);
-constexpr int kDifferenceColumn = 1;
 
 }  // namespace
 
@@ -35,7 +35,7 @@ RunList::RunList(LabSession& lab, QWidget* parent) : QTableWidget(0, 5, parent),
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSectionsClickable(false);
     horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    horizontalHeader()->setSectionResizeMode(kDifferenceColumn, QHeaderView::Stretch);
+    horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
     connect(this, &QTableWidget::itemSelectionChanged, this, [this] {
         if (const QModelIndexList rows = selectionModel()->selectedRows(); !rows.isEmpty()) {
             m_lab.select(m_lab.runs().rbegin()[rows.front().row()]);
@@ -48,9 +48,11 @@ void RunList::refresh()
     const QSignalBlocker blocker(this);
     const Scenario& shown = m_lab.shownScenario();
     const bool isTraining = shown.workload == Workload::training;
-    setHorizontalHeaderLabels({tr("Run"), tr("What differs"),
-                               isTraining ? metricTitleText(shown.evaluation.metric) : tr("Divergence"),
-                               tr("Data sent"), tr("Messages delivered")});
+    const bool hasTarget = isTraining && shown.effectiveTargetAccuracy() > 0.0;
+    const QString target = compactPercentText(shown.effectiveTargetAccuracy());
+    setHorizontalHeaderLabels({tr("Run"), isTraining ? metricTitleText(shown.evaluation.metric) : tr("Divergence"),
+                               hasTarget ? tr("Time to %1").arg(target) : tr("Time"),
+                               hasTarget ? tr("Traffic to %1").arg(target) : tr("Data sent"), tr("Waiting")});
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
     setFixedHeight(horizontalHeader()->sizeHint().height() + int(LabSession::kMaxRuns) * kRunRowHeight.rounded());
     setRowCount(int(m_lab.runs().size()));
@@ -61,19 +63,27 @@ void RunList::refresh()
         const LabRunPtr run = m_lab.runs().rbegin()[row];
         const LabMoment& now = run->latest();
         const MetricsRow last = now.measured ? now.measured->metrics : MetricsRow();
+        const std::optional<Transfer> spent = hasTarget ? run->toTarget() : Transfer{last.timeS, last.bytesSent};
         const QStringList cells = {
-            tr("#%1").arg(run->number), RunTexts::differences(*run, m_lab.experiment()),
+            RunTexts::name(*run),
             isTraining ? percentText(now.scored ? scoreOf(now.scored->metrics, shown.evaluation.metric) : std::nullopt)
                        : numberText(last.consensusDistance),
-            byteCountText(last.bytesSent),
-            tr("%1 of %2").arg(fixedText(double(last.messagesDelivered), 0), fixedText(double(last.messagesSent), 0))};
+            spent          ? secondsText(spent->seconds)
+            : run->summary ? tr("not reached")
+                           : tr("not yet"),
+            spent ? byteCountText(spent->bytes) : QStringLiteral("≥ ") + byteCountText(last.bytesSent),
+            percentText(run->shareWaited(), 0)};
         for (int column = 0; column < cells.size(); ++column) {
             if (item(row, column) == nullptr) {
                 setItem(row, column, new QTableWidgetItem);
             }
             item(row, column)->setText(cells[column]);
         }
-        item(row, kDifferenceColumn)->setToolTip(cells[kDifferenceColumn]);
+        item(row, 0)->setToolTip(cells[0]);
+        QPixmap swatch(9, 9);
+        swatch.fill(
+            curveColor(std::ranges::count(m_lab.shownRuns(), run) > 0 ? run->color : report::ColorRole::resting));
+        item(row, 0)->setIcon(swatch);
         if (run == m_lab.selected() && !item(row, 0)->isSelected()) {
             selectRow(row);
         }

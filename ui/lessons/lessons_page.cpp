@@ -124,9 +124,14 @@ QLayout* LessonsPage::makeLessonRow(int number, const Lesson& lesson)
         button->setAccessibleName(tr("%1: %2").arg(text, title));
         connect(button, &QPushButton::clicked, this, std::move(action));
         row->addWidget(button);
+        return button;
     };
-    addButton(tr("Worksheet"), "link", [this, lesson] { saveSheet(lesson, Sheet::worksheet); });
-    addButton(tr("Answer key"), "link", [this, lesson] { saveSheet(lesson, Sheet::answerKey); });
+    for (const Sheet sheet : {Sheet::worksheet, Sheet::answerKey}) {
+        const QPushButton* save = addButton(sheet == Sheet::worksheet ? tr("Worksheet") : tr("Answer key"), "link",
+                                            [this, lesson, sheet] { saveSheet(lesson, sheet); });
+        connect(&m_job, &BackgroundJob::busyChanged, save,
+                &QWidget::setDisabled);  // A second PDF would cancel the first.
+    }
     addButton(tr("Start lesson"), "", [this, lesson] { m_session.begin(lesson); });
     return row;
 }

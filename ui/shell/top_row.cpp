@@ -16,6 +16,7 @@ namespace gossip::ui {
 TopRow::TopRow(QWidget* parent)
     : QFrame(parent),
       m_name(new QLabel(QStringLiteral("Gossip Lab"))),
+      m_notice(new QLabel),
       m_tabs(new QButtonGroup(this)),
       m_menuBar(new QMenuBar(this))
 {
@@ -40,7 +41,10 @@ TopRow::TopRow(QWidget* parent)
     m_menuBar->setNativeMenuBar(false);
     m_menuBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     auto* demo = new QPushButton(themedIcon(IconShape::play), tr("Guided demo"));
-    row->addStretch();
+    m_notice->setTextFormat(Qt::PlainText);
+    m_notice->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    row->addSpacing(16);
+    row->addWidget(m_notice, 1);
     row->addWidget(m_menuBar, 0, Qt::AlignVCenter);
     row->addSpacing(12);
     row->addWidget(demo, 0, Qt::AlignVCenter);
@@ -54,6 +58,12 @@ void TopRow::setCurrentTab(int index)
 {
     m_tabs->button(index)->setChecked(true);
     applyTextSize();
+}
+
+void TopRow::setNotice(const QString& text)
+{
+    m_notice->setText(text);
+    m_notice->setToolTip(text);
 }
 
 void TopRow::applyTextSize()

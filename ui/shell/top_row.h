@@ -17,6 +17,7 @@ public:
 
     [[nodiscard]] QMenuBar& menuBar() { return *m_menuBar; }
     void setCurrentTab(int index);
+    void setNotice(const QString& text);  ///< Shows a short confirmation where it moves and covers nothing.
 
 Q_SIGNALS:
     void tabPicked(int index);
@@ -26,6 +27,7 @@ private:
     void applyTextSize();
 
     QLabel* m_name;
+    QLabel* m_notice;
     QButtonGroup* m_tabs;
     QMenuBar* m_menuBar;
 };

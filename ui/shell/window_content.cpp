@@ -40,7 +40,19 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
     makePages();
     makeMenus(mainWindow, language);
     new RunMessages(sessions, *m_messageBar);
-    connect(m_topRow, &TopRow::tabPicked, this, [this](int index) { setPage(MainWindow::Page(index)); });
+    connect(m_topRow, &TopRow::tabPicked, this, [this](int index) {
+        clearMessages();
+        setPage(MainWindow::Page(index));
+    });
+    // A message is about what the user did last, so it ends with the next thing that works.
+    connect(&sessions.lab, &LabSession::settingsChanged, this, &WindowContent::clearMessages);
+    connect(&sessions.lab.control(), &RunSession::started, this, &WindowContent::clearMessages);
+    connect(&sessions.compare, &CompareSession::exported, this, &WindowContent::clearMessages);
+    connect(&sessions.compare, &CompareSession::changed, this, [this] {
+        if (m_sessions.compare.experiment().phase() == ExperimentController::Phase::preparing) {
+            clearMessages();
+        }
+    });
     connect(m_topRow, &TopRow::demoRequested, &mainWindow, &MainWindow::startDemo);
 }
 
@@ -152,11 +164,29 @@ void WindowContent::showCluster()
 void WindowContent::confirmSaved(const QString& path, const QStringList& warnings)
 {
     const QString saved = tr("Saved to %1.").arg(QDir::toNativeSeparators(path));
+    clearMessages();
     if (warnings.isEmpty()) {
-        m_messageBar->showNotice(saved);
+        m_topRow->setNotice(saved);
     } else {
         m_messageBar->showError(saved + u' ' + warnings.join(u' '));
     }
+}
+
+void WindowContent::clearMessages()
+{
+    m_messageBar->hide();
+    m_topRow->setNotice({});
+}
+
+/// Qt passes the focus on when a control is disabled or hidden. It could land on a tab, which would look selected.
+bool WindowContent::focusNextPrevChild(bool isNext)
+{
+    if (const QWidget* from = focusWidget();
+        isVisible() && from != nullptr && !(from->isEnabled() && from->isVisible())) {
+        setFocus();
+        return true;
+    }
+    return QWidget::focusNextPrevChild(isNext);
 }
 
 }  // namespace gossip::ui

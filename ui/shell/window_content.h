@@ -26,7 +26,11 @@ public:
     void setPage(MainWindow::Page shown);
     [[nodiscard]] MessageBar& messageBar() { return *m_messageBar; }
 
+protected:
+    bool focusNextPrevChild(bool isNext) override;
+
 private:
+    void clearMessages();
     void makePages();
     void makeMenus(MainWindow& mainWindow, Language& language);
     void fillExports(QMenu* menu);

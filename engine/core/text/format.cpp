@@ -63,7 +63,11 @@ std::string formatRatio(double ratio)
 
 std::string formatPercent(double share, int decimals)
 {
-    return formatFixed(100.0 * share, decimals) + " %";
+    // A model that still makes mistakes must not look perfect.
+    const bool roundsToAll = share < 1.0 - 1e-9 && formatFixed(100.0 * share, decimals).starts_with("100");
+    return (roundsToAll && decimals <= 1 ? formatFixed(std::min(100.0 * share, 99.9), 1)
+                                         : formatFixed(100.0 * share, decimals)) +
+           " %";
 }
 
 std::string formatPercentagePoints(double share)

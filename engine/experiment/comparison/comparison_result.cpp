@@ -224,9 +224,19 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
 std::vector<std::size_t> rankedArms(const ComparisonResult& result)
 {
     const double budget = std::ranges::max(result.plan.arms, {}, &Arm::trafficBudget).trafficBudget;
+    // Protocols on different networks are no rivals, so only those on the last one compete.
+    const auto isOnLastNetwork = [&plan = result.plan](const Arm& arm) {
+        for (std::size_t key = 0; plan.arms.size() > plan.protocols.size() && key < plan.keys.size(); ++key) {
+            if (plan.keys[key].starts_with("network.") && arm.values[key] != plan.arms.back().values[key]) {
+                return plan.protocols.size() == 1;
+            }
+        }
+        return true;
+    };
     std::vector<std::size_t> order;
     for (std::size_t i = 0; i < result.arms.size(); ++i) {
-        if (result.measureOf(result.arms[i]) && result.arms[i].arm.trafficBudget == budget) {
+        if (result.measureOf(result.arms[i]) && result.arms[i].arm.trafficBudget == budget &&
+            isOnLastNetwork(result.arms[i].arm)) {
             order.push_back(i);
         }
     }

@@ -37,7 +37,8 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
     return Write(folder, path);
 }
 
-/// Copies the main table of the folder: the metrics of a run, or the runs of an experiment.
+/// Copies the main table of the folder: the metrics of a run, or the runs of an experiment. The events of a run,
+/// without which its curves cannot be understood, go into a second file.
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
 {
     constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
@@ -46,6 +47,11 @@ Result<ExportNotes> writeMainTable(const std::string& folder, const std::string&
         if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
             table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
             GOSSIP_TRY(platform::writeFileAtomically(path, *table));
+            if (const auto events = platform::readFile(folder + "/events.csv", kMaxTableBytes)) {
+                GOSSIP_TRY(
+                    platform::writeFileAtomically(std::filesystem::path(path).replace_extension(".events.csv").string(),
+                                                  events->substr(0, events->rfind('\n') + 1)));
+            }
             return ExportNotes();
         }
     }
@@ -56,7 +62,8 @@ const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
-        {{".csv", "The metrics of a run over time, or one row per run of a comparison or study"},
+        {{".csv",
+          "The metrics of a run (its events go to NAME.events.csv), or one row per run of a comparison or study"},
          writeUntranslated<writeMainTable>},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},

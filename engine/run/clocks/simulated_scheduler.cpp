@@ -108,8 +108,8 @@ bool SimulatedScheduler::endsNow()
 /// Returns true if time may advance to \p next, or to \p until if that is earlier.
 bool SimulatedScheduler::mayAdvanceTime(Ticks next, Ticks until)
 {
-    // Retransmissions that cannot succeed do not advance time.
-    if (m_clockStopped || m_calendar.isIdle() || m_stalled) {
+    // Retransmissions that cannot succeed do not advance time, unless it follows the wall clock.
+    if (m_clockStopped || ((m_calendar.isIdle() || m_stalled) && m_paceNow <= 0.0)) {
         waitForRequest(kTimeSlice);
         return false;
     }

@@ -148,4 +148,47 @@ std::optional<MetricsRow> TargetAccuracyMonitor::reached() const
     return m_target > 0.0 && found != m_confirmed.end() ? std::optional(found->row) : std::nullopt;
 }
 
+std::optional<double> waitedShare(const Record& record)
+{
+    double meanS = 0.0;
+    for (const WorkerRow& worker : record.workers) {
+        meanS += worker.waitedS / double(record.workers.size());
+    }
+    return record.metrics.timeS > 0.0 ? std::optional(meanS / record.metrics.timeS) : std::nullopt;
+}
+
+bool isStarved(const Scenario& scenario, const Record& earlier, const Record& later)
+{
+    constexpr double kLeastShareOfSteps = 0.6;
+    double workingS = 0.0;
+    for (std::size_t i = 0; i < std::min(earlier.workers.size(), later.workers.size()); ++i) {
+        const WorkerRow& was = earlier.workers[i];
+        const WorkerRow& is = later.workers[i];
+        const double freeS = later.metrics.timeS - earlier.metrics.timeS - (is.waitedS - was.waitedS);
+        workingS += was.alive && is.alive ? std::min(was.speed, is.speed) * freeS : 0.0;
+    }
+    const auto steps = double(later.metrics.steps - earlier.metrics.steps + later.workers.size());
+    return scenario.clock == Clock::live && scenario.workers.stepMs > 0.0 &&
+           1e-3 * scenario.workers.stepMs * steps < kLeastShareOfSteps * workingS;
+}
+
+Scenario replayScenario(Scenario scenario, const RunStatus& end)
+{
+    std::erase_if(scenario.faults, [&end](const Fault& fault) { return fault.atS <= end.timeS; });
+    for (const FaultInstance& each : end.faults->all()) {
+        Fault fault = each.fault;
+        // A setting ends when the next one replaces it.
+        const bool isSetting =
+            !fault.forS && (fault.kind == FaultKind::network || fault.kind == FaultKind::probability);
+        if (!each.isActive() && !isSetting) {
+            fault.forS = std::max(each.endedS - fault.atS, 1e-3);
+        }
+        if (fault.kind != FaultKind::probability || initialExchangeProbability(scenario.protocol)) {
+            scenario.faults.push_back(fault);
+        }
+    }
+    std::ranges::stable_sort(scenario.faults, {}, &Fault::atS);
+    return scenario;
+}
+
 }  // namespace gossip

@@ -4,6 +4,7 @@
 #include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/metrics/run_status.h"
 
 #include <optional>
 #include <string>
@@ -31,6 +32,17 @@ std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const
 
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
+
+/// Returns the mean share of the time up to \p record that the workers have waited, or nullopt at time 0.
+std::optional<double> waitedShare(const Record& record);
+
+/// Returns true if, between two records of a run in real time, the workers made far fewer steps than
+/// `workers.step_ms` allows them outside their waits. The processor is then the limit.
+bool isStarved(const Scenario& scenario, const Record& earlier, const Record& later);
+
+/// Returns \p scenario with a fault schedule that repeats what happened in its run up to \p end, including the
+/// commands.
+Scenario replayScenario(Scenario scenario, const RunStatus& end);
 
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
 /// does. It judges by the mean of the local models on the validation set or, if the records have none, on the test set.

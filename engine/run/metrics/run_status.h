@@ -35,6 +35,13 @@ struct RunStatus {
     std::uint64_t bytesSent = 0;
 };
 
+/// The instant at which a worker turns to its next step, or stops working because it waits or has crashed.
+struct Activity {
+    int worker = 0;
+    double timeS = 0.0;
+    bool isWorking = false;
+};
+
 /// What a run has produced between two calls of Run::drain().
 struct RunDelta {
     std::vector<Record> records;  ///< Never dropped.
@@ -43,6 +50,7 @@ struct RunDelta {
     std::vector<Record> previews;
     std::vector<Event> events;           ///< Never dropped.
     std::vector<MessageTrace> messages;  ///< The newest are dropped if the run is not drained in time.
+    std::vector<Activity> activities;    ///< See RunOptions::tracedWorkers. Here the oldest are dropped.
 };
 
 /// The current status of a run and what it has produced since the last call of Run::drain().

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -122,26 +121,14 @@ void removeWorker(Scenario& scenario, int removed)
     }
 }
 
-/// Removes the sites without workers. The last remaining site takes over their classes, so that the task stays the
-/// same.
+/// Removes the sites without workers. Their classes go with them, or a site would be best off alone.
 void removeEmptySites(Scenario& scenario)
 {
-    Groups& sites = scenario.workers.groups;
-    Groups& classes = scenario.dataset.partition.classes;
-    std::vector<int> inherited;
-    for (const auto& site : sites) {
-        const auto held = std::ranges::find(classes, site.first, &Groups::value_type::first);
-        if (site.second.empty() && held != classes.end()) {
-            inherited.insert(inherited.end(), held->second.begin(), held->second.end());
-            classes.erase(held);
-        }
+    for (const auto& site : scenario.workers.groups) {
+        std::erase_if(scenario.dataset.partition.classes,
+                      [&site](const auto& held) { return site.second.empty() && held.first == site.first; });
     }
-    std::erase_if(sites, [](const auto& site) { return site.second.empty(); });
-    if (!inherited.empty() && !classes.empty()) {
-        std::set<int> all(inherited.begin(), inherited.end());
-        all.insert(classes.back().second.begin(), classes.back().second.end());
-        classes.back().second.assign(all.begin(), all.end());
-    }
+    std::erase_if(scenario.workers.groups, [](const auto& site) { return site.second.empty(); });
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/run/metrics/records.h"
+#include "engine/run/metrics/run_status.h"
 #include "engine/run/workers/routed_message.h"
 
 #include <cstdint>
@@ -16,6 +17,7 @@ public:
     virtual ~GroupListener() = default;
     virtual void onEvent(const Event& event) = 0;
     virtual void onMessage(const MessageTrace& trace) = 0;
+    virtual void onActivity(const Activity&) {}
 };
 
 /// A timer that a protocol has set.

@@ -170,6 +170,7 @@ void ReplicaContext::resume()
     m_replica.mutex.assertHeld();
     if (m_replica.suspended) {
         m_replica.endWait(nowS());
+        m_shared.listener.onActivity({m_replica.id, nowS(), true});
         makeRunnable();
     }
 }

@@ -84,6 +84,7 @@ bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, 
             } else {
                 worker.protocol->afterStep(view);
             }
+            m_shared.listener.onActivity({worker.id, nowS, !worker.suspended});
         } else {
             m_shared.steps.drop();  // Another worker may make up for the dropped step.
             if (sameLife) {

@@ -93,6 +93,8 @@ private Q_SLOTS:
     void theFormAndTheResultSurviveARebuild();
     void aComparisonCanBeStopped();
     void anEarlierComparisonOpensAndExports();
+    void protocolsAreJudgedOnTheSameNetwork();
+    void theWorkersOfEveryExampleCanBeVaried();
 
 private:
     ThemeStore m_theme;
@@ -225,6 +227,27 @@ void TestComparePage::anEarlierComparisonOpensAndExports()
     rig.session.open(m_folder.filePath("missing"));
     QTRY_COMPARE(rig.failures.size(), 1);
     QCOMPARE(rig.session.folder(), earlier.session.folder());
+}
+
+void TestComparePage::protocolsAreJudgedOnTheSameNetwork()
+{
+    Rig rig;
+    user::choose(*rig.page, "What to vary", "Protocol and latency");
+    QVERIFY(rig.compare());
+    QVERIFY(std::holds_alternative<report::HeatMap>(rig.figure()));
+    QCOMPARE(engineText(rig.session.result()->verdict).count("150 ms"), 2);
+}
+
+void TestComparePage::theWorkersOfEveryExampleCanBeVaried()
+{
+    CompareForm form;
+    form.vary = CompareForm::Vary::oneSetting;
+    form.settings[0] = {"workers.count", "2, 4, 8"};
+    for (const LabExample& example : labExamples()) {
+        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, example.scenario));
+        QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
+        QCOMPARE(plan->firstScenario.workers.count, 2);
+    }
 }
 
 QTEST_MAIN(TestComparePage)

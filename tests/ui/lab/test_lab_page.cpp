@@ -2,10 +2,12 @@
 #include "engine/learning/data/partition.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
+#include "ui/common/display_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
+#include "ui/lab/charts/timeline.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/lab_faults.h"
@@ -109,7 +111,7 @@ private Q_SLOTS:
         stop();
         startAndWaitForAScore();
         QCOMPARE(m_lab->selected()->scenario.network.loss, 1.0);
-        QTRY_COMPARE(runs().item(0, 1)->text(), "loss 100 %");
+        QTRY_COMPARE(runs().item(0, 0)->text(), "Gossip: GoSGD, loss 100 %");
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -123,7 +125,7 @@ private Q_SLOTS:
 
     void onlyLiveSlidersFollowTheirHeading()
     {
-        user::choose(*m_page, "Protocol", "Local SGD");
+        user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
         const auto topOf = [this](const QWidget& widget) { return widget.mapTo(m_page.get(), QPoint()).y(); };
         const auto& heading = user::control<QLabel>(*m_page, "Change while it runs");
         const auto& rounds = user::control<QSlider>(*m_page, "Steps between rounds");
@@ -185,12 +187,12 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
-        QTRY_COMPARE(runs().item(0, 1)->text(), "Local only");
-        QCOMPARE(runs().item(1, 1)->text(), "No changes");
+        QTRY_COMPARE(runs().item(0, 0)->text(), "Local only");
+        QCOMPARE(runs().item(1, 0)->text(), "Gossip: GoSGD");
         QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
         runs().selectRow(1);
         QCOMPARE(m_lab->selected()->number, 1);
-        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2 Local only"));
+        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("Local only"));
     }
 
     void anExperimentThatWasSetAsideKeepsItsRuns()
@@ -250,12 +252,12 @@ private Q_SLOTS:
         user::click(*m_page, "Disconnect");
         QTRY_VERIFY_WITH_TIMEOUT(hasFaults(status()), kPatienceMs);
         stop();
-        const QString score = runs().item(0, 2)->text();
+        const QString score = runs().item(0, 1)->text();
         const QString folder = m_lab->selected()->folder;
         m_lab->restoreSettings();
         m_lab->openFolder(folder);
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
-        QCOMPARE(runs().item(0, 2)->text(), score);
+        QCOMPARE(runs().item(0, 1)->text(), score);
         QCOMPARE(chart("Accuracy").faultSpans.size(), std::size_t{1});
         QCOMPARE(m_lab->settings().name, "small");
     }
@@ -294,7 +296,7 @@ private Q_SLOTS:
         m_lab->restoreSettings();
         QCOMPARE(m_lab->setField("protocol.probability", "0.37"), QString());
         user::choose(*m_page, "Protocol", "Local only");
-        user::choose(*m_page, "Protocol", "GoSGD");
+        user::choose(*m_page, "Protocol", "Gossip: GoSGD");
         QCOMPARE(m_lab->nextScenario().protocol.parameters.at("probability"), 0.37);
     }
 
@@ -309,7 +311,7 @@ private Q_SLOTS:
     {
         m_lab->load(*parseScenario(R"({"workload": "averaging"})"));
         QCOMPARE(m_lab->setField("protocol.id", "\"downpour\""), QString());
-        user::choose(*m_page, "Protocol", "Local SGD");
+        user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
         QCOMPARE(toJson(m_lab->nextScenario()),
                  toJson(*parseScenario(R"({"workload": "averaging", "protocol": {"id": "local-sgd"}})")));
     }
@@ -317,7 +319,7 @@ private Q_SLOTS:
     void aTunedSettingCanBeSetToAnyValue()
     {
         m_lab->restoreSettings();
-        user::choose(*m_page, "Protocol", "Local SGD");
+        user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
         const double untuned = m_lab->settings().protocol.parameters.at("tau");
         QVERIFY(m_lab->nextScenario().protocol.parameters.at("tau") != untuned);
         QCOMPARE(m_lab->setField("protocol.tau", std::to_string(int(untuned))), QString());
@@ -328,12 +330,14 @@ private Q_SLOTS:
     {
         std::mt19937 random(1);
         const auto pick = [&random](const auto& all) { return all[qsizetype(random() % all.size())]; };
-        const QStringList buttons = {"Start", "Start",     "Pause",      "Resume",     "Stop",
-                                     "Crash", "Slow down", "Disconnect", "Restore all"};
-        const QStringList protocols = {"GoSGD", "EASGD", "All-reduce SGD", "Local only", "Centralized"};
+        const QStringList buttons = {"Start", "Start",     "Pause",      "Resume",      "Stop",
+                                     "Crash", "Slow down", "Disconnect", "Restore all", "Replay"};
+        const QStringList protocols = {"Gossip: GoSGD", "Server: EASGD", "Synchronous: All-reduce SGD", "Local only",
+                                       "Centralized"};
         const std::vector<std::function<void()>> actions = {
             [&] { m_lab->load(*parseScenario(kEndless)); },
             [&] { user::choose(*m_page, "Protocol", pick(protocols)); },
+            [&] { user::choose(*m_page, "Race against", pick(protocols)); },
             [&] {
                 user::control<QSpinBox>(*m_page, "Workers").setValue(pick(std::vector{1, 2, 6, 30}));
             },
@@ -354,6 +358,98 @@ private Q_SLOTS:
         m_lab->load(*parseScenario(kEndless));
         QTRY_VERIFY_WITH_TIMEOUT(!m_lab->control().isActive(), kPatienceMs);
         startAndWaitForAScore();
+    }
+
+    void aRaceGivesBothTheSameFaultsAndCanBeReplayed()
+    {
+        user::choose(*m_page, "Race against", "Synchronous: All-reduce SGD");
+        startAndWaitForAScore();
+        const std::vector<LabRunPtr> race = m_lab->shownRuns();
+        QCOMPARE(race.size(), std::size_t{2});
+        QCOMPARE(m_lab->setField("protocol.probability", "0.3"), QString());
+        QCOMPARE(m_lab->setField("network.latency_ms", "7"), QString());
+        user::click(*m_page, "Crash");
+        QTRY_VERIFY_WITH_TIMEOUT(shows("All-reduce SGD stands still") && status().standstillS > 0.3, kPatienceMs);
+        user::click(*m_page, "Pause");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->control().phase() == RunSession::Phase::paused, kPatienceMs);
+        user::click(*m_page, "Restore all");
+        user::click(*m_page, "Resume");
+        const std::uint64_t stalledAt = status().steps;
+        QTRY_VERIFY_WITH_TIMEOUT(status().steps > stalledAt + 60, kPatienceMs);
+        stop();
+        QCOMPARE(race[0]->faults().back().fault, race[1]->faults().back().fault);
+        QCOMPARE(race[0]->faults().back().endedS, race[1]->faults().back().endedS);
+        QVERIFY(race[0]->shareWaited() == 0.0 && race[1]->shareWaited() > 0.1);
+
+        user::click(*m_page, "Replay");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runs().size() == 4 && status().timeS > race[0]->latest().status.timeS + 0.3,
+                                 kPatienceMs);
+        for (std::size_t i = 0; i < race.size(); ++i) {
+            const SeriesBuffer& losses = race[i]->curves().trainLoss;
+            QCOMPARE(m_lab->shownRuns()[i]->curves().trainLoss.at(losses.size() - 2), losses.at(losses.size() - 2));
+        }
+    }
+
+    void theTimelineHasTheRealStepsAndWaits()
+    {
+        m_lab->load(*parseScenario(
+            kEndless, {"clock=simulated", "protocol.id=allreduce", "network.latency_ms=15", "stop.seconds=1"}));
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        const std::deque<Activity>& row = m_lab->selected()->activities().at(2);
+        QVERIFY(row.size() > 90);
+        for (std::size_t i = 1; i < row.size(); ++i) {
+            QVERIFY(std::abs(row[i].timeS - row[i - 1].timeS - (row[i - 1].isWorking ? 0.005 : 0.015)) < 1e-6);
+        }
+        QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription(), "All-reduce SGD: 75 % waiting");
+    }
+
+    void aRunIsNamedOnlyByWhatTheUserChangedAndSurvivesItsExample()
+    {
+        m_lab->restoreSettings();
+        user::choose(*m_page, "Protocol", "Server: EASGD");
+        startAndWaitForAScore();
+        stop();
+        user::choose(*m_page, "Example", "Three factories");
+        QCOMPARE(runs().rowCount(), 1);
+        QCOMPARE(runs().item(0, 0)->text(), "Server: EASGD");
+    }
+
+    void aLoneFactoryKeepsItsOwnClasses()
+    {
+        m_lab->restoreSettings();
+        user::control<QSpinBox>(*m_page, "Workers").setValue(1);
+        startAndWaitForAScore();
+        QCOMPARE(m_lab->selected()->scenario.dataset.partition.classes.at(0).second, std::vector({0, 1, 2}));
+    }
+
+    void starvedWorkersSayWhy()
+    {
+        QCOMPARE(m_lab->setField("workers.step_ms", "0.001"), QString());
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(shows("processor is the limit"), kPatienceMs);
+    }
+
+    void theMapShowsStragglersValuesAndGraphsBeforeARun()
+    {
+        m_lab->load(*parseScenario(kEndless, {"workers.speed=[1,0.25,1]"}));
+        QCOMPARE(map().describe(1).front(), "B: slow (1/4)");
+        const char* sixteen =
+            R"({"workload": "averaging", "workload_options": {"start": "ramp"}, "workers": {"count": 16}})";
+        m_lab->load(*parseScenario(sixteen, {"topology.id=star"}));
+        QCOMPARE(map().replicaRect(0).center(), QRectF(map().rect()).center());
+        m_lab->load(*parseScenario(sixteen, {"topology.id=torus"}));
+        const QImage image = map().grab().toImage();
+        QCOMPARE(map().replicaRect(0).left(), map().replicaRect(4).left());
+        const QRectF first = map().replicaRect(0);
+        QCOMPARE(image.pixel(int(first.center().x()), int(first.top()) + 6), heatColor(0.0).rgb());
+    }
+
+    void onlyAPerfectScoreIsShownAsPerfect()
+    {
+        QCOMPARE(percentText(0.998, 0), "99.8 %");
+        QCOMPARE(percentText(0.9999), "99.9 %");
+        QCOMPARE(percentText(1.0, 0), "100 %");
     }
 
     void theSettingsAreRemembered()

@@ -111,9 +111,12 @@ QString ChartContents::labelOf(const LabRun& run) const
     if (m_lab.isInLesson()) {
         return tr("Step %1").arg(run.number);
     }
-    return &run == m_selected.get()
-               ? tr("#%1").arg(run.number)
-               : tr("#%1 %2").arg(run.number).arg(RunTexts::shortDifference(run, m_lab.experiment()));
+    return RunTexts::shortName(run);
+}
+
+report::Line ChartContents::lineOf(const LabRun& run, double width, const QString& name)
+{
+    return {literalText(name), run.color, {}, {}, width};
 }
 
 report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve,
@@ -122,7 +125,10 @@ report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale, Serie
     report::LineFigure figure = m_common;
     figure.y.scale = scale;
     for (const LabRunPtr& run : m_lab.runs()) {
-        if (run != m_selected) {
+        if (m_selected && run == m_selected->opponent.lock()) {
+            addCurve(figure, run->curves().*curve,
+                     isLabeled ? lineOf(*run, kMainCurveWidth, labelOf(*run)) : lineOf(*run, kSmallChartCurveWidth));
+        } else if (run != m_selected) {
             report::Line style = m_lab.isInLesson()
                                      ? lessonStepLine(run->number)
                                      : report::Line{{}, report::ColorRole::resting, {}, {}, kMinorCurveWidth};
@@ -138,7 +144,7 @@ report::LineFigure ChartContents::allRuns(report::Axis::Scale scale, SeriesBuffe
 {
     report::LineFigure figure = withOtherRuns(scale, curve, true);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().*curve, primaryLine(kMainCurveWidth, labelOf(*m_selected)));
+        addCurve(figure, m_selected->curves().*curve, lineOf(*m_selected, kMainCurveWidth, labelOf(*m_selected)));
     }
     return figure;
 }
@@ -147,28 +153,24 @@ report::LineFigure ChartContents::scores() const
 {
     report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, true);
     figure.y.maximum = 100.0;
+    if (const double target = m_lab.shownScenario().effectiveTargetAccuracy(); target > 0.0) {
+        figure.targetLine = {{}, 100.0 * target};
+    }
     if (!m_selected) {
         return figure;
     }
     const LabCurves& curves = m_selected->curves();
-    if (effectiveWorkerCount(m_selected->scenario) > 1) {
+    if (effectiveWorkerCount(m_selected->scenario) > 1 && m_selected->opponent.expired()) {
         const bool hasServer = m_selected->latest().status.server.has_value();
         const QString label = hasServer ? tr("server’s model") : tr("averaged model");
         addCurve(figure, curves.averagedScore,
-                 primaryLine(kHairlineWidth, curves.averagedScore.newest() ? label : QString()));
+                 lineOf(*m_selected, kHairlineWidth, curves.averagedScore.newest() ? label : QString()));
     }
-    addCurve(figure, curves.score, primaryLine(kMainCurveWidth, labelOf(*m_selected)));
+    addCurve(figure, curves.score, lineOf(*m_selected, kMainCurveWidth, labelOf(*m_selected)));
     if (curves.score.newest()) {
         addWorkerRange(curves, figure.lines.back());
     }
     return figure;
-}
-
-void ChartContents::addTarget(report::LineFigure& figure) const
-{
-    const double target = m_lab.shownScenario().effectiveTargetAccuracy();
-    const std::vector<report::Point> ends = {{0.0, 100.0 * target}, {*figure.x.maximum, 100.0 * target}};
-    figure.lines.push_back({literalText(percentText(target, 0)), report::ColorRole::ink, ends, {}, kHairlineWidth});
 }
 
 report::LineFigure ChartContents::values() const
@@ -176,7 +178,7 @@ report::LineFigure ChartContents::values() const
     report::LineFigure figure = m_common;
     if (m_selected) {
         for (const SeriesBuffer& curve : m_selected->curves().values) {
-            addCurve(figure, curve, primaryLine(kHairlineWidth));
+            addCurve(figure, curve, lineOf(*m_selected, kHairlineWidth));
         }
         if (const std::optional<double> mean = m_selected->curves().trueMean) {
             const std::vector<report::Point> ends = {{0.0, *mean}, {*figure.x.maximum, *mean}};
@@ -191,9 +193,8 @@ report::LineFigure ChartContents::losses() const
 {
     report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::trainLoss, false);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().testLoss,
-                 {{}, report::ColorRole::primary, {}, {3, 1.5}, kMinorCurveWidth});
-        addCurve(figure, m_selected->curves().trainLoss, primaryLine(kSmallChartCurveWidth));
+        addCurve(figure, m_selected->curves().testLoss, {{}, m_selected->color, {}, {3, 1.5}, kMinorCurveWidth});
+        addCurve(figure, m_selected->curves().trainLoss, lineOf(*m_selected, kSmallChartCurveWidth));
     }
     return figure;
 }
@@ -202,7 +203,7 @@ report::LineFigure ChartContents::divergences() const
 {
     report::LineFigure figure = withOtherRuns(report::Axis::Scale::logarithmic, &LabCurves::divergence, false);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().divergence, primaryLine(kSmallChartCurveWidth));
+        addCurve(figure, m_selected->curves().divergence, lineOf(*m_selected, kSmallChartCurveWidth));
     }
     return figure;
 }

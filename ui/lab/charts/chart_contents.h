@@ -10,7 +10,7 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// Decides what the Lab's charts show: the selected run in color, and the other runs in gray behind it. In a
+/// Decides what the Lab's charts show: the selected run or race in color, and the other runs in gray behind it. In a
 /// lesson, each of the other runs has the color and the dashes of its step.
 class ChartContents {
     Q_DECLARE_TR_FUNCTIONS(ChartContents)
@@ -23,8 +23,6 @@ public:
     [[nodiscard]] report::LineFigure divergences() const;
     /// Returns one labeled line per run.
     [[nodiscard]] report::LineFigure allRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve) const;
-    /// Adds a horizontal line at the target accuracy to a chart of scores.
-    void addTarget(report::LineFigure& figure) const;
 
     /// Returns a figure without lines, with a time axis up to \p endS and a fault span for each mark.
     static report::LineFigure timeFigure(double endS, const std::vector<RunMark>& marks);
@@ -36,6 +34,7 @@ public:
     static double axisEndAfter(double timeS);
 
 private:
+    [[nodiscard]] static report::Line lineOf(const LabRun& run, double width, const QString& name = {});
     [[nodiscard]] QString labelOf(const LabRun& run) const;
     [[nodiscard]] report::LineFigure withOtherRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve,
                                                    bool isLabeled) const;

@@ -18,17 +18,22 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kCurveLabelWidth = 78;
+constexpr int kCurveLabelWidth = 112;
 
 QString mutedHtml(const QString& text)
 {
     return QStringLiteral("<span style='color:%1'>%2</span>").arg(theme().muted.name(), text);
 }
 
-QString titleHtml(const TimeChart& chart, std::optional<double> value)
+QString runColorName(const LabRunPtr& run)
+{
+    return curveColor(run ? run->color : report::ColorRole::primary).name();
+}
+
+QString titleHtml(const TimeChart& chart, std::optional<double> value, const LabRunPtr& run)
 {
     return QStringLiteral("<b>%1&nbsp; <span style='color:%2'>%3</span></b>&nbsp; ")
-        .arg(chart.accessibleName(), theme().primary.name(), value ? numberText(value, 2) : QString());
+        .arg(chart.accessibleName(), runColorName(run), value ? numberText(value, 2) : QString());
 }
 
 QLabel* makeChartTitle(const QString& text, const QString& help)
@@ -92,13 +97,16 @@ void LabCharts::refresh(std::optional<double> momentS)
     const LabMoment moment = !run ? LabMoment() : momentS ? run->momentAt(*momentS) : run->latest();
     const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
     m_headline->setText(headline(moment.scored.get()));
-    m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss) + mutedHtml(tr("- - test loss")));
-    m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance));
+    m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss, run) + mutedHtml(tr("- - test loss")));
+    // A logarithmic chart has no place for a rival whose workers all hold the same model.
+    const LabRunPtr rival = run ? run->opponent.lock() : nullptr;
+    const bool isRivalAtZero =
+        rival && rival->latest().measured && rival->latest().measured->metrics.consensusDistance == 0.0;
+    m_divergenceTitle->setText(
+        titleHtml(*m_divergence, row.consensusDistance, run) +
+        (isRivalAtZero ? QStringLiteral("<b style='color:%1'>0</b>").arg(runColorName(rival)) : QString()));
     m_lossPanel->setVisible(isTraining);
     report::LineFigure upper = isTraining ? contents.scores() : contents.values();
-    if (m_observedMetric == "time_to_target") {
-        contents.addTarget(upper);
-    }
     const QString invitation = isTraining ? tr("Press Start to train.") : tr("Press Start to run.");
     m_main->setFigure(std::move(upper), run ? QString() : invitation);
     m_loss->setFigure(contents.losses());
@@ -130,7 +138,7 @@ void LabCharts::refreshObserved(const ChartContents& contents)
     if (isShown) {
         const Course& course = courses.at(m_observedMetric);
         m_observed->setAccessibleName(course.title);
-        m_observedTitle->setText(titleHtml(*m_observed, std::nullopt));
+        m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
         m_observed->setFigure(contents.allRuns(course.scale, course.curve));
     }
 }
@@ -147,7 +155,7 @@ QString LabCharts::headline(const Record* record) const
                              ? QString()
                              : tr("mean of the workers · lowest %1").arg(percentText(lowestLocalScore(row, metric), 0));
     return QStringLiteral("<b>%1</b>&nbsp; <b style='font-size:%2px; color:%3'>%4</b>&nbsp; %5")
-        .arg(metricTitleText(metric), QString::number(Px(26).rounded()), theme().primary.name(),
+        .arg(metricTitleText(metric), QString::number(Px(26).rounded()), runColorName(m_lab.selected()),
              record != nullptr ? percentText(scoreOf(row, metric), 0) : QStringLiteral("&nbsp;"), mutedHtml(note));
 }
 

@@ -27,6 +27,11 @@ const TextOf kWindowText = [](const LocalizedText& text) { return engineText(tex
 
 }  // namespace
 
+QColor curveColor(report::ColorRole role)
+{
+    return reportColor(colorName(role), theme().dark);
+}
+
 TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, QWidget* parent)
     : QChartView(parent),
       m_labelWidth(labelWidth),
@@ -163,7 +168,7 @@ void TimeChart::drawFaultNames(QPainter& painter) const
         const double room = painter.fontMetrics().horizontalAdvance(name) + scaled(8.0);
         const double left = std::min(start, limit - room);
         if (left + room - scaled(8.0) >= start && left >= 0.0) {
-            painter.setPen(reportColor(colorName(span->colorRole), theme().dark));
+            painter.setPen(curveColor(span->colorRole));
             painter.drawText(QRectF(left, 0.0, room, plotRect().top()), Qt::AlignVCenter, name);
             limit = left;
         }
@@ -202,19 +207,24 @@ void TimeChart::drawLineLabels(QPainter& painter) const
     for (std::size_t i = 0; i < centers.size(); ++i) {
         const report::Line& line = *labeled[i];
         const QPen pen = penOf(strokeOf(line), pixelsPerPoint(), theme().dark);
-        const bool isPrimary = line.colorRole == report::ColorRole::primary;
+        const bool isSolid = line.dashes.empty() && line.colorRole != report::ColorRole::resting;
         double left = m_axes.x.position(line.points.back().x) * pixelsPerPoint() + scaled(6.0);
         // A name that does not have the color of its line needs a sample of the line.
-        if (!isPrimary && line.colorRole != report::ColorRole::resting) {
+        if (!isSolid && line.colorRole != report::ColorRole::resting) {
             painter.setPen(pen);
             painter.drawLine(QLineF(left, centers[i], left + scaled(20.0), centers[i]));
             left += scaled(23.0);
         }
         const QRectF place(left, centers[i] - row, viewport()->width() - left, 2.0 * row);
         painter.setFont(uiFont(int(kChartTextSize * m_magnification), pen.widthF() > scaled(1.0)));
-        painter.setPen(isPrimary ? theme().primary : theme().muted);
-        painter.drawText(place, Qt::AlignVCenter,
-                         painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, int(place.width())));
+        painter.setPen(isSolid ? pen.color() : theme().muted);
+        const QString name =
+            painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, int(place.width()));
+        QColor veil = theme().panel;  // It keeps the target line from striking the name through.
+        veil.setAlphaF(0.85F);
+        painter.fillRect(QRectF(left, centers[i] - row / 2.0, painter.fontMetrics().horizontalAdvance(name), row),
+                         veil);
+        painter.drawText(place, Qt::AlignVCenter, name);
     }
 }
 

@@ -13,6 +13,8 @@ class QValueAxis;
 
 namespace gossip::ui {
 
+QColor curveColor(report::ColorRole role);  ///< In the current theme.
+
 /// A live chart of values over time. Qt Charts draws the lines, which must have no gaps, in front of the axes that all
 /// charts share. The names of the lines follow their ends. If names collide, those of later lines and faults stay.
 class TimeChart : public QChartView {

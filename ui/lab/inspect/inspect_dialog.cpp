@@ -19,6 +19,7 @@
 #include "ui/lab/inspect/event_log.h"
 #include "ui/lab/inspect/exchange_matrix.h"
 #include "ui/lab/inspect/run_model.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
@@ -38,7 +39,7 @@ constexpr Px kInspectWidth(1100);
 constexpr Px kInspectHeight(680);
 
 /// The rows of the dialog's grid, which has two columns.
-enum InspectRow { kRunResultRow, kClusterResultRow, kEvaluationRow, kNewDataRow, kNetworkRow, kSpareRow };
+enum InspectRow { kEvaluationRow, kRunResultRow, kClusterResultRow, kNewDataRow, kNetworkRow, kSpareRow };
 
 QWidget* makeInspectSection(const QString& title, std::initializer_list<QWidget*> parts)
 {
@@ -106,7 +107,7 @@ InspectDialog::InspectDialog(std::shared_ptr<const LabRun> run, QWidget* parent)
       m_grid(new QGridLayout),
       m_progress(new QProgressBar)
 {
-    setWindowTitle(tr("Inspect run #%1").arg(m_run->number));
+    setWindowTitle(RunTexts::name(*m_run));
     auto* sheet = new QFrame;
     setRole(sheet, "sheet");
     sheet->setLayout(m_grid);
@@ -208,9 +209,9 @@ void InspectDialog::showEvaluation(const Evaluation& evaluation)
         tr("The model that is exported (%1): %2.").arg(modelName(), scoreText(scoreOf(evaluation, metric), metric));
     const QString axes = tr("Rows: true class. Columns: predicted (most probable) class.");
     auto* classes = new ClassResults(evaluation, classNamesOfRun(*m_run));
-    m_grid->addWidget(
-        makeInspectSection(tr("Results per class"), {makePlainLabel(about + u'\n' + axes, "muted"), classes}),
-        kEvaluationRow, 0);
+    m_grid->addWidget(makeInspectSection(tr("Results per class"),
+                                         {makePlainLabel(about, "title"), makePlainLabel(axes, "muted"), classes}),
+                      kEvaluationRow, 0);
 
     QWidget* mistakes = nullptr;
     if (m_run->dataset && !evaluation.probabilities.empty()) {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/map_layout.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
+
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numbers>
 
@@ -56,29 +59,70 @@ std::vector<QRectF> ringPlaces(int workers, const QRectF& bounds, double nameHei
     return places;
 }
 
-std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds)
+/// Two sites stand in two columns, and other workers on an ellipse.
+std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRectF& bounds, double nameHeight)
 {
-    const int columns = std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
+    const QSizeF& unit = MapLayout::kClassCardSize;
+    const bool hasTwoSites = sites.size() == 2 && std::ranges::all_of(sites, [workers](const auto& site) {
+                                 return 2 * int(site.second.size()) == workers;
+                             });
+    const double across = workers > 8 ? 5.5 : 4.8;
+    const double down = workers > 8 ? 5.0 : 4.1;
+    const QSizeF card =
+        unit * std::min(bounds.width() / across / unit.width(), (bounds.height() / down - nameHeight) / unit.height());
+    const QSizeF radii = (bounds.size() - card - QSizeF(0.0, nameHeight)) / 2.0;
+    std::vector<QRectF> places;
+    std::array<int, 2> placed = {};
+    for (int worker = 0; worker < workers; ++worker) {
+        const double angle = 2.0 * std::numbers::pi * worker / workers;
+        QPointF at(std::sin(angle), -std::cos(angle));
+        if (hasTwoSites) {
+            const auto site = std::size_t(std::ranges::count(sites.back().second, worker));
+            at = {site == 0 ? -0.8 : 0.8, workers == 2 ? 0.0 : 4.0 * placed[site]++ / (workers - 2) - 1.0};
+        }
+        places.push_back(centeredAt(
+            bounds.center() + QPointF(at.x() * radii.width(), at.y() * radii.height() - nameHeight / 2.0), card));
+    }
+    return places;
+}
+
+std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus)
+{
+    int columns = std::max(1, int(std::ceil(std::sqrt(replicas * (isTorus ? 1.0 : bounds.width() / bounds.height())))));
+    while (isTorus && replicas % columns != 0) {
+        ++columns;
+    }
     const int rows = (replicas + columns - 1) / columns;
     const double cell = std::min(bounds.width() / columns, bounds.height() / rows);
     const QPointF first = bounds.center() - cell * QPointF(columns - 1, rows - 1) / 2.0;
     std::vector<QRectF> places;
     for (int replica = 0; replica < replicas; ++replica) {
         const int row = replica / columns;
-        places.push_back(centeredAt(first + cell * QPointF(replica % columns, row), 0.76 * QSizeF(cell, cell)));
+        places.push_back(
+            centeredAt(first + cell * QPointF(replica % columns, row), (isTorus ? 0.55 : 0.76) * QSizeF(cell, cell)));
     }
     return places;
 }
 
 }  // namespace
 
-MapLayout layOutMap(int workers, bool hasServer, bool hasCards, const QRectF& bounds, double nameHeight)
+MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRectF& bounds, double nameHeight)
 {
-    if (workers > kMaxRingWorkers) {
-        return {false, gridPlaces(workers + (hasServer ? 1 : 0), bounds), 0.0};
+    using Shape = MapLayout::Shape;
+    const int workers = effectiveWorkerCount(scenario);
+    const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
+    const std::string graph = hasServer || workers < 3 || shape == Shape::imageCard ? "" : scenario.topology.id;
+    if (workers > kMaxRingWorkers || graph == "torus") {
+        return {Shape::circle, gridPlaces(workers + (hasServer ? 1 : 0), bounds, graph == "torus"), 0.0};
     }
-    MapLayout layout{hasCards, {}, workers <= kMaxRingWorkers / 2 ? nameHeight : 0.0};
-    layout.replicas = hasCards ? cardPlaces(workers, bounds) : ringPlaces(workers, bounds, layout.nameHeight);
+    MapLayout layout{shape, {}, workers <= kMaxRingWorkers / 2 ? nameHeight : 0.0};
+    const int around = graph == "star" ? workers - 1 : workers;
+    layout.replicas = shape == Shape::imageCard   ? cardPlaces(workers, bounds)
+                      : shape == Shape::classCard ? classCardPlaces(around, scenario.workers.groups, bounds, nameHeight)
+                                                  : ringPlaces(around, bounds, layout.nameHeight);
+    if (around < workers) {
+        layout.replicas.insert(layout.replicas.begin(), centeredAt(bounds.center(), layout.replicas.front().size()));
+    }
     if (hasServer) {
         const double diameter = std::min(bounds.width(), bounds.height()) / 9.0;
         const QPointF center =

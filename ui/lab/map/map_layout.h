@@ -1,24 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/scenario.h"
+
 #include <QRectF>
 
 #include <vector>
 
 namespace gossip::ui {
 
-/// Where the map draws the replicas. It depends only on their number and the available area, so replicas never move.
+/// Where the map draws the replicas. It depends only on the scenario and the available area, so replicas never move.
 struct MapLayout {
     static constexpr int kMaxCards = 6;
     static constexpr QSizeF kCardSize{168.0, 182.0};  ///< Before scaling.
 
-    bool hasCards = false;  ///< If true, the workers are cards. Otherwise they are circles, as a server always is.
+    static constexpr int kMaxClassCards = 10;
+    static constexpr QSizeF kClassCardSize{92.0, 62.0};
+    enum class Shape { circle, classCard, imageCard };
+
+    Shape shape = Shape::circle;   ///< Of the workers.
     std::vector<QRectF> replicas;  ///< The workers, followed by the server.
     double nameHeight = 0.0;       ///< The room for a name below each circle, which is 0 if there are too many.
 };
 
-/// Arranges up to six cards in rows, up to 24 circles in a ring, and more in a grid.
+/// Arranges up to six image cards in rows, and up to 24 other workers in a ring, a star or two sites. A torus and
+/// larger numbers form a grid.
 /// \param nameHeight  The height that a name needs, in pixels.
-MapLayout layOutMap(int workers, bool hasServer, bool hasCards, const QRectF& bounds, double nameHeight);
+MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRectF& bounds, double nameHeight);
 
 }  // namespace gossip::ui

@@ -7,6 +7,7 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/menu_heading.h"
 #include "ui/common/theme/role.h"
+#include "ui/lab/charts/timeline.h"
 #include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
@@ -48,7 +49,8 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
       m_lab(lab),
       m_map(new WorkerMap(lab)),
       m_gap(makeRoleLabel(QStringLiteral("title"), this)),
-      m_caption(makeRoleLabel(QStringLiteral("muted"), this))
+      m_caption(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_timeline(new Timeline)
 {
     for (QLabel* label : {m_gap, m_caption}) {
         label->setWordWrap(false);
@@ -60,6 +62,7 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     column->addWidget(m_gap);
     column->addWidget(m_map, 1);
     column->addWidget(m_caption);
+    column->addWidget(m_timeline);
     connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
     connect(m_map, &WorkerMap::replicaActivated, this,
             [this](int replica) { isEditingLinks() ? pickLinkEnd(replica) : showReplicaMenu(replica); });
@@ -71,6 +74,8 @@ void MapPanel::refresh(std::optional<double> momentS)
     m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
     m_gap->setVisible(m_map->gap().has_value());
     m_caption->setText(caption(momentS));
+    m_timeline->setVisible(m_lab.shownScenario().workload == Workload::training);
+    m_timeline->setRuns(m_lab.shownRuns());
 }
 
 void MapPanel::setLinksEditable(bool isEditable)
@@ -99,6 +104,12 @@ QString MapPanel::caption(std::optional<double> momentS) const
         if (tested < record.metrics.workersAlive) {
             return tr("To save time, only %1 of the workers are tested.").arg(tested);
         }
+    }
+    if (m_lab.shownScenario().workload == Workload::averaging) {
+        return tr("A worker’s color is its value. Dots are messages.");
+    }
+    if (m_map->shape() == MapLayout::Shape::classCard) {
+        return tr("Each card shows which classes the worker has.");
     }
     return m_map->hasCards() ? tr("Each worker’s own model, on the same test images.")
                              : tr("Dots are messages. Click a worker for its numbers.");

@@ -11,9 +11,10 @@ namespace gossip::ui {
 
 class WorkerMap;
 class LabSession;
+class Timeline;
 
-/// The map with its caption, and what a click on a replica does: it opens the replica's menu or, in a lesson, edits
-/// links.
+/// The map with its caption and timeline, and what a click on a replica does: it opens the replica's menu or, in a
+/// lesson, edits links.
 class MapPanel : public QWidget {
     Q_OBJECT
 public:
@@ -36,6 +37,7 @@ private:
     WorkerMap* m_map;
     QLabel* m_gap;
     QLabel* m_caption;
+    Timeline* m_timeline;
     bool m_areLinksEditable = false;
     std::optional<int> m_firstLinkEnd;
 };

@@ -5,6 +5,7 @@
 #include "engine/learning/data/partition.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/primary_metric.h"
+#include "engine/run/workers/work.h"
 #include "ui/common/display_text.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
@@ -14,6 +15,8 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <cmath>
+#include <numeric>
 
 namespace gossip::ui {
 
@@ -49,9 +52,32 @@ void drawElided(QPainter& painter, const QRectF& place, int alignment, const QSt
 
 }  // namespace
 
-ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset) : m_scenario(scenario)
+ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset)
+    : m_scenario(scenario),
+      m_initialValues(initialValues(scenario))
 {
-    if (!dataset || dataset->test.pixels.empty() || effectiveWorkerCount(scenario) > MapLayout::kMaxCards) {
+    constexpr std::size_t kMaxClassImages = 10;
+    if (!m_initialValues.empty()) {
+        m_valueRange = std::ranges::minmax(m_initialValues);
+    }
+    if (!dataset || effectiveWorkerCount(scenario) > MapLayout::kMaxClassCards) {
+        return;
+    }
+    if (const Result<ClassMatrix> counts = classCounts(scenario, *dataset); counts && !isPooled(scenario.protocol)) {
+        m_counts = *counts;
+    }
+    if (dataset->test.pixels.empty()) {
+        return;
+    }
+    if (effectiveWorkerCount(scenario) > MapLayout::kMaxCards) {
+        const PartitionKind kind = scenario.dataset.partition.kind;
+        const bool showsImages = (kind == PartitionKind::groups || kind == PartitionKind::labels) &&
+                                 dataset->classNames.size() <= kMaxClassImages;
+        for (std::size_t sample = 0; showsImages && sample < dataset->test.count(); ++sample) {
+            if (QImage& image = m_classImages[dataset->test.labels[sample]]; image.isNull()) {
+                image = sampleImage(dataset->test, dataset->shape, sample);
+            }
+        }
         return;
     }
     const std::vector<std::string>& classes = dataset->classNames;
@@ -61,9 +87,7 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
                            classText(classes[std::size_t(label)], classes)});
     }
     const std::optional<int> goodClass = findGoodClass(classes, scenario.dataset.import.goodClass);
-    const Result<ClassMatrix> counts = classCounts(scenario, *dataset);
-    for (const std::vector<std::uint32_t>& ofWorker :
-         counts && !isPooled(scenario.protocol) ? *counts : ClassMatrix()) {
+    for (const std::vector<std::uint32_t>& ofWorker : m_counts) {
         QStringList held;
         for (std::size_t label = 0; label < classes.size(); ++label) {
             if (ofWorker[label] > 0 && int(label) != goodClass) {
@@ -77,14 +101,40 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
     }
 }
 
+MapLayout::Shape ReplicaPainter::shape() const
+{
+    using Shape = MapLayout::Shape;
+    return !m_tiles.empty() ? Shape::imageCard : m_counts.empty() ? Shape::circle : Shape::classCard;
+}
+
+void ReplicaPainter::showValue(double value, Look& look) const
+{
+    look.number = numberText(value, 3);
+    if (const auto [low, high] = m_valueRange; high > low && std::isfinite(value)) {
+        look.fill = heatColor(std::clamp((value - low) / (high - low), 0.0, 1.0));
+    }
+}
+
 ReplicaPainter::Look ReplicaPainter::lookOf(int replica, const LabMoment* moment) const
 {
     Look look;
+    const auto index = std::size_t(replica);
+    const std::vector<double>& speeds = m_scenario.workers.speed;
+    const double speed = moment != nullptr && index < moment->status.workers.size()
+                             ? moment->status.workers[index].speed
+                         : index < speeds.size() ? speeds[index] / std::ranges::max(speeds)
+                                                 : 1.0;
+    if (speed < 1.0) {
+        look.trouble = tr("slow (1/%1)").arg(numberText(1.0 / speed, 2));
+        look.color = theme().slowText;
+    }
     if (moment == nullptr) {
+        if (index < m_initialValues.size()) {
+            showValue(m_initialValues[index], look);
+        }
         return look;
     }
     const RunStatus& status = moment->status;
-    const auto index = std::size_t(replica);
     const WorkerState state = index < status.workers.size() ? status.workers[index].state : WorkerState::running;
     look.isDown = isAffected(status, LabFault::crash, replica);
     if (look.isDown) {
@@ -95,16 +145,13 @@ ReplicaPainter::Look ReplicaPainter::lookOf(int replica, const LabMoment* moment
     if (isAffected(status, LabFault::disconnect, replica)) {
         look.trouble = tr("disconnected");
         look.color = theme().cut;
-    } else if (isAffected(status, LabFault::slowDown, replica)) {
-        look.trouble = workerStateText(WorkerState::slow);
-        look.color = theme().slowText;
     }
     if (moment->scored && index < moment->scored->workers.size() && moment->scored->workers[index].testAccuracy) {
         look.scored = &moment->scored->workers[index];
         look.number = percentText(scoreOf(*look.scored, m_scenario.evaluation.metric), 0);
     } else if (moment->measured && index < moment->measured->workers.size() && moment->measured->workers[index].value) {
         const WorkerRow& row = moment->measured->workers[index];
-        look.number = numberText(row.value, 3);
+        showValue(*row.value, look);
         if (row.sumWeight) {
             look.weight = numberText(row.sumWeight, *row.sumWeight < 0.01 ? 2 : 3);  // Leading zeros take room.
         }
@@ -117,11 +164,12 @@ void ReplicaPainter::paint(QPainter& painter, const MapLayout& layout, int repli
     const QRectF& place = layout.replicas[std::size_t(replica)];
     const Look look = lookOf(replica, moment);
     painter.save();
-    if (layout.hasCards && replica < effectiveWorkerCount(m_scenario)) {
-        const double scale = place.width() / MapLayout::kCardSize.width();
+    if (layout.shape != MapLayout::Shape::circle && replica < effectiveWorkerCount(m_scenario)) {
+        const bool hasTiles = layout.shape == MapLayout::Shape::imageCard;
+        const double scale = place.width() / (hasTiles ? MapLayout::kCardSize : MapLayout::kClassCardSize).width();
         painter.translate(place.topLeft());
         painter.scale(scale, scale);
-        paintCard(painter, replica, look);
+        hasTiles ? paintCard(painter, replica, look) : paintClassCard(painter, replica, look);
     } else {
         paintCircle(painter, place, layout.nameHeight, replica, look);
     }
@@ -161,6 +209,44 @@ void ReplicaPainter::paintCard(QPainter& painter, int worker, const Look& look) 
     }
 }
 
+void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Look& look) const
+{
+    const QRectF card({}, MapLayout::kClassCardSize);
+    painter.setPen(look.trouble.isEmpty() ? QPen(theme().border, 0.7) : QPen(look.color, 2.0));
+    painter.setBrush(theme().panel);
+    painter.drawRoundedRect(card, 7.0, 7.0);
+    painter.setFont(unscaledFont(12, true));
+    painter.drawText(card.translated(0.0, card.height()), Qt::AlignHCenter | Qt::TextDontClip, look.trouble);
+    const QRectF heading(6.0, 3.0, card.width() - 12.0, 22.0);
+    painter.setFont(unscaledFont(15, true));
+    painter.setPen(theme().primary);
+    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, look.number);
+    const double numberWidth = painter.fontMetrics().horizontalAdvance(look.number);
+    painter.setFont(unscaledFont(12));
+    painter.setPen(theme().muted);
+    drawElided(painter, heading.adjusted(0.0, 0.0, -numberWidth, 0.0), Qt::AlignVCenter,
+               workerText(m_scenario, worker));
+
+    painter.setOpacity(look.isDown ? 0.25 : 1.0);
+    const std::vector<std::uint32_t>& counts = m_counts[std::size_t(worker)];
+    const QRectF area = card.adjusted(5.0, 27.0, -5.0, -5.0);
+    const double pitch = area.width() / double(counts.size());
+    const double total = std::max(1.0, std::accumulate(counts.begin(), counts.end(), 0.0));
+    const auto held = double(std::ssize(counts) - std::ranges::count(counts, 0U));
+    const double side = std::min(area.height(), area.width() / std::max(1.0, held));
+    QRectF tile(area.center() - QPointF(held * side, side) / 2.0, QSizeF(side - 1.0, side - 1.0));
+    for (std::size_t label = 0; label < counts.size(); ++label) {
+        if (m_classImages.empty()) {  // The root keeps a rare class visible.
+            const double bar = std::max(0.5, area.height() * std::sqrt(counts[label] / total));
+            painter.fillRect(QRectF(area.left() + double(label) * pitch, area.bottom() - bar, 0.8 * pitch, bar),
+                             theme().resting);
+        } else if (counts[label] > 0 && m_classImages.contains(label)) {
+            painter.drawImage(tile, m_classImages.at(label));
+            tile.translate(side, 0.0);
+        }
+    }
+}
+
 void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
 {
     QBrush brush(tile.image);
@@ -193,8 +279,12 @@ void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double 
         look.scored != nullptr ? scoreOf(*look.scored, m_scenario.evaluation.metric).value_or(0.0) : 0.0;
     const QColor empty = look.isDown ? theme().grid : theme().background;
     gauge.setStops({{0.999 * level, level > 0.0 ? theme().gauge : empty}, {0.999 * level + 0.001, empty}});
-    painter.setBrush(gauge);
+    painter.setBrush(look.fill.isValid() ? QBrush(look.fill) : QBrush(gauge));
     painter.setPen(QPen(isHealthy ? theme().border : look.color, isHealthy ? 1.0 : std::min(2.5, place.width() / 5.0)));
+    if (m_scenario.workload == Workload::training && isHealthy && !isServer && look.scored == nullptr) {
+        painter.setPen(Qt::NoPen);  // An untested worker must not look like an empty gauge.
+        painter.setBrush(theme().grid);
+    }
     const double rounding = isServer ? place.width() / 6.0 : place.width() / 2.0;
     painter.drawRoundedRect(place, rounding, rounding);
     if (look.isDown) {
@@ -204,7 +294,7 @@ void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double 
         painter.drawLine(cross.bottomLeft(), cross.topRight());
     } else if (place.width() >= kMinDiameterForText) {
         painter.setFont(unscaledFont(int(place.width() / (isServer ? 4.4 : 3.7)), true));
-        painter.setPen(theme().ink);
+        painter.setPen(look.fill.isValid() ? heatTextColor(look.fill) : theme().ink);
         const bool hasWeight = !look.weight.isEmpty() && place.width() >= kMinDiameterForWeight;
         const double shift = hasWeight ? place.height() / 7.0 : 0.0;
         painter.drawText(place.translated(0.0, -shift), Qt::AlignCenter,

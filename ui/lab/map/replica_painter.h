@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/data/partition.h"
 #include "ui/lab/map/map_layout.h"
 #include "ui/lab/session/lab_run.h"
+
+#include <algorithm>
+#include <map>
 
 #include <QCoreApplication>
 #include <QImage>
@@ -12,14 +16,14 @@ class QPainter;
 
 namespace gossip::ui {
 
-/// Draws the workers and the server of one scenario, as cards with test images or as circles.
+/// Draws the workers and the server of one scenario, as cards with test images or classes, or as circles.
 class ReplicaPainter {
     Q_DECLARE_TR_FUNCTIONS(ReplicaPainter)
 public:
     /// \param dataset  May be null, and then there are no cards.
     ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset);
 
-    [[nodiscard]] bool hasCards() const { return !m_tiles.empty(); }
+    [[nodiscard]] MapLayout::Shape shape() const;
     /// \param moment  Null before a run.
     void paint(QPainter& painter, const MapLayout& layout, int replica, const LabMoment* moment) const;
     /// Returns the numbers of a replica, one per line.
@@ -40,13 +44,20 @@ private:
         QString trouble;  ///< Empty if the replica is healthy.
         QColor color;     ///< Of the outline.
         bool isDown = false;
+        QColor fill;  ///< Stands for the value in averaging, and is invalid otherwise.
     };
     [[nodiscard]] Look lookOf(int replica, const LabMoment* moment) const;
     void paintCard(QPainter& painter, int worker, const Look& look) const;
+    void showValue(double value, Look& look) const;
+    void paintClassCard(QPainter& painter, int worker, const Look& look) const;
     void paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const;
     void paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica, const Look& look) const;
 
     Scenario m_scenario;
+    std::vector<double> m_initialValues;
+    std::ranges::minmax_result<double> m_valueRange = {};
+    ClassMatrix m_counts;
+    std::map<std::size_t, QImage> m_classImages;  ///< Empty if bars say more about the classes than images.
     std::vector<Tile> m_tiles;
     QStringList m_holdings;  ///< For each card: which classes the worker has.
 };

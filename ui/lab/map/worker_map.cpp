@@ -3,10 +3,13 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QKeyEvent>
 #include <QPainter>
+#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
@@ -50,8 +53,7 @@ void WorkerMap::rebuild()
 {
     const Scenario& scenario = m_lab.shownScenario();
     m_replicas = ReplicaPainter(scenario, m_lab.shownDataset());
-    m_layout = layOutMap(effectiveWorkerCount(scenario), findProtocol(scenario.protocol.id)->hasServer,
-                         m_replicas.hasCards(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
+    m_layout = layOutMap(scenario, m_replicas.shape(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
     m_animator.clear();
     m_marked.reset();
     m_keyboardReplica = std::min(m_keyboardReplica, int(m_layout.replicas.size()) - 1);
@@ -106,10 +108,10 @@ void WorkerMap::setMarkedReplica(std::optional<int> replica)
     update();
 }
 
-void WorkerMap::addMessages(const RunUpdate& update)
+void WorkerMap::addMessages()
 {
     if (isVisible() && m_lab.runInProgress()) {
-        m_animator.add(update.delta.messages, animationS());
+        m_animator.add(m_lab.selected()->newMessages(), animationS());
         if (!m_frameTimer.isActive() && !m_animator.dots().empty()) {
             m_frameTimer.start();
         }
@@ -169,13 +171,28 @@ void WorkerMap::paintLinks(QPainter& painter) const
         return;  // The workers train alone.
     }
     const double width = m_links.size() > 24 ? 1.0 : 2.0;
+    const Scenario& scenario = m_lab.shownScenario();
+    const double latencyMs = (shown != nullptr ? shown->status.network : scenario.network).latencyMs;
+    const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
     for (const auto& [a, b] : m_links) {
         const bool isCut = shown != nullptr && !shown->status.faults->canDeliver(a, b);
         const bool isIdle = shown != nullptr && (shown->status.faults->isDown(a) || shown->status.faults->isDown(b));
-        QColor color = isCut ? theme().cut : theme().border;
+        QColor color = isCut ? theme().cut : isSlow ? theme().slow : theme().border;
         color.setAlphaF(isIdle ? 0.15F : 0.5F);
         painter.setPen(QPen(color, width, isCut ? Qt::DotLine : Qt::SolidLine));
-        painter.drawLine(replicaRect(a).center(), replicaRect(b).center());
+        const QLineF link(replicaRect(a).center(), replicaRect(b).center());
+        // A link that wraps around a torus bends, or it would hide behind the others of its row.
+        const double size = replicaRect(a).width();
+        const double bend =
+            scenario.topology.id == "torus" && link.length() > 2.0 * size ? 1.6 * size / link.length() : 0.0;
+        QPainterPath path(link.p1());
+        path.quadTo(link.center() + bend * QPointF(link.dy(), -link.dx()), link.p2());
+        painter.drawPath(path);
+    }
+    if (isSlow && !m_links.empty()) {
+        painter.setFont(uiFont(13, true));
+        painter.setPen(theme().slowText);
+        painter.drawText(rect(), Qt::AlignTop, tr("Slow links: %1").arg(RunTexts::latency(latencyMs)));
     }
 }
 
@@ -193,7 +210,7 @@ QLineF WorkerMap::visiblePath(int from, int to) const
 
 void WorkerMap::paintDots(QPainter& painter) const
 {
-    const double radius = std::clamp(replicaRect(0).width() / (hasCards() ? 28.0 : 12.0), 2.5, 10.0);
+    const double radius = std::clamp(replicaRect(0).width() / (hasCards() ? 24.0 : 12.0), 2.5, 10.0);
     for (const MessageAnimator::Dot& dot : m_animator.dots()) {
         if (dot.trace.from == dot.trace.to || std::max(dot.trace.from, dot.trace.to) >= int(m_layout.replicas.size())) {
             continue;
@@ -206,7 +223,7 @@ void WorkerMap::paintDots(QPainter& painter) const
             painter.drawLine(at - 0.8 * QPointF(radius, -radius), at + 0.8 * QPointF(radius, -radius));
         } else {
             painter.setPen(Qt::NoPen);
-            painter.setBrush(theme().primary);
+            painter.setBrush(curveColor(m_lab.selected()->color));
             painter.drawEllipse(path.pointAt(dot.progress), radius, radius);
         }
     }

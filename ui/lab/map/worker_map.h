@@ -29,7 +29,8 @@ public:
     /// Draws a ring around \p replica, or around none.
     void setMarkedReplica(std::optional<int> replica);
 
-    [[nodiscard]] bool hasCards() const { return m_layout.hasCards; }
+    [[nodiscard]] MapLayout::Shape shape() const { return m_layout.shape; }
+    [[nodiscard]] bool hasCards() const { return shape() != MapLayout::Shape::circle; }
     [[nodiscard]] QRectF replicaRect(int replica) const { return m_layout.replicas[std::size_t(replica)]; }
     [[nodiscard]] QStringList describe(int replica) const { return m_replicas.describe(replica, moment()); }
     /// Returns the links of the topology, as pairs with the lower number first. It is empty if there are too many.
@@ -51,7 +52,7 @@ protected:
 private:
     void rebuild();
     void findLinks(double timeS);
-    void addMessages(const RunUpdate& update);
+    void addMessages();
     void paintLinks(QPainter& painter) const;
     void paintDots(QPainter& painter) const;
     void paintReplicas();

@@ -20,7 +20,7 @@ std::vector<LabExample> labExamples()
         {"two-plants", QT_TRANSLATE_NOOP("Examples", "Disconnect the sites, and each forgets the other’s classes.")},
         {"iid-reference", QT_TRANSLATE_NOOP("Examples", "With evenly mixed data, even rare gossip is enough.")},
         {"uneven-data", QT_TRANSLATE_NOOP("Examples", "Each worker has only a few classes, so the protocol matters.")},
-        {"slow-network", QT_TRANSLATE_NOOP("Examples", "Run gossip and then All-reduce SGD, which mostly waits.")},
+        {"slow-network", QT_TRANSLATE_NOOP("Examples", "Race against All-reduce SGD, which mostly waits.")},
         {"straggler", QT_TRANSLATE_NOOP("Examples", "One slow worker holds back All-reduce SGD, but not gossip.")},
         {"many-workers",
          QT_TRANSLATE_NOOP("Examples", "Each worker sends to one peer at a time, however many there are.")},

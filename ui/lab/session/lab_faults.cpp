@@ -45,17 +45,6 @@ Fault disconnection(const RunStatus& status, const std::vector<int>& replicas)
     return fault;
 }
 
-std::vector<std::uint64_t> activeFaultIds(const RunStatus& status, const std::function<bool(const Fault&)>& isWanted)
-{
-    std::vector<std::uint64_t> ids;
-    for (const FaultInstance& instance : status.faults->active()) {
-        if (isWanted(instance.fault)) {
-            ids.push_back(instance.id);
-        }
-    }
-    return ids;
-}
-
 std::vector<int> divergedWorkers(const RunStatus& status)
 {
     std::vector<int> diverged;
@@ -172,22 +161,22 @@ void endFault(RunSession& run, LabFault fault, int replica)
 {
     const RunStatus& status = run.latest().status;
     if (fault == LabFault::disconnect) {
-        return run.endFaults(activeFaultIds(status, [](const Fault& each) {
-            return each.kind == FaultKind::partition || each.kind == FaultKind::link;
-        }));
+        return run.endFaults(
+            [](const Fault& each) { return each.kind == FaultKind::partition || each.kind == FaultKind::link; });
     }
     run.post(faultFor(fault == LabFault::crash ? FaultKind::rejoin : FaultKind::slow, status, {replica}));
 }
 
 bool hasFaults(const RunStatus& status)
 {
-    return !activeFaultIds(status, std::not_fn(isSetting)).empty() || !divergedWorkers(status).empty();
+    return !std::ranges::all_of(status.faults->active(), isSetting, &FaultInstance::fault) ||
+           !divergedWorkers(status).empty();
 }
 
 void restoreAll(RunSession& run)
 {
     const RunStatus& status = run.latest().status;
-    run.endFaults(activeFaultIds(status, std::not_fn(isSetting)));
+    run.endFaults(std::not_fn(isSetting));
     if (const std::vector<int> diverged = divergedWorkers(status); !diverged.empty()) {
         run.post(faultFor(FaultKind::rejoin, status, diverged));
     }

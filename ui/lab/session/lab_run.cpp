@@ -6,12 +6,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace gossip::ui {
 
 namespace {
 
 constexpr std::size_t kMaxEvents = 5000;
+constexpr std::size_t kMaxActivitiesPerWorker = 200;
+constexpr double kPaceCheckS = 2.0;
 constexpr std::size_t kMaxValueCurves = 32;
 constexpr std::size_t kMaxMoments = 2000;
 constexpr std::size_t kMaxRememberedWorkerRows = 100'000;  // A moment holds a few hundred bytes per worker.
@@ -29,6 +32,15 @@ void LabRun::add(const RunUpdate& update)
 {
     if (!hasStarted()) {
         m_outages = OutageTracker(scenario);
+        m_target = TargetAccuracyMonitor(scenario);
+    }
+    m_newMessages = update.delta.messages;
+    for (const Activity& activity : update.delta.activities) {
+        std::deque<Activity>& row = m_activities[activity.worker];
+        row.push_back(activity);
+        if (row.size() > kMaxActivitiesPerWorker) {
+            row.pop_front();
+        }
     }
     for (const Event& event : update.delta.events) {
         m_outages.update(event);
@@ -36,6 +48,7 @@ void LabRun::add(const RunUpdate& update)
     m_latest.status = update.status;
     for (const Record& record : update.delta.records) {
         addMeasurements(record);
+        m_target.add(record);
         m_latest.measured = std::make_shared<const Record>(record);
         if (record.metrics.testAccuracy) {
             addScores(record);
@@ -61,6 +74,9 @@ void LabRun::addMeasurements(const Record& record)
         return;
     }
     m_measuredS = row.timeS;
+    if (!m_firstMetrics || row.timeS >= m_paceReference.metrics.timeS + kPaceCheckS) {
+        m_lacksCpu = isStarved(scenario, std::exchange(m_paceReference, record), record);
+    }
     if (!m_firstMetrics) {
         m_firstMetrics = row;
         m_curves.trueMean = row.valueMean;
@@ -130,6 +146,21 @@ const LabMoment& LabRun::momentAt(double timeS) const
     const auto later =
         std::ranges::upper_bound(m_moments, timeS, {}, [](const LabMoment& moment) { return moment.status.timeS; });
     return later == m_moments.begin() ? *later : *std::prev(later);
+}
+
+std::optional<Transfer> LabRun::toTarget() const
+{
+    if (summary && summary->timeToTargetS) {  // Only the summary includes the upload for centralized training.
+        return Transfer{*summary->timeToTargetS, summary->bytesToTarget.value_or(0)};
+    }
+    const std::optional<MetricsRow> row = m_target.reached();
+    return row ? std::optional(Transfer{row->timeS, row->bytesSent}) : std::nullopt;
+}
+
+std::optional<double> LabRun::shareWaited() const
+{
+    // The tables of a run folder lack the waiting times.
+    return engine && m_latest.measured ? waitedShare(*m_latest.measured) : std::nullopt;
 }
 
 }  // namespace gossip::ui

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/figure.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/run.h"
 #include "ui/lab/session/series_buffer.h"
 
 #include <QString>
 
+#include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -49,6 +53,9 @@ public:
     DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.
     std::shared_ptr<Run> engine;     ///< Holds the models, also after the end. Null for a run read from a folder.
     std::optional<Summary> summary;  ///< Set when the run has ended.
+    std::vector<std::string> changedKeys;  ///< The settings that the user changed from the experiment's.
+    report::ColorRole color = report::ColorRole::primary;
+    std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
 
     void add(const RunUpdate& update);
 
@@ -62,6 +69,16 @@ public:
     [[nodiscard]] std::vector<FaultInstance> faults() const;
     /// Returns the first row of the metrics, which lessons compare with the last.
     [[nodiscard]] const std::optional<MetricsRow>& firstMetrics() const { return m_firstMetrics; }
+    /// Returns the latest activities by worker, oldest first.
+    [[nodiscard]] const std::map<int, std::deque<Activity>>& activities() const { return m_activities; }
+    [[nodiscard]] const std::vector<MessageTrace>& newMessages() const
+    {
+        return m_newMessages;
+    }  ///< Of the last update.
+    /// Returns the time and the traffic to the target, once it has been reached.
+    [[nodiscard]] std::optional<Transfer> toTarget() const;
+    [[nodiscard]] std::optional<double> shareWaited() const;
+    [[nodiscard]] bool lacksCpu() const { return m_lacksCpu; }  ///< See isStarved().
 
 private:
     void addMeasurements(const Record& record);
@@ -74,6 +91,11 @@ private:
     double m_measuredS = -1.0;
     LabCurves m_curves;
     std::vector<Event> m_events;
+    std::map<int, std::deque<Activity>> m_activities;
+    std::vector<MessageTrace> m_newMessages;
+    TargetAccuracyMonitor m_target;
+    Record m_paceReference;
+    bool m_lacksCpu = false;
     OutageTracker m_outages;
     std::optional<MetricsRow> m_firstMetrics;
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_session.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
@@ -9,6 +11,7 @@
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QSettings>
 
@@ -51,6 +54,18 @@ Scenario beforeResizing(const Scenario& settings, const Scenario& experiment)
     return isOnlyResized ? withWorkersOf(settings, experiment) : settings;
 }
 
+/// Returns the keys that the user has changed, without those that merely follow from the protocol or the worker count.
+std::vector<std::string> keysChangedByUser(const Scenario& settings, Scenario experiment)
+{
+    const bool isResized = settings.workers.count != experiment.workers.count;
+    for (const char* key : {"protocol.id", "clock", kWorkerCountKey}) {
+        static_cast<void>(setFieldValue(experiment, key, fieldValue(settings, key)));
+    }
+    std::vector<std::string> keys = differingKeys(settings, experiment);
+    keys.insert(keys.begin(), isResized ? 1 : 0, kWorkerCountKey);
+    return keys;
+}
+
 }  // namespace
 
 LabSession::LabSession(DatasetLoader& loader, QObject* parent) : QObject(parent), m_loader(loader), m_control(loader)
@@ -60,6 +75,9 @@ LabSession::LabSession(DatasetLoader& loader, QObject* parent) : QObject(parent)
     connect(&m_control, &RunSession::updated, this, [this](const RunUpdate& update) {
         if (m_active) {
             m_active->add(update);
+            if (m_activeRival) {
+                m_activeRival->add(m_control.rival().latest);
+            }
             Q_EMIT updated(update);
         }
     });
@@ -78,6 +96,9 @@ void LabSession::load(const Scenario& scenario)
     m_control.leave();
     m_control.clearFailure();
     m_active.reset();
+    m_activeRival.reset();
+    m_rivalProtocol.clear();
+    m_changedKeys.clear();
     m_runs.clear();
     m_lessonStep = 0;
     m_experiment = scenario;
@@ -179,8 +200,44 @@ void LabSession::start()
 {
     const bool isUnderWay = m_control.phase() == RunSession::Phase::loading || (m_active && m_control.isInProgress());
     if (!isUnderWay) {
-        whenIdle([this] { m_control.start(nextScenario()); });
+        whenIdle([this] {
+            m_changedKeys = keysChangedByUser(m_settings, m_experiment);
+            rivalProtocol().empty()
+                ? m_control.start(nextScenario())
+                : m_control.startRace(m_settings, std::bind_front(raceScenarios, m_settings, m_rivalProtocol));
+        });
     }
+}
+
+void LabSession::setRivalProtocol(const std::string& id)
+{
+    m_rivalProtocol = id;
+    Q_EMIT settingsChanged();
+}
+
+bool LabSession::canReplay() const
+{
+    return !m_control.isActive() && m_selected && m_selected->hasStarted() &&
+           m_selected->scenario.clock != Clock::distributed;
+}
+
+void LabSession::replay()
+{
+    const std::vector<LabRunPtr> shown = shownRuns();
+    const std::array scenarios = {replayScenario(shown.front()->scenario, shown.front()->latest().status),
+                                  replayScenario(shown.back()->scenario, shown.back()->latest().status)};
+    m_changedKeys = shown.front()->changedKeys;
+    shown.size() == 1 ? m_control.start(scenarios.front())
+                      : m_control.startRace(scenarios.front(), [scenarios](const DatasetPtr&) { return scenarios; });
+}
+
+std::vector<LabRunPtr> LabSession::shownRuns() const
+{
+    std::vector<LabRunPtr> shown = m_runs;
+    std::erase_if(shown, [this](const LabRunPtr& run) {
+        return !m_selected || (run != m_selected && run != m_selected->opponent.lock());
+    });
+    return shown;
 }
 
 void LabSession::whenIdle(std::function<void()> action)
@@ -199,29 +256,53 @@ void LabSession::onStarted()
         m_runs.clear();
         m_lessonStep = 0;
         m_experiment = m_settings = m_control.scenario();
+        m_changedKeys.clear();
         m_chosenParameters.clear();
         Q_EMIT settingsChanged();
     }
-    m_active = std::make_shared<LabRun>();
-    m_active->number = m_runs.empty() ? 1 : m_runs.back()->number + 1;
-    m_active->scenario = m_control.scenario();
-    m_active->folder = m_control.folder();
-    m_active->dataset = m_control.dataset();
-    m_active->engine = m_control.engineRun();
+    m_active = addRun(m_control.scenario(), m_control.folder(), m_control.engineRun());
+    if (const RunSession::Rival& rival = m_control.rival(); rival.run) {
+        m_activeRival = addRun(rival.run->scenario(), rival.folder, rival.run);
+        m_activeRival->color = report::ColorRole::allReduce;
+        m_activeRival->opponent = m_active;
+        m_active->opponent = m_activeRival;
+        if (isGossip(m_activeRival->scenario.protocol.id) && !isGossip(m_active->scenario.protocol.id)) {
+            std::swap(m_active->color, m_activeRival->color);  // Gossip is blue, as in reports.
+        }
+    }
+    select(m_active);
+}
+
+std::shared_ptr<LabRun> LabSession::addRun(const Scenario& scenario, const QString& folder, std::shared_ptr<Run> engine)
+{
+    const auto run = std::make_shared<LabRun>();
+    run->number = m_runs.empty() ? 1 : m_runs.back()->number + 1;
+    run->scenario = scenario;
+    run->folder = folder;
+    run->dataset = m_control.dataset();
+    run->engine = std::move(engine);
+    run->changedKeys = m_changedKeys;
+    const std::vector<std::string> own = activeParameterKeys(scenario.protocol);
+    std::erase_if(run->changedKeys, [&own](const std::string& key) {
+        return key.starts_with("protocol.") && std::ranges::count(own, key) == 0;
+    });
     if (isInLesson()) {
-        m_active->number = m_lessonStep;
-        std::erase_if(m_runs, [this](const LabRunPtr& run) { return run->number == m_lessonStep; });
+        run->number = m_lessonStep;
+        std::erase_if(m_runs, [this](const LabRunPtr& earlier) { return earlier->number == m_lessonStep; });
     } else if (m_runs.size() == kMaxRuns) {
         m_runs.erase(m_runs.begin());
     }
-    m_runs.push_back(m_active);
-    select(m_active);
+    m_runs.push_back(run);
+    return run;
 }
 
 void LabSession::onEnded()
 {
     if (const std::shared_ptr<LabRun> run = std::exchange(m_active, {})) {
         run->summary = *m_control.summary();
+        if (const std::shared_ptr<LabRun> rival = std::exchange(m_activeRival, {})) {
+            rival->summary = rival->engine->wait();  // It has ended, so this does not block.
+        }
         Q_EMIT runsChanged();
         Q_EMIT runEnded(run);
     }
@@ -235,8 +316,10 @@ void LabSession::select(const LabRunPtr& run)
 
 LabRunPtr LabSession::runInProgress() const
 {
-    return m_selected && m_selected == m_active && m_active->hasStarted() && m_control.isInProgress() ? m_selected
-                                                                                                      : nullptr;
+    return m_selected && (m_selected == m_active || m_selected == m_activeRival) && m_selected->hasStarted() &&
+                   m_control.isInProgress()
+               ? m_selected
+               : nullptr;
 }
 
 DatasetPtr LabSession::shownDataset() const

@@ -58,6 +58,17 @@ public:
 
     /// Starts a run of nextScenario(), as soon as a run that is stopping has ended.
     void start();
+    /// Returns the protocol that start() races against, or an empty string.
+    [[nodiscard]] std::string rivalProtocol() const
+    {
+        return m_rivalProtocol == m_settings.protocol.id ? "" : m_rivalProtocol;
+    }
+    void setRivalProtocol(const std::string& id);
+    [[nodiscard]] bool canReplay() const;
+    /// Runs the selected run or race again, with everything that the user did during it.
+    void replay();
+    /// Returns the selected run and its opponent in a race, in the order of runs().
+    [[nodiscard]] std::vector<LabRunPtr> shownRuns() const;
     /// Gives access to the phase and failures of the active run, and pauses, stops and disturbs it.
     [[nodiscard]] RunSession& control() { return m_control; }
     [[nodiscard]] const RunSession& control() const { return m_control; }
@@ -83,6 +94,7 @@ Q_SIGNALS:
 
 private:
     void onStarted();
+    std::shared_ptr<LabRun> addRun(const Scenario& scenario, const QString& folder, std::shared_ptr<Run> engine);
     void onEnded();
     void whenIdle(std::function<void()> action);
     void loadPreview();
@@ -97,6 +109,9 @@ private:
     LabRunPtr m_selected;
     std::shared_ptr<LabRun> m_active;    ///< Receives the updates. Null if they belong to an earlier experiment.
     std::function<void()> m_nextAction;  ///< Waits for the active run to end.
+    std::string m_rivalProtocol;
+    std::shared_ptr<LabRun> m_activeRival;
+    std::vector<std::string> m_changedKeys;  ///< For the run that is starting.
     DatasetSpec m_previewSpec;
     DatasetPtr m_preview;  ///< The data of m_previewSpec, loaded so that the map has images before the first run.
     BackgroundJob m_previewJob;

@@ -13,6 +13,8 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <algorithm>
+#include <cmath>
 #include <stop_token>
 #include <tuple>
 #include <utility>
@@ -25,11 +27,23 @@ constexpr int kRunPollMs = 33;  // 30 updates a second.
 
 }  // namespace
 
+std::vector<int> timelineWorkers(const Scenario& scenario)
+{
+    constexpr int kMaxRows = 8;
+    std::vector<int> workers;
+    const int all = effectiveWorkerCount(scenario);
+    for (int row = 0; row < std::min(all, kMaxRows); ++row) {
+        workers.push_back(row * all / std::min(all, kMaxRows));
+    }
+    return workers;
+}
+
 /// The result that the preparation thread passes to the GUI thread.
 struct RunSession::PreparedRun {
     std::shared_ptr<gossip::Run> run;
     gossip::DatasetPtr dataset;
     std::optional<gossip::Error> error;
+    Rival rival;
 };
 
 RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_datasetLoader(data)
@@ -55,6 +69,11 @@ void RunSession::start(const gossip::Scenario& scenario)
     begin(scenario, reserveRunFolder(m_reservation, scenario), false);
 }
 
+void RunSession::startRace(const gossip::Scenario& scenario, const RacePlanner& plan)
+{
+    begin(scenario, reserveRunFolder(m_reservation, scenario), false, plan);
+}
+
 void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
 {
     begin(scenario, folder, true);
@@ -68,7 +87,7 @@ void RunSession::attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, con
     start(scenario);
 }
 
-void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume)
+void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan)
 {
     m_stopRequested = false;
     m_historyPending = resume;
@@ -77,7 +96,9 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
     options.pace = m_pace;
-    load([this, options](const std::stop_token& stop) { return prepare(stop, options); });
+    options.tracedWorkers = timelineWorkers(scenario);
+    const QString rivalFolder = plan ? reserveRunFolder(m_rivalReservation, scenario, "rival-") : QString();
+    load([=, this](const std::stop_token& stop) { return prepare(stop, options, plan, rivalFolder); });
 }
 
 void RunSession::load(BackgroundJob::CancelableWork work)
@@ -92,9 +113,11 @@ void RunSession::load(BackgroundJob::CancelableWork work)
 }
 
 /// Runs on the preparation thread.
-BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options)
+BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options,
+                                              const RacePlanner& plan, const QString& rivalFolder)
 {
     PreparedRun prepared;
+    prepared.rival.folder = rivalFolder;
     if (m_scenario.workload == gossip::Workload::training) {
         const auto loaded = m_datasetLoader.load(m_scenario, [this, stop](double share) {
             m_preparation.post([this, share] { Q_EMIT loadProgress(share); });
@@ -106,7 +129,12 @@ BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const
             prepared.error = loaded.error();
         }
     }
-    if (!prepared.error && !stop.stop_requested()) {
+    const bool isReady = !prepared.error && !stop.stop_requested();
+    if (isReady && plan) {
+        if (const Result<void> begun = launchRace(plan, options, prepared); !begun) {
+            prepared.error = begun.error();
+        }
+    } else if (isReady) {
         auto begun = launch(prepared.dataset, options, stop);
         if (begun) {
             prepared.run = std::move(*begun);
@@ -138,10 +166,29 @@ RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& option
     return m_agent->observe(dataset, m_scenario.dataset.path, options);
 }
 
+Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared)
+{
+    constexpr double kShortestRaceS = 15.0;  // A shorter race is shown in slow motion.
+    const Result<std::array<Scenario, 2>> scenarios = plan(prepared.dataset);
+    GOSSIP_TRY(scenarios);
+    const double limitS = scenarios->front().stop.seconds;
+    options.pace = limitS > 0.0 ? std::clamp(limitS / kShortestRaceS, 0.2, 1.0) : 1.0;
+    options.horizonS = 0.0;
+    for (const Scenario& each : *scenarios) {
+        options.tracedWorkers = timelineWorkers(each);
+        Result<std::unique_ptr<Run>> begun = Run::start(each, prepared.dataset, options);
+        GOSSIP_TRY(begun);
+        (prepared.run ? prepared.rival.run : prepared.run) = std::move(*begun);
+        options.folder = QDir::toNativeSeparators(prepared.rival.folder).toStdString();
+    }
+    return {};
+}
+
 /// Restores the scenario and folder of the previous run after loading has failed or was canceled.
 void RunSession::restorePreviousRun()
 {
     m_reservation.release();
+    m_rivalReservation.release();
     std::tie(m_scenario, m_folder) = std::exchange(m_previous, {});
 }
 
@@ -167,7 +214,11 @@ void RunSession::onPrepared(PreparedRun prepared)
     m_latest = {};
     m_summary.reset();
     m_scenario = m_run->scenario();
-    m_run->setPace(m_pace);  // The pace may have changed during loading.
+    m_rival = std::move(prepared.rival);
+    if (m_rival.run) {
+        m_race.emplace(std::array{m_run, m_rival.run});
+    }
+    setPace(m_pace);  // The pace may have changed during loading.
     setPhase(Phase::running);
     Q_EMIT started();
     m_timer.start();
@@ -195,6 +246,7 @@ void RunSession::open(const QString& folder)
 void RunSession::showRunFiles(gossip::RunFiles files)
 {
     m_run.reset();
+    m_rival = {};
     m_dataset.reset();
     m_latest = {};
     m_summary.reset();
@@ -225,8 +277,13 @@ void RunSession::emitHistory(gossip::RunFiles past, gossip::RunState end)
 void RunSession::poll()
 {
     const bool isFirst = !m_latest.status.faults;
-    const bool over = m_run->hasEnded();  // Checked before draining, so that no update can follow the final drain.
+    // This is checked before draining, so that no update can follow the final drain.
+    const bool over = m_run->hasEnded() && (!m_race || m_rival.run->hasEnded());
     m_run->drain(m_latest);
+    if (m_race) {
+        m_rival.run->drain(m_rival.latest);
+        m_race->advance({&m_latest.status, &m_rival.latest.status});
+    }
     if (std::exchange(m_historyPending, false)) {
         gossip::RunUpdate now = std::exchange(m_latest, {});
         gossip::RunFiles past;
@@ -239,10 +296,12 @@ void RunSession::poll()
     if (const auto late = isFirst ? gossip::lateRecordingNote(m_scenario, m_latest.status.timeS) : std::nullopt) {
         Q_EMIT failed(engineText(*late));
     }
-    if (m_latest.status.state == gossip::RunState::paused) {
+    const auto isAny = [this](RunState state) {
+        return m_latest.status.state == state || (m_race && m_rival.latest.status.state == state);
+    };
+    if (isAny(RunState::paused)) {
         setPhase(Phase::paused);
-    } else if (m_latest.status.state == gossip::RunState::running ||
-               (m_latest.status.state == gossip::RunState::stalled && !over)) {
+    } else if (isAny(RunState::running) || (isAny(RunState::stalled) && !over)) {
         setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
     } else if (!over) {
         setPhase(Phase::stopping);  // Also covers a run that has ended but is still writing its files.
@@ -256,6 +315,7 @@ void RunSession::poll()
 void RunSession::finish()
 {
     m_timer.stop();
+    m_race.reset();
     setSummary(m_run->wait());  // Does not block, because the run has ended.
     setPhase(Phase::ended);
     Q_EMIT ended();
@@ -291,7 +351,7 @@ void RunSession::setFailure(std::optional<RunFailure> failure)
 void RunSession::setPace(double timesRealTime)
 {
     m_pace = timesRealTime;
-    if (m_run) {
+    if (m_run && !m_race) {
         m_run->setPace(timesRealTime);
     }
 }
@@ -308,21 +368,21 @@ bool RunSession::checkCanCommand()
 void RunSession::pause()
 {
     if (m_phase == Phase::running && checkCanCommand()) {
-        m_run->pause();
+        submit([](Run& run, const RunStatus&) { run.pause(); });
     }
 }
 
 void RunSession::resume()
 {
     if (m_phase == Phase::paused && checkCanCommand()) {
-        m_run->resume();
+        submit([](Run& run, const RunStatus&) { run.resume(); });
     }
 }
 
 void RunSession::stop()
 {
     if (isInProgress()) {
-        m_run->requestStop();
+        submit([](Run& run, const RunStatus&) { run.requestStop(); });
     } else {
         leave();
     }
@@ -335,22 +395,35 @@ void RunSession::leave()
         m_preparation.requestStop();
         setPhase(Phase::stopping);
     } else if (isInProgress()) {
-        m_run->leave();
+        submit([](Run& run, const RunStatus&) { run.leave(); });
     }
 }
 
 void RunSession::post(const gossip::Fault& command)
 {
     if (checkCanCommand()) {
-        m_run->post(command);
+        submit([command](Run& run, const RunStatus&) { run.post(command); });
     }
 }
 
-void RunSession::endFaults(const std::vector<std::uint64_t>& faults)
+void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
 {
     if (checkCanCommand()) {
-        m_run->endFaults(faults);
+        submit([shouldEnd](Run& run, const RunStatus& status) {
+            std::vector<std::uint64_t> ids;  // The two runs of a race number their faults differently.
+            for (const FaultInstance& each : status.faults->active()) {
+                if (shouldEnd(each.fault)) {
+                    ids.push_back(each.id);
+                }
+            }
+            run.endFaults(ids);
+        });
     }
+}
+
+void RunSession::submit(const Race::Action& action)
+{
+    m_race ? m_race->submit(action) : action(*m_run, m_latest.status);
 }
 
 }  // namespace gossip::ui

@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/experiment/race.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/run/failure.h"
@@ -38,6 +39,9 @@ struct RunFailure {
 
     [[nodiscard]] bool isWarning() const { return std::holds_alternative<gossip::RunWarning>(kind); }
 };
+
+/// Returns the workers that the timeline shows: all of them, or an even sample of many.
+std::vector<int> timelineWorkers(const Scenario& scenario);
 
 /// The run being displayed: in progress, ended, or loaded from a run folder. All three emit the same signals, so views
 /// need not distinguish them: started(), then updated() from the beginning of the run, then ended().
@@ -76,13 +80,25 @@ public:
     /// replaces it.
     [[nodiscard]] const std::shared_ptr<gossip::Run>& engineRun() const { return m_run; }
 
+    /// The second run of a race.
+    struct Rival {
+        std::shared_ptr<gossip::Run> run;  ///< Null if there is no race.
+        QString folder;
+        gossip::RunUpdate latest;  ///< Is renewed with every updated().
+    };
+    [[nodiscard]] const Rival& rival() const { return m_rival; }
+
     /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
     /// setting carries over to later runs.
     void setPace(double timesRealTime);
 
-    /// Loads the data if necessary and starts a run. This and the next two functions must not be called while a run is
-    /// active.
+    /// Loads the data if necessary and starts a run. This and the next three functions must not be called while a run
+    /// is active.
     void start(const gossip::Scenario& scenario);
+    /// Makes the scenarios of a race once the data are loaded. It is called on a background thread.
+    using RacePlanner = std::function<Result<std::array<Scenario, 2>>(const DatasetPtr&)>;
+    /// Starts two runs on the data of \p scenario. All commands go to both, and the session ends when both have.
+    void startRace(const gossip::Scenario& scenario, const RacePlanner& plan);
     /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
     void resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario);
     /// Observes a distributed run.
@@ -97,7 +113,7 @@ public:
 
     // These forward to the corresponding functions of gossip::Run. If no run is in progress, they do nothing.
     void post(const gossip::Fault& command);
-    void endFaults(const std::vector<std::uint64_t>& faults);
+    void endFaults(const std::function<bool(const Fault&)>& shouldEnd);
 
 public Q_SLOTS:
     void pause();
@@ -117,7 +133,8 @@ Q_SIGNALS:
 private:
     struct PreparedRun;
     void setPhase(Phase next);
-    void begin(const gossip::Scenario& scenario, const QString& folder, bool resume);
+    void begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan = {});
+    void submit(const Race::Action& action);
     /// Enters the loading phase and runs \p work on the preparation thread.
     void load(BackgroundJob::CancelableWork work);
     [[nodiscard]] bool checkCanCommand();
@@ -125,7 +142,9 @@ private:
     gossip::Result<std::unique_ptr<gossip::Run>> launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options,
                                                         const std::stop_token& stop);
     void restorePreviousRun();
-    BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options);
+    BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options,
+                                      const RacePlanner& plan, const QString& rivalFolder);
+    static Result<void> launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared);
     void onPrepared(PreparedRun prepared);
     void showRunFiles(gossip::RunFiles files);
     void emitHistory(gossip::RunFiles past, gossip::RunState end);
@@ -152,6 +171,9 @@ private:
     std::shared_ptr<gossip::NodeAgent> m_agent;          ///< Set while a distributed run is active.
     std::optional<gossip::StartOptions> m_startOptions;  ///< Set if this window starts that run.
     std::shared_ptr<gossip::Run> m_run;
+    gossip::FolderReservation m_rivalReservation;
+    Rival m_rival;
+    std::optional<Race> m_race;
     BackgroundJob m_preparation;  // Declared last, so that its task ends before the other members are destroyed.
 };
 

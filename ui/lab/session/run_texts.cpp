@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_texts.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/run_result.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
@@ -110,14 +111,9 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
     return found;
 }
 
-QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenario& experiment,
-                                         const std::vector<std::string>& ignored)
+std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario& experiment)
 {
-    QStringList found;
     const bool isSameProtocol = scenario.protocol.id == experiment.protocol.id;
-    if (!isSameProtocol && std::ranges::count(ignored, "protocol.id") == 0) {
-        found << protocolText(scenario.protocol.id);
-    }
     std::vector<std::string> keys;
     for (const std::string& key : activeParameterKeys(scenario.protocol)) {
         if (isSameProtocol || key == "protocol.probability" || key == "protocol.tau") {
@@ -129,32 +125,77 @@ QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenari
             keys.push_back(field.path);
         }
     }
-    for (const std::string& key : keys) {
-        const std::string value = fieldValue(scenario, key);
-        if (value == fieldValue(experiment, key) || std::ranges::count(ignored, key) > 0) {
-            continue;
+    std::erase_if(keys,
+                  [&](const std::string& key) { return fieldValue(scenario, key) == fieldValue(experiment, key); });
+    return keys;
+}
+
+QString RunTexts::settingText(const Scenario& scenario, const std::string& key)
+{
+    const std::optional<Fault> command = settingCommand(scenario, key);
+    return command ? markLabel(*command, scenario)
+                   : tr("%1: %2").arg(engineText(settingLabel(scenario.protocol.id, key)),
+                                      engineText(valueLabel(key, fieldValue(scenario, key))));
+}
+
+QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenario& experiment,
+                                         const std::vector<std::string>& ignored)
+{
+    QStringList found;
+    for (const std::string& key : differingKeys(scenario, experiment)) {
+        if (std::ranges::count(ignored, key) == 0) {
+            found << settingText(scenario, key);
         }
-        const std::optional<Fault> command = settingCommand(scenario, key);
-        found << (command ? markLabel(*command, scenario)
-                          : tr("%1: %2").arg(engineText(settingLabel(scenario.protocol.id, key)),
-                                             engineText(valueLabel(key, value))));
     }
     return found;
 }
 
-QString RunTexts::differences(const LabRun& run, const Scenario& experiment)
+QString RunTexts::protocolName(const std::string& id)
 {
-    QStringList found = settingDifferences(run.scenario, experiment);
+    const ProtocolInfo& protocol = *findProtocol(id);
+    const QString pattern = isGossip(id)         ? tr("Gossip: %1")
+                            : protocol.hasServer ? tr("Server: %1")
+                                                 : tr("Synchronous: %1");
+    return protocol.exchanges ? pattern.arg(protocolText(id)) : protocolText(id);
+}
+
+QString RunTexts::name(const LabRun& run)
+{
+    QStringList found = {protocolName(run.scenario.protocol.id)};
+    for (const std::string& key : run.changedKeys) {
+        found << settingText(run.scenario, key);
+    }
     for (const RunMark& mark : marks(run)) {
         found << (mark.untilS ? tr("%1 for %2 s").arg(mark.label, estimateText(*mark.untilS - mark.fromS))
                               : tr("%1 from %2 s").arg(mark.label, estimateText(mark.fromS)));
     }
-    return found.isEmpty() ? tr("No changes") : found.join(tr(", ", "between the differences of a run"));
+    return found.join(tr(", ", "between the differences of a run"));
 }
 
-QString RunTexts::shortDifference(const LabRun& run, const Scenario& experiment)
+QString RunTexts::shortName(const LabRun& run)
 {
-    return settingDifferences(run.scenario, experiment).value(0);
+    const QString protocol = protocolText(run.scenario.protocol.id);
+    return run.changedKeys.empty() || !run.opponent.expired()
+               ? protocol
+               : settingText(run.scenario, run.changedKeys.front()) + tr(", ", "between the differences of a run") +
+                     protocol;
+}
+
+QString RunTexts::standing(const LabRun& run)
+{
+    const QString target = compactPercentText(run.scenario.effectiveTargetAccuracy());
+    const RunStatus& status = run.latest().status;
+    if (status.state == RunState::failed) {
+        return tr("%1 has failed.").arg(shortName(run));
+    }
+    if (!run.summary && (status.state == RunState::stalled || status.standstillS > 1.0)) {
+        return tr("%1 stands still: every worker is waiting or down.").arg(shortName(run));
+    }
+    if (const std::optional<Transfer> needed = run.toTarget()) {
+        return tr("%1 reached %2 after %3.").arg(shortName(run), target, secondsText(needed->seconds));
+    }
+    return run.summary && run.summary->target > 0.0 ? tr("%1 did not reach %2.").arg(shortName(run), target)
+                                                    : QString();
 }
 
 QString RunTexts::state(const LabRun& run)
@@ -178,6 +219,9 @@ QString RunTexts::state(const LabRun& run)
     }
     if (const std::vector<int> slow = affectedWorkers(status, LabFault::slowDown); !slow.empty()) {
         return tr("Slowed down: %1.").arg(names(run.scenario, slow));
+    }
+    if (run.lacksCpu()) {
+        return tr("This PC’s processor is the limit. Use fewer workers or the simulated clock.");
     }
     const auto hasJustEnded = [&status](const FaultInstance& each) {
         return !isSetting(each.fault) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;

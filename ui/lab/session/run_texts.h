@@ -17,6 +17,9 @@ struct RunMark {
     QString label;
 };
 
+/// Returns the effective settings, apart from the protocol, in which \p scenario differs from \p experiment.
+std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario& experiment);
+
 /// Puts a run into words, in the window's language.
 class RunTexts {
     Q_DECLARE_TR_FUNCTIONS(RunTexts)
@@ -27,10 +30,14 @@ public:
     /// Names the settings in which \p scenario differs from \p experiment, apart from the keys in \p ignored.
     static QStringList settingDifferences(const Scenario& scenario, const Scenario& experiment,
                                           const std::vector<std::string>& ignored = {});
-    /// Lists how \p run differs from \p experiment: in its settings, and in what happened while it ran.
-    static QString differences(const LabRun& run, const Scenario& experiment);
-    /// Like differences(), but only the first of them, short enough for the end of a curve. It may be empty.
-    static QString shortDifference(const LabRun& run, const Scenario& experiment);
+    /// Returns the name of a protocol after its kind, such as "Server: EASGD".
+    static QString protocolName(const std::string& id);
+    /// Names \p run by its protocol, the settings that the user changed, and what happened while it ran.
+    static QString name(const LabRun& run);
+    /// Like name(), but short enough for the end of a curve.
+    static QString shortName(const LabRun& run);
+    /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs.
+    static QString standing(const LabRun& run);
     /// Returns one sentence on the state or result of \p run, or an empty string if it simply runs.
     static QString state(const LabRun& run);
     /// Returns the name of a replica for a heading, such as "Factory A", "Worker 3" or "Server".
@@ -41,6 +48,7 @@ public:
     static QString bandwidth(double mbps);
 
 private:
+    static QString settingText(const Scenario& scenario, const std::string& key);
     static QString markLabel(const Fault& fault, const Scenario& scenario);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);
 };

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/race.h"
+
+#include "engine/experiment/experiment_plan.h"
+#include "engine/run/scenario/fields.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace gossip {
+
+Result<std::array<Scenario, 2>> raceScenarios(Scenario scenario, const std::string& rival, const DatasetPtr& data)
+{
+    GOSSIP_TRY(setFieldValue(scenario, "clock", R"("simulated")"));
+    const Result<ExperimentPlan> plan =
+        planComparison({.scenario = scenario, .protocols = {scenario.protocol.id, rival}, .seeds = {scenario.seed}},
+                       [&data](const Scenario&) { return data; });
+    GOSSIP_TRY(plan);
+    const Result<Scenario> second = trialScenario(*plan, plan->runs.back());
+    GOSSIP_TRY(second);
+    return std::array{plan->firstScenario, *second};
+}
+
+void Race::advance(const std::array<const RunStatus*, 2>& statuses)
+{
+    constexpr double kMaxLeadS = 0.15;
+    constexpr double kRoundingS = 1e-10;
+    double slowestS = HUGE_VAL;
+    bool areAbreast = true;
+    std::vector<std::size_t> racing;
+    for (std::size_t i = 0; i < m_runs.size(); ++i) {
+        const RunState state = statuses[i]->state;
+        if (state == RunState::running || state == RunState::stalled || state == RunState::paused) {
+            racing.push_back(i);
+            slowestS = std::min(slowestS, statuses[i]->timeS);
+            areAbreast = areAbreast && (state == RunState::paused || statuses[i]->timeS > m_horizonS - kRoundingS);
+        }
+    }
+    // While commands wait, the horizon stays, so that both runs come to a halt there.
+    if (racing.empty() || !(m_actions.empty() || areAbreast)) {
+        return;
+    }
+    m_horizonS = slowestS + kMaxLeadS;
+    for (const std::size_t i : racing) {
+        for (const Action& action : m_actions) {
+            action(*m_runs[i], *statuses[i]);
+        }
+        m_runs[i]->setHorizon(m_horizonS);
+    }
+    m_actions.clear();
+}
+
+}  // namespace gossip

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/charts/timeline.h"
+
+#include "ui/common/display_text.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/charts/time_chart.h"
+#include "ui/lab/session/run_session.h"
+
+#include <QPainter>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kTimelineTitleHeight(22);
+constexpr Px kTimelineRowsHeight(48);
+
+void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int worker, double fromS, double spanS)
+{
+    const auto position = [&](double timeS) {
+        return row.left() + row.width() * std::clamp((timeS - fromS) / spanS, 0.0, 1.0);
+    };
+    const std::deque<Activity>& activities = run.activities().at(worker);
+    for (std::size_t i = 0; i < activities.size(); ++i) {
+        const double left = position(activities[i].timeS);
+        const double length =
+            position(i + 1 < activities.size() ? activities[i + 1].timeS : run.latest().status.timeS) - left;
+        const bool isWorking = activities[i].isWorking;
+        painter.fillRect(QRectF(left, row.top(), isWorking && length > 3.0 ? length - 1.0 : length, row.height()),
+                         isWorking ? curveColor(run.color) : theme().grid);
+    }
+}
+
+}  // namespace
+
+Timeline::Timeline(QWidget* parent) : QWidget(parent)
+{
+    setAccessibleName(tr("Timeline"));
+    setToolTip(
+        tr("Each row is a worker, each block is one step, and gray is waiting. At most eight workers are shown."));
+}
+
+void Timeline::setRuns(std::vector<LabRunPtr> runs)
+{
+    m_runs = std::move(runs);
+    std::erase_if(m_runs, [](const LabRunPtr& run) { return !run->engine; });  // A run folder has no single steps.
+    QStringList titles;
+    for (const LabRunPtr& run : m_runs) {
+        titles << titleOf(*run);
+    }
+    setAccessibleDescription(titles.join(u'\n'));
+    setFixedHeight(std::max(1, int(m_runs.size())) * int(kTimelineTitleHeight + kTimelineRowsHeight));
+    update();
+}
+
+QString Timeline::titleOf(const LabRun& run)
+{
+    return tr("%1: %2 waiting").arg(protocolText(run.scenario.protocol.id), percentText(run.shareWaited(), 0));
+}
+
+double Timeline::spanS() const
+{
+    constexpr double kStepsShown = 40.0;
+    const WorkersSpec& workers = m_runs.front()->scenario.workers;
+    const RunStatus& status = m_runs.front()->latest().status;
+    const double achievedS = status.timeS * workers.count / double(status.steps + 1);
+    return kStepsShown * std::max(1e-6, workers.stepMs > 0.0 ? 1e-3 * workers.stepMs : achievedS);
+}
+
+void Timeline::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    QRectF title(0.0, 0.0, width(), kTimelineTitleHeight);
+    for (const LabRunPtr& run : m_runs) {
+        painter.setFont(uiFont(13, true));
+        painter.setPen(curveColor(run->color));
+        painter.drawText(title, Qt::AlignVCenter, titleOf(*run));
+        if (run == m_runs.front()) {
+            painter.setFont(uiFont(11));
+            painter.setPen(theme().muted);
+            painter.drawText(title, Qt::AlignVCenter | Qt::AlignRight,
+                             tr("steps in the last %1 s").arg(numberText(spanS(), 2)));
+        }
+        const std::vector<int> workers = timelineWorkers(run->scenario);
+        const int pitch = kTimelineRowsHeight.rounded() / int(workers.size());
+        QRectF row(title.bottomLeft(), QSizeF(width(), pitch - 1));
+        for (const int worker : workers) {
+            if (run->activities().contains(worker)) {
+                paintSteps(painter, row, *run, worker, std::max(0.0, run->latest().status.timeS - spanS()), spanS());
+            }
+            row.translate(0.0, pitch);
+        }
+        title.translate(0.0, kTimelineTitleHeight + kTimelineRowsHeight);
+    }
+}
+
+}  // namespace gossip::ui
