@@ -196,7 +196,7 @@ set_tests_properties(test_cluster_long test_many_outages test_many_comparison_ki
 foreach(name
     test_cluster_attacks test_cluster_failures test_cluster_lines test_cluster_members test_cluster_nat
     test_cluster_networks test_cluster_outages test_cluster_own_data test_cluster_results test_cluster_site_limits
-    test_cluster_study test_mpi test_demo_study test_lesson_answers test_examples)
+    test_cluster_study test_mpi test_lesson_answers test_examples)
     if(TEST ${name})
         set_property(TEST ${name} APPEND PROPERTY LABELS slow)
     endif()
@@ -211,7 +211,7 @@ set(command_tests
 set_property(TEST ${command_tests} test_many_comparison_kills test_node_agent test_site_policy test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.
-set_property(TEST test_demo_story test_demo_study test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
+set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
     PROPERTY COST 100)
 
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.

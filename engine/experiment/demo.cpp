@@ -1,45 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/demo.h"
 
-#include "engine/core/system/process.h"
+#include "engine/run/scenario/parser.h"
 
-#include <fstream>
-#include <sstream>
-#include <utility>
+#include <array>
+#include <numeric>
 
 namespace gossip {
 
-Scenario demoScenario(Scenario threeFactories)
+Result<Scenario> demoScenario(const Scenario& threeFactories, DemoRun run)
 {
-    constexpr double kOneHourS = 3600.0;
-    threeFactories.protocol.parameters["probability"] = 0.0;
-    threeFactories.stop = {.seconds = kOneHourS};
-    return threeFactories;
+    // The first scenes learn slowly enough to be watched. In the races, each side has its best learning rate.
+    const std::string gentle = "training.learning_rate=0.015";
+    const std::vector<std::string> own[] = {
+        {"protocol.id=isolated", gentle, "stop.seconds=0", "stop.steps=" + std::to_string(kDemoSteps)},
+        {"protocol.id=update-gossip", gentle, "protocol.density=0.33", "stop.seconds=3600"},
+        {"protocol.id=update-gossip", "protocol_overrides.update-gossip.learning_rate=0.04", "stop.seconds=30",
+         "network.latency_ms=150", "network.loss=0.1"},
+        {"protocol.id=update-gossip", "stop.seconds=15"}};
+    return parseScenario(toJson(threeFactories), own[std::size_t(run)]);
 }
 
-Scenario demoStudyScenario(Scenario threeFactories)
+Result<DemoErrors> demoErrors(Run& run)
 {
-    constexpr double kTrainingS = 30.0;  // The factories have learned from each other by then.
-    threeFactories.dataset = {};
-    threeFactories.dataset.id = "surface-next-month";
-    threeFactories.dataset.partition.kind = PartitionKind::sites;
-    threeFactories.stop = {.seconds = kTrainingS};
-    threeFactories.evaluation.everyS = kTrainingS;
-    threeFactories.workers.stepJitter = 0.1;  // Real PCs are never in lockstep.
-    return studyScenario(std::move(threeFactories));
-}
-
-ProductionAssumptions demoPrices()
-{
-    return {.defectsPerThousand = 10.0, .missPrice = 10'000.0, .falseAlarmPrice = 100.0, .partsPerMonth = 100'000.0};
-}
-
-Result<Study> shippedDemoStudy()
-{
-    const std::ifstream file(resourceFolder() + "/demo/study.json");
-    std::ostringstream text;
-    text << file.rdbuf();
-    return parseStudyJson(text.str());
+    std::array<double, 2> images = {};  // Of good parts, which are class 0, and of defects.
+    std::array<double, 2> passed = {};
+    for (int worker = 0; worker < run.scenario().workers.count; ++worker) {
+        const Result<Evaluation> tested = run.evaluate({worker});
+        GOSSIP_TRY(tested);
+        for (std::size_t label = 0; label < tested->confusion.size(); ++label) {
+            const std::vector<std::uint64_t>& answers = tested->confusion[label];
+            images[label > 0 ? 1 : 0] += double(std::accumulate(answers.begin(), answers.end(), std::uint64_t{0}));
+            passed[label > 0 ? 1 : 0] += double(answers.front());
+        }
+    }
+    return DemoErrors{passed[1] / images[1], 1.0 - passed[0] / images[0]};
 }
 
 }  // namespace gossip

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/result.h"
-#include "engine/core/spec/scenario.h"
-#include "engine/experiment/study/study.h"
-#include "engine/learning/scores/inspection.h"
+#include "engine/run/run.h"
 
 #include <cstdint>
 
@@ -12,23 +9,24 @@ namespace gossip {
 
 /// The name of the bundled scenario that the guided demo runs.
 inline constexpr const char* kDemoScenario = "three-factories";
+inline constexpr const char* kDemoRival = "allreduce";
 
-/// For how many steps, summed over the workers, the factories train alone. Their accuracy has leveled off by then.
-inline constexpr std::uint64_t kDemoAloneSteps = 720;
+/// After how many steps, summed over the workers, the demo compares training alone and together. The accuracy alone has
+/// leveled off by then.
+inline constexpr std::uint64_t kDemoSteps = 900;
 
-/// Returns \p threeFactories as the demo starts it: with a gossip probability of 0 and a stop limit of one hour.
-/// Gossip begins when the caller posts a FaultKind::probability with the probability of \p threeFactories.
-Scenario demoScenario(Scenario threeFactories);
+enum class DemoRun { alone, together, badRace, goodRace };
 
-/// Returns the scenario of the demo's study, ready for planStudy(). Each factory trains and validates on its own kinds
-/// of defects, and is tested on its next month's production, which has every kind.
-Scenario demoStudyScenario(Scenario threeFactories);
+/// Returns \p threeFactories as the demo runs it. A race is meant for raceScenarios() with kDemoRival.
+Result<Scenario> demoScenario(const Scenario& threeFactories, DemoRun run);
 
-/// Returns the example prices of the demo's study.
-ProductionAssumptions demoPrices();
+/// The shares of the defective test images that are taken for good, and of the good ones that are rejected.
+struct DemoErrors {
+    double missed = 0.0;
+    double falseAlarms = 0.0;
+};
 
-/// Returns the study of demoStudyScenario() at demoPrices(), which is shipped so that it appears at once. Fails if its
-/// file cannot be read. tests/engine/experiment/test_demo_study.cpp checks and writes that file.
-Result<Study> shippedDemoStudy();
+/// Tests the workers' own models as they are now, and returns their mean errors. Blocks; see Run::evaluate().
+Result<DemoErrors> demoErrors(Run& run);
 
 }  // namespace gossip

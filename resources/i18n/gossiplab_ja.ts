@@ -7357,10 +7357,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>共同で学習すると、他工場でしか出ていない不良も見分けられます。</translation>
     </message>
     <message>
-        <source>Only models travel between the factories. There is no server.</source>
-        <translation>工場間を行き来するのはモデルだけです。サーバーは要りません。</translation>
-    </message>
-    <message>
         <source>Break it</source>
         <translation>障害</translation>
     </message>
@@ -7369,32 +7365,12 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>回線やPCが止まっても、ほかの工場は学習を続けます。</translation>
     </message>
     <message>
-        <source>Finishing training alone…</source>
-        <translation>単独での学習を待っています…</translation>
-    </message>
-    <message>
         <source>Next (Space)</source>
         <translation>次へ（Space）</translation>
     </message>
     <message>
-        <source>Alone %1</source>
-        <translation>単独 %1</translation>
-    </message>
-    <message>
-        <source>Together %1</source>
-        <translation>共同 %1</translation>
-    </message>
-    <message>
         <source>More training would not help. A red cross is a wrong answer.</source>
         <translation>これ以上学習しても正解率は上がりません。赤い×は誤判定です。</translation>
-    </message>
-    <message>
-        <source>Models in training forget an absent factory’s defects, and relearn them when it returns.</source>
-        <translation>学習中のモデルは、通信が途絶えた工場の不良を忘れますが、復旧すると覚え直します。</translation>
-    </message>
-    <message>
-        <source>Models start to travel</source>
-        <translation>モデル交換開始</translation>
     </message>
     <message>
         <source>The result</source>
@@ -7405,8 +7381,123 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>自社の画像で試す</translation>
     </message>
     <message>
-        <source>The images are synthetic, the prices are examples, and this result was computed in advance. Each factory’s test parts are next month’s production, with every kind of defect.</source>
-        <translation>画像は合成、単価は一例で、この結果は事前に計算したものです。各工場のテスト品は来月の生産を想定し、すべての種類の不良を含みます。</translation>
+        <source>Each block is one training step, and gray is waiting.</source>
+        <translation>各ブロックが学習の1ステップ、灰色が待ち時間です。</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>もう一度</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>戻る</translation>
+    </message>
+    <message>
+        <source>Race</source>
+        <translation>競争</translation>
+    </message>
+    <message>
+        <source>Good network</source>
+        <translation>良好な回線</translation>
+    </message>
+    <message>
+        <source>Bad network</source>
+        <translation>不安定な回線</translation>
+    </message>
+    <message>
+        <source>Cut a link or stop a PC. Each block below the chart is one training step.</source>
+        <translation>回線を切るか、PCを止めてみてください。グラフの下の各ブロックが学習の1ステップです。</translation>
+    </message>
+    <message>
+        <source>The factories are still learning. In a moment, you can break something.</source>
+        <translation>まだ学習中です。まもなく障害を試せます。</translation>
+    </message>
+    <message>
+        <source>No factory waits. The least accurate one that is running has %1.</source>
+        <translation>どの工場も待ちません。稼働中の工場の正解率は、最低で%1です。</translation>
+    </message>
+    <message>
+        <source>All are back, and exchange what they have learned. The least accurate has %1.</source>
+        <translation>全工場が復帰し、学んだ内容を交換しています。正解率は最低で%1です。</translation>
+    </message>
+    <message>
+        <source>They start again with update gossip: each tells the others what it has just learned. There is no server.</source>
+        <translation>更新ゴシップで最初から学習します。学んだ内容を互いに伝え合うだけで、サーバーはありません。</translation>
+    </message>
+    <message>
+        <source>With gossip, no factory waits for another.</source>
+        <translation>ゴシップ学習では、どの工場もほかを待ちません。</translation>
+    </message>
+    <message>
+        <source>The same images and PCs, in simulated time: %1 of delay, and %2 of the messages are lost.</source>
+        <translation>同じ画像とPCを使い、シミュレーション時間で比べます。遅延は%1、メッセージの欠落は%2です。</translation>
+    </message>
+    <message>
+        <source>What gossip achieved in these runs</source>
+        <translation>今回の実行でのゴシップ学習の結果</translation>
+    </message>
+    <message>
+        <source>Every number was measured just now. Real images are harder, so try your own.</source>
+        <translation>数値はすべて、いま測定したものです。実際の画像はより難しいため、お手持ちの画像でお試しください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::DemoResultView</name>
+    <message>
+        <source>Still training…</source>
+        <translation>学習中…</translation>
+    </message>
+    <message>
+        <source>Alone: %1</source>
+        <translation>単独：%1</translation>
+    </message>
+    <message>
+        <source>After the same number of steps. False alarms: %1, and %2 alone.</source>
+        <translation>同じステップ数で比較しています。過検出は%1、単独では%2です。</translation>
+    </message>
+    <message>
+        <source>On the bad network.</source>
+        <translation>不安定な回線での結果です。</translation>
+    </message>
+    <message>
+        <source>Gossip sends only the largest changes, which synchronous training could do too.</source>
+        <translation>大きな変化だけを送るためです。この工夫は同期学習にも使えます。</translation>
+    </message>
+    <message>
+        <source>On the good one: %1, and %2 synchronously.</source>
+        <translation>良好な回線では%1、同期学習は%2でした。</translation>
+    </message>
+    <message>
+        <source>Synchronous: %1</source>
+        <translation>同期：%1</translation>
+    </message>
+    <message>
+        <source>Missed defects</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>Time to the target</source>
+        <translation>目標までの時間</translation>
+    </message>
+    <message>
+        <source>Traffic to the target</source>
+        <translation>目標までの通信量</translation>
+    </message>
+    <message>
+        <source>What it takes to start</source>
+        <translation>始めるために必要なもの</translation>
+    </message>
+    <message>
+        <source>One existing Linux PC per factory, without a GPU.</source>
+        <translation>各工場に既存のLinux PCが1台。GPUは不要です。</translation>
+    </message>
+    <message>
+        <source>No server. If a link fails, the others go on.</source>
+        <translation>サーバーは不要です。回線が切れても、ほかの工場は学習を続けます。</translation>
+    </message>
+    <message>
+        <source>The images stay in their factory. Only what the models learn is sent.</source>
+        <translation>画像は工場の外に出ません。送るのは、モデルが学んだ内容だけです。</translation>
     </message>
 </context>
 <context>
@@ -8852,6 +8943,37 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Never seen</source>
         <translation>画像なし</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RaceCard</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1秒</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ</translation>
+    </message>
+    <message>
+        <source>Synchronous</source>
+        <translation>同期</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>to reach %1</source>
+        <translation>%1到達までの時間</translation>
+    </message>
+    <message>
+        <source>of the time waiting</source>
+        <translation>待ち時間の割合</translation>
+    </message>
+    <message>
+        <source>sent to reach %1</source>
+        <translation>%1到達までの通信量</translation>
     </message>
 </context>
 <context>

@@ -3,7 +3,7 @@
 //
 //   screenshots en|ja [--frames]
 //
-// With --frames, it saves only scene 3 of the guided demo, as frame-000.png and so on. All data are synthetic.
+// With --frames, it saves only scenes 3 and 5 of the guided demo, as frame-000.png and so on. All data are synthetic.
 #include "engine/experiment/demo.h"
 #include "engine/experiment/lesson/lesson.h"
 #include "tests/bench/stage.h"
@@ -43,8 +43,8 @@ namespace {
 
 constexpr QSize kScreenSize(1366, 768);
 constexpr int kSettleMs = 500;  // The pages refresh their texts on a timer.
-constexpr int kFrameMs = 200;   // screenshots.sh plays the frames at this interval.
-constexpr int kFrameCount = 80;
+constexpr int kFrameMs = 300;   // screenshots.sh plays the frames at this interval.
+constexpr int kFrameCount = 48;
 
 void save(const QPixmap& image, const QString& name)
 {
@@ -117,17 +117,22 @@ std::vector<QPixmap> recordFrames(MainWindow& window)
     return frames;
 }
 
-/// Plays the guided demo up to the scene in which the factories train together, and returns the frames of that scene.
+/// Plays the guided demo and returns the frames in which the factories train together, followed by those of the race.
 std::vector<QPixmap> playDemo(MainWindow& window)
 {
     window.startDemo();
     DemoSession& demo = window.findChild<DemoPage*>()->session();
     const QString next = DemoPage::tr("Next (Space)");
-    waitUntil([&] { return demo.lab().shownDataset() != nullptr; });
+    waitUntil([&] { return demo.lab(gossip::DemoRun::alone).shownDataset() != nullptr; });
     user::click(window, next);
-    waitUntil([&] { return demo.levelAlone().has_value(); });
+    waitUntil([&] { return demo.errors(gossip::DemoRun::alone).has_value(); });
     user::click(window, next);
-    return recordFrames(window);
+    std::vector<QPixmap> frames = recordFrames(window);
+    demo.goTo(DemoSession::Scene::race);
+    waitForRunTime(demo.lab(gossip::DemoRun::badRace), 0.1);
+    const std::vector<QPixmap> race = recordFrames(window);
+    frames.insert(frames.end(), race.begin(), race.end());
+    return frames;
 }
 
 /// Writes the demo's training images as site/class/number.png, and a few test images into \p newImages. Each site has
@@ -180,7 +185,8 @@ void captureYourData(MainWindow& window, bool isJapanese)
     while (study.isActive()) {  // The study may take longer than waitUntil() allows.
         QTest::qWait(kSettleMs);
     }
-    study.setPrices(gossip::demoPrices());
+    study.setPrices(
+        {.defectsPerThousand = 10.0, .missPrice = 10'000.0, .falseAlarmPrice = 100.0, .partsPerMonth = 100'000.0});
     waitUntil([&] { return !study.isReading() && !study.models().empty(); });
     capture(window, QStringLiteral("result"));
 

@@ -20,7 +20,7 @@ record_animation() {
     done
     # With one palette and no dithering, unchanged pixels stay equal from frame to frame and take no space.
     convert frame-000.png frame-079.png -append +dither -colors 128 palette.gif
-    convert -delay 20 -loop 0 frame-*.png +dither -remap palette.gif -layers Optimize demo.gif
+    convert -delay 30 -loop 0 frame-*.png +dither -remap palette.gif -layers Optimize demo.gif
     if [ "$(wc -c < demo.gif)" -ge 1500000 ]; then
         echo "demo.gif exceeds 1.5 MB; reduce its width or its colors in $0" >&2
         exit 1

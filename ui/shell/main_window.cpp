@@ -178,8 +178,9 @@ void MainWindow::chooseTextSize()
 {
     const TextSizeStep& step = *std::ranges::find_if(
         kTextSizeSteps, [this](const TextSizeStep& one) { return one.from.boundedTo(size()) == one.from; });
-    // The demo has large type of its own.
-    ThemeStore::instance().setTextSize(isFullScreen() && m_demo == nullptr ? step.fullScreenPx : step.px);
+    // The demo is laid out like a slide, so its type grows in proportion to the screen.
+    const int demoPx = std::min(13 * width() / kInitialWindowSize.width(), 13 * height() / kInitialWindowSize.height());
+    ThemeStore::instance().setTextSize(m_demo != nullptr ? demoPx : isFullScreen() ? step.fullScreenPx : step.px);
 }
 
 void MainWindow::changeEvent(QEvent* event)

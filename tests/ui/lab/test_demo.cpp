@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/demo.h"
-#include "engine/experiment/study/study_page.h"
 #include "tests/ui/support/user.h"
-#include "ui/common/engine_text.h"
+#include "ui/common/display_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
@@ -39,7 +38,8 @@ private Q_SLOTS:
         Scenario scenario = labExamples().front().scenario;
         scenario.clock = Clock::simulated;
         DemoPage page(loader, scenario);
-        LabSession& lab = page.session().lab();
+        DemoSession& demo = page.session();
+        LabSession& lab = demo.lab(DemoRun::together);
         lab.control().setPace(10.0);
         page.resize(1366, 768);
         page.show();
@@ -57,29 +57,29 @@ private Q_SLOTS:
         QVERIFY(user::visibleText(page).contains("Synthetic images"));
         user::click(page, "Next (Space)");
         user::click(page, "Next (Space)");
-        QCOMPARE(page.session().scene(), DemoSession::Scene::alone);  // The factories first finish training alone.
-        QTRY_COMPARE_WITH_TIMEOUT(page.session().scene(), DemoSession::Scene::together, kSceneMs);
-        QVERIFY(page.session().levelAlone()->y() < 65.0);
-        QVERIFY(lab.selected()->momentAt(page.session().levelAlone()->x() - 1.0).status.messagesSent == 0);
+        QTRY_VERIFY_WITH_TIMEOUT(demo.errors(DemoRun::alone) && demo.errors(DemoRun::together), kSceneMs);
+        QVERIFY(demo.errors(DemoRun::together)->missed < demo.errors(DemoRun::alone)->missed);
         QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0 && wrongTiles() == 0, kSceneMs);
 
         user::click(page, "Next (Space)");
         user::click(page, "Cut the link to Factory B");
         user::click(page, "Stop the PC of Factory C");
-        QTRY_VERIFY_WITH_TIMEOUT(score() < 80.0 && wrongTiles() > 0, kSceneMs);
+        QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(page).contains("No factory waits"), kSceneMs);
         user::click(page, "Reconnect Factory B");
         user::click(page, "Restart the PC of Factory C");
         QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0, kSceneMs);
 
         user::click(page, "Next (Space)");
-        const QString result = user::visibleText(page);
-        QVERIFY(result.contains(engineText(studyPage(*shippedDemoStudy()).headline)));
-        for (const char* caveat :
-             {"synthetic", "computed in advance", "prices are examples", "next month’s production"}) {
-            QVERIFY2(result.contains(caveat), caveat);
-        }
-        QVERIFY(user::findIn<QAbstractButton>(page, "Prices…") == nullptr);
-        QTRY_VERIFY_WITH_TIMEOUT(!page.session().images().foundOnlyTogether.empty(), kSceneMs);
+        user::click(page, "Cut the link to Factory B");
+        QTRY_VERIFY_WITH_TIMEOUT(!demo.lab(DemoRun::badRace).selected()->faults().empty(), kSceneMs);
+        user::click(page, "Back");
+        QCOMPARE(demo.scene(), DemoSession::Scene::breakIt);
+
+        user::click(page, "6 The result");
+        QTRY_VERIFY_WITH_TIMEOUT(!user::visibleText(page).contains("Still training"), kSceneMs);
+        const LabRunPtr rival = demo.decided(DemoRun::badRace).back();
+        QVERIFY(rival->faults().empty());  // The race with the cut does not count.
+        QVERIFY(user::visibleText(page).contains("Synchronous: " + byteCountText(rival->toTarget()->bytes)));
         const QSignalSpy ownData(&page, &DemoPage::ownDataRequested);
         user::click(page, "Try your own images");
         QCOMPARE(ownData.size(), 1);

@@ -159,13 +159,13 @@ StudyView::ChartColumn StudyView::makeChartColumn(std::size_t index)
     return made;
 }
 
-void StudyView::setPage(const StudyPage& page, const StudyImages& images, const QString& status)
+void StudyView::setPage(const StudyPage& page, const StudyImages& images)
 {
     m_page = page;
     m_images = images;
     m_headline->setText(engineText(page.headline));
     showStudyText(m_explanation, engineText(page.explanation));
-    showStudyText(m_status, status.isEmpty() ? engineText(page.status) : status);
+    showStudyText(m_status, engineText(page.status));
     refresh();
 }
 

@@ -21,8 +21,7 @@ class StudyView : public QWidget {
 public:
     StudyView();
 
-    /// \param status  If it is not empty, it replaces StudyPage::status.
-    void setPage(const StudyPage& page, const StudyImages& images, const QString& status = {});
+    void setPage(const StudyPage& page, const StudyImages& images);
     /// Shows only two sentences, for the time before the first result.
     void setQuestion(const QString& headline, const QString& explanation);
     /// Shows the link "Prices…" with the chart of the costs, or in its place.

@@ -83,11 +83,6 @@ report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunM
     return figure;
 }
 
-report::Line ChartContents::primaryLine(double width, const QString& name)
-{
-    return {literalText(name), report::ColorRole::primary, {}, {}, width};
-}
-
 double ChartContents::axisEndAfter(double timeS)
 {
     const double stepS = niceStep(std::max(timeS, 0.01) / 4.0);

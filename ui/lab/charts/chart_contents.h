@@ -26,8 +26,6 @@ public:
 
     /// Returns a figure without lines, with a time axis up to \p endS and a fault span for each mark.
     static report::LineFigure timeFigure(double endS, const std::vector<RunMark>& marks);
-    /// Returns a line without points in the color of the selected run. Its \p width is in points.
-    static report::Line primaryLine(double width, const QString& name = {});
     /// Appends a line like \p style for each unbroken stretch of \p curve. Only the last keeps the name.
     static void addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style);
     /// Returns a round time that is a little later than \p timeS.

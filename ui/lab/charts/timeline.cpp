@@ -5,6 +5,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/run_session.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QPainter>
 
@@ -35,7 +36,7 @@ void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int wor
 
 }  // namespace
 
-Timeline::Timeline(QWidget* parent) : QWidget(parent)
+Timeline::Timeline(Size wanted, QWidget* parent) : QWidget(parent), m_isLarge(wanted == Size::large)
 {
     setAccessibleName(tr("Timeline"));
     setToolTip(
@@ -51,7 +52,8 @@ void Timeline::setRuns(std::vector<LabRunPtr> runs)
         titles << titleOf(*run);
     }
     setAccessibleDescription(titles.join(u'\n'));
-    setFixedHeight(std::max(1, int(m_runs.size())) * int(kTimelineTitleHeight + kTimelineRowsHeight));
+    setFixedHeight(m_isLarge ? Px(93).rounded()
+                             : std::max(1, int(m_runs.size())) * int(kTimelineTitleHeight + kTimelineRowsHeight));
     update();
 }
 
@@ -72,7 +74,7 @@ double Timeline::spanS() const
 void Timeline::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    QRectF title(0.0, 0.0, width(), kTimelineTitleHeight);
+    QRectF title(0.0, 0.0, width(), m_isLarge ? 0.0 : kTimelineTitleHeight);
     for (const LabRunPtr& run : m_runs) {
         painter.setFont(uiFont(13, true));
         painter.setPen(curveColor(run->color));
@@ -84,9 +86,15 @@ void Timeline::paintEvent(QPaintEvent*)
                              tr("steps in the last %1 s").arg(numberText(spanS(), 2)));
         }
         const std::vector<int> workers = timelineWorkers(run->scenario);
-        const int pitch = kTimelineRowsHeight.rounded() / int(workers.size());
-        QRectF row(title.bottomLeft(), QSizeF(width(), pitch - 1));
+        const int pitch = (m_isLarge ? height() : kTimelineRowsHeight.rounded()) / int(workers.size());
+        const double nameWidth = Px(m_isLarge ? 80 : 0);
+        QRectF row(nameWidth, title.bottom(), width() - nameWidth, pitch - (m_isLarge ? 7 : 1));
+        painter.setFont(uiFont(15));
         for (const int worker : workers) {
+            if (m_isLarge) {
+                painter.drawText(row.translated(-nameWidth, 0.0), Qt::AlignVCenter,
+                                 RunTexts::replicaTitle(run->scenario, worker));
+            }
             if (run->activities().contains(worker)) {
                 paintSteps(painter, row, *run, worker, std::max(0.0, run->latest().status.timeS - spanS()), spanS());
             }

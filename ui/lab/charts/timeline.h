@@ -11,7 +11,9 @@ namespace gossip::ui {
 class Timeline : public QWidget {
     Q_OBJECT
 public:
-    explicit Timeline(QWidget* parent = nullptr);
+    /// A large timeline has one run, and names the workers instead of the run.
+    enum class Size { compact, large };
+    explicit Timeline(Size wanted = Size::compact, QWidget* parent = nullptr);
 
     void setRuns(std::vector<LabRunPtr> runs);
 
@@ -22,6 +24,7 @@ private:
     [[nodiscard]] static QString titleOf(const LabRun& run);
     [[nodiscard]] double spanS() const;
 
+    bool m_isLarge;
     std::vector<LabRunPtr> m_runs;
 };
 

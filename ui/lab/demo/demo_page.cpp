@@ -4,11 +4,12 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/common/study/study_view.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"
+#include "ui/lab/charts/timeline.h"
+#include "ui/lab/demo/demo_views.h"
 #include "ui/lab/demo/problem_view.h"
 #include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/examples.h"
@@ -16,6 +17,7 @@
 #include "ui/lab/session/run_texts.h"
 
 #include <QBoxLayout>
+#include <QButtonGroup>
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -31,11 +33,10 @@ namespace {
 using DemoScene = DemoSession::Scene;
 
 constexpr int kDemoRefreshMs = 100;
-constexpr int kDoublePressMs = 600;
 constexpr int kDisconnectedFactory = 1;
 constexpr int kStoppedFactory = 2;
 constexpr double kDemoMagnification = 1.5;
-constexpr int kDemoLabelWidth = 84;
+constexpr int kDemoLabelWidth = 100;
 
 }  // namespace
 
@@ -44,14 +45,17 @@ DemoPage::DemoPage(DatasetLoader& loader, QWidget* parent) : DemoPage(loader, la
 DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* parent)
     : QFrame(parent),
       m_demo(loader, scenario),
-      m_heading(new QWidget),
       m_headline(new QLabel),
       m_explanation(new QLabel),
       m_chartTitle(new QLabel(tr("Test images classified correctly [%]"))),
-      m_scenes(new QLabel),
+      m_scenes(new QButtonGroup(this)),
       m_views(new QStackedWidget),
-      m_map(new WorkerMap(m_demo.lab())),
-      m_chart(new TimeChart(m_chartTitle->text(), kDemoLabelWidth, kDemoMagnification))
+      m_subjects(new QStackedWidget),
+      m_maps{new WorkerMap(m_demo.lab(DemoRun::alone)), new WorkerMap(m_demo.lab(DemoRun::together))},
+      m_cards{new RaceCard, new RaceCard},
+      m_chart(new TimeChart(m_chartTitle->text(), kDemoLabelWidth, kDemoMagnification)),
+      m_timeline(new Timeline(Timeline::Size::large)),
+      m_result(new DemoResultView)
 {
     setRole(this, "sheet");
     setRole(m_explanation, "muted");
@@ -60,40 +64,34 @@ DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* par
     for (QLabel* text : {m_headline, m_explanation}) {
         text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     }
-    auto* heading = new QGridLayout(m_heading);
+    auto* heading = new QGridLayout;
     heading->setContentsMargins(0, 0, 0, 14);
     heading->setSpacing(0);
     heading->setColumnStretch(0, 1);
     heading->addWidget(m_headline, 0, 0);
     heading->addWidget(synthetic, 0, 1, Qt::AlignVCenter);
     heading->addWidget(m_explanation, 1, 0, 1, 2);
-    m_views->addWidget(new ProblemView(m_demo.lab()));
+    m_views->addWidget(new ProblemView(m_demo.lab(DemoRun::alone)));
     m_views->addWidget(makeRunView());
-    m_views->addWidget(makeResultView());
+    m_views->addWidget(m_result);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(44, 22, 44, 14);
     column->setSpacing(0);
-    column->addWidget(m_heading);
+    column->addLayout(heading);
     column->addWidget(m_views, 1);
     column->addSpacing(14);
     column->addLayout(makeFooter());
 
-    m_sinceKey.start();
-    // Presentation remotes send Page Down or the right arrow.
-    for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Right}) {
+    // Presentation remotes send the page keys or the arrows.
+    for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Right, Qt::Key_PageUp, Qt::Key_Left}) {
         auto* shortcut = new QShortcut(key, this);
         shortcut->setAutoRepeat(false);
-        connect(shortcut, &QShortcut::activated, this, [this] {
-            if (m_sinceKey.restart() > kDoublePressMs) {  // There is no way back, so a double press counts once.
-                m_demo.advance();
-            }
-        });
+        connect(shortcut, &QShortcut::activated, this,
+                [this, key] { turn(key == Qt::Key_PageUp || key == Qt::Key_Left ? -1 : 1); });
     }
     connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &DemoPage::left);
-    connect(&m_demo, &DemoSession::finished, this, &DemoPage::ownDataRequested);
-    connect(&m_demo, &DemoSession::changed, this, &DemoPage::refreshResult);
     connect(&m_demo, &DemoSession::changed, this, &DemoPage::refresh);
-    connect(&m_demo.lab().control(), &RunSession::failed, this, &DemoPage::failed);
+    connect(&m_demo, &DemoSession::failed, this, &DemoPage::failed);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &DemoPage::refresh);
     connect(&m_refreshTimer, &QTimer::timeout, this, &DemoPage::refresh);
     m_refreshTimer.start(kDemoRefreshMs);
@@ -107,51 +105,56 @@ DemoPage::~DemoPage()
 
 QWidget* DemoPage::makeRunView()
 {
-    m_map->setFocusPolicy(Qt::NoFocus);
+    for (WorkerMap* map : m_maps) {
+        map->setFocusPolicy(Qt::NoFocus);
+        m_subjects->addWidget(map);
+    }
+    auto* cards = new QVBoxLayout(m_subjects->widget(m_subjects->addWidget(new QWidget)));
+    cards->setContentsMargins({});
+    cards->setSpacing(12);
+    for (RaceCard* card : m_cards) {
+        cards->addWidget(card, 1);
+    }
+    cards->addWidget(new QLabel(tr("Each block is one training step, and gray is waiting.")));
+    m_network = new QPushButton;
+    m_again = new QPushButton(tr("Run again"));
+    connect(m_network, &QPushButton::clicked, this, [this] {
+        m_demo.startRace(m_demo.currentRace() == DemoRun::badRace ? DemoRun::goodRace : DemoRun::badRace);
+    });
+    connect(m_again, &QPushButton::clicked, this, [this] { m_demo.startRace(m_demo.currentRace()); });
+    connect(new QShortcut(Qt::Key_N, m_network), &QShortcut::activated, m_network, &QPushButton::click);
+    connect(new QShortcut(Qt::Key_R, m_again), &QShortcut::activated, m_again, &QPushButton::click);
     m_chart->setFocusPolicy(Qt::NoFocus);
     m_disconnect = makeFaultButton(LabFault::disconnect, kDisconnectedFactory);
     m_crash = makeFaultButton(LabFault::crash, kStoppedFactory);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(12);
-    buttons->addWidget(m_disconnect, 1);
-    buttons->addWidget(m_crash, 1);
+    for (QPushButton* button : {m_network, m_disconnect, m_crash, m_again}) {
+        buttons->addWidget(button);
+    }
     auto* right = new QVBoxLayout;
     right->addWidget(m_chartTitle);
     right->addWidget(m_chart, 1);
+    right->addWidget(m_timeline);
     right->addLayout(buttons);
     auto* view = new QWidget;
     auto* row = new QHBoxLayout(view);
     row->setContentsMargins({});
     row->setSpacing(28);
-    row->addWidget(m_map, 1);
+    row->addWidget(m_subjects, 1);
     row->addLayout(right, 1);
     return view;
-}
-
-QWidget* DemoPage::makeResultView()
-{
-    m_result = new StudyView;
-    auto* sheet = new QFrame;
-    setRole(sheet, "sheet");
-    auto* column = new QVBoxLayout(sheet);
-    column->setContentsMargins({});
-    column->addWidget(m_result);
-    column->addStretch(1);
-    return scrollable(sheet);
 }
 
 QPushButton* DemoPage::makeFaultButton(LabFault fault, int worker)
 {
     auto* button = new QPushButton;
-    QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    policy.setRetainSizeWhenHidden(true);
-    button->setSizePolicy(policy);
     const auto toggle = [this, fault, worker] {
-        const LabRunPtr run = m_demo.lab().runInProgress();
+        const LabRunPtr run = shownLab().runInProgress();
         if (run && isAffected(run->latest().status, fault, worker)) {
-            endFault(m_demo.lab().control(), fault, worker);
+            endFault(shownLab().control(), fault, worker);
         } else if (run) {
-            injectFault(m_demo.lab().control(), fault, {worker});
+            injectFault(shownLab().control(), fault, {worker});
         }
     };
     connect(button, &QPushButton::clicked, this, toggle);
@@ -167,110 +170,154 @@ QLayout* DemoPage::makeFooter()
     setRole(m_next, "primary");
     leave->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Minimum);
     connect(leave, &QPushButton::clicked, this, &DemoPage::left);
-    connect(m_next, &QPushButton::clicked, &m_demo, &DemoSession::advance);
-    m_scenes->setTextFormat(Qt::RichText);
+    m_back = new QPushButton(tr("Back"));
+    m_back->setSizePolicy(leave->sizePolicy());
+    connect(m_back, &QPushButton::clicked, this, [this] { turn(-1); });
+    connect(m_next, &QPushButton::clicked, this,
+            [this] { m_demo.scene() == DemoScene::result ? Q_EMIT ownDataRequested() : turn(1); });
+    connect(m_scenes, &QButtonGroup::idClicked, this, [this](int scene) { m_demo.goTo(DemoScene(scene)); });
     auto* row = new QHBoxLayout;
-    row->setSpacing(16);
-    row->addWidget(m_scenes, 1);
+    row->setSpacing(10);
+    for (const QString& name :
+         {tr("The problem"), tr("Alone"), tr("Together"), tr("Break it"), tr("Race"), tr("The result")}) {
+        const int index = int(m_scenes->buttons().size());
+        auto* tab = new QPushButton(QStringLiteral("%1 %2").arg(index + 1).arg(name));
+        setRole(tab, "pageTab");
+        tab->setCheckable(true);
+        tab->setFocusPolicy(Qt::NoFocus);
+        tab->setShortcut(Qt::Key_1 + index);
+        m_scenes->addButton(tab, index);
+        row->addWidget(tab);
+    }
+    row->addStretch();
     row->addWidget(leave);
+    row->addWidget(m_back);
     row->addWidget(m_next);
     return row;
+}
+
+void DemoPage::turn(int scenes)
+{
+    m_demo.goTo(DemoScene(std::clamp(int(m_demo.scene()) + scenes, 0, int(DemoScene::result))));
+}
+
+LabSession& DemoPage::shownLab()
+{
+    const DemoScene scene = m_demo.scene();
+    return m_demo.lab(scene <= DemoScene::alone ? DemoRun::alone
+                      : scene < DemoScene::race ? DemoRun::together
+                                                : m_demo.currentRace());
 }
 
 void DemoPage::refresh()
 {
     const DemoScene scene = m_demo.scene();
-    m_heading->setVisible(scene != DemoScene::result);  // The result has its own headline.
     m_views->setCurrentIndex(scene == DemoScene::problem ? 0 : scene == DemoScene::result ? 2 : 1);
+    m_subjects->setCurrentIndex(scene == DemoScene::alone ? 0 : scene == DemoScene::race ? 2 : 1);
+    for (WorkerMap* map : m_maps) {
+        map->refresh();
+    }
+    const std::vector<LabRunPtr> runs = shownLab().shownRuns();
+    for (std::size_t i = 0; scene == DemoScene::race && i < runs.size(); ++i) {
+        m_cards[i]->showRun(runs[i]);
+    }
+    m_timeline->setRuns(runs);
+    m_timeline->setVisible(scene == DemoScene::breakIt);
+    m_result->refresh(m_demo);
     refreshTexts();
     refreshChart();
-    m_map->refresh();
+    refreshButtons();
+}
 
-    const LabRunPtr run = m_demo.lab().runInProgress();
-    const auto name = [this](int worker) { return RunTexts::replicaTitle(m_demo.lab().shownScenario(), worker); };
+void DemoPage::refreshButtons()
+{
+    const DemoScene scene = m_demo.scene();
+    const LabRunPtr run = shownLab().runInProgress();
+    const auto name = [this](int worker) { return RunTexts::replicaTitle(shownLab().shownScenario(), worker); };
     const bool isCut = run && isAffected(run->latest().status, LabFault::disconnect, kDisconnectedFactory);
     const bool isDown = run && isAffected(run->latest().status, LabFault::crash, kStoppedFactory);
     m_disconnect->setText((isCut ? tr("Reconnect %1") : tr("Cut the link to %1")).arg(name(kDisconnectedFactory)));
     m_crash->setText((isDown ? tr("Restart the PC of %1") : tr("Stop the PC of %1")).arg(name(kStoppedFactory)));
-    for (QPushButton* button : {m_disconnect, m_crash}) {
+    m_network->setText(m_demo.currentRace() == DemoRun::badRace ? tr("Good network") : tr("Bad network"));
+    for (QPushButton* button : {m_network, m_disconnect, m_crash, m_again}) {
+        const bool isFault = button == m_disconnect || button == m_crash;
         button->setFont(uiFont(17, true));
         button->setMinimumHeight(Px(46).rounded());
-        button->setVisible(scene == DemoScene::breakIt);
+        button->setVisible(scene == DemoScene::race ? button != m_crash : scene == DemoScene::breakIt && isFault);
+        // The missed defects are counted before anything is broken.
+        button->setEnabled(!isFault || (run && (scene == DemoScene::race || m_demo.errors(DemoRun::together))));
     }
+    m_scenes->button(int(scene))->setChecked(true);
+    m_back->setEnabled(scene != DemoScene::problem);
+    m_next->setText(scene == DemoScene::result ? tr("Try your own images") : tr("Next (Space)"));
+}
+
+QString DemoPage::faultSentence()
+{
+    const LabRunPtr& run = m_demo.lab(DemoRun::together).selected();
+    if (!run || run->faults().empty() || !run->latest().scored) {
+        return m_demo.errors(DemoRun::together)
+                   ? tr("Cut a link or stop a PC. Each block below the chart is one training step.")
+                   : tr("The factories are still learning. In a moment, you can break something.");
+    }
+    const LabMoment& now = run->latest();
+    const std::optional<double> lowest = now.scored->metrics.workerAccuracyMin;
+    return hasFaults(now.status)
+               ? tr("No factory waits. The least accurate one that is running has %1.").arg(percentText(lowest, 0))
+               : tr("All are back, and exchange what they have learned. The least accurate has %1.")
+                     .arg(percentText(lowest, 0));
 }
 
 void DemoPage::refreshTexts()
 {
-    struct SceneTexts {
-        QString name;
-        QString headline;
-        QString explanation;
-    };
-    const SceneTexts all[] = {
-        {tr("The problem"), tr("Each factory has seen only its own kinds of defect."),
+    const NetworkSpec& network = m_demo.lab(m_demo.currentRace()).settings().network;
+    const std::pair<QString, QString> all[] = {
+        {tr("Each factory has seen only its own kinds of defect."),
          tr("Next month, any kind may turn up anywhere. The images may not leave their factory.")},
-        {tr("Alone"), tr("Alone, each factory misses the defects that it has never seen."),
-         m_demo.levelAlone() ? tr("More training would not help. A red cross is a wrong answer.")
-                             : tr("Three models are training on this PC right now. A red cross is a wrong answer.")},
-        {tr("Together"), tr("Together, each factory recognizes defects that it has never seen."),
-         tr("Only models travel between the factories. There is no server.")},
-        {tr("Break it"), tr("If a link or a PC fails, the others go on."),
-         tr("Models in training forget an absent factory’s defects, and relearn them when it returns.")},
-        {tr("The result"), {}, {}}};
-    const auto current = std::size_t(m_demo.scene());
-    m_headline->setText(all[current].headline);
-    m_explanation->setText(all[current].explanation);
+        {tr("Alone, each factory misses the defects that it has never seen."),
+         m_demo.errors(DemoRun::alone)
+             ? tr("More training would not help. A red cross is a wrong answer.")
+             : tr("Three models are training on this PC right now. A red cross is a wrong answer.")},
+        {tr("Together, each factory recognizes defects that it has never seen."),
+         tr("They start again with update gossip: each tells the others what it has just learned. There is no "
+            "server.")},
+        {tr("If a link or a PC fails, the others go on."), faultSentence()},
+        {tr("With gossip, no factory waits for another."),
+         tr("The same images and PCs, in simulated time: %1 of delay, and %2 of the messages are lost.")
+             .arg(RunTexts::latency(network.latencyMs), compactPercentText(network.loss))},
+        {tr("What gossip achieved in these runs"),
+         tr("Every number was measured just now. Real images are harder, so try your own.")}};
+    m_headline->setText(all[std::size_t(m_demo.scene())].first);
+    m_explanation->setText(all[std::size_t(m_demo.scene())].second);
     m_headline->setFont(uiFont(32, true));
     m_explanation->setFont(uiFont(19));
     m_chartTitle->setFont(uiFont(18, true));
-    QStringList names;
-    for (std::size_t i = 0; i < std::size(all); ++i) {
-        const QString style = i == current ? QStringLiteral("font-weight:bold; color:") + theme().primary.name()
-                                           : QStringLiteral("color:") + theme().muted.name();
-        names << QStringLiteral("<span style='%1'>%2 %3</span>").arg(style, QString::number(i + 1), all[i].name);
-    }
-    m_scenes->setText(names.join(QStringLiteral("&nbsp;").repeated(7)));
-    m_next->setText(m_demo.isWaitingToAdvance()           ? tr("Finishing training alone…")
-                    : m_demo.scene() == DemoScene::result ? tr("Try your own images")
-                                                          : tr("Next (Space)"));
-}
-
-void DemoPage::refreshResult()
-{
-    if (m_demo.scene() != DemoScene::result) {
-        return;
-    }
-    if (!m_demo.study()) {
-        return Q_EMIT failed(engineText(m_demo.study().error()));
-    }
-    m_result->setPage(studyPage(*m_demo.study()), m_demo.images(),
-                      tr("The images are synthetic, the prices are examples, and this result was computed in advance. "
-                         "Each factory’s test parts are next month’s production, with every kind of defect."));
 }
 
 void DemoPage::refreshChart()
 {
-    constexpr double kShortestAxisS = 40.0;
-    const LabRunPtr& run = m_demo.lab().selected();
-    const double endS = std::max(kShortestAxisS, run ? ChartContents::axisEndAfter(run->latest().status.timeS) : 0.0);
-    std::vector<RunMark> marks = run ? RunTexts::marks(*run) : std::vector<RunMark>();
-    for (RunMark& mark : marks) {
-        mark.label = mark.untilS ? mark.label : tr("Models start to travel");
-    }
-    report::LineFigure figure = ChartContents::timeFigure(endS, marks);
+    constexpr double kShortestAxisS = 30.0;
+    const LabRunPtr& shown = shownLab().selected();
+    const bool isRace = m_demo.scene() >= DemoScene::race;
+    const double endS = shown && !isRace
+                            ? std::max(kShortestAxisS, ChartContents::axisEndAfter(shown->latest().status.timeS))
+                            : kShortestAxisS;
+    report::LineFigure figure =
+        ChartContents::timeFigure(endS, shown ? RunTexts::marks(*shown) : std::vector<RunMark>());
     figure.y.maximum = 100.0;
-    if (run) {
-        const auto labeled = [](const QString& text, double score) { return text.arg(percentText(score / 100.0, 0)); };
-        const bool isTogether = m_demo.scene() > DemoScene::alone;
-        if (const std::optional<QPointF> level = m_demo.levelAlone(); level && isTogether) {
-            const std::vector<report::Point> ends = {{level->x(), level->y()}, {endS, level->y()}};
-            figure.lines.push_back(
-                {literalText(labeled(tr("Alone %1"), level->y())), report::ColorRole::resting, ends, {3, 1.5}, 0.8});
+    const auto add = [&figure](const LabRunPtr& run, const QString& name, report::ColorRole color) {
+        if (const std::optional<QPointF> now = run ? run->curves().score.newest() : std::nullopt) {
+            ChartContents::addCurve(figure, run->curves().score,
+                                    {literalText(name + u' ' + percentText(now->y() / 100.0, 0)), color, {}, {}, 1.8});
         }
-        if (const std::optional<QPointF> now = run->curves().score.newest()) {
-            const QString name = labeled(isTogether ? tr("Together %1") : tr("Alone %1"), now->y());
-            ChartContents::addCurve(figure, run->curves().score, ChartContents::primaryLine(1.8, name));
-        }
+    };
+    if (isRace) {
+        figure.targetLine = {{}, 100.0 * shownLab().settings().effectiveTargetAccuracy()};
+    } else {
+        add(m_demo.lab(DemoRun::alone).selected(), tr("Alone"), report::ColorRole::resting);
+    }
+    for (const LabRunPtr& run : m_demo.scene() > DemoScene::alone ? shownLab().runs() : std::vector<LabRunPtr>()) {
+        add(run, RaceCard::sideOf(*run), run->color);
     }
     m_chart->setFigure(std::move(figure));
 }

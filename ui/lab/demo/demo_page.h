@@ -3,10 +3,12 @@
 
 #include "ui/lab/demo/demo_session.h"
 
-#include <QElapsedTimer>
+#include <array>
+
 #include <QFrame>
 #include <QTimer>
 
+class QButtonGroup;
 class QLabel;
 class QPushButton;
 class QStackedWidget;
@@ -14,12 +16,14 @@ class QStackedWidget;
 namespace gossip::ui {
 
 class WorkerMap;
-class StudyView;
+class DemoResultView;
+class RaceCard;
+class Timeline;
 class TimeChart;
 enum class LabFault;
 
-/// The guided demo, which is meant to fill the screen. It has its own run, so the Lab stays as the user left it.
-/// Deleting the page stops that run.
+/// The guided demo, which is meant to fill the screen. It has its own runs, so the Lab stays as the user left it.
+/// Deleting the page stops those runs.
 class DemoPage : public QFrame {
     Q_OBJECT
 public:
@@ -38,29 +42,35 @@ Q_SIGNALS:
 
 private:
     QWidget* makeRunView();
-    QWidget* makeResultView();
     QLayout* makeFooter();
     QPushButton* makeFaultButton(LabFault fault, int worker);
+    [[nodiscard]] LabSession& shownLab();
+    [[nodiscard]] QString faultSentence();
+    void turn(int scenes);
     void refresh();
+    void refreshButtons();
     void refreshTexts();
     void refreshChart();
-    void refreshResult();
 
     DemoSession m_demo;
-    QWidget* m_heading;
     QLabel* m_headline;
     QLabel* m_explanation;
     QLabel* m_chartTitle;
-    QLabel* m_scenes;
+    QButtonGroup* m_scenes;
     QStackedWidget* m_views;
-    WorkerMap* m_map;
+    QStackedWidget* m_subjects;  ///< The two maps and the race's cards, of which one stands beside the chart.
+    std::array<WorkerMap*, 2> m_maps;
+    std::array<RaceCard*, 2> m_cards;
     TimeChart* m_chart;
-    StudyView* m_result = nullptr;
+    Timeline* m_timeline;
+    DemoResultView* m_result;
+    QPushButton* m_network = nullptr;
     QPushButton* m_disconnect = nullptr;
     QPushButton* m_crash = nullptr;
+    QPushButton* m_again = nullptr;
+    QPushButton* m_back = nullptr;
     QPushButton* m_next = nullptr;
     QTimer m_refreshTimer;
-    QElapsedTimer m_sinceKey;
 };
 
 }  // namespace gossip::ui

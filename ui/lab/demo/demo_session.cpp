@@ -1,88 +1,82 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/demo/demo_session.h"
 
-#include "datasets/catalog/catalog.h"
-#include "engine/experiment/demo.h"
-#include "engine/run/scenario/fields.h"
+#include "ui/common/engine_text.h"
 
 #include <algorithm>
 
 namespace gossip::ui {
 
-namespace {
-
-constexpr auto kProbabilityKey = "protocol.probability";
-constexpr std::size_t kEvaluationsPerLevel = 5;
-
-}  // namespace
-
-DemoSession::DemoSession(DatasetLoader& loader, const Scenario& together, QObject* parent)
+DemoSession::DemoSession(DatasetLoader& loader, Scenario threeFactories, QObject* parent)
     : QObject(parent),
-      m_lab(loader),
-      m_probability(fieldValue(together, kProbabilityKey)),
-      m_study(shippedDemoStudy())
+      m_scenario(std::move(threeFactories))
 {
-    m_lab.load(demoScenario(together));
-    connect(&m_lab, &LabSession::updated, this, &DemoSession::watchTrainingAlone);
-    if (m_study) {
-        loadImages();
+    for (const DemoRun run : {DemoRun::alone, DemoRun::together, DemoRun::badRace, DemoRun::goodRace}) {
+        LabSession& own = m_parts.try_emplace(run, loader).first->second.lab;
+        connect(&own, &LabSession::updated, this, [this, run] { watch(run); });
+        connect(&own, &LabSession::runEnded, this, [this, run] { watch(run); });
+        connect(&own.control(), &RunSession::failed, this, &DemoSession::failed);
     }
+    lab(DemoRun::alone).load(m_scenario);
 }
 
-/// The shared loader is not used, because it holds one dataset, which the run needs.
-void DemoSession::loadImages()
+void DemoSession::goTo(Scene wanted)
 {
-    m_loading.startCancelable([this, shipped = *m_study](const std::stop_token& stop) -> BackgroundJob::Completion {
-        const Result<DatasetPtr> images =
-            datasets::load(shipped.scenario.dataset, [&stop](double) { return !stop.stop_requested(); });
-        return [this, made = images ? studyImages(shipped, **images) : StudyImages()] {
-            m_images = made;
-            Q_EMIT changed();
-        };
-    });
-}
-
-void DemoSession::advance()
-{
-    m_isWaiting = m_scene == Scene::alone && !m_levelAlone;
-    if (m_scene == Scene::result) {
-        Q_EMIT finished();
-        return;
+    m_scene = wanted;
+    for (const auto& [run, firstNeeded] : {std::pair(DemoRun::alone, Scene::alone),
+                                           {DemoRun::together, Scene::together},
+                                           {DemoRun::badRace, Scene::race}}) {
+        if (wanted >= firstNeeded && m_parts.at(run).starts == 0) {
+            start(run);
+        }
     }
-    if (m_scene == Scene::problem) {
-        m_lab.start();
-    } else if (m_scene == Scene::alone && !m_isWaiting) {
-        m_lab.setField(kProbabilityKey, m_probability);
-        m_lab.control().resume();
-    } else if (m_scene == Scene::breakIt) {
-        m_lab.control().pause();
+    const LabRunPtr race = lab(DemoRun::badRace).selected();
+    if (wanted == Scene::result && decided(DemoRun::badRace).empty() && race && !race->faults().empty()) {
+        start(DemoRun::badRace);  // A cut would flatter gossip.
     }
-    m_scene = m_isWaiting ? m_scene : Scene(int(m_scene) + 1);
     Q_EMIT changed();
 }
 
-/// The scene ends after a number of steps and not of seconds, so that a slow PC reaches the same level. The run then
-/// pauses, so that the presenter can talk for any length of time.
-void DemoSession::watchTrainingAlone()
+void DemoSession::startRace(DemoRun race)
 {
-    const LabRunPtr run = m_lab.runInProgress();
-    if (m_levelAlone || !run || run->latest().status.steps < kDemoAloneSteps) {
-        return;
+    m_race = race;
+    start(race);
+    Q_EMIT changed();
+}
+
+void DemoSession::start(DemoRun run)
+{
+    Result<Scenario> scenario = demoScenario(m_scenario, run);
+    if (!scenario) {
+        return Q_EMIT failed(engineText(scenario.error()));
     }
-    const SeriesBuffer& scores = run->curves().score;
-    if (m_lab.control().phase() != RunSession::Phase::paused || scores.isEmpty()) {
-        return m_lab.control().pause();
-    }
-    const std::size_t count = std::min(kEvaluationsPerLevel, scores.size());
-    double sum = 0.0;
-    for (std::size_t i = scores.size() - count; i < scores.size(); ++i) {
-        sum += scores.at(i).y();
-    }
-    m_levelAlone = QPointF(run->latest().status.timeS, sum / double(count));
-    if (m_isWaiting) {
-        advance();
-    } else {
-        Q_EMIT changed();
+    scenario->seed += m_parts.at(run).starts++;
+    lab(run).load(*scenario);
+    lab(run).setRivalProtocol(run >= DemoRun::badRace ? kDemoRival : "");
+    lab(run).start();
+}
+
+void DemoSession::watch(DemoRun run)
+{
+    Part& part = m_parts.at(run);
+    const LabRunPtr own = part.lab.selected();
+    if (run >= DemoRun::badRace) {
+        const auto isDone = [](const LabRunPtr& each) { return each->toTarget() || each->summary; };
+        if (own->faults().empty() && std::ranges::all_of(part.lab.runs(), isDone)) {
+            part.decided = part.lab.runs();
+        }
+    } else if (part.errors) {  // From now on, the factories train only while they are watched.
+        m_scene == Scene::together || m_scene == Scene::breakIt ? part.lab.control().resume()
+                                                                : part.lab.control().pause();
+    } else if (own->latest().status.steps >= kDemoSteps) {
+        part.testing.start([this, &part, engine = own->engine]() -> BackgroundJob::Completion {
+            return [this, &part, tested = demoErrors(*engine)] {
+                if (!tested) {
+                    return Q_EMIT failed(engineText(tested.error()));
+                }
+                part.errors = *tested;
+            };
+        });
     }
 }
 

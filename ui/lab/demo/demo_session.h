@@ -1,53 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study.h"
-#include "ui/common/background_job.h"
+#include "engine/experiment/demo.h"
 #include "ui/lab/session/lab_session.h"
+
+#include <QObject>
+
+#include <map>
 
 namespace gossip::ui {
 
-/// The course of the guided demo. Its first scenes are phases of one real run, and nothing in it is staged: the
-/// factories train with a gossip probability of 0 until the presenter lets them exchange models. The last scene shows a
-/// study that was computed in advance.
+/// The course of the guided demo. Nothing in it is staged: every number comes from a run that it makes. The scenes can
+/// be visited in any order, and each starts the runs that it needs.
 ///
 /// Threading: GUI thread only.
 class DemoSession : public QObject {
     Q_OBJECT
 public:
-    enum class Scene { problem, alone, together, breakIt, result };
+    enum class Scene { problem, alone, together, breakIt, race, result };
 
-    /// \param together  The scenario with the gossip probability of the later scenes.
-    DemoSession(DatasetLoader& loader, const Scenario& together, QObject* parent = nullptr);
+    DemoSession(DatasetLoader& loader, Scenario threeFactories, QObject* parent = nullptr);
 
-    [[nodiscard]] LabSession& lab() { return m_lab; }
     [[nodiscard]] Scene scene() const { return m_scene; }
-    /// Goes to the next scene. If the factories have not finished training alone, it waits for that, because a
-    /// comparison with half-trained models would flatter gossip.
-    void advance();
-    [[nodiscard]] bool isWaitingToAdvance() const { return m_isWaiting; }
-    /// Returns the time and the score, from 0 to 100, at which the factories ended training alone.
-    [[nodiscard]] std::optional<QPointF> levelAlone() const { return m_levelAlone; }
-    [[nodiscard]] const Result<Study>& study() const { return m_study; }
-    /// Returns the images of study(). They are made in the background, and changed() announces them.
-    [[nodiscard]] const StudyImages& images() const { return m_images; }
+    void goTo(Scene wanted);
+    [[nodiscard]] LabSession& lab(DemoRun run) { return m_parts.at(run).lab; }
+    /// Returns the errors alone or together after kDemoSteps, once they are known.
+    [[nodiscard]] std::optional<DemoErrors> errors(DemoRun run) const { return m_parts.at(run).errors; }
+
+    [[nodiscard]] DemoRun currentRace() const { return m_race; }
+    /// Starts a race. Each repetition has the next seed, so that the audience sees how much chance matters.
+    void startRace(DemoRun race);
+    /// Returns gossip and its rival in the latest such race that was decided without a fault, or nothing.
+    [[nodiscard]] const std::vector<LabRunPtr>& decided(DemoRun race) const { return m_parts.at(race).decided; }
 
 Q_SIGNALS:
     void changed();
-    void finished();  ///< The presenter has advanced past the last scene.
+    void failed(const QString& message);
 
 private:
-    void loadImages();
-    void watchTrainingAlone();
+    struct Part {
+        explicit Part(DatasetLoader& loader) : lab(loader) {}
+        LabSession lab;
+        std::uint64_t starts = 0;
+        std::optional<DemoErrors> errors;
+        std::vector<LabRunPtr> decided;
+        BackgroundJob testing;
+    };
+    void start(DemoRun run);
+    void watch(DemoRun run);
 
-    LabSession m_lab;
-    std::string m_probability;  ///< As JSON.
+    Scenario m_scenario;
+    std::map<DemoRun, Part> m_parts;
     Scene m_scene = Scene::problem;
-    bool m_isWaiting = false;
-    std::optional<QPointF> m_levelAlone;
-    Result<Study> m_study;
-    StudyImages m_images;
-    BackgroundJob m_loading;  // Declared last, so that its task ends before the other members are destroyed.
+    DemoRun m_race = DemoRun::badRace;
 };
 
 }  // namespace gossip::ui
