@@ -8964,8 +8964,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>to reach %1</source>
-        <translation>%1到達までの時間</translation>
+        <source>to reach and hold %1</source>
+        <translation>%1で安定するまで</translation>
     </message>
     <message>
         <source>of the time waiting</source>

@@ -50,7 +50,8 @@ void lowerThreadPriority()
     ::SetThreadPriority(::GetCurrentThread(), THREAD_PRIORITY_BELOW_NORMAL);
 #elif defined(__linux__)
     // On Linux, setpriority() accepts a thread ID. A process started with an even lower priority keeps it.
-    constexpr int kNice = 10;
+    // This is enough for the window to come first. At 10, other programs would leave a run a tenth of a core.
+    constexpr int kNice = 4;
     const id_t thread = id_t(::gettid());
     ::setpriority(PRIO_PROCESS, thread, std::max(kNice, ::getpriority(PRIO_PROCESS, thread)));
 #endif

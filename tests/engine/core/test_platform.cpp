@@ -176,7 +176,7 @@ void TestPlatform::lowerPriorityTouchesOnlyTheCallingThread()
         platform::lowerThreadPriority();
         inThread = getpriority(PRIO_PROCESS, 0);
     }).join();
-    QCOMPARE(inThread, std::max(10, before));
+    QCOMPARE(inThread, std::max(4, before));
     QCOMPARE(getpriority(PRIO_PROCESS, 0), before);
 }
 

@@ -124,6 +124,7 @@ QWidget* DemoPage::makeRunView()
     connect(m_again, &QPushButton::clicked, this, [this] { m_demo.startRace(m_demo.currentRace()); });
     connect(new QShortcut(Qt::Key_N, m_network), &QShortcut::activated, m_network, &QPushButton::click);
     connect(new QShortcut(Qt::Key_R, m_again), &QShortcut::activated, m_again, &QPushButton::click);
+    m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_chart->setFocusPolicy(Qt::NoFocus);
     m_disconnect = makeFaultButton(LabFault::disconnect, kDisconnectedFactory);
     m_crash = makeFaultButton(LabFault::crash, kStoppedFactory);

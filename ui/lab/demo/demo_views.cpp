@@ -70,7 +70,7 @@ void RaceCard::showRun(const LabRunPtr& run)
     const auto [time, traffic] = spentOnTarget(*run);
     m_title->setText(demoLine(tr("%1: %2").arg(sideOf(*run), protocolText(run->scenario.protocol.id)), 22, color));
     m_timeline->setRuns({run});
-    m_numbers[0]->setText(demoLine(time, 32, color) + demoLine(tr("to reach %1").arg(target), 15));
+    m_numbers[0]->setText(demoLine(time, 32, color) + demoLine(tr("to reach and hold %1").arg(target), 15));
     m_numbers[1]->setText(demoLine(percentText(run->shareWaited(), 0), 32, color) +
                           demoLine(tr("of the time waiting"), 15));
     m_numbers[2]->setText(demoLine(traffic, 32, color) + demoLine(tr("sent to reach %1").arg(target), 15));
@@ -90,14 +90,15 @@ DemoResultView::DemoResultView(QWidget* parent) : QWidget(parent), m_needs(makeD
         grid->setColumnStretch(int(i), 1);
     }
     grid->addWidget(m_needs, 1, 0, 1, 3);
-    grid->setRowStretch(0, 1);
+    grid->setRowStretch(0, 5);
+    grid->setRowStretch(1, 2);
 }
 
 void DemoResultView::refresh(const DemoSession& demo)
 {
     const auto answer = [](const QString& own, const QString& other, const QString& note) {
         return demoLine(own, 72, theme().primary) + demoLine(other, 26, theme().ink) +
-               demoLine(QStringLiteral("<br>") + note, 18);
+               demoLine(QStringLiteral("<br>") + note, 21);
     };
     std::array<QString, 3> answers;
     answers.fill(demoLine(tr("Still training…"), 18));
