@@ -100,6 +100,12 @@ void Run::setHorizon(double untilS)
     m_engine->setHorizon(untilS);
 }
 
+void Run::setSingleStepping(bool isOn)
+{
+    const std::function<void()> halt = [&scheduler = m_engine->scheduler()] { scheduler.pause(); };
+    m_engine->updates().watchMixes(isOn && m_engine->scheduler().isCallerDriven() ? halt : nullptr);
+}
+
 void Run::setPace(double timesRealTime)
 {
     m_engine->scheduler().setPace(timesRealTime);

@@ -103,6 +103,8 @@ public:
     /// \return false if the run has ended
     bool runUntil(double untilS);
     void setHorizon(double untilS);  ///< Like runUntil(), but returns at once, and may be called while paused.
+    /// Simulated clock only: while this is on, the run reports every mix, and pauses at the end of that instant.
+    void setSingleStepping(bool isOn);
     /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
     void post(const Fault& command);
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have

@@ -39,6 +39,22 @@ void UpdateQueue::onActivity(const Activity& activity)
     }
 }
 
+void UpdateQueue::onMix(const Mix& mix)
+{
+    const Lock lock(m_mutex);
+    if (m_afterMix) {
+        m_mixes.push_back(mix);
+        m_afterMix();
+    }
+}
+
+void UpdateQueue::watchMixes(std::function<void()> afterMix)
+{
+    const Lock lock(m_mutex);
+    m_afterMix = std::move(afterMix);
+    m_wantsMixes = bool(m_afterMix);
+}
+
 void UpdateQueue::onRecord(const Record& record)
 {
     const Lock lock(m_mutex);
@@ -67,6 +83,7 @@ void UpdateQueue::drain(RunUpdate& update)
     update.delta.previews = std::exchange(m_previews, {});
     update.delta.events = std::exchange(m_events, {});
     update.delta.activities = std::exchange(m_activities, {});
+    update.delta.mixes = std::exchange(m_mixes, {});
     // Swap so that the buffers are reused and the steady state needs no allocation.
     update.delta.messages.clear();
     update.delta.messages.swap(m_messages);

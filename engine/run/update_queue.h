@@ -5,6 +5,8 @@
 #include "engine/run/metrics/run_status.h"
 #include "engine/run/workers/group_driver.h"
 
+#include <atomic>
+#include <functional>
 #include <vector>
 
 namespace gossip {
@@ -18,6 +20,10 @@ public:
     explicit UpdateQueue(std::vector<int> tracedWorkers = {}) : m_tracedWorkers(std::move(tracedWorkers)) {}
 
     void onActivity(const Activity& activity) override;
+    void onMix(const Mix& mix) override;
+    [[nodiscard]] bool wantsMixes() const override { return m_wantsMixes.load(std::memory_order_relaxed); }
+    /// Keeps every mix and then calls \p afterMix, or stops doing so if that is empty.
+    void watchMixes(std::function<void()> afterMix);
     void onEvent(const Event& event) override;
     void onMessage(const MessageTrace& trace) override;
     void onRecord(const Record& record);
@@ -34,6 +40,9 @@ public:
 private:
     const std::vector<int> m_tracedWorkers;
     Mutex m_mutex;
+    std::atomic<bool> m_wantsMixes{false};
+    std::function<void()> m_afterMix GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<Mix> m_mixes GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Activity> m_activities GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_previews GOSSIP_GUARDED_BY(m_mutex);

@@ -16,8 +16,8 @@
         <translation>真の平均</translation>
     </message>
     <message>
-        <source>Step %1</source>
-        <translation>ステップ%1</translation>
+        <source>formula</source>
+        <translation>式</translation>
     </message>
 </context>
 <context>
@@ -217,6 +217,22 @@
     <message>
         <source>This PC’s processor is the limit. Use fewer workers or the simulated clock.</source>
         <translation>このPCのCPU性能が上限です。台数を減らすか、シミュレーション時間を使ってください。</translation>
+    </message>
+    <message>
+        <source>own model</source>
+        <translation>自分のモデル</translation>
+    </message>
+    <message>
+        <source>received model</source>
+        <translation>受信したモデル</translation>
+    </message>
+    <message>
+        <source>%1 receives from %2: %3</source>
+        <translation>%1が%2から受信：%3</translation>
+    </message>
+    <message>
+        <source>%1 mixes in the mean of %2: %3</source>
+        <translation>%1が%2の平均を取り込み：%3</translation>
     </message>
 </context>
 <context>
@@ -8163,28 +8179,12 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>コンセンサス距離です。各PCのパラメータが平均からどれだけ離れているかを示し、ゴシップによって小さくなります。</translation>
     </message>
     <message>
-        <source>Consensus distance</source>
-        <translation>コンセンサス距離</translation>
-    </message>
-    <message>
-        <source>Steps per worker</source>
-        <translation>PC1台あたりのステップ数</translation>
-    </message>
-    <message>
-        <source>Data sent (MB)</source>
-        <translation>通信量（MB）</translation>
-    </message>
-    <message>
         <source>Training loss</source>
         <translation>学習損失</translation>
     </message>
     <message>
         <source>- - test loss</source>
         <translation>- - テスト損失</translation>
-    </message>
-    <message>
-        <source>Mean of the values (weighted in push-sum)</source>
-        <translation>値の平均（Push-sumでは重み付き）</translation>
     </message>
     <message>
         <source>Press Start to train.</source>
@@ -8197,6 +8197,22 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>All workers hold the same model.</source>
         <translation>すべてのPCが同じモデルを持っています。</translation>
+    </message>
+    <message>
+        <source>Consensus distance left [%]</source>
+        <translation>残りのコンセンサス距離 [%]</translation>
+    </message>
+    <message>
+        <source>Error of the workers’ mean [%]</source>
+        <translation>各PCの値の平均のずれ [%]</translation>
+    </message>
+    <message>
+        <source>Share of all possible steps [%]</source>
+        <translation>可能な全ステップに対する割合 [%]</translation>
+    </message>
+    <message>
+        <source>Traffic relative to all-reduce [%]</source>
+        <translation>All-reduce比の通信量 [%]</translation>
     </message>
 </context>
 <context>
@@ -9135,6 +9151,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Both protocols run in simulated time, with the same data and faults.</source>
         <translation>同じデータと障害で、両方をシミュレーション時間で実行しています。</translation>
+    </message>
+    <message>
+        <source>One exchange</source>
+        <translation>1回交換</translation>
     </message>
 </context>
 <context>

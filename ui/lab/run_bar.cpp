@@ -2,6 +2,7 @@
 #include "ui/lab/run_bar.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/time_left.h"
 #include "ui/common/display_text.h"
 #include "ui/common/theme/icons.h"
@@ -25,6 +26,7 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
       m_start(new QPushButton),
       m_stop(new QPushButton(tr("Stop"))),
       m_replay(new QPushButton(tr("Replay"))),
+      m_exchange(new QPushButton(tr("One exchange"))),
       m_sentence(new QLabel),
       m_synthetic(new QLabel(tr("Synthetic images"))),
       m_time(new QLabel)
@@ -44,11 +46,14 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->addWidget(m_start);
     row->addWidget(m_stop);
     row->addWidget(m_replay);
+    row->addWidget(m_exchange);
     row->addSpacing(10);
     row->addWidget(m_sentence, 1);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
     row->addWidget(m_time);
-    connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
+    connect(m_start, &QPushButton::clicked, &lab, &LabSession::startOrPause);
+    connect(m_exchange, &QPushButton::clicked, &lab, &LabSession::nextExchange);
+    connect(&lab.control(), &RunSession::phaseChanged, this, [this] { m_loadedShare = 0.0; });
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
     connect(m_replay, &QPushButton::clicked, &lab, &LabSession::replay);
     connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, m_start, &QPushButton::click);
@@ -57,16 +62,6 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
         m_loadedShare = share;
         m_sentence->setText(sentence({}));
     });
-}
-
-void RunBar::startOrPause()
-{
-    RunSession& control = m_lab.control();
-    if (!control.isInProgress()) {
-        m_loadedShare = 0.0;
-        return m_lab.start();
-    }
-    control.phase() == RunPhase::paused ? control.resume() : control.pause();
 }
 
 void RunBar::refresh(const QString& advice)
@@ -83,6 +78,10 @@ void RunBar::refresh(const QString& advice)
     m_stop->setFixedHeight(m_start->sizeHint().height());
     m_start->setEnabled(m_lab.control().isInProgress() || m_startBlocker.isEmpty());
     m_stop->setEnabled(m_lab.control().isInProgress() || phase == RunPhase::loading);
+    m_exchange->setFixedHeight(m_stop->height());
+    m_exchange->setEnabled(m_start->isEnabled());
+    m_exchange->setVisible(m_lab.isInLesson() &&
+                           findProtocol(m_lab.settings().protocol.id)->family == ProtocolFamily::gossip);
     m_replay->setFixedHeight(m_stop->height());
     m_replay->setVisible(m_lab.canReplay() && !m_lab.isInLesson());
     m_sentence->setText(sentence(advice));
@@ -99,7 +98,8 @@ QString RunBar::sentence(const QString& advice) const
     case RunPhase::stopping:
         return tr("Training has stopped. Testing and saving the models…");
     case RunPhase::paused:
-        return tr("Paused.");
+        return m_lab.shownMix() != nullptr ? RunTexts::arithmetic(*m_lab.shownMix(), m_lab.shownScenario())
+                                           : tr("Paused.");
     default:
         break;
     }

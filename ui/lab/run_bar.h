@@ -22,7 +22,6 @@ public:
     void setStartBlocker(const QString& reason) { m_startBlocker = reason; }
 
 private:
-    void startOrPause();
     [[nodiscard]] QString sentence(const QString& advice) const;
     [[nodiscard]] QString timeHtml() const;
 
@@ -32,6 +31,7 @@ private:
     QPushButton* m_start;
     QPushButton* m_stop;
     QPushButton* m_replay;
+    QPushButton* m_exchange;
     QLabel* m_sentence;
     QLabel* m_synthetic;
     QLabel* m_time;

@@ -54,7 +54,7 @@ void LessonSession::forgetLesson()
 void LessonSession::goToStep(std::size_t index)
 {
     m_stepIndex = index;
-    m_lab.loadLessonStep(int(index) + 1, step().scenario);
+    m_lab.loadLessonStep(int(index) + 1, lesson().steps);
     Q_EMIT changed();
 }
 

@@ -207,7 +207,15 @@ void LessonStrip::narrowLab()
     static const std::map<std::string, LabControl> controlsByName = {
         {"exchange_rate", LabControl::exchangeRate}, {"loss", LabControl::loss}, {"faults", LabControl::faults}};
     LabPage::LessonView view;
-    view.observed = m_session.step().observed;
+    // The accuracy always has its chart, so the second one can show what the lesson's formula is about.
+    const auto hasCourse = [](const std::string& name) {
+        return !name.starts_with("accuracy") && name != "time_to_target";
+    };
+    const std::vector<LessonStep>& steps = m_session.lesson().steps;
+    const auto other = std::ranges::find_if(steps, hasCourse, &LessonStep::observed);
+    view.observed = hasCourse(m_session.step().observed) ? m_session.step().observed
+                    : other != steps.end()               ? other->observed
+                                                         : "steps_done";
     for (const std::string& name : m_session.step().controls) {
         if (name == "links") {
             view.areLinksEditable = true;

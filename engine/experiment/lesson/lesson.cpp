@@ -121,6 +121,9 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "id") {
         return assign(scenario::readText(value, path, 1, 40), step.id);
     }
+    if (key == "race") {
+        return assign(scenario::readText(value, path, 1, 40), step.rival);
+    }
     if (key == "do") {
         return assign(scenarioWithChanges(experiment, value, path), step.scenario);
     }
@@ -136,7 +139,7 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "typical") {
         return assign(readTypicalResult(value, path), step.typical);
     }
-    return scenario::unknownKey(path, key, {"id", "do", "controls", "observe", "limits", "typical"});
+    return scenario::unknownKey(path, key, {"id", "do", "controls", "observe", "limits", "typical", "race"});
 }
 
 /// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
@@ -247,12 +250,20 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
     const Json version = json->value("schema_version", Json());
     GOSSIP_TRY(scenario::readInteger(version, top + "schema_version", 1, 1));
     NameList ids;
+    std::map<std::string, NameList> idsByData;  // The two runs of a race share one dataset.
+    const auto dataOf = [](const LessonStep& step) {
+        Json document = Json::parse(toJson(step.scenario));
+        return document["workload"].dump() + document["dataset"].dump();
+    };
     const auto steps = readLessonList<LessonStep>(
         *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
             Result<LessonStep> step = readStep(entry, path, *experiment, *common);
             if (step && isOneOf(ids, step->id)) {
                 step = scenario::listedTwice(pathTo(path, "id"), Json(step->id));
+            } else if (step && !step->rival.empty() && !isOneOf(idsByData[dataOf(*step)], step->rival)) {
+                step = scenario::notAllowed(pathTo(path, "race"), Json(step->rival), idsByData[dataOf(*step)]);
             } else if (step) {
+                idsByData[dataOf(*step)].push_back(step->id);
                 ids.push_back(step->id);
             }
             return step;
@@ -337,6 +348,7 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
         }
         step.scenario.title[language] = content.title;
         step.scenario.description[language] = stepContent.description;
+        step.name[language] = stepContent.name;
         step.question[language] = stepContent.question;
         step.modelAnswer[language] = stepContent.modelAnswer;
         step.answers.resize(answers);

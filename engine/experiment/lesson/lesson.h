@@ -36,6 +36,8 @@ struct TypicalResult {
 /// One experiment of a lesson, with its question.
 struct LessonStep {
     std::string id;
+    LessonText name;    ///< Labels the curve of its run.
+    std::string rival;  ///< The id of an earlier step that runs again in a race with this one. May be empty.
     Scenario scenario;  ///< Has the lesson's title, and the step's introductory text as its description.
     /// What the student may change: "exchange_rate", "loss", "faults" or "links".
     std::vector<std::string> controls;
@@ -81,6 +83,13 @@ Result<Lesson> readLesson(const std::string& folder);
 /// Computes the lesson metrics of a finished run. Metrics that were not measured are omitted.
 /// \param first  The first row of the run's metrics.
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary);
+
+/// Returns the metrics that have a course over time, as of \p record. At the end they are those of lessonMetrics().
+/// \param modelBytes  The size of the uncompressed model.
+LessonMetrics lessonCourse(const Scenario& scenario, const MetricsRow& first, const Record& record, double modelBytes);
+
+/// Returns what the formulas of the bundled lessons predict for lessonCourse() at a time [s], where they apply.
+std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario);
 
 /// Returns the index of the answer that is correct for the value \p measured.
 std::size_t correctAnswerIndex(const LessonStep& step, double measured);

@@ -128,7 +128,10 @@ private:
             m_content.title = trimMarkdownLine(line.substr(2));
             m_paragraph = &m_content.summary;
         } else if (line.starts_with("## ") && !m_content.title.empty()) {
-            m_content.steps.push_back({std::string(trimMarkdownLine(line.substr(3))), m_line, {}, {}, {}, {}, {}});
+            const std::size_t colon = std::min(line.find(": "), line.size());
+            m_content.steps.push_back(
+                {std::string(trimMarkdownLine(line.substr(3, colon - 3))), m_line, {}, {}, {}, {}, {}});
+            m_content.steps.back().name = colon < line.size() ? line.substr(colon + 2) : line.substr(3);
             m_paragraph = &m_content.steps.back().description;
         } else if (line == "### concepts" && isInIntroduction) {
             m_paragraph = &m_content.concepts;

@@ -19,6 +19,7 @@ struct StepContent {
     std::vector<std::string> answers;
     std::string explanation;
     std::string modelAnswer;
+    std::string name = {};
 };
 
 /// The texts of a lesson in one language.

@@ -46,16 +46,16 @@ MaybeNumber meanError(const MetricsRow& first, const Record& last)
 
 MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
 {
-    const double possible =
-        effectiveWorkerCount(scenario) * last.timeS * 1000.0 / std::max(scenario.workers.stepMs, 1e-9);
+    const double possible = effectiveWorkerCount(scenario) * std::max(last.timeS, scenario.stop.seconds) * 1000.0 /
+                            std::max(scenario.workers.stepMs, 1e-9);
     return ratio(double(last.steps), possible);
 }
 
-MaybeNumber trafficShare(const Scenario& scenario, const Summary& summary)
+void addIfMeasured(LessonMetrics& values, const char* name, MaybeNumber value)
 {
-    const MetricsRow& last = summary.final.metrics;
-    const double model = 4.0 * double(summary.modelParameters);
-    return ratio(double(last.bytesSent), allReduceBytes(scenario, scenario.workers.count, model, last.steps));
+    if (value) {
+        values[name] = *value;
+    }
 }
 
 Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,
@@ -82,24 +82,27 @@ Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, Data
 
 }  // namespace
 
+LessonMetrics lessonCourse(const Scenario& scenario, const MetricsRow& first, const Record& record, double modelBytes)
+{
+    const MetricsRow& now = record.metrics;
+    LessonMetrics values;
+    if (scenario.workload != Workload::training) {
+        addIfMeasured(values, lesson::kDifferencesLeft, ratio(now.consensusDistance, first.consensusDistance));
+    }
+    addIfMeasured(values, lesson::kMeanError, meanError(first, record));
+    addIfMeasured(values, lesson::kStepsDone, stepsDone(scenario, now));
+    addIfMeasured(
+        values, lesson::kTrafficShare,
+        ratio(double(now.bytesSent), allReduceBytes(scenario, scenario.workers.count, modelBytes, now.steps)));
+    return values;
+}
+
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
 {
-    const MetricsRow& last = summary.final.metrics;
-    const bool isTraining = scenario.workload == Workload::training;
-    const std::pair<const char*, MaybeNumber> all[] = {
-        {lesson::kAccuracy, averagedScore(last, scenario.evaluation.metric)},
-        {lesson::kAccuracyMean, scoreOf(last, scenario.evaluation.metric)},
-        {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
-        {lesson::kTimeToTarget, summary.timeToTargetS},
-        {lesson::kMeanError, meanError(first, summary.final)},
-        {lesson::kStepsDone, stepsDone(scenario, last)},
-        {lesson::kTrafficShare, trafficShare(scenario, summary)}};
-    LessonMetrics values;
-    for (const auto& [name, measured] : all) {
-        if (measured) {
-            values[name] = *measured;
-        }
-    }
+    LessonMetrics values = lessonCourse(scenario, first, summary.final, 4.0 * double(summary.modelParameters));
+    addIfMeasured(values, lesson::kAccuracy, averagedScore(summary.final.metrics, scenario.evaluation.metric));
+    addIfMeasured(values, lesson::kAccuracyMean, scoreOf(summary.final.metrics, scenario.evaluation.metric));
+    addIfMeasured(values, lesson::kTimeToTarget, summary.timeToTargetS);
     return values;
 }
 

@@ -126,6 +126,7 @@ struct WorkerStatus {
     int inbox = 0;
     double log2SumWeight = std::numeric_limits<double>::quiet_NaN();
     double probability = std::numeric_limits<double>::quiet_NaN();  ///< Current exchange probability.
+    std::optional<double> value = {};  ///< See WorkerRow::value. Only on the simulated clock.
 };
 
 /// The latest known status of a server.

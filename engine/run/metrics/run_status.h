@@ -42,6 +42,17 @@ struct Activity {
     bool isWorking = false;
 };
 
+/// A worker has mixed in the models of others: after = (1 − share) before + share received, for its first parameter.
+struct Mix {
+    int worker = 0;
+    std::vector<int> senders = {};
+    double share = 0.0;  ///< Of all senders together.
+    double before = 0.0;
+    double after = 0.0;
+
+    [[nodiscard]] double received() const { return before + (after - before) / share; }  ///< Their weighted mean.
+};
+
 /// What a run has produced between two calls of Run::drain().
 struct RunDelta {
     std::vector<Record> records;  ///< Never dropped.
@@ -51,6 +62,7 @@ struct RunDelta {
     std::vector<Event> events;           ///< Never dropped.
     std::vector<MessageTrace> messages;  ///< The newest are dropped if the run is not drained in time.
     std::vector<Activity> activities;    ///< See RunOptions::tracedWorkers. Here the oldest are dropped.
+    std::vector<Mix> mixes;              ///< See Run::setSingleStepping().
 };
 
 /// The current status of a run and what it has produced since the last call of Run::drain().

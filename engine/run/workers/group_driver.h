@@ -18,6 +18,8 @@ public:
     virtual void onEvent(const Event& event) = 0;
     virtual void onMessage(const MessageTrace& trace) = 0;
     virtual void onActivity(const Activity&) {}
+    virtual void onMix(const Mix&) {}  ///< Called only while wantsMixes().
+    [[nodiscard]] virtual bool wantsMixes() const { return false; }
 };
 
 /// A timer that a protocol has set.

@@ -65,6 +65,9 @@ std::vector<WorkerStatus> GroupView::statuses() const
         status.steps = worker->steps.load();
         status.trainLoss = m_shared.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
         status.speed = 1.0 / slow;
+        if (m_shared.work->samplesPerStep() == 0 && m_shared.scenario.clock == Clock::simulated) {
+            status.value = double(worker->x.front());
+        }
         const ProtocolState shown = worker->protocol->state();
         status.inbox = shown.inbox;
         status.probability = shown.probability.value_or(status.probability);

@@ -136,6 +136,10 @@ void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
     const std::uint64_t now = m_shared.stepsByReplica[std::size_t(from)].load();
     m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
     m_replica.tally.stalenessShare += share;
+    if (m_mix) {
+        m_mix->senders.push_back(from);
+        m_mix->share += share;
+    }
 }
 
 void ReplicaContext::setGradientPoint(std::span<const float> point, std::span<const float> shift, float factor)

@@ -37,6 +37,20 @@ public:
     void resume() override;
     void startTimer(double delayS, std::uint32_t token) override;
 
+    /// Makes a call of the protocol, and tells the listener what it has mixed in. The replica's lock must be held.
+    template <class Call>
+    void reportingMix(const Call& call)
+    {
+        if (!m_shared.listener.wantsMixes()) {
+            return call();
+        }
+        m_mix = Mix{.worker = id(), .before = double(parameters().front())};
+        call();
+        m_mix->after = double(parameters().front());
+        if (m_mix->share > 0.0) {
+            m_shared.listener.onMix(*m_mix);
+        }
+    }
     /// Makes flush() report to the driver that the worker can step.
     void makeRunnable() { m_runnable = true; }
     /// Passes the deferred notifications to the driver. Must be called without any lock held.
@@ -59,6 +73,7 @@ private:
     Replica& m_replica;
     Outbox& m_outbox;
     std::vector<std::pair<double, TimerTicket>> m_timers;
+    std::optional<Mix> m_mix;
     bool m_runnable = false;
 };
 

@@ -40,7 +40,7 @@ std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& ou
             return std::nullopt;
         }
         if (!worker.isPrivate()) {
-            worker.protocol->beforeStep(view);
+            view.reportingMix([&, &protocol = *worker.protocol] { protocol.beforeStep(view); });
         }
         worker.work->prepareStep(
             {worker.steps.load(), m_shared.epochsDone(), worker.corruption == CorruptMode::labelFlip, nowS});
@@ -82,7 +82,7 @@ bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, 
             if (worker.isPrivate()) {
                 --worker.privateStepsLeft;
             } else {
-                worker.protocol->afterStep(view);
+                view.reportingMix([&, &protocol = *worker.protocol] { protocol.afterStep(view); });
             }
             m_shared.listener.onActivity({worker.id, nowS, !worker.suspended});
         } else {
@@ -172,7 +172,7 @@ void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, Replic
         }
         worker.protocol->sendState(view, message.from);
     } else if (worker.state == ReplicaState::running) {
-        worker.protocol->receive(view, std::move(message));
+        view.reportingMix([&, &protocol = *worker.protocol] { protocol.receive(view, std::move(message)); });
     } else if (worker.pendingRestore) {  // Only the first reply is used; a second one is lost along with its weight.
         m_shared.ledger.add(message.weight, message.values());
     } else if (worker.stepping) {  // A dropped step is still reading x.

@@ -154,6 +154,8 @@ private Q_SLOTS:
     void leavingRestoresTheLab();
     void anotherExperimentEndsTheLesson();
     void everyStepFitsTheStrip();
+    void singleStepsShowTheirArithmetic();
+    void aStepCanRaceAnEarlierOne();
 
 private:
     QTemporaryDir m_folder;
@@ -283,10 +285,10 @@ void TestLessons::everyStepStaysOnTheChart()
     LessonRig rig;
     QVERIFY(rig.runToEnd());
     rig.begin("graphs");
-    QVERIFY(rig.chart("Consensus distance").lines.empty());
-    const QStringList charts = {"Consensus distance",   "Consensus distance",
-                                "Parameter divergence", "Mean of the values (weighted in push-sum)",
-                                "Steps per worker",     "Consensus distance"};
+    QVERIFY(rig.chart("Consensus distance left [%]").lines.empty());
+    const QStringList charts = {
+        "Consensus distance left [%]",    "Consensus distance left [%]",     "Parameter divergence",
+        "Error of the workers’ mean [%]", "Share of all possible steps [%]", "Consensus distance left [%]"};
     for (int step = 0; step < 6; ++step) {
         rig.session.goToStep(std::size_t(step));
         rig.session.setGuess(0);
@@ -296,9 +298,9 @@ void TestLessons::everyStepStaysOnTheChart()
     QVERIFY(rig.runToEnd());  // Another attempt replaces the first.
 
     rig.click("Back");
-    QCOMPARE(rig.labelsOf("Steps per worker"),
-             QStringList({"Step 1", "Step 2", "Step 3", "Step 4", "Step 5", "Step 6"}));
-    const std::vector<report::Line> lines = rig.chart("Steps per worker").lines;
+    QCOMPARE(rig.labelsOf("Share of all possible steps [%]"),
+             QStringList({"ring", "star", "complete", "weights", "steps", "try"}));
+    const std::vector<report::Line> lines = rig.chart("Share of all possible steps [%]").lines;
     const auto styleOf = [](const report::Line& line) { return penOf(strokeOf(line), 1.0, false); };
     for (const report::Line& line : lines) {
         QVERIFY(std::ranges::count(lines, styleOf(line), styleOf) == 1);
@@ -308,7 +310,8 @@ void TestLessons::everyStepStaysOnTheChart()
     rig.click("Start");
     QTRY_VERIFY_WITH_TIMEOUT(rig.lab.runInProgress() != nullptr, user::kPatienceMs);
     rig.session.goToStep(4);  // Only the run that is cut short goes.
-    QCOMPARE(rig.labelsOf("Steps per worker"), QStringList({"Step 1", "Step 2", "Step 3", "Step 4", "Step 6"}));
+    QCOMPARE(rig.labelsOf("Share of all possible steps [%]"),
+             QStringList({"ring", "star", "complete", "weights", "try"}));
 }
 
 void TestLessons::theWorksheetAndTheAnswerKeyAreSaved()
@@ -377,10 +380,9 @@ void TestLessons::aMissedTargetIsDrawnAndNamed()
 {
     LessonRig rig;
     rig.begin("training");
-    QVERIFY(!rig.labelsOf("Accuracy").contains("99 %"));
     rig.session.goToStep(1);
     QVERIFY(rig.runToEnd());
-    QVERIFY(rig.labelsOf("Accuracy").contains("99 %"));
+    QCOMPARE(rig.chart("Accuracy").targetLine->at, 99.0);
     QVERIFY(rig.shows("did not reach the target accuracy"));
 }
 
@@ -449,6 +451,40 @@ void TestLessons::everyStepFitsTheStrip()
             }
         }
     }
+}
+
+void TestLessons::singleStepsShowTheirArithmetic()
+{
+    LessonRig rig;
+    rig.begin("03-push-sum");
+    rig.session.goToStep(1);
+    rig.session.setGuess(0);
+    rig.click("One exchange");
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("0.667 × ") && rig.shows(" + 0.333 × "), user::kPatienceMs);
+
+    rig.begin("02-topologies");  // Worker 1 holds 69, between 50 and 85.
+    rig.session.setGuess(0);
+    QTRY_VERIFY_WITH_TIMEOUT(!rig.lab.control().isActive(), user::kPatienceMs);
+    do {
+        rig.click("One exchange");
+        QTRY_VERIFY_WITH_TIMEOUT(rig.lab.shownMix() != nullptr, user::kPatienceMs);
+    } while (rig.lab.shownMix()->worker != 1);
+    QTRY_VERIFY(rig.shows("0.333 × 69.0 + 0.667 × 67.5 = 68.0"));
+    rig.lab.control().setPace(0.0);
+    rig.click("Resume");
+    QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
+    QVERIFY(std::abs(rig.chart("Consensus distance left [%]").lines.back().points.back().y - 59.4) < 0.1);
+}
+
+void TestLessons::aStepCanRaceAnEarlierOne()
+{
+    LessonRig rig;
+    rig.begin("05-waiting");
+    rig.session.goToStep(1);
+    rig.session.setGuess(0);
+    rig.click("Start");
+    QTRY_COMPARE_WITH_TIMEOUT(rig.labelsOf("Share of all possible steps [%]"),
+                              QStringList({"Ring all-reduce", "Local SGD", "formula"}), user::kPatienceMs);
 }
 
 QTEST_MAIN(TestLessons)

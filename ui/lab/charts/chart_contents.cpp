@@ -101,45 +101,48 @@ void ChartContents::addCurve(report::LineFigure& figure, const SeriesBuffer& cur
     }
 }
 
-QString ChartContents::labelOf(const LabRun& run) const
-{
-    if (m_lab.isInLesson()) {
-        return tr("Step %1").arg(run.number);
-    }
-    return RunTexts::shortName(run);
-}
-
 report::Line ChartContents::lineOf(const LabRun& run, double width, const QString& name)
 {
     return {literalText(name), run.color, {}, {}, width};
 }
 
-report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve,
+report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale,
+                                                const std::function<const SeriesBuffer&(const LabCurves&)>& curve,
                                                 bool isLabeled) const
 {
     report::LineFigure figure = m_common;
     figure.y.scale = scale;
     for (const LabRunPtr& run : m_lab.runs()) {
         if (m_selected && run == m_selected->opponent.lock()) {
-            addCurve(figure, run->curves().*curve,
-                     isLabeled ? lineOf(*run, kMainCurveWidth, labelOf(*run)) : lineOf(*run, kSmallChartCurveWidth));
+            addCurve(figure, curve(run->curves()),
+                     isLabeled ? lineOf(*run, kMainCurveWidth, RunTexts::shortName(*run))
+                               : lineOf(*run, kSmallChartCurveWidth));
         } else if (run != m_selected) {
-            report::Line style = m_lab.isInLesson()
+            report::Line style = m_lab.isInLesson() && m_lab.shownRuns().size() < 2
                                      ? lessonStepLine(run->number)
                                      : report::Line{{}, report::ColorRole::resting, {}, {}, kMinorCurveWidth};
-            style.name = literalText(isLabeled ? labelOf(*run) : QString());
+            style.name = literalText(isLabeled ? RunTexts::shortName(*run) : QString());
             style.isBackground = !(isLabeled && m_lab.isInLesson());
-            addCurve(figure, run->curves().*curve, style);
+            addCurve(figure, curve(run->curves()), style);
         }
     }
     return figure;
 }
 
-report::LineFigure ChartContents::allRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve) const
+report::LineFigure ChartContents::course(report::Axis::Scale scale, const std::string& metric) const
 {
+    const auto curve = [&metric](const LabCurves& curves) -> const SeriesBuffer& {
+        static const SeriesBuffer none;
+        return curves.measured.contains(metric) ? curves.measured.at(metric) : none;
+    };
     report::LineFigure figure = withOtherRuns(scale, curve, true);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().*curve, lineOf(*m_selected, kMainCurveWidth, labelOf(*m_selected)));
+        addCurve(figure, curve(m_selected->curves()),
+                 lineOf(*m_selected, kMainCurveWidth, RunTexts::shortName(*m_selected)));
+    }
+    if (m_selected && m_selected->curves().predicted.contains(metric)) {
+        addCurve(figure, m_selected->curves().predicted.at(metric),
+                 {literalText(tr("formula")), report::ColorRole::ink, {}, {3, 1.5}, kMinorCurveWidth});
     }
     return figure;
 }
@@ -161,7 +164,7 @@ report::LineFigure ChartContents::scores() const
         addCurve(figure, curves.averagedScore,
                  lineOf(*m_selected, kHairlineWidth, curves.averagedScore.newest() ? label : QString()));
     }
-    addCurve(figure, curves.score, lineOf(*m_selected, kMainCurveWidth, labelOf(*m_selected)));
+    addCurve(figure, curves.score, lineOf(*m_selected, kMainCurveWidth, RunTexts::shortName(*m_selected)));
     if (curves.score.newest()) {
         addWorkerRange(curves, figure.lines.back());
     }

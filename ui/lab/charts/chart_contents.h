@@ -4,6 +4,8 @@
 #include "engine/report/figure.h"
 #include "ui/lab/session/run_texts.h"
 
+#include <functional>
+
 #include <QCoreApplication>
 
 namespace gossip::ui {
@@ -21,8 +23,8 @@ public:
     [[nodiscard]] report::LineFigure values() const;  ///< Takes the place of the scores for workloads without data.
     [[nodiscard]] report::LineFigure losses() const;
     [[nodiscard]] report::LineFigure divergences() const;
-    /// Returns one labeled line per run.
-    [[nodiscard]] report::LineFigure allRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve) const;
+    /// Returns one labeled line per run for a metric of lessonCourse(), and the formula for the selected run.
+    [[nodiscard]] report::LineFigure course(report::Axis::Scale scale, const std::string& metric) const;
 
     /// Returns a figure without lines, with a time axis up to \p endS and a fault span for each mark.
     static report::LineFigure timeFigure(double endS, const std::vector<RunMark>& marks);
@@ -33,8 +35,8 @@ public:
 
 private:
     [[nodiscard]] static report::Line lineOf(const LabRun& run, double width, const QString& name = {});
-    [[nodiscard]] QString labelOf(const LabRun& run) const;
-    [[nodiscard]] report::LineFigure withOtherRuns(report::Axis::Scale scale, SeriesBuffer LabCurves::*curve,
+    [[nodiscard]] report::LineFigure withOtherRuns(report::Axis::Scale scale,
+                                                   const std::function<const SeriesBuffer&(const LabCurves&)>& curve,
                                                    bool isLabeled) const;
 
     const LabSession& m_lab;

@@ -83,7 +83,7 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
     column->addSpacing(8);
     column->addWidget(m_lowerRow, 5);
     column->addWidget(m_observedTitle);
-    column->addWidget(m_observed, 8);
+    column->addWidget(m_observed, 7);
     for (const TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
         connect(chart, &TimeChart::timePicked, this, &LabCharts::timePicked);
     }
@@ -124,13 +124,12 @@ void LabCharts::refreshObserved(const ChartContents& contents)
     struct Course {
         QString title;
         Scale scale;
-        SeriesBuffer LabCurves::*curve;
     };
     const std::map<std::string, Course> courses = {
-        {"differences_left", {tr("Consensus distance"), Scale::logarithmic, &LabCurves::divergence}},
-        {"mean_error", {tr("Mean of the values (weighted in push-sum)"), Scale::linear, &LabCurves::valueMean}},
-        {"steps_done", {tr("Steps per worker"), Scale::linear, &LabCurves::stepsPerWorker}},
-        {"traffic_share", {tr("Data sent (MB)"), Scale::linear, &LabCurves::megabytesSent}}};
+        {"differences_left", {tr("Consensus distance left [%]"), Scale::logarithmic}},
+        {"mean_error", {tr("Error of the workers’ mean [%]"), Scale::linear}},
+        {"steps_done", {tr("Share of all possible steps [%]"), Scale::linear}},
+        {"traffic_share", {tr("Traffic relative to all-reduce [%]"), Scale::linear}}};
     const bool isShown = courses.contains(m_observedMetric);
     m_lowerRow->setVisible(!isShown);
     m_observedTitle->setVisible(isShown);
@@ -139,7 +138,7 @@ void LabCharts::refreshObserved(const ChartContents& contents)
         const Course& course = courses.at(m_observedMetric);
         m_observed->setAccessibleName(course.title);
         m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
-        m_observed->setFigure(contents.allRuns(course.scale, course.curve));
+        m_observed->setFigure(contents.course(course.scale, m_observedMetric));
     }
 }
 

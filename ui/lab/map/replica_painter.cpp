@@ -71,7 +71,8 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
     }
     if (effectiveWorkerCount(scenario) > MapLayout::kMaxCards) {
         const PartitionKind kind = scenario.dataset.partition.kind;
-        const bool showsImages = (kind == PartitionKind::groups || kind == PartitionKind::labels) &&
+        const bool showsImages = (kind == PartitionKind::groups || kind == PartitionKind::labels ||
+                                  (kind == PartitionKind::iid && scenario.dataset.id == "digits")) &&
                                  dataset->classNames.size() <= kMaxClassImages;
         for (std::size_t sample = 0; showsImages && sample < dataset->test.count(); ++sample) {
             if (QImage& image = m_classImages[dataset->test.labels[sample]]; image.isNull()) {
@@ -151,9 +152,10 @@ ReplicaPainter::Look ReplicaPainter::lookOf(int replica, const LabMoment* moment
         look.number = percentText(scoreOf(*look.scored, m_scenario.evaluation.metric), 0);
     } else if (moment->measured && index < moment->measured->workers.size() && moment->measured->workers[index].value) {
         const WorkerRow& row = moment->measured->workers[index];
-        showValue(*row.value, look);
-        if (row.sumWeight) {
-            look.weight = numberText(row.sumWeight, *row.sumWeight < 0.01 ? 2 : 3);  // Leading zeros take room.
+        const WorkerStatus& now = status.workers[index];  // It is newer than the record, which single stepping needs.
+        showValue(now.value.value_or(*row.value), look);
+        if (const double weight = std::exp2(now.log2SumWeight); std::isfinite(weight)) {
+            look.weight = numberText(weight, weight < 0.01 ? 2 : 3);  // Leading zeros take room.
         }
     }
     return look;
@@ -233,8 +235,11 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Look& l
     const double pitch = area.width() / double(counts.size());
     const double total = std::max(1.0, std::accumulate(counts.begin(), counts.end(), 0.0));
     const auto held = double(std::ssize(counts) - std::ranges::count(counts, 0U));
-    const double side = std::min(area.height(), area.width() / std::max(1.0, held));
-    QRectF tile(area.center() - QPointF(held * side, side) / 2.0, QSizeF(side - 1.0, side - 1.0));
+    const double rows = held > 5.0 ? 2.0 : 1.0;
+    const double columns = std::max(1.0, std::ceil(held / rows));
+    const double side = std::min(area.height() / rows, area.width() / columns);
+    int drawn = 0;
+    QRectF tile(area.center() - side * QPointF(columns, rows) / 2.0, QSizeF(side - 1.0, side - 1.0));
     for (std::size_t label = 0; label < counts.size(); ++label) {
         if (m_classImages.empty()) {  // The root keeps a rare class visible.
             const double bar = std::max(0.5, area.height() * std::sqrt(counts[label] / total));
@@ -242,7 +247,7 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Look& l
                              theme().resting);
         } else if (counts[label] > 0 && m_classImages.contains(label)) {
             painter.drawImage(tile, m_classImages.at(label));
-            tile.translate(side, 0.0);
+            tile.translate(++drawn == int(columns) ? side * QPointF(1.0 - columns, 1.0) : QPointF(side, 0.0));
         }
     }
 }

@@ -139,10 +139,16 @@ void WorkerMap::paintEvent(QPaintEvent*)
     if (!m_momentS) {
         paintDots(painter);
     }
+    const Mix* mix = m_lab.shownMix();
+    painter.setPen(QPen(theme().slow, 4.0));
+    for (const int sender : mix != nullptr ? mix->senders : std::vector<int>()) {
+        painter.drawLine(replicaRect(sender).center(), replicaRect(mix->worker).center());
+    }
     painter.drawPixmap(0, 0, m_replicaLayer);
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme().primary, 2.0));
-    for (const std::optional<int> replica : {m_marked, hasFocus() ? std::optional(m_keyboardReplica) : std::nullopt}) {
+    for (const std::optional<int> replica :
+         {mix != nullptr ? mix->worker : m_marked, hasFocus() ? std::optional(m_keyboardReplica) : std::nullopt}) {
         if (replica) {
             const QRectF ring = replicaRect(*replica).adjusted(-3.0, -3.0, 3.0, 3.0);
             const double rounding = ring.width() / (hasCards() ? 14.0 : 2.0);

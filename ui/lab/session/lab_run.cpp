@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
 #include <cmath>
@@ -87,15 +88,32 @@ void LabRun::addMeasurements(const Record& record)
     if (row.consensusDistance) {
         m_curves.divergence.append(row.timeS, *row.consensusDistance > 0.0 ? *row.consensusDistance : NAN);
     }
-    m_curves.stepsPerWorker.append(row.timeS, double(row.steps) / effectiveWorkerCount(scenario));
-    m_curves.megabytesSent.append(row.timeS, double(row.bytesSent) / 1e6);
+    if (!stepName.empty()) {
+        addLessonCourse(record);
+    }
     if (scenario.workload != Workload::training) {
-        m_curves.valueMean.append(row.timeS, row.valueMean.value_or(NAN));
         const std::size_t count = std::min(kMaxValueCurves, record.workers.size());
         m_curves.values.resize(count);
         for (std::size_t i = 0; i < count; ++i) {
             const WorkerRow& worker = record.workers[i * record.workers.size() / count];
             m_curves.values[i].append(row.timeS, worker.alive ? worker.value.value_or(NAN) : NAN);
+        }
+    }
+}
+
+void LabRun::addLessonCourse(const Record& record)
+{
+    if (!m_formulas) {
+        m_formulas = lessonFormulas(scenario);
+        m_modelBytes = modelBytes(scenario, dataset, 0, 0).value_or(0.0);
+    }
+    const double timeS = record.metrics.timeS;
+    for (const auto& [metric, value] : lessonCourse(scenario, *m_firstMetrics, record, m_modelBytes)) {
+        appendPercent(m_curves.measured[metric], timeS, value);
+    }
+    if (faults().size() <= scenario.faults.size()) {  // The formulas know nothing of what the student does meanwhile.
+        for (const auto& [metric, value] : m_formulas(timeS)) {
+            appendPercent(m_curves.predicted[metric], timeS, value);
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/lesson/lesson.h"
 #include "engine/report/figure.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/outage_tracker.h"
@@ -33,9 +34,9 @@ struct LabCurves {
     SeriesBuffer trainLoss;
     SeriesBuffer testLoss;
     SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
-    SeriesBuffer stepsPerWorker;
-    SeriesBuffer megabytesSent;
-    SeriesBuffer valueMean;  ///< See MetricsRow::valueMean.
+    /// In a lesson: lessonCourse() and lessonFormulas() in percent, by metric.
+    std::map<std::string, SeriesBuffer> measured;
+    std::map<std::string, SeriesBuffer> predicted;
     /// For workloads without data: the values of at most 32 evenly spaced workers, and the mean of all at the start.
     std::vector<SeriesBuffer> values;
     std::optional<double> trueMean;
@@ -53,6 +54,7 @@ public:
     DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.
     std::shared_ptr<Run> engine;     ///< Holds the models, also after the end. Null for a run read from a folder.
     std::optional<Summary> summary;  ///< Set when the run has ended.
+    LessonText stepName;             ///< Empty outside a lesson.
     std::vector<std::string> changedKeys;  ///< The settings that the user changed from the experiment's.
     report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
@@ -82,6 +84,7 @@ public:
 
 private:
     void addMeasurements(const Record& record);
+    void addLessonCourse(const Record& record);
     void addScores(const Record& record);
     void rememberMoment();
 
@@ -94,6 +97,8 @@ private:
     std::map<int, std::deque<Activity>> m_activities;
     std::vector<MessageTrace> m_newMessages;
     TargetAccuracyMonitor m_target;
+    std::function<LessonMetrics(double)> m_formulas;
+    double m_modelBytes = 0.0;
     Record m_paceReference;
     bool m_lacksCpu = false;
     OutageTracker m_outages;

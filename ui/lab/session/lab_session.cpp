@@ -75,6 +75,7 @@ LabSession::LabSession(DatasetLoader& loader, QObject* parent) : QObject(parent)
     connect(&m_control, &RunSession::updated, this, [this](const RunUpdate& update) {
         if (m_active) {
             m_active->add(update);
+            m_mixes.insert(m_mixes.end(), update.delta.mixes.begin(), update.delta.mixes.end());
             if (m_activeRival) {
                 m_activeRival->add(m_control.rival().latest);
             }
@@ -98,6 +99,8 @@ void LabSession::load(const Scenario& scenario)
     m_active.reset();
     m_activeRival.reset();
     m_rivalProtocol.clear();
+    m_control.setSingleStepping(false);
+    m_mixes.clear();
     m_changedKeys.clear();
     m_runs.clear();
     m_lessonStep = 0;
@@ -106,8 +109,10 @@ void LabSession::load(const Scenario& scenario)
     setSettings(scenario);
 }
 
-void LabSession::loadLessonStep(int step, const Scenario& scenario)
+void LabSession::loadLessonStep(int step, const std::vector<LessonStep>& steps)
 {
+    m_steps = steps;
+    const Scenario& scenario = steps[std::size_t(step - 1)].scenario;
     restore({scenario, scenario, snapshot().runs});
     m_lessonStep = step;
     Q_EMIT runsChanged();
@@ -202,11 +207,51 @@ void LabSession::start()
     if (!isUnderWay) {
         whenIdle([this] {
             m_changedKeys = keysChangedByUser(m_settings, m_experiment);
+            if (rivalStep() > 0) {
+                const std::array both = {m_settings, m_steps[std::size_t(rivalStep() - 1)].scenario};
+                return m_control.startRace(m_settings, [both](const DatasetPtr&) { return both; });
+            }
             rivalProtocol().empty()
                 ? m_control.start(nextScenario())
                 : m_control.startRace(m_settings, std::bind_front(raceScenarios, m_settings, m_rivalProtocol));
         });
     }
+}
+
+int LabSession::rivalStep() const
+{
+    for (int step = 1; step < m_lessonStep; ++step) {
+        if (m_steps[std::size_t(step - 1)].id == m_steps[std::size_t(m_lessonStep - 1)].rival) {
+            return step;
+        }
+    }
+    return 0;
+}
+
+void LabSession::startOrPause()
+{
+    m_control.setSingleStepping(false);
+    m_mixes.clear();
+    if (!m_control.isInProgress()) {
+        return start();
+    }
+    m_control.phase() == RunSession::Phase::paused ? m_control.resume() : m_control.pause();
+}
+
+void LabSession::nextExchange()
+{
+    if (shownMix() != nullptr) {
+        m_mixes.pop_front();
+    }
+    m_control.setSingleStepping(true);
+    if (m_mixes.empty()) {
+        m_control.isInProgress() ? m_control.resume() : start();
+    }
+}
+
+const Mix* LabSession::shownMix() const
+{
+    return m_control.phase() == RunSession::Phase::paused && !m_mixes.empty() ? &m_mixes.front() : nullptr;
 }
 
 void LabSession::setRivalProtocol(const std::string& id)
@@ -260,9 +305,9 @@ void LabSession::onStarted()
         m_chosenParameters.clear();
         Q_EMIT settingsChanged();
     }
-    m_active = addRun(m_control.scenario(), m_control.folder(), m_control.engineRun());
+    m_active = addRun(m_lessonStep, m_control.scenario(), m_control.folder(), m_control.engineRun());
     if (const RunSession::Rival& rival = m_control.rival(); rival.run) {
-        m_activeRival = addRun(rival.run->scenario(), rival.folder, rival.run);
+        m_activeRival = addRun(rivalStep(), rival.run->scenario(), rival.folder, rival.run);
         m_activeRival->color = report::ColorRole::allReduce;
         m_activeRival->opponent = m_active;
         m_active->opponent = m_activeRival;
@@ -273,7 +318,8 @@ void LabSession::onStarted()
     select(m_active);
 }
 
-std::shared_ptr<LabRun> LabSession::addRun(const Scenario& scenario, const QString& folder, std::shared_ptr<Run> engine)
+std::shared_ptr<LabRun> LabSession::addRun(int step, const Scenario& scenario, const QString& folder,
+                                           std::shared_ptr<Run> engine)
 {
     const auto run = std::make_shared<LabRun>();
     run->number = m_runs.empty() ? 1 : m_runs.back()->number + 1;
@@ -287,8 +333,9 @@ std::shared_ptr<LabRun> LabSession::addRun(const Scenario& scenario, const QStri
         return key.starts_with("protocol.") && std::ranges::count(own, key) == 0;
     });
     if (isInLesson()) {
-        run->number = m_lessonStep;
-        std::erase_if(m_runs, [this](const LabRunPtr& earlier) { return earlier->number == m_lessonStep; });
+        run->number = step;
+        run->stepName = m_steps[std::size_t(step - 1)].name;
+        std::erase_if(m_runs, [step](const LabRunPtr& earlier) { return earlier->number == step; });
     } else if (m_runs.size() == kMaxRuns) {
         m_runs.erase(m_runs.begin());
     }
@@ -298,6 +345,7 @@ std::shared_ptr<LabRun> LabSession::addRun(const Scenario& scenario, const QStri
 
 void LabSession::onEnded()
 {
+    m_mixes.clear();
     if (const std::shared_ptr<LabRun> run = std::exchange(m_active, {})) {
         run->summary = *m_control.summary();
         if (const std::shared_ptr<LabRun> rival = std::exchange(m_activeRival, {})) {

@@ -29,7 +29,7 @@ public:
     void load(const Scenario& scenario);
     /// Like load(), but the runs that have ended stay. Until the next load(), each new run gets the number \p step,
     /// which counts from 1, and replaces the earlier run of that step.
-    void loadLessonStep(int step, const Scenario& scenario);
+    void loadLessonStep(int step, const std::vector<LessonStep>& steps);
     [[nodiscard]] bool isInLesson() const { return m_lessonStep > 0; }
     /// Like load(), and then shows the run in \p folder. Errors are reported by RunSession::failed().
     void openFolder(const QString& folder);
@@ -64,6 +64,12 @@ public:
         return m_rivalProtocol == m_settings.protocol.id ? "" : m_rivalProtocol;
     }
     void setRivalProtocol(const std::string& id);
+    /// Starts, pauses or resumes, and ends single stepping.
+    void startOrPause();
+    /// Shows the next exchange, for which the run starts or proceeds if necessary.
+    void nextExchange();
+    /// Returns the exchange at which the run has paused, or null.
+    [[nodiscard]] const Mix* shownMix() const;
     [[nodiscard]] bool canReplay() const;
     /// Runs the selected run or race again, with everything that the user did during it.
     void replay();
@@ -94,7 +100,9 @@ Q_SIGNALS:
 
 private:
     void onStarted();
-    std::shared_ptr<LabRun> addRun(const Scenario& scenario, const QString& folder, std::shared_ptr<Run> engine);
+    std::shared_ptr<LabRun> addRun(int step, const Scenario& scenario, const QString& folder,
+                                   std::shared_ptr<Run> engine);
+    [[nodiscard]] int rivalStep() const;  ///< Counts from 1, and is 0 if there is none.
     void onEnded();
     void whenIdle(std::function<void()> action);
     void loadPreview();
@@ -106,6 +114,8 @@ private:
     Scenario m_settings;
     std::vector<LabRunPtr> m_runs;
     int m_lessonStep = 0;  ///< 0 outside a lesson.
+    std::vector<LessonStep> m_steps;
+    std::deque<Mix> m_mixes;  ///< Those of one instant are shown one after the other.
     LabRunPtr m_selected;
     std::shared_ptr<LabRun> m_active;    ///< Receives the updates. Null if they belong to an earlier experiment.
     std::function<void()> m_nextAction;  ///< Waits for the active run to end.

@@ -96,6 +96,7 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
     options.pace = m_pace;
+    options.horizonS = m_isSingleStepping ? 0.0 : options.horizonS;  // The first exchange must not be missed.
     options.tracedWorkers = timelineWorkers(scenario);
     const QString rivalFolder = plan ? reserveRunFolder(m_rivalReservation, scenario, "rival-") : QString();
     load([=, this](const std::stop_token& stop) { return prepare(stop, options, plan, rivalFolder); });
@@ -215,8 +216,11 @@ void RunSession::onPrepared(PreparedRun prepared)
     m_summary.reset();
     m_scenario = m_run->scenario();
     m_rival = std::move(prepared.rival);
+    m_run->setSingleStepping(m_isSingleStepping);
     if (m_rival.run) {
         m_race.emplace(std::array{m_run, m_rival.run});
+    } else {
+        m_run->setHorizon(RunOptions().horizonS);
     }
     setPace(m_pace);  // The pace may have changed during loading.
     setPhase(Phase::running);
@@ -353,6 +357,14 @@ void RunSession::setPace(double timesRealTime)
     m_pace = timesRealTime;
     if (m_run && !m_race) {
         m_run->setPace(timesRealTime);
+    }
+}
+
+void RunSession::setSingleStepping(bool isOn)
+{
+    m_isSingleStepping = isOn;
+    if (m_run) {
+        m_run->setSingleStepping(isOn);
     }
 }
 

@@ -91,6 +91,8 @@ public:
     /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
     /// setting carries over to later runs.
     void setPace(double timesRealTime);
+    /// See Run::setSingleStepping(). It also applies to the next run.
+    void setSingleStepping(bool isOn);
 
     /// Loads the data if necessary and starts a run. This and the next three functions must not be called while a run
     /// is active.
@@ -165,6 +167,7 @@ private:
     std::pair<gossip::Scenario, QString> m_previous;
     gossip::FolderReservation m_reservation;
     double m_pace = 0.0;
+    bool m_isSingleStepping = false;
     bool m_stopRequested = false;
     bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
     QTimer m_timer;

@@ -174,11 +174,26 @@ QString RunTexts::name(const LabRun& run)
 
 QString RunTexts::shortName(const LabRun& run)
 {
+    if (!run.stepName.empty()) {
+        return textInCurrentLanguage(run.stepName);
+    }
     const QString protocol = protocolText(run.scenario.protocol.id);
     return run.changedKeys.empty() || !run.opponent.expired()
                ? protocol
                : settingText(run.scenario, run.changedKeys.front()) + tr(", ", "between the differences of a run") +
                      protocol;
+}
+
+QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
+{
+    const bool hasValues = scenario.workload != Workload::training;
+    const QString sum =
+        QStringLiteral("%1 × %2 + %3 × %4")
+            .arg(numberText(1.0 - mix.share), hasValues ? fixedText(mix.before, 1) : tr("own model"),
+                 numberText(mix.share), hasValues ? fixedText(mix.received(), 1) : tr("received model"));
+    return (mix.senders.size() == 1 ? tr("%1 receives from %2: %3") : tr("%1 mixes in the mean of %2: %3"))
+        .arg(replicaTitle(scenario, mix.worker), names(scenario, mix.senders),
+             hasValues ? sum + QStringLiteral(" = ") + fixedText(mix.after, 1) : sum);
 }
 
 QString RunTexts::standing(const LabRun& run)

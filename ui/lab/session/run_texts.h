@@ -38,6 +38,8 @@ public:
     static QString shortName(const LabRun& run);
     /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs.
     static QString standing(const LabRun& run);
+    /// Writes out the arithmetic of \p mix.
+    static QString arithmetic(const Mix& mix, const Scenario& scenario);
     /// Returns one sentence on the state or result of \p run, or an empty string if it simply runs.
     static QString state(const LabRun& run);
     /// Returns the name of a replica for a heading, such as "Factory A", "Worker 3" or "Server".

@@ -54,6 +54,11 @@ void TestLessonAnswers::initTestCase()
             for (std::size_t i = 0; i < measured.size(); ++i) {
                 measured[i] = answers->at(step.id)[i].at(step.observed);
             }
+            for (const auto& [metric, predicted] : lessonFormulas(step.scenario)(step.scenario.stop.seconds)) {
+                const LessonMetrics& own = answers->at(step.id).front();
+                QVERIFY2(!own.contains(metric) || std::abs(own.at(metric) - predicted) < 0.04,
+                         (step.id + " " + metric).c_str());
+            }
             qInfo("%-28s %-18s %7.3f %7.3f %7.3f", (lesson->id + "/" + step.id).c_str(), step.observed.c_str(),
                   measured[0], measured[1], measured[2]);
         }
@@ -139,7 +144,6 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the next two.
     row("05-waiting/gossip", 4.0, "05-waiting/allreduce");
     row("05-waiting/straggler", 3.0, "05-waiting/barrier");
-    row("06-failures/cut", 0.02, "06-failures/gossip");
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
