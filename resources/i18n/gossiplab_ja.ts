@@ -7397,8 +7397,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>自社の画像で試す</translation>
     </message>
     <message>
-        <source>Each block is one training step, and gray is waiting.</source>
-        <translation>各ブロックが学習の1ステップ、灰色が待ち時間です。</translation>
+        <source>A block is one step, and gray is waiting. The target counts once two tests in a row reach it.</source>
+        <translation>ブロックは学習の1ステップ、灰色は待ち時間です。2回続けて目標に届くと到達とします。</translation>
     </message>
     <message>
         <source>Run again</source>
@@ -7414,11 +7414,11 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Good network</source>
-        <translation>良好な回線</translation>
+        <translation>良好な回線へ</translation>
     </message>
     <message>
         <source>Bad network</source>
-        <translation>不安定な回線</translation>
+        <translation>不安定な回線へ</translation>
     </message>
     <message>
         <source>Cut a link or stop a PC. Each block below the chart is one training step.</source>
@@ -7429,8 +7429,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>まだ学習中です。まもなく障害を試せます。</translation>
     </message>
     <message>
-        <source>No factory waits. The least accurate one that is running has %1.</source>
-        <translation>どの工場も待ちません。稼働中の工場の正解率は、最低で%1です。</translation>
+        <source>No factory waits, but defects seen only elsewhere slowly fade until all are back. The least accurate has %1.</source>
+        <translation>どの工場も待ちません。復旧までは、他工場の不良を少しずつ忘れます。正解率は最低で%1です。</translation>
     </message>
     <message>
         <source>All are back, and exchange what they have learned. The least accurate has %1.</source>
@@ -7469,11 +7469,11 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>After the same number of steps. False alarms: %1, and %2 alone.</source>
-        <translation>同じステップ数で比較しています。過検出は%1、単独では%2です。</translation>
+        <translation>過検出は%1、単独では%2です。同じステップ数での比較です。</translation>
     </message>
     <message>
-        <source>On the bad network.</source>
-        <translation>不安定な回線での結果です。</translation>
+        <source>Simulated, on the bad network.</source>
+        <translation>不安定な回線を模擬した結果です。</translation>
     </message>
     <message>
         <source>Gossip sends only the largest changes, which synchronous training could do too.</source>
@@ -7492,12 +7492,12 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>見逃し</translation>
     </message>
     <message>
-        <source>Time to the target</source>
-        <translation>目標までの時間</translation>
+        <source>Time to 90 % accuracy</source>
+        <translation>正解率90%までの時間</translation>
     </message>
     <message>
-        <source>Traffic to the target</source>
-        <translation>目標までの通信量</translation>
+        <source>Traffic to 90 % accuracy</source>
+        <translation>正解率90%までの通信量</translation>
     </message>
     <message>
         <source>What it takes to start</source>
@@ -8084,8 +8084,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>・</translation>
     </message>
     <message>
-        <source>The run is in progress. These are its results so far.</source>
-        <translation>実行中です。ここまでの結果を表示しています。</translation>
+        <source>The run is in progress. These are the results of the workers’ own models so far.</source>
+        <translation>実行中です。各PCのモデルの途中結果を示します。</translation>
     </message>
     <message>
         <source>This run ended before its final evaluation.</source>
@@ -8980,8 +8980,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>to reach and hold %1</source>
-        <translation>%1で安定するまで</translation>
+        <source>to reach %1</source>
+        <translation>%1到達までの時間</translation>
     </message>
     <message>
         <source>of the time waiting</source>

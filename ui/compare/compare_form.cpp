@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_form.h"
 
+#include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
 
 #include <QRegularExpression>
@@ -103,7 +104,7 @@ const std::vector<VariedSetting>& variableSettings()
 Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scenario& scenario)
 {
     ComparisonRequest request{.scenario = scenario};
-    request.scenario.clock = Clock::simulated;
+    GOSSIP_TRY(setFieldValue(request.scenario, "clock", R"("simulated")"));  // This also sets a missing step time.
     for (int i = 0; i < form.seeds; ++i) {
         request.seeds.push_back(scenario.seed + std::uint64_t(i));
     }

@@ -22,7 +22,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kLabRefreshMs = 100;
-constexpr Px kSidebarWidth(250);
+constexpr Px kSidebarWidth(270);
 
 void openAndForget(QDialog* dialog)
 {

@@ -80,10 +80,8 @@ void RunList::refresh()
             item(row, column)->setText(cells[column]);
         }
         item(row, 0)->setToolTip(cells[0]);
-        QPixmap swatch(9, 9);
-        swatch.fill(
-            curveColor(std::ranges::count(m_lab.shownRuns(), run) > 0 ? run->color : report::ColorRole::resting));
-        item(row, 0)->setIcon(swatch);
+        const bool isShown = std::ranges::count(m_lab.shownRuns(), run) > 0;
+        item(row, 0)->setForeground(isShown ? curveColor(run->color) : theme().muted);
         if (run == m_lab.selected() && !item(row, 0)->isSelected()) {
             selectRow(row);
         }

@@ -17,13 +17,15 @@ std::optional<double> contractionPerStep(const Scenario& scenario)
 {
     constexpr int kMaxWorkersForEigenvalues = 128;
     const int n = scenario.workers.count;
-    if (scenario.protocol.id == "elastic-gossip" && scenario.topology.id == "complete") {
+    const bool mixesPairs =
+        scenario.protocol.parameters.contains("rho") && initialExchangeProbability(scenario.protocol);
+    if (mixesPairs && scenario.topology.id == "complete") {
         const double rho = scenario.protocol.parameters.at("rho");
         return std::exp(-2.0 * rho * (1.0 - rho) * scenario.protocol.parameters.at("probability") * n / (n - 1));
     }
     const Result<Topology> graph = Topology::make(scenario.topology, n, scenario.seed);
-    const bool applies =
-        scenario.protocol.id == "d-psgd" && graph && graph->period() == 1 && n <= kMaxWorkersForEigenvalues;
+    const bool applies = findProtocol(scenario.protocol.id)->mixing == MixingModel::neighbors && graph &&
+                         graph->period() == 1 && n <= kMaxWorkersForEigenvalues;
     return applies ? std::optional(1.0 - spectralGap(*graph).gap) : std::nullopt;
 }
 
@@ -43,10 +45,10 @@ std::optional<double> predictedSteps(const Scenario& scenario, double timeS)
                              ? std::clamp(timeS - fault.atS, 0.0, fault.forS.value_or(timeS))
                              : 0.0;
     const double stepS = 1e-3 * scenario.workers.stepMs;
-    if (scenario.protocol.id == "gosgd") {
+    if (findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes) {
         return (timeS - hit * downS) * (1.0 - hit + hit / fault.factor) / stepS;
     }
-    if ((scenario.protocol.id != "allreduce" && scenario.protocol.id != "local-sgd") ||
+    if (!own.contains("collective") || own.contains("period") ||
         (Collective(own.at("collective")) != Collective::ring && scenario.network.latencyMs > 0.0)) {
         return std::nullopt;
     }
@@ -70,9 +72,11 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         if (const std::optional<double> steps = predictedSteps(scenario, timeS)) {
             values[lesson::kStepsDone] = *steps * stepS / scenario.stop.seconds;
         }
-        if (scenario.protocol.id == "gosgd") {  // These are the formulas of lessons 3 and 4.
+        if (findProtocol(scenario.protocol.id)->mixing ==
+            MixingModel::pushes) {  // These are the formulas of lessons 3 and 4.
             values[lesson::kMeanError] = 0.0;
-            values[lesson::kTrafficShare] = scenario.protocol.parameters.at("probability") * n / (2.0 * (n - 1.0));
+            values[lesson::kTrafficShare] =
+                initialExchangeProbability(scenario.protocol).value_or(1.0) * n / (2.0 * (n - 1.0));
         }
         return values;
     };

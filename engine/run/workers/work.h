@@ -76,8 +76,4 @@ struct TrainingData {
 std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
                                              std::shared_ptr<const TrainingData> data, std::vector<float> initial = {});
 
-/// Returns each worker's first value at the start of the averaging workload, or nothing for any other workload and for
-/// one that is too large to set up at once.
-std::vector<double> initialValues(const Scenario& scenario);
-
 }  // namespace gossip

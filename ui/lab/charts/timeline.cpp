@@ -59,7 +59,9 @@ void Timeline::setRuns(std::vector<LabRunPtr> runs)
 
 QString Timeline::titleOf(const LabRun& run)
 {
-    return tr("%1: %2 waiting").arg(protocolText(run.scenario.protocol.id), percentText(run.shareWaited(), 0));
+    return tr("%1: %2 waiting")
+        .arg(run.stepName.empty() ? protocolText(run.scenario.protocol.id) : RunTexts::shortName(run),
+             percentText(run.shareWaited(), 0));
 }
 
 double Timeline::spanS() const

@@ -115,7 +115,8 @@ QWidget* DemoPage::makeRunView()
     for (RaceCard* card : m_cards) {
         cards->addWidget(card, 1);
     }
-    cards->addWidget(new QLabel(tr("Each block is one training step, and gray is waiting.")));
+    cards->addWidget(new QLabel(
+        tr("A block is one step, and gray is waiting. The target counts once two tests in a row reach it.")));
     m_network = new QPushButton;
     m_again = new QPushButton(tr("Run again"));
     connect(m_network, &QPushButton::clicked, this, [this] {
@@ -263,10 +264,11 @@ QString DemoPage::faultSentence()
     }
     const LabMoment& now = run->latest();
     const std::optional<double> lowest = now.scored->metrics.workerAccuracyMin;
-    return hasFaults(now.status)
-               ? tr("No factory waits. The least accurate one that is running has %1.").arg(percentText(lowest, 0))
-               : tr("All are back, and exchange what they have learned. The least accurate has %1.")
-                     .arg(percentText(lowest, 0));
+    return hasFaults(now.status) ? tr("No factory waits, but defects seen only elsewhere slowly fade until all are "
+                                      "back. The least accurate has %1.")
+                                       .arg(percentText(lowest, 0))
+                                 : tr("All are back, and exchange what they have learned. The least accurate has %1.")
+                                       .arg(percentText(lowest, 0));
 }
 
 void DemoPage::refreshTexts()

@@ -25,7 +25,8 @@ void DemoSession::goTo(Scene wanted)
     m_scene = wanted;
     for (const auto& [run, firstNeeded] : {std::pair(DemoRun::alone, Scene::alone),
                                            {DemoRun::together, Scene::together},
-                                           {DemoRun::badRace, Scene::race}}) {
+                                           {DemoRun::badRace, Scene::race},
+                                           {DemoRun::goodRace, Scene::result}}) {
         if (wanted >= firstNeeded && m_parts.at(run).starts == 0) {
             start(run);
         }

@@ -70,7 +70,7 @@ void RaceCard::showRun(const LabRunPtr& run)
     const auto [time, traffic] = spentOnTarget(*run);
     m_title->setText(demoLine(tr("%1: %2").arg(sideOf(*run), protocolText(run->scenario.protocol.id)), 22, color));
     m_timeline->setRuns({run});
-    m_numbers[0]->setText(demoLine(time, 32, color) + demoLine(tr("to reach and hold %1").arg(target), 15));
+    m_numbers[0]->setText(demoLine(time, 32, color) + demoLine(tr("to reach %1").arg(target), 15));
     m_numbers[1]->setText(demoLine(percentText(run->shareWaited(), 0), 32, color) +
                           demoLine(tr("of the time waiting"), 15));
     m_numbers[2]->setText(demoLine(traffic, 32, color) + demoLine(tr("sent to reach %1").arg(target), 15));
@@ -110,7 +110,7 @@ void DemoResultView::refresh(const DemoSession& demo)
     const std::vector<LabRunPtr>& bad = demo.decided(DemoRun::badRace);
     const std::vector<LabRunPtr>& good = demo.decided(DemoRun::goodRace);
     for (std::size_t i = 0; i < 2 && !bad.empty(); ++i) {
-        QString note = i == 0 ? tr("On the bad network.")
+        QString note = i == 0 ? tr("Simulated, on the bad network.")
                               : tr("Gossip sends only the largest changes, which synchronous training could do too.");
         if (i == 0 && !good.empty()) {
             note += QStringLiteral("<br>") + tr("On the good one: %1, and %2 synchronously.")
@@ -118,7 +118,7 @@ void DemoResultView::refresh(const DemoSession& demo)
         }
         answers[i + 1] = answer(spentOnTarget(*bad[0])[i], tr("Synchronous: %1").arg(spentOnTarget(*bad[1])[i]), note);
     }
-    const std::array titles = {tr("Missed defects"), tr("Time to the target"), tr("Traffic to the target")};
+    const std::array titles = {tr("Missed defects"), tr("Time to 90 % accuracy"), tr("Traffic to 90 % accuracy")};
     for (std::size_t i = 0; i < answers.size(); ++i) {
         m_answers[i]->setText(demoLine(titles[i], 24, theme().ink) + answers[i]);
     }

@@ -171,7 +171,7 @@ void InspectDialog::showFindings(const Findings& findings)
 {
     QString headline = engineText(findings.headline);
     if (m_wasInProgress) {
-        headline = tr("The run is in progress. These are its results so far.");
+        headline = tr("The run is in progress. These are the results of the workers’ own models so far.");
     } else if (m_run->summary->outcome == RunState::failed) {
         const LocalizedText& reason = m_run->summary->reason;
         headline = reason.text.empty() ? tr("This run ended before its final evaluation.") : engineText(reason);

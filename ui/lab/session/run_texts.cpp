@@ -215,6 +215,9 @@ QString RunTexts::standing(const LabRun& run)
 
 QString RunTexts::state(const LabRun& run)
 {
+    if (run.summary && run.summary->outcome != RunState::failed && !run.stepName.empty()) {
+        return {};  // The lesson states the result, in the unit of its question.
+    }
     if (run.summary) {
         return engineText(run.summary->outcome == RunState::failed ? run.summary->reason
                                                                    : report::runHeadline(run.scenario, *run.summary));

@@ -183,7 +183,7 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
     QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2"}));
     QVERIFY(setFieldValue(s, "workers.count", "1"));
     QVERIFY((s.workers.groups == Groups{{"A", {0}}}));
-    QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}}}));
+    QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4}}}));
 }
 
 void TestScenarioFields::faultsSurviveFewerWorkers()
