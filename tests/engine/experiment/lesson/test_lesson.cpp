@@ -157,7 +157,7 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("unknown placeholder", "en.md", "{pairs}", "{couples}", "unknown placeholder {couples}");
     row("a later step", "en.md", "{pairs}", "{crowd}", "unknown placeholder {crowd}");
     row("link", "en.md", "Now each", "[Now](http://x) each", "links and HTML are not supported");
-    row("too long", "ja.md", "交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
+    row("too long", "ja.md", "各PCが始める交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
         "is 120 columns wide but must be 1 to 100");
     row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 39: this is not plain text");
 }
