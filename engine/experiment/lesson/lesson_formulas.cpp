@@ -72,9 +72,11 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         if (const std::optional<double> steps = predictedSteps(scenario, timeS)) {
             values[lesson::kStepsDone] = *steps * stepS / scenario.stop.seconds;
         }
-        if (findProtocol(scenario.protocol.id)->mixing ==
-            MixingModel::pushes) {  // These are the formulas of lessons 3 and 4.
+        // These are the formulas of lessons 3 and 4. The second neglects headers, which only a model can afford.
+        const bool pushes = findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes;
+        if (pushes && scenario.workload != Workload::training) {
             values[lesson::kMeanError] = 0.0;
+        } else if (pushes) {
             values[lesson::kTrafficShare] =
                 initialExchangeProbability(scenario.protocol).value_or(1.0) * n / (2.0 * (n - 1.0));
         }

@@ -55,7 +55,7 @@ private Q_SLOTS:
             const double drop = before - accuracyAt(40.0, 0);
             const double returned = accuracyAt(46.0, 1);
             qInfo("missed %.3f, alone %.3f, drop %.3f, returned %.3f", missed, missedAlone, drop, returned);
-            QVERIFY(missed < 0.5 * missedAlone && drop < 0.15 && returned > 0.9);
+            QVERIFY(missed < 0.5 * missedAlone && drop < 0.05 && returned > 0.9);
         }
     }
 
