@@ -23,6 +23,7 @@ void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int wor
     const auto position = [&](double timeS) {
         return row.left() + row.width() * std::clamp((timeS - fromS) / spanS, 0.0, 1.0);
     };
+    const QColor stepColor = curveColor(run.color);
     const std::deque<Activity>& activities = run.activities().at(worker);
     for (std::size_t i = 0; i < activities.size(); ++i) {
         const double left = position(activities[i].timeS);
@@ -30,7 +31,7 @@ void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int wor
             position(i + 1 < activities.size() ? activities[i + 1].timeS : run.latest().status.timeS) - left;
         const bool isWorking = activities[i].isWorking;
         painter.fillRect(QRectF(left, row.top(), isWorking && length > 3.0 ? length - 1.0 : length, row.height()),
-                         isWorking ? curveColor(run.color) : theme().grid);
+                         isWorking ? stepColor : theme().grid);
     }
 }
 

@@ -62,7 +62,9 @@ std::vector<std::string> keysChangedByUser(const Scenario& settings, Scenario ex
         static_cast<void>(setFieldValue(experiment, key, fieldValue(settings, key)));
     }
     std::vector<std::string> keys = differingKeys(settings, experiment);
-    keys.insert(keys.begin(), isResized ? 1 : 0, kWorkerCountKey);
+    if (isResized) {
+        keys.insert(keys.begin(), kWorkerCountKey);
+    }
     return keys;
 }
 
@@ -364,10 +366,8 @@ void LabSession::select(const LabRunPtr& run)
 
 LabRunPtr LabSession::runInProgress() const
 {
-    return m_selected && (m_selected == m_active || m_selected == m_activeRival) && m_selected->hasStarted() &&
-                   m_control.isInProgress()
-               ? m_selected
-               : nullptr;
+    const bool isActive = m_selected && (m_selected == m_active || m_selected == m_activeRival);
+    return isActive && m_selected->hasStarted() && m_control.isInProgress() ? m_selected : nullptr;
 }
 
 DatasetPtr LabSession::shownDataset() const

@@ -26,6 +26,11 @@ bool changesSameSetting(const Fault& a, const Fault& b)
            a.latencyMs.has_value() == b.latencyMs.has_value();
 }
 
+bool standsStill(const RunStatus& status)
+{
+    return status.state == RunState::stalled || status.standstillS > 1.0;
+}
+
 std::vector<int> affectedWorkers(const RunStatus& status, LabFault fault)
 {
     std::vector<int> workers;
@@ -203,7 +208,7 @@ QString RunTexts::standing(const LabRun& run)
     if (status.state == RunState::failed) {
         return tr("%1 has failed.").arg(shortName(run));
     }
-    if (!run.summary && (status.state == RunState::stalled || status.standstillS > 1.0)) {
+    if (!run.summary && standsStill(status)) {
         return tr("%1 stands still: every worker is waiting or down.").arg(shortName(run));
     }
     if (const std::optional<Transfer> needed = run.toTarget()) {
@@ -226,7 +231,7 @@ QString RunTexts::state(const LabRun& run)
         return {};
     }
     const RunStatus& status = run.latest().status;
-    if (status.state == RunState::stalled || status.standstillS > 1.0) {
+    if (standsStill(status)) {
         return tr("Nothing moves: every worker is waiting or down.");
     }
     if (const std::vector<int> down = affectedWorkers(status, LabFault::crash); !down.empty()) {
