@@ -87,6 +87,26 @@ LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric met
     return figure;
 }
 
+/// A race is decided early, and a long plateau would squeeze it into a corner. The curves therefore end at four times
+/// the slowest arm's time to the target, provided that all arms reach it and end above it.
+CurveSet untilDecided(CurveSet curves, const ComparisonResult& result)
+{
+    double endS = 0.0;
+    for (const ArmResult& arm : result.arms) {
+        if (!result.plan.firstScenario.faults.empty() || !arm.timeToTargetS || arm.reached < arm.runs ||
+            result.measureOf(arm).value_or(Estimate()).mean < curves.targetAccuracy) {
+            return curves;
+        }
+        endS = std::max(endS, 4.0 * arm.timeToTargetS->mean);
+    }
+    for (CurveGroup& group : curves.groups) {
+        for (std::vector<CurvePoint>& curve : group.seeds) {
+            std::erase_if(curve, [endS](const CurvePoint& point) { return endS > 0.0 && point.timeS > endS; });
+        }
+    }
+    return curves;
+}
+
 /// A setting in which the arms differ.
 struct GridSide {
     LocalizedText title;
@@ -230,7 +250,7 @@ std::vector<Figure> armFigures(const ComparisonResult& result)
         curves.groups.push_back({result.arms[i].name, result.arms[i].arm.protocol, result.arms[i].curves});
     }
     if (result.isTraining()) {
-        figures.emplace_back(curveFigure(curves, CurveMetric::accuracy));
+        figures.emplace_back(curveFigure(untilDecided(curves, result), CurveMetric::accuracy));
         figures.emplace_back(curveFigure(curves, CurveMetric::loss));
     }
     figures.emplace_back(curveFigure(curves, CurveMetric::consensusDistance));

@@ -234,6 +234,10 @@
         <source>%1 mixes in the mean of %2: %3</source>
         <translation>%1が%2の平均を取り込み：%3</translation>
     </message>
+    <message>
+        <source>replayed</source>
+        <translation>再現</translation>
+    </message>
 </context>
 <context>
     <name>engine</name>
@@ -6634,7 +6638,7 @@
         <translation>%1最良と判定するには3回以上の試行が必要です。</translation>
     </message>
     <message>
-        <source>%1 There is no clear winner: with %2 seeds and %3 variants, this could be chance.</source>
+        <source>%1 There is no clear winner: with %2 seeds, the best of %3 variants could lead that much by chance.</source>
         <translation>%1ただし、%3条件で試行%2回では偶然の可能性があり、優劣は判定できません。</translation>
     </message>
     <message>
@@ -7492,12 +7496,12 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>見逃し</translation>
     </message>
     <message>
-        <source>Time to 90 % accuracy</source>
-        <translation>正解率90%までの時間</translation>
+        <source>Time to %1 accuracy</source>
+        <translation>正解率%1までの時間</translation>
     </message>
     <message>
-        <source>Traffic to 90 % accuracy</source>
-        <translation>正解率90%までの通信量</translation>
+        <source>Traffic to %1 accuracy</source>
+        <translation>正解率%1までの通信量</translation>
     </message>
     <message>
         <source>What it takes to start</source>

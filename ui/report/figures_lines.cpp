@@ -85,9 +85,9 @@ private:
             drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
         }
         drawEndLabels();
-        if (m_figure.targetLine) {  // Curves rise steeply on the left, which leaves room for the name there.
-            const QPointF start(m_layout.plot.left() + 3.0, m_layout.y.position(m_figure.targetLine->at) - 5.5);
-            drawLabel(start, m_context.text(m_figure.targetLine->name), m_layout.plot.width(), Qt::AlignLeft, m_canvas);
+        if (m_figure.targetLine) {  // Curves end above the target, which leaves room below its right end.
+            const QPointF end(m_layout.plot.right() - 3.0, m_layout.y.position(m_figure.targetLine->at) + 5.5);
+            drawLabel(end, m_context.text(m_figure.targetLine->name), m_layout.plot.width(), Qt::AlignRight, m_canvas);
         }
     }
 

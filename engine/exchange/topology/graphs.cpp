@@ -141,12 +141,18 @@ AdjacencyLists ring(int workers)
     return links;
 }
 
-Result<AdjacencyLists> torus(int workers)
+int torusRows(int workers)
 {
     int rows = int(std::sqrt(double(workers)));
     while (rows > 1 && workers % rows != 0) {
         --rows;
     }
+    return rows;
+}
+
+Result<AdjacencyLists> torus(int workers)
+{
+    const int rows = torusRows(workers);
     if (rows < 2) {
         return error(GOSSIP_TEXT("topology.id: a torus needs rows and columns, which %1 workers cannot form. Use a "
                                  "workers.count that is not prime, such as 4, 6, 8, 9 or 16."),

@@ -21,6 +21,7 @@ using AdjacencyLists = std::vector<std::vector<int>>;
 AdjacencyLists ring(int workers);
 /// Builds a torus whose grid is as close to square as the worker count allows. Fails if the count has no such factors.
 Result<AdjacencyLists> torus(int workers);
+int torusRows(int workers);
 /// Selects outgoing links (forward) or incoming links (backward).
 enum class HopDirection { forward, backward };
 /// Builds the exponential graph, with hops of 1, 2, 4, … < n in that order.

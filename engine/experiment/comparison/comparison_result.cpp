@@ -345,8 +345,10 @@ LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vect
         return {GOSSIP_TEXT("%1 A winner needs at least three seeds."), {lead}};
     }
     if (unbeaten) {
-        return {GOSSIP_TEXT("%1 There is no clear winner: with %2 seeds and %3 variants, this could be chance."),
-                {lead, std::to_string(result.plan.seeds.size()), std::to_string(order.size())}};
+        return {
+            GOSSIP_TEXT(
+                "%1 There is no clear winner: with %2 seeds, the best of %3 variants could lead that much by chance."),
+            {lead, std::to_string(result.plan.seeds.size()), std::to_string(order.size())}};
     }
     result.hasWinner = leader.warnings.empty();
     return {result.hasWinner ? GOSSIP_TEXT("%1 It is the clear winner.") : GOSSIP_TEXT("%1 However, it has a warning."),

@@ -172,15 +172,17 @@ bool isStarved(const Scenario& scenario, const Record& earlier, const Record& la
            1e-3 * scenario.workers.stepMs * steps < kLeastShareOfSteps * workingS;
 }
 
+bool isSetting(const Fault& fault)
+{
+    return (fault.kind == FaultKind::network || fault.kind == FaultKind::probability) && !fault.forS;
+}
+
 Scenario replayScenario(Scenario scenario, const RunStatus& end)
 {
     std::erase_if(scenario.faults, [&end](const Fault& fault) { return fault.atS <= end.timeS; });
     for (const FaultInstance& each : end.faults->all()) {
         Fault fault = each.fault;
-        // A setting ends when the next one replaces it.
-        const bool isSetting =
-            !fault.forS && (fault.kind == FaultKind::network || fault.kind == FaultKind::probability);
-        if (!each.isActive() && !isSetting) {
+        if (!each.isActive() && !isSetting(fault)) {
             fault.forS = std::max(each.endedS - fault.atS, 1e-3);
         }
         if (fault.kind != FaultKind::probability || initialExchangeProbability(scenario.protocol)) {

@@ -40,6 +40,9 @@ std::optional<double> waitedShare(const Record& record);
 /// `workers.step_ms` allows them outside their waits. The processor is then the limit.
 bool isStarved(const Scenario& scenario, const Record& earlier, const Record& later);
 
+/// Returns true if \p fault changes the network or the gossip probability until the next such change replaces it.
+bool isSetting(const Fault& fault);
+
 /// Returns \p scenario with a fault schedule that repeats what happened in its run up to \p end, including the
 /// commands.
 Scenario replayScenario(Scenario scenario, const RunStatus& end);

@@ -59,6 +59,15 @@ private Q_SLOTS:
         }
     }
 
+    void thePresenterCanTalkForFiveMinutes()
+    {
+        const auto together = start(scenarioOf(DemoRun::together, 1));
+        for (int minute = 1; minute <= 5; ++minute) {
+            together->runUntil(60.0 * minute);
+            QVERIFY(together->evaluate({minute % 3}, {.samples = 400})->accuracy > 0.95);
+        }
+    }
+
     void gossipUsuallyWinsOnTheBadNetwork()
     {
         int wins = 0;

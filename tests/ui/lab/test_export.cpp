@@ -82,6 +82,8 @@ private Q_SLOTS:
             QVERIFY2(!outcome.path.isEmpty(), qPrintable(outcome.message));
             QVERIFY2(contentOf(outcome.path).contains(format.signature), format.name);
         }
+        QVERIFY(contentOf(lab.path("a.events.csv")).contains("time_s"));
+        QCOMPARE(contentOf(lab.path("a.events.csv")), contentOf(run->folder + "/events.csv"));
     }
 
     void aRunInProgressCanBeExported()

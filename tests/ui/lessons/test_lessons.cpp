@@ -329,6 +329,7 @@ void TestLessons::theWorksheetAndTheAnswerKeyAreSaved()
         });
         typist.start(10);
         user::click(list, sheet + ": Graphs");
+        QVERIFY(!user::control<QPushButton>(list, "Worksheet: Graphs").isEnabled());  // It would cancel this PDF.
         QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(list).contains("Saved to " + path), user::kPatienceMs);
     }
     if (QStandardPaths::findExecutable("pdftotext").isEmpty()) {

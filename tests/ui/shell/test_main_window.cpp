@@ -93,6 +93,27 @@ private Q_SLOTS:
         QCOMPARE(m_rig.lab().settings().name, before);
     }
 
+    void anErrorEndsWithTheNextSuccessOrPage()
+    {
+        for (const char* next : {"Start", "Compare"}) {
+            window().open("/no/such/scenario.json");
+            QVERIFY(!message().isEmpty());
+            user::click(window(), next);
+            QTRY_COMPARE_WITH_TIMEOUT(message(), QString(), kPatienceMs);
+        }
+    }
+
+    void aDisabledButtonPassesTheFocusToNoOther()
+    {
+        QVERIFY(activate());
+        startRun();
+        QPushButton& stop = user::control<QPushButton>(window(), "Stop");
+        stop.setFocus();
+        stop.click();
+        QTRY_VERIFY_WITH_TIMEOUT(!stop.hasFocus(), kPatienceMs);
+        QVERIFY(qobject_cast<QAbstractButton*>(QApplication::focusWidget()) == nullptr);
+    }
+
     void recentWorkIsNamedByItsDataAndLocalTime()
     {
         const QString time =

@@ -108,7 +108,7 @@ void LabCharts::refresh(std::optional<double> momentS)
     m_lossPanel->setVisible(isTraining);
     report::LineFigure upper = isTraining ? contents.scores() : contents.values();
     const QString invitation = isTraining ? tr("Press Start to train.") : tr("Press Start to run.");
-    m_main->setFigure(std::move(upper), run ? QString() : invitation);
+    m_main->setFigure(std::move(upper), run || m_lab.isInLesson() ? QString() : invitation);
     m_loss->setFigure(contents.losses());
     const bool isMeasured = run && run->curves().divergence.size() > 1;
     m_divergence->setFigure(contents.divergences(), isMeasured ? tr("All workers hold the same model.") : QString());

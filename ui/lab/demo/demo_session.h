@@ -24,6 +24,7 @@ public:
     [[nodiscard]] Scene scene() const { return m_scene; }
     void goTo(Scene wanted);
     [[nodiscard]] LabSession& lab(DemoRun run) { return m_parts.at(run).lab; }
+    [[nodiscard]] double target() const { return m_scenario.effectiveTargetAccuracy(); }
     /// Returns the errors alone or together after kDemoSteps, once they are known.
     [[nodiscard]] std::optional<DemoErrors> errors(DemoRun run) const { return m_parts.at(run).errors; }
 

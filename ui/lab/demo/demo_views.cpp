@@ -118,7 +118,9 @@ void DemoResultView::refresh(const DemoSession& demo)
         }
         answers[i + 1] = answer(spentOnTarget(*bad[0])[i], tr("Synchronous: %1").arg(spentOnTarget(*bad[1])[i]), note);
     }
-    const std::array titles = {tr("Missed defects"), tr("Time to 90 % accuracy"), tr("Traffic to 90 % accuracy")};
+    const QString target = compactPercentText(demo.target());
+    const std::array titles = {tr("Missed defects"), tr("Time to %1 accuracy").arg(target),
+                               tr("Traffic to %1 accuracy").arg(target)};
     for (std::size_t i = 0; i < answers.size(); ++i) {
         m_answers[i]->setText(demoLine(titles[i], 24, theme().ink) + answers[i]);
     }

@@ -2,6 +2,7 @@
 #include "ui/lab/map/map_layout.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/topology/graphs.h"
 
 #include <algorithm>
 #include <array>
@@ -88,10 +89,8 @@ std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRec
 
 std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus)
 {
-    int columns = std::max(1, int(std::ceil(std::sqrt(replicas * (isTorus ? 1.0 : bounds.width() / bounds.height())))));
-    while (isTorus && replicas % columns != 0) {
-        ++columns;
-    }
+    const int columns = isTorus ? replicas / topology::torusRows(replicas)
+                                : std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
     const int rows = (replicas + columns - 1) / columns;
     const double cell = std::min(bounds.width() / columns, bounds.height() / rows);
     const QPointF first = bounds.center() - cell * QPointF(columns - 1, rows - 1) / 2.0;

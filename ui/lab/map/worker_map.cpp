@@ -183,7 +183,7 @@ void WorkerMap::paintLinks(QPainter& painter) const
     for (const auto& [a, b] : m_links) {
         const bool isCut = shown != nullptr && !shown->status.faults->canDeliver(a, b);
         const bool isIdle = shown != nullptr && (shown->status.faults->isDown(a) || shown->status.faults->isDown(b));
-        QColor color = isCut ? theme().cut : isSlow ? theme().slow : theme().border;
+        QColor color = isCut ? theme().cut : isSlow ? theme().slow : theme().dark ? theme().muted : theme().border;
         color.setAlphaF(isIdle ? 0.15F : 0.5F);
         painter.setPen(QPen(color, width, isCut ? Qt::DotLine : Qt::SolidLine));
         const QLineF link(replicaRect(a).center(), replicaRect(b).center());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_faults.h"
 
+#include "engine/run/metrics/derived_metrics.h"
 #include "ui/lab/session/run_session.h"
 
 #include <algorithm>
@@ -98,11 +99,6 @@ std::optional<Fault> settingCommand(const Scenario& scenario, const std::string&
         return std::nullopt;
     }
     return command;
-}
-
-bool isSetting(const Fault& fault)
-{
-    return (fault.kind == FaultKind::network || fault.kind == FaultKind::probability) && !fault.forS;
 }
 
 bool isAffected(const RunStatus& status, LabFault fault, int replica)

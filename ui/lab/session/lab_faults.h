@@ -17,8 +17,6 @@ class RunSession;
 /// Returns the command that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
 /// cannot change during a run.
 std::optional<Fault> settingCommand(const Scenario& scenario, const std::string& path);
-/// Returns true if \p fault is a lasting change of such a key. The Lab treats it as a setting and not as a fault.
-bool isSetting(const Fault& fault);
 
 enum class LabFault { crash, slowDown, disconnect };
 

@@ -56,6 +56,7 @@ public:
     std::optional<Summary> summary;  ///< Set when the run has ended.
     LessonText stepName;             ///< Empty outside a lesson.
     std::vector<std::string> changedKeys;  ///< The settings that the user changed from the experiment's.
+    bool isReplay = false;
     report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
 
@@ -73,10 +74,8 @@ public:
     [[nodiscard]] const std::optional<MetricsRow>& firstMetrics() const { return m_firstMetrics; }
     /// Returns the latest activities by worker, oldest first.
     [[nodiscard]] const std::map<int, std::deque<Activity>>& activities() const { return m_activities; }
-    [[nodiscard]] const std::vector<MessageTrace>& newMessages() const
-    {
-        return m_newMessages;
-    }  ///< Of the last update.
+    /// Returns the messages of the last update.
+    [[nodiscard]] const std::vector<MessageTrace>& newMessages() const { return m_newMessages; }
     /// Returns the time and the traffic to the target, once it has been reached.
     [[nodiscard]] std::optional<Transfer> toTarget() const;
     [[nodiscard]] std::optional<double> shareWaited() const;

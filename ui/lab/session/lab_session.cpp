@@ -104,6 +104,7 @@ void LabSession::load(const Scenario& scenario)
     m_control.setSingleStepping(false);
     m_mixes.clear();
     m_changedKeys.clear();
+    m_isReplaying = false;
     m_runs.clear();
     m_lessonStep = 0;
     m_experiment = scenario;
@@ -209,6 +210,7 @@ void LabSession::start()
     if (!isUnderWay) {
         whenIdle([this] {
             m_changedKeys = keysChangedByUser(m_settings, m_experiment);
+            m_isReplaying = false;
             if (rivalStep() > 0) {
                 const std::array both = {m_settings, m_steps[std::size_t(rivalStep() - 1)].scenario};
                 return m_control.startRace(m_settings, [both](const DatasetPtr&) { return both; });
@@ -274,6 +276,7 @@ void LabSession::replay()
     const std::array scenarios = {replayScenario(shown.front()->scenario, shown.front()->latest().status),
                                   replayScenario(shown.back()->scenario, shown.back()->latest().status)};
     m_changedKeys = shown.front()->changedKeys;
+    m_isReplaying = true;
     shown.size() == 1 ? m_control.start(scenarios.front())
                       : m_control.startRace(scenarios.front(), [scenarios](const DatasetPtr&) { return scenarios; });
 }
@@ -304,6 +307,7 @@ void LabSession::onStarted()
         m_lessonStep = 0;
         m_experiment = m_settings = m_control.scenario();
         m_changedKeys.clear();
+        m_isReplaying = false;
         m_chosenParameters.clear();
         Q_EMIT settingsChanged();
     }
@@ -330,6 +334,7 @@ std::shared_ptr<LabRun> LabSession::addRun(int step, const Scenario& scenario, c
     run->dataset = m_control.dataset();
     run->engine = std::move(engine);
     run->changedKeys = m_changedKeys;
+    run->isReplay = m_isReplaying;
     const std::vector<std::string> own = activeParameterKeys(scenario.protocol);
     std::erase_if(run->changedKeys, [&own](const std::string& key) {
         return key.starts_with("protocol.") && std::ranges::count(own, key) == 0;

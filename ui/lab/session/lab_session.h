@@ -122,6 +122,7 @@ private:
     std::string m_rivalProtocol;
     std::shared_ptr<LabRun> m_activeRival;
     std::vector<std::string> m_changedKeys;  ///< For the run that is starting.
+    bool m_isReplaying = false;
     DatasetSpec m_previewSpec;
     DatasetPtr m_preview;  ///< The data of m_previewSpec, loaded so that the map has images before the first run.
     BackgroundJob m_previewJob;

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/run_result.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
@@ -167,6 +168,9 @@ QString RunTexts::protocolName(const std::string& id)
 QString RunTexts::name(const LabRun& run)
 {
     QStringList found = {protocolName(run.scenario.protocol.id)};
+    if (run.isReplay) {
+        found << tr("replayed");
+    }
     for (const std::string& key : run.changedKeys) {
         found << settingText(run.scenario, key);
     }
@@ -183,10 +187,12 @@ QString RunTexts::shortName(const LabRun& run)
         return textInCurrentLanguage(run.stepName);
     }
     const QString protocol = protocolText(run.scenario.protocol.id);
-    return run.changedKeys.empty() || !run.opponent.expired()
-               ? protocol
-               : settingText(run.scenario, run.changedKeys.front()) + tr(", ", "between the differences of a run") +
-                     protocol;
+    const std::vector<RunMark> events = marks(run);
+    if (!run.opponent.expired() || (run.changedKeys.empty() && events.empty())) {
+        return protocol;
+    }
+    return (run.changedKeys.empty() ? events.front().label : settingText(run.scenario, run.changedKeys.front())) +
+           tr(", ", "between the differences of a run") + protocol;
 }
 
 QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
