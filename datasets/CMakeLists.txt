@@ -18,7 +18,8 @@ gossip_add_module(gossip_datasets_images images images/lists HOT
 gossip_add_module(gossip_datasets_import import HOT
     MODULES gossip_datasets_images)
 gossip_add_module(gossip_datasets_catalog catalog inference
-    MODULES gossip_datasets_builtin gossip_datasets_import)
+    MODULES gossip_datasets_builtin gossip_datasets_import
+    LIBRARIES PNG::PNG)
 gossip_add_layer(gossip_datasets)
 
 # Qt decodes JPEG, BMP, WebP and 8-bit Netpbm files. A build without Qt imports no images.

@@ -24,7 +24,7 @@ function(gossip_ui_module folder)
 endfunction()
 
 # Shared by the pages.
-gossip_ui_module(common common/cluster common/forms common/model common/plot common/prices common/session common/study
+gossip_ui_module(common common/cluster common/forms common/model common/plot common/prices common/session
     common/theme
     MODULES gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report)
 set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report gossip_ui_common)

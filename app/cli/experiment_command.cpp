@@ -74,15 +74,10 @@ private:
     std::set<std::size_t> m_reportedRuns;
 };
 
-std::string commandOf(ExperimentKind kind)
-{
-    return kind == ExperimentKind::study ? "study" : "compare";
-}
-
 std::string defaultExperimentFolder(const ExperimentPlan& plan)
 {
     Scenario named = plan.firstScenario;
-    named.name += "-" + commandOf(plan.experiment);
+    named.name += "-compare";
     return defaultRunFolder(named);
 }
 
@@ -156,18 +151,13 @@ DataLoader experimentLoader(bool quiet, DataWarnings warnings)
     };
 }
 
-Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKind kind, ExperimentArguments& arguments)
+Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentArguments& arguments)
 {
     if (!arguments.options.folder.empty()) {
         return error("Both --out and the first argument name a folder; leave out one of them");
     }
     arguments.options.folder = folder;
-    Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
-    if (outcome && outcome->plan.experiment != kind) {
-        return error("%1 holds another kind of experiment; use gossiplab-cli %2",
-                     {folder, commandOf(outcome->plan.experiment)});
-    }
-    return outcome;
+    return readExperimentFolder(folder);
 }
 
 Result<int> runExperiment(ExperimentPlan plan, const ExperimentArguments& arguments, const DataLoader& load,

@@ -29,9 +29,8 @@ void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds);
 DataLoader experimentLoader(bool quiet, DataWarnings warnings = DataWarnings::omit);
 
 /// Reads the experiment in \p folder, which was given in place of a scenario, and makes it the folder of \p arguments.
-/// Fails if it is of another kind, or if --out names a folder too.
-Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentKind kind,
-                                         ExperimentArguments& arguments);
+/// Fails if --out names a folder too.
+Result<ExperimentOutcome> openExperiment(const std::string& folder, ExperimentArguments& arguments);
 
 /// Prints the results of an experiment to stdout and returns the exit code of doing so.
 using OutcomePrinter = std::function<int(const ExperimentOutcome& outcome, const std::string& folder)>;

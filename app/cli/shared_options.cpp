@@ -2,6 +2,8 @@
 #include "cli/shared_options.h"
 
 #include "cli/common/numbers.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/experiment/study/study.h"
 #include "engine/run/folder/prices_file.h"
 
 namespace gossip::cli {
@@ -60,6 +62,19 @@ void addOutOption(CLI::App& command, std::string& folder, const std::string& hel
 void addQuietFlag(CLI::App& command, bool& quiet)
 {
     command.add_flag("-q,--quiet", quiet, "Do not show progress");
+}
+
+void addFalseAlarmsOption(CLI::App& command, std::optional<double>& rate, const std::string& help)
+{
+    const auto read = [&rate](const std::string& text) {
+        const bool isPercent = text.ends_with('%');
+        rate =
+            parseCsvNumber(text.substr(0, text.size() - (isPercent ? 1 : 0))).value_or(0.0) / (isPercent ? 100.0 : 1.0);
+        if (!(rate >= kFalseAlarmStops.front() && rate <= kFalseAlarmStops.back())) {
+            throw CLI::ValidationError("--false-alarms", "expected 0.1% to 50%, or 0.001 to 0.5");
+        }
+    };
+    command.add_option_function<std::string>("--false-alarms", read, help)->type_name("RATE");
 }
 
 void addPricesOption(CLI::App& command, ProductionAssumptions& prices)

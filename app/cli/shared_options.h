@@ -23,6 +23,8 @@ void addOutOption(CLI::App& command, std::string& folder, const std::string& hel
 void addQuietFlag(CLI::App& command, bool& quiet);
 /// Adds --threshold T. \p byDefault says in its help where the threshold comes from otherwise.
 void addThresholdOption(CLI::App& command, std::optional<double>& threshold, const std::string& byDefault);
+/// Adds --false-alarms RATE.
+void addFalseAlarmsOption(CLI::App& command, std::optional<double>& rate, const std::string& help);
 /// Adds --prices FILE.
 void addPricesOption(CLI::App& command, ProductionAssumptions& prices);
 void addLanguageOption(CLI::App& command, std::string& language);

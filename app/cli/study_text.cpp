@@ -3,6 +3,7 @@
 
 #include "cli/common/terminal_format.h"
 #include "cli/result_text.h"
+#include "engine/core/text/format.h"
 #include "engine/experiment/study/study_page.h"
 
 #include <vector>
@@ -14,24 +15,28 @@ std::string studyChartsText(const StudyPage& page)
 {
     std::vector<TableRow> lines{TableRow(1)};
     for (const StudyPage::Bar& bar : page.charts.front().bars) {
-        lines.front().push_back(bar.label.str() + (bar.arm == page.recommended ? " (recommended)" : ""));
+        lines.front().push_back(bar.label.str());
     }
-    std::string captions;
+    std::string captions = page.charts.front().caption.str() + "\n";
+    for (const StudyPage::Fact& fact : page.facts) {
+        captions += fact.value.str() + " " + fact.meaning.str() + "\n";
+    }
     for (const StudyPage::Chart& chart : page.charts) {
         TableRow& line = lines.emplace_back(1, chart.title.str());
         for (const StudyPage::Bar& bar : chart.bars) {
-            line.push_back(bar.text.str());
+            line.push_back(bar.text.str() + " (" + formatFixed(100.0 * bar.value.interval->low, 0) + "–" +
+                           formatFixed(100.0 * bar.value.interval->high, 0) + ")");
         }
-        captions += wrapWithPrefix("  ", chart.title.str() + ". " + chart.caption.str());
     }
     return tableText(lines) + "\n" + captions + "\n";
 }
 
 std::string studySitesText(const StudyPage& page)
 {
-    std::vector<TableRow> lines{{page.siteColumns[0].str(), page.siteColumns[1].str(), page.siteColumns[2].str()}};
-    for (const StudyPage::SiteRow& row : page.sites) {
-        lines.push_back({elided(row.site), row.errors.str(), row.falseAlarms.str()});
+    std::vector<TableRow> lines;
+    for (const std::vector<LocalizedText>& row : page.sites) {
+        std::ranges::transform(row, std::back_inserter(lines.emplace_back()),
+                               [](const LocalizedText& cell) { return elided(cell.str()); });
     }
     return tableText(lines) + "\n";
 }
@@ -51,13 +56,12 @@ std::string sentenceList(const std::string& prefix, const std::vector<LocalizedT
 std::string studyText(const Study& study, const std::string& folder)
 {
     const StudyPage page = studyPage(study);
-    return titleText(study.scenario) + "\n\n" + sentenceList("", {page.headline, page.explanation, page.status}) +
+    return titleText(study.scenario) + "\n\n" + sentenceList("", {page.warning, page.headline, page.explanation}) +
            (page.charts.empty() ? "" : studyChartsText(page)) + (page.sites.empty() ? "" : studySitesText(page)) +
-           sentenceList("Next step: ", {page.nextStep}) + sentenceList("", {page.license}) +
-           sentenceList("  - ", page.evidence) +
-           (study.isComplete ? "For a report: gossiplab-cli export " + folder + " report.pdf"
-                             : "To continue: gossiplab-cli study " + folder + " --resume" +
-                                   (study.data.isOnSeveralPcs ? " --join NAME.member" : "")) +
+           sentenceList("Next step: ", {page.nextStep}) + sentenceList("  - ", page.evidence) +
+           (study.isComplete() ? "For a report: gossiplab-cli export " + folder + " report.pdf"
+                               : "To continue: gossiplab-cli study " + folder + " --resume" +
+                                     (study.data.isOnSeveralPcs ? " --join NAME.member" : "")) +
            "\n";
 }
 

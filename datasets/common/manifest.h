@@ -29,6 +29,7 @@ struct Sample {
     LocalizedText reason = {};      ///< Why the sample is not used; empty if it is.
     std::uint64_t contentHash = 0;  ///< Equal for duplicates. Images get it when they are decoded.
     std::uint64_t bytes = 0;        ///< The size of the file, or a row's share of its table.
+    std::uint64_t cellHash = 0;     ///< Equal for rows with the same inputs, even if they are no duplicates.
 
     // The last step sets the rest.
     int label = -1;  ///< Index into ImportReport::classes, or -1 if the sample is not used.

@@ -6,6 +6,7 @@
 #include "datasets/folders/name_rules.h"
 #include "datasets/images/lists/image_list.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <optional>
@@ -15,6 +16,32 @@
 
 namespace gossip::datasets {
 namespace {
+
+bool hasBoundingBoxes(const CsvTable& list)
+{
+    const auto has = [&list](std::string_view name) {
+        return std::ranges::any_of(list.columns, [name](std::string column) {
+            std::erase(column, '_');
+            return toLowerAscii(column) == name;
+        });
+    };
+    return has("bbox") || has("bboxx") || (has("xmin") && has("ymax")) || (has("x1") && has("y2")) ||
+           (has("xcenter") && has("ycenter"));
+}
+
+/// Returns true if all columns but one, and at least two, hold only 0 and 1.
+bool hasColumnPerClass(const CsvTable& list)
+{
+    std::size_t flags = 0;
+    for (std::size_t column = 0; column < list.columns.size(); ++column) {
+        std::size_t row = 0;
+        while (row < list.rowCount() && (list.cell(row, column) == "0" || list.cell(row, column) == "1")) {
+            ++row;
+        }
+        flags += row == list.rowCount() ? 1 : 0;
+    }
+    return flags > 1 && flags + 1 == list.columns.size();
+}
 
 /// Applies the roles to a scan, with one member function per step.
 class ImageReading {
@@ -107,6 +134,15 @@ Result<void> ImageReading::readList()
     if (foldersGiveClasses || m_scan.lists.size() > 1) {
         askAboutLists(foldersGiveClasses);
     }
+    if (!foldersGiveClasses && m_options.labelColumn.empty() && hasBoundingBoxes(list.table)) {
+        return noClassesError();
+    }
+    if (!foldersGiveClasses && m_options.labelColumn.empty() && m_scan.lists.size() > 1 &&
+        hasColumnPerClass(list.table)) {
+        return error(GOSSIP_TEXT("Lists with one column per class, such as %1, are not read. Put the images of each "
+                                 "class into a folder of its own"),
+                     {list.name});
+    }
     if (!foldersGiveClasses) {
         layout = {SourceKind::list,  {}, {}, columns.columns(), list.table.format, list.table.sheets,
                   list.table.preview};
@@ -191,7 +227,15 @@ Result<void> ImageReading::readFolders()
         levels.applyTo(sample);
         hasClasses |= sample.isUsable() && !sample.foundClass.empty();
     }
-    return hasClasses ? Result<void>() : noClassesError();
+    // In a set for object detection, all images lie in folders of one name, and each has a file of annotations.
+    const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
+    const auto isAnnotation = [](const TreeFile& file) {
+        return file.name.ends_with(".txt") || file.name.ends_with(".xml") || file.name.ends_with(".json");
+    };
+    const bool isAnnotated =
+        std::ranges::all_of(manifest.samples, isAlike) &&
+        4 * std::ranges::count_if(m_scan.tree->listing().files, isAnnotation) > std::ssize(m_paths) + 4;
+    return hasClasses && !isAnnotated ? Result<void>() : noClassesError();
 }
 
 Error ImageReading::noClassesError() const

@@ -92,11 +92,12 @@ bool suggestsMissingLabel(const std::string& className)
 }
 
 /// Returns the setting that uses each of \p names as a class and leaves out all others.
-std::string settingToKeepClasses(const std::vector<std::string>& names)
+/// \param merged  These become one class, with the name of the first.
+std::string settingToKeepClasses(const std::vector<std::string>& names, const std::vector<std::string>& merged = {})
 {
     auto classes = nlohmann::ordered_json::object();
     for (const std::string& name : names) {
-        classes[name].push_back(name);
+        classes[std::ranges::count(merged, name) > 0 ? merged.front() : name].push_back(name);
     }
     return "dataset.import.classes=" + classes.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
@@ -125,6 +126,33 @@ void askAboutUnlabeledClasses(ImportReport& report)
     question.choices = {{{GOSSIP_TEXT("It is a class"), {}}, {settingToKeepClasses(report.foundClasses)}},
                         {{GOSSIP_TEXT("Leave these samples out"), {}}, {settingToKeepClasses(labeled)}}};
     report.questions.push_back(std::move(question));
+}
+
+/// Asks whether the classes are one whose names say that they are good, or begin like the good class.
+void askAboutSeveralGoodClasses(ImportReport& report, const std::vector<std::string>& names, const ImportSpec& options)
+{
+    std::vector<std::string> good;
+    for (const std::string& name : names) {
+        const ClassMeaning meaning = meaningOfClassName(name);
+        const bool isNamedAlike =
+            report.goodClass.size() > 1 && name.starts_with(report.goodClass) && meaning != ClassMeaning::defect;
+        if (name == report.goodClass || isNamedAlike || meaning == ClassMeaning::good ||
+            meaning == ClassMeaning::likelyGood) {
+            good.insert(name == report.goodClass ? good.begin() : good.end(), name);
+        }
+    }
+    const bool isAnswered = !options.classes.empty() && !options.goodClass.empty();
+    if (good.size() < 2 || good.size() == names.size() || isAnswered ||
+        std::ranges::any_of(options.classes, [](const auto& each) { return each.second != std::vector{each.first}; })) {
+        return;
+    }
+    report.goodClass = good.front();
+    const std::string naming = tableSetting("good_class", good.front());
+    report.questions.push_back({Question::Kind::goodClass,
+                                {GOSSIP_TEXT("Do all of %1 hold good parts?"), {formatNameList(good)}},
+                                {GOSSIP_TEXT("Good parts that count as defects would appear as missed defects."), {}},
+                                {{{GOSSIP_TEXT("Only %1"), {good.front()}}, {naming, settingToKeepClasses(names)}},
+                                 {{GOSSIP_TEXT("All of them"), {}}, {naming, settingToKeepClasses(names, good)}}}});
 }
 
 Question askAboutGoodClass(std::vector<ClassReport> classes)
@@ -204,11 +232,13 @@ Result<void> chooseGoodClass(ImportReport& report, const ImportSpec& options)
     std::ranges::transform(report.classes, names.begin(), &ClassReport::name);
     if (const std::optional<int> good = findGoodClass(names, options.goodClass)) {
         report.goodClass = names[std::size_t(*good)];
-    } else if (options.goodClass.empty()) {
-        report.questions.push_back(askAboutGoodClass(report.classes));
-    } else {
+    } else if (!options.goodClass.empty()) {
         return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in the data; the classes are %2"),
                      {options.goodClass, formatNameList(names)});
+    }
+    askAboutSeveralGoodClasses(report, names, options);
+    if (report.goodClass.empty()) {
+        report.questions.push_back(askAboutGoodClass(report.classes));
     }
     return {};
 }

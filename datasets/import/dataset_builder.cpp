@@ -67,7 +67,8 @@ Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<s
 }
 
 /// Splits by the classes as found, so that merging classes and excluding samples moves no other sample.
-void splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
+/// \return Dataset::hasGivenTest.
+bool splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
 {
     if (report.layout.kind != SourceKind::table) {
         spec.isInTimeOrder = Answer::no;
@@ -77,7 +78,11 @@ void splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
         // All images may resemble each other. A refusal would keep the user from saying that they show different parts.
         repair = splitSamples(report.samples, findParts(report.samples, {}), spec);
     }
+    const bool isGiven = !(repair && repair->serious) && std::ranges::any_of(report.samples, [](const Sample& sample) {
+        return sample.split == Split::test && sample.givenSplit.value_or(Split::training) != Split::training;
+    });
     appendIfAny(report.warnings, std::move(repair));
+    return isGiven || spec.isInTimeOrder == Answer::yes;
 }
 
 /// Of identical samples that a given split separates, keeps those in the test set, or else in the validation set.
@@ -195,6 +200,7 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         sample.indexInSplit = target.count();
         target.labels.push_back(std::uint16_t(sample.label));
         target.names.push_back(sample.name);
+        target.keys.push_back(report.layout.kind == SourceKind::table ? sample.cellHash : sample.contentHash);
         if (hasParts) {
             target.parts.push_back(parts[i]);
         }
@@ -219,7 +225,7 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     GOSSIP_TRY(checkUsableSamples(report, excluded));
     const Answer keepsSimilar = spec.split.keepSimilarTogether;
     const PartNumbers parts = findParts(report.samples, keepsSimilar == Answer::no ? similar.first(0) : similar);
-    splitReport(report, parts, spec.split);
+    const bool hasGivenTest = splitReport(report, parts, spec.split);
     for (Sample& sample : report.samples) {
         if (excluded.contains(sample.name)) {
             excludeSample(sample, GOSSIP_TEXT("excluded manually"));
@@ -232,6 +238,7 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     GOSSIP_TRY(checkSamplesRemain(report));
     GOSSIP_TRY(findSites(report));
     Dataset data = collectSamples(report, parts);
+    data.hasGivenTest = hasGivenTest;
     GOSSIP_TRY(chooseGoodClass(report, spec.import));
     appendIfAny(report.warnings, findDividedParts(report.samples, parts));
     if (keepsSimilar == Answer::unanswered && !similar.empty()) {

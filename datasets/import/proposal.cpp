@@ -4,6 +4,7 @@
 #include "datasets/import/import.h"
 #include "engine/core/text/utf8.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/class_scores.h"
 #include "engine/learning/scores/inspection.h"
@@ -100,19 +101,30 @@ void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
     scenario.workers.stepJitter = kStepJitter;
 }
 
-/// Keeps the most frequent image size, unless that is more than the backbone was trained on or the features of so many
-/// images would take several minutes.
+/// Stretches the images to the whole patches that suit their median size. Small images stay as they are, and very many
+/// are kept smaller to save memory; the backbone enlarges both.
 void proposeBackboneImageSize(ImportSpec& import, const ImportReport& report)
 {
-    constexpr std::size_t kMany = 5000;
+    constexpr double kMaxTotalPixels = 3e8;
     constexpr int kMinSide = 16;
-    const double squareSide = report.samples.size() > kMany ? 128.0 : 224.0;
-    const double height = report.sizes.front().height;
-    const double width = report.sizes.front().width;
-    const double scale =
-        std::min({1.0, squareSide / std::sqrt(height * width), 2.0 * squareSide / std::max(height, width)});
-    import.height = std::max(kMinSide, int(std::lround(scale * height)));
-    import.width = std::max(kMinSide, int(std::lround(scale * width)));
+    constexpr int kMaxSide = 73 * Backbone::kPatchSide;
+    const auto median = [&report](int SizeReport::*side) {
+        std::vector<int> sides;
+        for (const SizeReport& size : report.sizes) {
+            sides.insert(sides.end(), size.count, size.*side);
+        }
+        std::ranges::sort(sides);
+        return sides[sides.size() / 2];
+    };
+    int height = median(&SizeReport::height);
+    int width = median(&SizeReport::width);
+    const auto [rows, columns] = patchGrid(height, width, HUGE_VAL);
+    height = std::min({height, rows * Backbone::kPatchSide, kMaxSide});
+    width = std::min({width, columns * Backbone::kPatchSide, kMaxSide});
+    const double scale = std::min(1.0, std::sqrt(kMaxTotalPixels / double(report.samples.size()) / height / width));
+    import.height = std::max(kMinSide, int(scale * height));
+    import.width = std::max(kMinSide, int(scale * width));
+    import.fit = ImportFit::stretch;
 }
 
 Metric proposedMetric(const ImportReport& report)
@@ -157,7 +169,11 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
 
     scenario.training = proposedTraining();
     if (report.layout.kind == SourceKind::table) {
-        scenario.model.id = "softmax";
+        // The loss is convex, and large batches take it close to its minimum.
+        scenario.model.id = kTableModel;
+        scenario.training.batch = 128;
+        scenario.training.labelSmoothing = 0.0;
+        scenario.training.weightDecay = 0.0;  // The model adds its own, which depends on the number of rows.
     } else {
         scenario.model.id = "compact-cnn";
         scenario.training.augment = proposedAugmentation(data.shape);
@@ -182,7 +198,7 @@ Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
     if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
         proposeBackboneImageSize(scenario.dataset.import, report);
     }
-    scenario.model = {.id = kDefaultHead, .layers = {}, .backbone = kDefaultBackbone};
+    scenario.model = {.id = kPatchHead, .layers = {}, .backbone = kDefaultBackbone};
     scenario.training.augment = {};
     // The head has more inputs than most users have images, so it needs small steps and strong regularization.
     scenario.training.learningRate = 0.005;

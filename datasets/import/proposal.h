@@ -13,8 +13,8 @@ namespace gossip::datasets {
 /// \param base  Supplies the seed, the dataset settings and the network; everything else is replaced.
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data);
 
-/// Returns the proposal for images with the pretrained backbone: larger images, a linear head and a short training. The
-/// sites, the network and the metric stay those of \p fromScratch, which is a result of proposeScenario().
+/// Returns the proposal for images with the pretrained backbone: larger images, the patch head and a short training.
+/// The sites, the network and the metric stay those of \p fromScratch, which is a result of proposeScenario().
 Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report);
 
 }  // namespace gossip::datasets

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "engine/core/system/process.h"
+#include "engine/learning/backbone/backbone.h"
+#include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
 
 #include <algorithm>
@@ -11,8 +13,8 @@ namespace {
 
 // These are CPU-seconds from the measurements in resources/docs/results/recipe.md. A step is one of `stop.steps`, with
 // the proposed batch size, and its time covers all runs of the study.
-constexpr double kBackboneSecondsPerPixel = 0.58e-6;
-constexpr double kHeadSecondsPerStep = 5e-3;
+constexpr double kBackboneSecondsPerPatch = 0.7e-3;
+constexpr double kHeadSecondsPerStepAndPatch = 0.12e-3;
 constexpr double kSoftmaxSecondsPerStep = 0.5e-3;
 constexpr double kMlpSecondsPerStep = 2.9e-3;
 constexpr double kCnnSecondsPerStepAndPixel = 36e-6;
@@ -21,16 +23,19 @@ constexpr double kCnnSecondsPerStepAndPixel = 36e-6;
 
 double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
 {
-    const auto steps = double(scenario.stop.steps);
+    // One site needs one of the three arms, and a given test set one of the five folds.
+    const double steps =
+        double(scenario.stop.steps) / (data.groupNames.size() < 2 ? 3.0 : 1.0) / (data.hasGivenTest ? 5.0 : 1.0);
     if (isTable(data)) {
-        return steps * (scenario.model.id == "softmax" ? kSoftmaxSecondsPerStep : kMlpSecondsPerStep);
+        return steps * (scenario.model.id == kTableModel ? kSoftmaxSecondsPerStep : kMlpSecondsPerStep);
     }
     const double pixels = double(data.shape.height) * double(data.shape.width);
     if (scenario.model.backbone.empty()) {
         return steps * pixels * kCnnSecondsPerStepAndPixel;
     }
     const auto images = double(data.train.count() + data.validation.count() + data.test.count());
-    return images * pixels * kBackboneSecondsPerPixel + steps * kHeadSecondsPerStep;
+    const auto [rows, columns] = patchGrid(data.shape.height, data.shape.width);
+    return rows * columns * (images * kBackboneSecondsPerPatch + steps * kHeadSecondsPerStepAndPatch);
 }
 
 LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data)

@@ -6,9 +6,11 @@
 #include "datasets/import/image_warnings.h"
 #include "datasets/import/near_duplicates.h"
 #include "datasets/io/source.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -65,6 +67,33 @@ std::string labelSourceOf(const Layout& layout)
 {
     const auto column = std::ranges::find(layout.columns, Column::Role::label, &Column::role);
     return column == layout.columns.end() ? layout.classPattern : column->name;
+}
+
+/// A wrong guess about the roles is the usual cause of a refusal, so it names them, and the question that is open.
+Error withAssumptions(Error refusal, const ImportReport& report)
+{
+    std::set<std::string> classes;
+    std::set<std::string> sites;
+    for (const Sample& sample : report.samples) {
+        classes.insert(sample.foundClass);
+        sites.insert(sample.site);
+    }
+    const auto listed = [](std::set<std::string> names) {
+        names.erase("");
+        return names.empty() ? "–" : formatNameList(std::vector(names.begin(), names.end()));
+    };
+    if (refusal.message.text.starts_with("dataset.")) {
+        return refusal;  // It is about a setting of the user's.
+    }
+    const std::string source = labelSourceOf(report.layout);
+    refusal.message = {GOSSIP_TEXT("%1. Taken as classes: %2 (from %3). Taken as sites: %4."),
+                       {refusal.message, listed(classes),
+                        source.empty() ? translatable(GOSSIP_TEXT("the folders")) : TextArgument(source),
+                        listed(sites)}};
+    for (const Question& question : report.questions) {
+        refusal.message = {GOSSIP_TEXT("%1 Still open: %2"), {refusal.message, question.text}};
+    }
+    return refusal;
 }
 
 Result<DataOutline> outlineImages(const ImageScan& scan, const Layout& layout, ImportSpec options)
@@ -176,7 +205,9 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     applyDecoding(report.samples, *m_decoded);
     GOSSIP_TRY(findSimilar(report.samples, progress));
     Result<Dataset> data = buildDataset(report, m_similar, spec);
-    GOSSIP_TRY(data);
+    if (!data) {
+        return withAssumptions(data.error(), report);
+    }
     copyPixels(*data, *m_decoded, report.samples);
     data->labelColumn = labelSourceOf(m_layout);
     report.sizes = countImageSizes(m_decoded->metadata);
@@ -191,7 +222,9 @@ Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
     GOSSIP_TRY(manifest);
     ImportReport report = reportOf(std::move(*manifest), spec);
     Result<Dataset> data = buildDataset(report, {}, spec);
-    GOSSIP_TRY(data);
+    if (!data) {
+        return withAssumptions(data.error(), report);
+    }
     GOSSIP_TRY(encodeTable(*data, *m_tables, spec, report.samples));
     finishReport(report);
     return LoadedData{std::move(*data), std::move(report)};

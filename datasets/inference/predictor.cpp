@@ -8,7 +8,11 @@
 #include "datasets/io/file_tree.h"
 #include "datasets/io/text_encoding.h"
 #include "engine/core/mutex.h"
+#include "engine/core/system/atomic_file.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/learning/backbone/heat_map.h"
+
+#include <png.h>
 
 #include <algorithm>
 #include <array>
@@ -75,16 +79,14 @@ LocalizedText checkBrightness(const Bytes& pixels, const ModelFile& model)
     return {};
 }
 
-/// Returns a warning for an image of one color. It shows no defect, but it shows no part either.
-LocalizedText checkNotBlank(const Bytes& pixels, const ImageShape& shape)
+/// Returns a warning for an empty frame. It shows no defect, but it shows no part either.
+LocalizedText checkNotBlank(const Bytes& pixels, const ModelFile& model)
 {
-    const std::size_t area = std::size_t(shape.height) * std::size_t(shape.width);
-    for (std::size_t i = 0; i < pixels.size(); ++i) {
-        if (pixels[i] != pixels[i - i % area]) {
-            return {};
-        }
+    if (pixels.size() != model.shape().size() ||
+        data::contrastOf(pixels, model.shape()) > double(model.description().leastContrast) / 2.0) {
+        return {};
     }
-    return {GOSSIP_TEXT("The image is blank: all its pixels are the same; check the camera"), {}};
+    return {GOSSIP_TEXT("The image is blank: it has far less contrast than the training images; check the camera"), {}};
 }
 
 Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
@@ -98,7 +100,7 @@ Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
         warning = checkBrightness(*pixels, model);
     }
     if (warning.text.empty()) {
-        warning = checkNotBlank(*pixels, model.shape());
+        warning = checkNotBlank(*pixels, model);
     }
     return PreparedRows{{std::move(*pixels), {0}}, {0}, {LocalizedText()}, {warning}};
 }
@@ -254,6 +256,9 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
             continue;
         }
         prediction.answer = std::move(answer);
+        if (!prediction.answer.heat.empty()) {
+            prediction.heatMap = withHeatMap(prepared->samples.pixels, m_model->shape(), prediction.answer.heat);
+        }
         prediction.warning = prepared->warnings[number];
         if (m_goodClass >= 0) {
             decideVerdict(prediction, m_goodClass, m_rule.threshold);
@@ -351,6 +356,25 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
         text += ',' + csvField(prediction.warning.str()) + '\n';
     }
     return text;
+}
+
+Result<void> writeHeatMap(const SamplePrediction& prediction, const ImageShape& shape, const std::string& path)
+{
+    Bytes interleaved(prediction.heatMap.size());
+    for (std::size_t i = 0; i < interleaved.size(); ++i) {
+        interleaved[i] = prediction.heatMap[i % 3 * (interleaved.size() / 3) + i / 3];
+    }
+    png_image image{};
+    image.version = PNG_IMAGE_VERSION;
+    image.width = png_uint_32(shape.width);
+    image.height = png_uint_32(shape.height);
+    image.format = PNG_FORMAT_RGB;
+    png_alloc_size_t size = PNG_IMAGE_PNG_SIZE_MAX(image);
+    std::string bytes(size, '\0');
+    if (png_image_write_to_memory(&image, bytes.data(), &size, 0, interleaved.data(), 0, nullptr) == 0) {
+        return error(GOSSIP_TEXT("%1: %2"), {path, std::string(image.message)});
+    }
+    return platform::writeFileAtomically(path, bytes.substr(0, size));
 }
 
 }  // namespace gossip::datasets

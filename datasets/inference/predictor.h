@@ -31,6 +31,7 @@ struct SamplePrediction {
     double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
     /// Notes about the whole file, such as which sheet is read. Only its first prediction has them.
     std::vector<LocalizedText> fileNotes = {};
+    std::vector<std::uint8_t> heatMap = {};  ///< The result of withHeatMap(); empty if the model gives none.
 };
 
 /// Sets the defect score, the verdict and the label of \p prediction from its probabilities.
@@ -89,5 +90,8 @@ private:
 /// the probability of every class, and the warning. The header starts with kByteOrderMark.
 std::string predictionCsvHeader(const Predictor& predictor);
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions);
+
+/// Writes SamplePrediction::heatMap as a PNG file. \p shape is that of the model.
+Result<void> writeHeatMap(const SamplePrediction& prediction, const ImageShape& shape, const std::string& path);
 
 }  // namespace gossip::datasets

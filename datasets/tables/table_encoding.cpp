@@ -145,9 +145,7 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
                 const std::optional<double> value =
                     feature.read(rows.cell(row, features[i]), rows.tableOf(row).format.decimal);
                 feature.encode(value, set->values);
-                if (split == Split::training) {
-                    data.isImputed.resize(set->values.size(), feature.categories.empty() && !value);
-                }
+                set->isImputed.resize(set->values.size(), feature.categories.empty() && !value);
             }
         }
     }

@@ -136,6 +136,7 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
         }
     }
     for (std::size_t row = 0; row < samples.size(); ++row) {
+        samples[row].cellHash = hashes[row].value();
         if (combinations[row] < kCombinationsPerRow * double(samples.size())) {
             hashes[row].add(std::as_bytes(std::span(samples[row].name)));
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/target_leakage.h"
 
+#include "engine/learning/scores/inspection.h"
+
 #include <algorithm>
 #include <cmath>
 #include <functional>
@@ -29,20 +31,38 @@ struct LabeledRows {
     [[nodiscard]] double share(std::size_t count) const { return double(count) / double(labels.size()); }
 };
 
-LabeledRows labelUsableRows(std::span<const Sample> samples, std::size_t columns)
+/// \param only  If not empty, all other classes count as one.
+LabeledRows labelUsableRows(std::span<const Sample> samples, std::size_t columns, const std::string& only = {})
 {
     constexpr double kTablesPerFalseAlarm = 1000.0;
     LabeledRows labeled{{}, {}, std::log(kTablesPerFalseAlarm * double(columns))};
     std::map<std::string, std::size_t> classes;
     for (std::size_t row = 0; row < samples.size(); ++row) {
         if (samples[row].isUsable()) {
-            const std::size_t label = classes.try_emplace(samples[row].foundClass, classes.size()).first->second;
+            const std::string& name = samples[row].foundClass;
+            const std::size_t label =
+                classes.try_emplace(only.empty() || name == only ? name : "", classes.size()).first->second;
             labeled.labels.emplace_back(row, label);
             labeled.classCounts.resize(classes.size());
             ++labeled.classCounts[label];
         }
     }
     return labeled;
+}
+
+/// Returns the good class or, if it is not known, the most frequent one.
+std::string usualClass(std::span<const Sample> samples, const ImportSpec& options)
+{
+    std::map<std::string, std::size_t> counts;
+    for (const Sample& sample : samples) {
+        ++counts[sample.foundClass];
+    }
+    std::vector<std::string> names;
+    for (const auto& [name, count] : counts) {
+        names.push_back(name);
+    }
+    std::ranges::stable_sort(names, std::greater(), [&counts](const std::string& name) { return counts[name]; });
+    return names.empty() ? "" : names[std::size_t(findGoodClass(names, options.goodClass).value_or(0))];
 }
 
 /// Gives each value its own bin if there are few, and otherwise divides the numbers into ranges of equal size. Blank
@@ -134,6 +154,8 @@ TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles,
     constexpr double kUsualShare = 0.25;
     const std::vector<std::size_t> features = roles.features(options);
     const LabeledRows labeled = labelUsableRows(samples, features.size());
+    // A column may give away whether a part is good without telling the kind of defect.
+    const LabeledRows judged = labelUsableRows(samples, features.size(), usualClass(samples, options));
     TargetLeakage leakage;
     std::set<std::size_t> suspects;
     std::set<std::size_t> flags;
@@ -146,7 +168,9 @@ TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles,
         if (bins.size() == 2 && labeled.share(std::min(bins[0].rows, bins[1].rows)) < kRareShare) {
             flags.insert(column);
         }
-        if (!predictsNearlyAllRows(bins, labeled) && !hasTellingValue(bins, labeled)) {
+        const std::vector<ValueBin> verdicts = binRows(rows, judged, column, feature.role == Column::Role::number);
+        if (!predictsNearlyAllRows(bins, labeled) && !hasTellingValue(bins, labeled) &&
+            !predictsNearlyAllRows(verdicts, judged) && !hasTellingValue(verdicts, judged)) {
             continue;
         }
         const auto isSingleValue = [](const ValueBin& bin) { return bin.values == 1; };

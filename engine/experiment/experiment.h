@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-/// An experiment (a comparison or a study) runs a list of scenario variants and writes them into one folder. It can
+/// An experiment runs a list of scenario variants and writes them into one folder. It can
 /// be resumed after being stopped or killed at any point. Any number of processes may work on one folder: each claims
 /// the next free run, and waits for the runs of the others so that it can take over if they are killed.
 namespace gossip {
@@ -83,8 +83,7 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-/// Returns the kind of experiment that wrote \p folder, or nullopt if it is not an experiment's folder.
-std::optional<ExperimentKind> experimentKindOf(const std::string& folder);
+bool isComparisonFolder(const std::string& folder);
 
 /// Returns the folder of one run inside the experiment's \p folder.
 std::string trialFolder(const std::string& folder, const Trial& run);

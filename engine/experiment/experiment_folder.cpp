@@ -32,20 +32,11 @@ Result<void> writeFileIn(const std::string& folder, const std::string& name, con
     return platform::writeFileAtomically((fs::path(folder) / name).string(), text);
 }
 
-ExperimentKind kindOfPlan(const Result<Json>& plan)
-{
-    const bool isStudy = plan && plan->is_object() && plan->value("experiment", Json()) == "study";
-    return isStudy ? ExperimentKind::study : ExperimentKind::comparison;
-}
-
 }  // namespace
 
-std::optional<ExperimentKind> experimentKindOf(const std::string& folder)
+bool isComparisonFolder(const std::string& folder)
 {
-    if (const auto text = readDocumentIn(folder, kPlanFile)) {
-        return kindOfPlan(scenario::parseStrictJson(*text));
-    }
-    return isStudyOnPcs(folder) ? std::optional(ExperimentKind::study) : std::nullopt;
+    return readDocumentIn(folder, kPlanFile) && !isStudyFolder(folder);  // A study of version 1.0 has a plan too.
 }
 
 std::string trialFolder(const std::string& folder, const Trial& run)
@@ -71,19 +62,7 @@ Result<void> experiment::writePlan(const ExperimentPlan& plan, const std::string
 {
     GOSSIP_TRY(writeFileIn(folder, kPlanFile, experimentJson(plan, folder)));
     // The window and the command line take the scenario from this file.
-    return plan.experiment == ExperimentKind::comparison
-               ? writeFileIn(folder, "scenario.json", toPortableJson(comparisonScenario(plan), folder))
-               : Result<void>();
-}
-
-Result<void> experiment::writeAttachments(const ExperimentPlan::Files& files, const std::string& folder)
-{
-    for (const auto& [name, contents] : files) {
-        if (std::error_code ignored; !fs::exists(fs::path(folder) / name, ignored)) {
-            GOSSIP_TRY(writeFileIn(folder, name, contents));
-        }
-    }
-    return {};
+    return writeFileIn(folder, "scenario.json", toPortableJson(comparisonScenario(plan), folder));
 }
 
 Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
@@ -98,7 +77,7 @@ Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
         GOSSIP_TRY(rows);
         outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
         first = outcome.plan.runs.size();
-        hasGrown = outcome.rows.size() == first ? experiment::addTunedRound(outcome.plan, outcome.rows, folder) : false;
+        hasGrown = outcome.rows.size() == first ? experiment::addTunedRound(outcome.plan, outcome.rows) : false;
         GOSSIP_TRY(hasGrown);
     }
     outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
@@ -107,16 +86,12 @@ Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)
 
 Result<void> experiment::writeResultFiles(const ExperimentOutcome& outcome, const std::string& folder)
 {
-    const bool isStudy = outcome.plan.experiment == ExperimentKind::study;
-    GOSSIP_TRY(writeFileIn(folder, isStudy ? "study.csv" : "runs.csv", trialsCsv(outcome.plan, outcome.rows)));
-    return isStudy ? study::writeStudyFile(outcome, folder) : Result<void>();
+    return writeFileIn(folder, "runs.csv", trialsCsv(outcome.plan, outcome.rows));
 }
 
 Result<void> experiment::writeComparisonFile(const ExperimentOutcome& outcome, const std::string& folder)
 {
-    return outcome.plan.experiment == ExperimentKind::comparison
-               ? writeFileIn(folder, "comparison.csv", comparisonCsv(comparisonResult(outcome, folder)))
-               : Result<void>();
+    return writeFileIn(folder, "comparison.csv", comparisonCsv(comparisonResult(outcome, folder)));
 }
 
 }  // namespace gossip

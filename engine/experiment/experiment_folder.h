@@ -11,8 +11,6 @@ namespace gossip::experiment {
 /// Reads the plan in an experiment's folder, with the runs of its first round.
 Result<ExperimentPlan> readPlan(const std::string& folder);
 Result<void> writePlan(const ExperimentPlan& plan, const std::string& folder);
-/// Writes those of \p files that are not in \p folder yet.
-Result<void> writeAttachments(const ExperimentPlan::Files& files, const std::string& folder);
 
 /// Rewrites the files that are derived from the runs.
 Result<void> writeResultFiles(const ExperimentOutcome& outcome, const std::string& folder);

@@ -55,8 +55,7 @@ Result<void> Experiment::Impl::joinFolder(const ExperimentPlan& wanted)
     GOSSIP_TRY(experiment::createSharedFolder(folder));
     const Result<platform::FolderLock> held = experiment::lockSharedFiles(folder);
     GOSSIP_TRY(held);
-    GOSSIP_TRY(experimentKindOf(folder) ? adoptPlan(wanted) : experiment::writePlan(*plan(), folder));
-    return wanted.attachments ? experiment::writeAttachments(*wanted.attachments, folder) : Result<void>();
+    return isComparisonFolder(folder) ? adoptPlan(wanted) : experiment::writePlan(*plan(), folder);
 }
 
 Result<void> Experiment::Impl::adoptPlan(const ExperimentPlan& wanted)
@@ -64,7 +63,7 @@ Result<void> Experiment::Impl::adoptPlan(const ExperimentPlan& wanted)
     Result<ExperimentPlan> there = experiment::readPlan(m_options.folder);
     const Result<ExperimentPlan> measured =
         there ? experiment::withMeasuredSettings(wanted, there->firstScenario) : there;
-    if (measured && wanted.experiment == ExperimentKind::comparison && measured->seeds != there->seeds &&
+    if (measured && measured->seeds != there->seeds &&
         settingsApartFromSeeds(*measured) == settingsApartFromSeeds(*there)) {
         if (!m_options.resume) {
             return error(
@@ -185,7 +184,7 @@ Result<void> Experiment::Impl::checkFirstRun()
 Result<void> Experiment::Impl::prepare()
 {
     const std::shared_ptr<const ExperimentPlan> wanted = plan();
-    const bool hasPlan = experimentKindOf(m_options.folder).has_value();
+    const bool hasPlan = isComparisonFolder(m_options.folder);
     GOSSIP_TRY(hasPlan ? joinFolder(*wanted) : Result<void>());
     queueRuns(0);
     if (hasPlan) {
@@ -243,7 +242,7 @@ Result<bool> Experiment::Impl::addRound()
     if (now.failure || now.rows.size() < first) {
         return false;
     }
-    if (Result<bool> added = experiment::addTunedRound(now.plan, now.rows, m_options.folder); !added || !*added) {
+    if (Result<bool> added = experiment::addTunedRound(now.plan, now.rows); !added || !*added) {
         return added;
     }
     {

@@ -24,9 +24,6 @@ inline constexpr std::size_t kDefaultSeedCount = 5;
 /// Traffic meets its budget if it differs from it by at most this fraction.
 inline constexpr double kTrafficTolerance = 0.15;
 
-/// What an experiment is for. Both kinds are run and stored alike, and differ in the conclusions that they draw.
-enum class ExperimentKind { comparison, study };
-
 /// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
 /// concurrently.
 using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
@@ -55,12 +52,9 @@ struct Trial {
 
 /// All runs of an experiment and what they have in common.
 struct ExperimentPlan {
-    using Files = std::map<std::string, std::string>;  ///< Contents by file name.
 
-    ExperimentKind experiment = ExperimentKind::comparison;
-    std::string description;  ///< See ComparisonRequest::description.
     /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
-    /// the best one; see chosenTrials(). A study chooses per model.
+    /// the best one; see chosenTrials().
     std::vector<double> learningRates;
     /// If true, every arm instead searches for its best learning rate and exchange rate, starting from its own.
     bool searches = false;
@@ -73,8 +67,6 @@ struct ExperimentPlan {
     std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
     Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
-    /// Further files that Experiment::start() puts into the folder. A plan that was read from there has none.
-    std::shared_ptr<const Files> attachments;
 
     [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
 };
@@ -87,19 +79,16 @@ struct VariedKey {
 
 /// What to compare. The arms are all combinations of the protocols, the varied values and the traffic budgets.
 struct ComparisonRequest {
-    ExperimentKind experiment = ExperimentKind::comparison;
     Scenario scenario;
     std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
     std::vector<VariedKey> vary = {};
     std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
     std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on.
-    /// See ExperimentPlan::searches. The arms of a study try the scenario's learning rate times 1, 0.3 and 3 instead. A
-    /// scenario without a validation set gets one.
+    /// See ExperimentPlan::searches. A scenario without a validation set gets one.
     bool tunes = false;
     /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
-    /// given and no arm has its own limit. A study never does this.
+    /// given and no arm has its own limit.
     bool hasEqualTime = true;
-    std::string description = {};  ///< Empty, or a JSON object that is stored with the plan and not interpreted.
 };
 
 /// Plans a comparison for Experiment::start(), and validates every arm. An error names the key, its value and what is

@@ -26,7 +26,7 @@ Result<void> addFirstRound(ExperimentPlan& plan);
 /// Once all tuning runs so far have ended, appends the next ones or, if there are none, the other seeds at the chosen
 /// rates. Returns false if it appends nothing.
 /// Fails if the runs of a study cannot be read from its \p folder.
-Result<bool> addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
+Result<bool> addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 /// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
 Result<ExperimentPlan> withMeasuredSettings(const ExperimentPlan& plan, const Scenario& measured);

@@ -59,10 +59,8 @@ Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wante
         return error(GOSSIP_TEXT("%1 holds a run of another experiment; choose another folder"), {m_folder});
     }
     TrialResult row = emptyRow(m_plan, m_run, TrialResult::State::ended);
-    if (m_plan.experiment == ExperimentKind::comparison) {
-        if (const Result<RunFiles> files = readRunFolder(m_folder)) {
-            row.curve = curveOf(files->records, wanted.evaluation.metric);
-        }
+    if (const Result<RunFiles> files = readRunFolder(m_folder)) {
+        row.curve = curveOf(files->records, wanted.evaluation.metric);
     }
     addSummary(row, *file, wanted);
     return std::optional(std::move(row));
@@ -73,8 +71,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
     RunOptions options{.folder = m_folder,
                        .threads = threads,
                        .writesPredictions = scenario.workload == Workload::training,
-                       .writesLocalModels = m_plan.experiment == ExperimentKind::study &&
-                                            scenario.seed == m_plan.seeds.front() && trainsAlone(scenario),
+                       .writesLocalModels = false,
                        .writesBackbone = false,
                        .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);

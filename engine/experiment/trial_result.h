@@ -78,7 +78,7 @@ struct TrialResult {
     [[nodiscard]] bool isDone() const { return state == State::ended && outcome != RunState::stopped; }
 };
 
-/// Returns the contents of runs.csv or study.csv.
+/// Returns the contents of runs.csv.
 /// \param rows  In the order of the plan.
 std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 

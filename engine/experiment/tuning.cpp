@@ -2,12 +2,10 @@
 // Plans the runs of an experiment round by round. With tuning, the first seed chooses the settings of the others.
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/planning.h"
-#include "engine/experiment/study/study_folder.h"
 #include "engine/run/scenario/key_labels.h"
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <tuple>
 #include <utility>
 
@@ -74,23 +72,11 @@ void addNeighbors(ExperimentPlan& plan, Trial center, int round, bool isFarOff)
     }
 }
 
-/// A study may choose several learning rates per arm, one for each of its models.
-Result<void> addOtherSeeds(ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder,
-                           int round)
+void addOtherSeeds(ExperimentPlan& plan, const std::vector<TrialResult>& rows, int round)
 {
     std::vector<Trial> best;
     for (const ChosenTrials& chosen : chosenTrials(plan, rows)) {
         best.push_back(plan.runs[chosen.runs.front()]);
-    }
-    if (plan.experiment == ExperimentKind::study) {
-        const Result<study::StudyFolder> files = study::StudyFolder::open(folder, plan);
-        const Result<study::TunedRates> rates = files ? study::tunedRates(*files, plan, rows) : files.error();
-        GOSSIP_TRY(rates);
-        for (const Trial& run : std::exchange(best, {})) {
-            for (const double rate : std::set<double>((*rates)[run.arm].begin(), (*rates)[run.arm].end())) {
-                best.emplace_back(run).learningRate = rate;
-            }
-        }
     }
     for (std::size_t i = 1; i < plan.seeds.size(); ++i) {
         for (Trial run : best) {
@@ -99,7 +85,6 @@ Result<void> addOtherSeeds(ExperimentPlan& plan, const std::vector<TrialResult>&
             addTrial(plan, std::move(run));
         }
     }
-    return {};
 }
 
 void countRuns(ExperimentPlan& plan)
@@ -158,8 +143,7 @@ std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::ve
     return all;
 }
 
-Result<bool> experiment::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows,
-                                       const std::string& folder)
+Result<bool> experiment::addTunedRound(ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
     const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
     if (!chosen.front().isTuned || plan.runs.back().seed != plan.seeds.front()) {
@@ -172,7 +156,7 @@ Result<bool> experiment::addTunedRound(ExperimentPlan& plan, const std::vector<T
         addNeighbors(plan, plan.runs[best.run], round, best.outcome == RunState::failed || best.hasNotLearned);
     }
     if (plan.runs.size() == before && plan.seeds.size() > 1) {
-        GOSSIP_TRY(addOtherSeeds(plan, rows, folder, round));
+        addOtherSeeds(plan, rows, round);
     }
     countRuns(plan);
     return plan.runs.size() > before;

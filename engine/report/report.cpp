@@ -3,6 +3,7 @@
 
 #include "engine/core/text/format.h"
 #include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study_folder.h"
 #include "engine/learning/data/fingerprint.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/report/comparison_report.h"
@@ -268,11 +269,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     return document;
 }
 
-bool isComparisonFolder(const std::string& folder)
-{
-    return experimentKindOf(folder) == ExperimentKind::comparison;
-}
-
 /// Returns the folder of the run whose model the report describes.
 Result<std::string> featuredModelFolder(const std::string& folder)
 {
@@ -319,11 +315,10 @@ std::vector<Figure> mainChartsOf(const Document& document)
 
 Result<Document> buildReport(const std::string& folder, const Options& options)
 {
-    if (experimentKindOf(folder) == ExperimentKind::study) {
+    if (isStudyFolder(folder)) {
         const Result<Study> study = readStudyAtPrices(folder, options.line);
         GOSSIP_TRY(study);
-        return buildStudyReport(*study, options.study.hasImages ? readStudyImages(*study, folder) : StudyImages(),
-                                options);
+        return buildStudyReport(*study, options.study.hasImages ? readStudyImages(folder) : StudyImages(), options);
     }
     if (isComparisonFolder(folder)) {
         const Result<ComparisonResult> result = readComparisonResult(folder);

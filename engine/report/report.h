@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/scores/inspection.h"

@@ -16,7 +16,7 @@ namespace gossip::report {
 namespace {
 
 // These limits keep the report within four pages. Lengths are in characters.
-constexpr std::size_t kMaxStudySiteRows = 6;
+constexpr std::size_t kMaxStudySiteRows = 12;
 constexpr std::size_t kMaxStudyEvidence = 22;
 constexpr std::size_t kMaxStudyArgumentLength = 40;
 constexpr std::size_t kMaxStudyTitleLength = 80;
@@ -41,13 +41,11 @@ StudyPage abridgedPage(const Study& study)
         page.evidence.push_back(
             {GOSSIP_TEXT("This report is abridged. The study’s workbook lists every site and warning."), {}});
     }
-    if (page.sites.size() > kMaxStudySiteRows) {
-        std::stable_partition(page.sites.begin(), page.sites.end(), [](const auto& row) { return row.gainsMost; });
-        page.sites.resize(kMaxStudySiteRows);
-        page.sites.back() = {"…", {}, {}};
+    page.sites.resize(std::min(page.sites.size(), kMaxStudySiteRows));
+    for (std::vector<LocalizedText>& row : page.sites) {
+        shortenNames(row.front().arguments);
     }
-    shortenNames(page.explanation.arguments);
-    shortenNames(page.nextStep.arguments);
+    shortenNames(page.warning.arguments);
     for (LocalizedText& sentence : page.evidence) {
         shortenNames(sentence.arguments);
     }
@@ -74,10 +72,10 @@ Section gossipExplanation(const StudyData& data)
     GossipDrawing drawing{{},
                           {data.isTable ? GOSSIP_TEXT("The rows stay here") : GOSSIP_TEXT("The images stay here"), {}},
                           {GOSSIP_TEXT("Only models travel"), {}}};
-    const bool hasNames = !data.hasSimulatedSites && data.sites.size() == drawing.sites.size();
+    const bool hasNames = data.sites.size() == drawing.sites.size();
     for (std::size_t i = 0; i < drawing.sites.size(); ++i) {
-        drawing.sites[i] =
-            hasNames ? verbatim(data.sites[i]) : LocalizedText{GOSSIP_TEXT("Site no. %1"), {std::to_string(i + 1)}};
+        drawing.sites[i] = hasNames ? verbatim(data.sites[i].name)
+                                    : LocalizedText{GOSSIP_TEXT("Site no. %1"), {std::to_string(i + 1)}};
     }
     const auto item = [](const char* heading, const char* text) {
         return Paragraph{Paragraph::Kind::listItem, {{heading, {}}, {text, {}}}};
@@ -114,7 +112,7 @@ LocalizedText bylineOf(const StudyReportOptions& options)
 
 LocalizedText studyQuestion()
 {
-    return {GOSSIP_TEXT("Is training together by gossip worth it?"), {}};
+    return {GOSSIP_TEXT("How well can a model inspect these parts?"), {}};
 }
 
 Document buildStudyReport(const Study& study, StudyImages images, const Options& options)
@@ -129,7 +127,15 @@ Document buildStudyReport(const Study& study, StudyImages images, const Options&
     document.scenario = study.scenario;
     document.studyPage = abridgedPage(study);
     document.studyImages = std::move(images);
-    addSection(document.blocks, gossipExplanation(study.data));
+    if (const auto& rows = document.studyPage->sites; !rows.empty()) {
+        Table table{.title = document.studyPage->charts.front().title, .columns = {}, .rows = {}};
+        for (const LocalizedText& title : rows.front()) {
+            table.columns.push_back({title, !table.columns.empty()});
+        }
+        std::for_each(rows.begin() + 1, rows.end(), [&table](const auto& cells) { table.rows.push_back({cells}); });
+        addSection(document.blocks, {{GOSSIP_TEXT("Results per site"), {}}, {table}});
+        addSection(document.blocks, gossipExplanation(study.data));
+    }
     Section evidence{{GOSSIP_TEXT("Evidence and assumptions"), {}}, {}};
     for (const LocalizedText& sentence : document.studyPage->evidence) {
         evidence.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {sentence}});
@@ -144,8 +150,10 @@ Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssum
     if (!study || prices.isBlank() || prices == study->prices) {
         return study;
     }
-    study = setStudyPrices(folder, prices);
-    return study ? study : readStudy(folder, prices);  // The folder may be read-only.
+    GOSSIP_TRY(checkStudyPrices(prices));
+    (void)setStudyPrices(folder, prices);  // The folder may be read-only.
+    study->prices = prices;
+    return study;
 }
 
 }  // namespace gossip::report

@@ -42,9 +42,7 @@ bool EvaluationJob::runChunk(nn::ExecutionSlot& slot)
     const Chunk& chunk = m_chunks[taken];
     const Model& model = m_models[chunk.model];
     const auto images = model.order.subspan(chunk.first, std::size_t(chunk.count));
-    const std::size_t floats = images.size() * m_data->gather.window().size();
-    m_data->gather(*model.split, images, slot.inferenceInput().first(floats));
-    const std::span<const float> logits = slot.infer(model.parameters, chunk.count);
+    const std::span<const float> logits = slot.infer(model.parameters, m_data->gather, *model.split, images);
 
     const auto classes = std::size_t(m_net->classes());
     metrics::ScoreAccumulator scoring(m_net->classes());

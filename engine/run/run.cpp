@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/run.h"
 
+#include "engine/learning/model_files/model_export.h"
 #include "engine/run/run_engine.h"
 
 #include <thread>
@@ -150,9 +151,15 @@ const Scenario& Run::scenario() const
     return m_engine->setup().scenario;
 }
 
+Result<io::TrainedModel> Run::trainedModel(ModelChoice choice)
+{
+    return m_engine->models().trainedModel(choice);
+}
+
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
 try {
-    return m_engine->models().exportModel(path, choice);
+    const Result<io::TrainedModel> model = trainedModel(choice);
+    return model ? io::writeModel(*model, path) : model.error();
 } catch (const std::exception&) {
     return errorOfCurrentException();
 }

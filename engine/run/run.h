@@ -20,6 +20,9 @@
 namespace gossip {
 
 class RunEngine;
+namespace io {
+struct TrainedModel;
+}
 
 /// Options for executing a run that are not part of its scenario.
 struct RunOptions {
@@ -40,8 +43,8 @@ struct RunOptions {
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
     LogLevel logLevel = LogLevel::info;
-    std::vector<int> tracedWorkers =
-        {};  ///< The few workers whose steps and waits are reported as RunDelta::activities.
+    /// The few workers whose steps and waits are reported as RunDelta::activities.
+    std::vector<int> tracedWorkers = {};
 };
 
 /// Selects one of the models of a run for export or evaluation.
@@ -127,6 +130,7 @@ public:
     /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
     /// partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
+    Result<io::TrainedModel> trainedModel(ModelChoice choice);  ///< Returns what exportModel() would write.
     /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
     /// workloads without images and if `progress` cancels.
     /// Threading: blocks; may be called from any thread, also after the run has ended.

@@ -141,7 +141,7 @@ Result<Evaluation> RunModels::evaluate(ModelChoice choice, const EvaluateOptions
     return job.result(model);
 }
 
-Result<void> RunModels::exportModel(const std::string& path, ModelChoice choice) const
+Result<io::TrainedModel> RunModels::trainedModel(ModelChoice choice) const
 {
     if (!m_setup.net) {
         return error(GOSSIP_TEXT("This workload trains no network, so there is no model to export."));
@@ -155,7 +155,7 @@ Result<void> RunModels::exportModel(const std::string& path, ModelChoice choice)
         return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
     }
     const InspectionRule rule{.goodClass = m_setup.scenario.dataset.import.goodClass};
-    return io::writeModel(withParameters(describe(choice, rule), *parameters), path);
+    return withParameters(describe(choice, rule), *parameters);
 }
 
 Result<void> RunModels::save(const FinalModels& models, const InspectionRule& rule, const RunOptions& options,
@@ -194,6 +194,7 @@ Result<void> RunModels::save(const FinalModels& models, const InspectionRule& ru
 
 io::TrainedModel RunModels::withParameters(io::TrainedModel model, const FlatArray& parameters) const
 {
+    model.leastContrast = (model.backbone ? model.pixelStatistics : m_setup.data->scaling).leastContrast;
     model.parameters.resize(m_setup.net->parameterCount());
     nn::useOneThread();
     m_setup.net->exportPlain(parameters, model.parameters);
@@ -213,6 +214,10 @@ io::TrainedModel RunModels::describe(ModelChoice choice, const InspectionRule& r
     }
     model.mean = m_setup.data->scaling.mean;
     model.deviation = m_setup.data->scaling.deviation;
+    for (std::size_t i = dataset.shape.size(); i < dataset.tableScaling.mean.size(); ++i) {
+        model.mean[i] = dataset.tableScaling.mean[i];
+        model.deviation[i] = dataset.tableScaling.deviation[i];
+    }
     model.classNames = dataset.classNames;
     model.inspection = rule;
     model.preprocessing = dataset.preprocessing;

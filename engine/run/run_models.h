@@ -42,9 +42,9 @@ public:
     /// what happened after the last step, and models that are on other PCs.
     [[nodiscard]] bool hasOutputModelDiverged(const MetricsRow& end, const FinalModels& models) const;
 
-    /// See Run::evaluate() and Run::exportModel().
+    /// See Run::evaluate() and Run::trainedModel().
     [[nodiscard]] Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options) const;
-    [[nodiscard]] Result<void> exportModel(const std::string& path, ModelChoice choice) const;
+    [[nodiscard]] Result<io::TrainedModel> trainedModel(ModelChoice choice) const;
     /// Writes the models of a run that has ended without diverging. Every later export of the folder converts one of
     /// them.
     [[nodiscard]] Result<void> save(const FinalModels& models, const InspectionRule& rule, const RunOptions& options,

@@ -94,8 +94,8 @@ Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Da
     return placed;
 }
 
-/// Many features of a backbone are almost always zero. Divided by its own deviation, such a feature would reach values
-/// of several hundred on new images, so each variance is raised by a part of the mean variance.
+/// Some features of a backbone hardly vary. Divided by its own deviation, such a feature could reach huge values
+/// on new images, so each variance is raised by a part of the mean variance.
 void raiseSmallDeviations(std::vector<float>& deviations)
 {
     constexpr double kShare = 0.25;
@@ -112,11 +112,17 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
                                                const io::InitialModel& initial)
 {
     const Dataset& inputs = dataset.modelInputs();
-    data::Standardization scaling =
-        share.scaling.mean.empty() ? data::computeStandardization(inputs.train, inputs.shape) : share.scaling;
+    data::Standardization scaling = !share.scaling.mean.empty() ? share.scaling
+                                    : !dataset.tableScaling.mean.empty()
+                                        ? dataset.tableScaling
+                                        : data::computeStandardization(inputs.train, inputs.shape);
+    for (std::size_t i = dataset.shape.size(); isTable(dataset) && i < scaling.mean.size(); ++i) {
+        scaling.mean[i] = 0.0F;  // The second copy of a row is standardized already.
+        scaling.deviation[i] = 1.0F;
+    }
     if (!initial.scaling.mean.empty()) {
-        scaling = initial.scaling;
-    } else if (dataset.features) {
+        scaling = {initial.scaling.mean, initial.scaling.deviation, scaling.leastContrast};
+    } else if (dataset.backbone) {
         raiseSmallDeviations(scaling.deviation);
     }
     if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
@@ -136,7 +142,7 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
                                                         std::vector<std::uint16_t> labels, const NodeShare& share,
                                                         const io::InitialModel& initial)
 {
-    if (scenario.model.backbone.empty() != (dataset->features == nullptr)) {
+    if (scenario.model.backbone.empty() != (dataset->backbone == nullptr)) {
         return error(GOSSIP_TEXT("The data was loaded for another model.backbone than that of the scenario."));
     }
     const Dataset& inputs = dataset->modelInputs();
@@ -160,7 +166,8 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
 Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data)
 {
     const ImageShape& input = data.gather.window();
-    auto layers = resolveModel(scenario.model, input, int(data.dataset->classNames.size()));
+    auto layers = resolveModel(scenario.model, input, int(data.dataset->classNames.size()),
+                               findGoodClass(data.dataset->classNames, scenario.dataset.import.goodClass));
     GOSSIP_TRY(layers);
     auto weights = data::classWeights(scenario.training, data.dataset->classNames, data.labels, data.parts);
     GOSSIP_TRY(weights);

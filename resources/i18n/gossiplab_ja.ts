@@ -7402,7 +7402,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>A block is one step, and gray is waiting. The target counts once two tests in a row reach it.</source>
-        <translation>ブロックは学習の1ステップ、灰色は待ち時間です。2回続けて目標に届くと到達とします。</translation>
+        <translation>ブロックは学習の1ステップ、灰色は待ち時間です。2回連続で目標以上になった時点（縦の点線）を到達とみなします。</translation>
     </message>
     <message>
         <source>Run again</source>
@@ -7481,7 +7481,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>Gossip sends only the largest changes, which synchronous training could do too.</source>
-        <translation>大きな変化だけを送るためです。この工夫は同期学習にも使えます。</translation>
+        <translation>大きな変化だけを送るためです。同期学習にも使える工夫です。</translation>
     </message>
     <message>
         <source>On the good one: %1, and %2 synchronously.</source>
@@ -7509,7 +7509,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>One existing Linux PC per factory, without a GPU.</source>
-        <translation>各工場に既存のLinux PCが1台。GPUは不要です。</translation>
+        <translation>各工場に既存のLinux PCが1台あれば始められます。GPUは不要です。</translation>
     </message>
     <message>
         <source>No server. If a link fails, the others go on.</source>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/sample_image.h"
 
+#include <QPushButton>
+
 namespace gossip::ui {
 
 QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number)
@@ -21,6 +23,20 @@ QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape
         }
     }
     return image;
+}
+
+void showEnlarged(const QImage& image, QWidget* parent)
+{
+    const QWidget* window = parent->window();
+    const QImage large = image.scaled(0.85 * window->size(), Qt::KeepAspectRatio, Qt::SmoothTransformation);
+    auto* popup = new QPushButton(QPixmap::fromImage(large), {}, parent);
+    popup->setWindowFlags(Qt::Popup);
+    popup->setAttribute(Qt::WA_DeleteOnClose);
+    popup->setIconSize(large.size());
+    popup->adjustSize();
+    popup->move(window->geometry().center() - popup->rect().center());
+    QObject::connect(popup, &QPushButton::clicked, popup, &QWidget::close);
+    popup->show();
 }
 
 }  // namespace gossip::ui

@@ -26,17 +26,6 @@ namespace {
 
 constexpr Px kMaxSourceNameWidth(320);
 
-/// Returns the scenario with which the first seed of \p study has trained together.
-Scenario gossipScenarioOf(const Study& study)
-{
-    Scenario scenario = study.scenario;
-    scenario.seed = study.seeds.front();
-    if (const std::vector<double>& rates = study.arm(StudyArm::gossip).learningRates; !rates.empty()) {
-        scenario.training.learningRate = rates.front();
-    }
-    return scenario;
-}
-
 }  // namespace
 
 DataPage::DataPage(DataSession& session, QWidget* parent)
@@ -65,9 +54,9 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     connect(m_check, &ImportPage::studyRequested, &session, &DataSession::startStudy);
     connect(m_check, &ImportPage::studyOnPcsRequested, &session, &DataSession::offerStudyOnPcs);
     connect(m_study, &StudyScreen::trainingRequested, this,
-            [this] { Q_EMIT trainingRequested(gossipScenarioOf(*m_session.study().study())); });
+            [this] { Q_EMIT trainingRequested(m_session.study().study()->scenario); });
     connect(m_model, &ModelScreen::clusterRequested, this,
-            [this] { Q_EMIT clusterRequested(gossipScenarioOf(*m_session.study().study())); });
+            [this] { Q_EMIT clusterRequested(m_session.study().study()->scenario); });
     connect(m_model, &ModelScreen::exported, this, &DataPage::exported);
     connect(m_model, &ModelScreen::failed, this, &DataPage::failed);
     connect(m_steps, &QButtonGroup::idClicked, this, [this](int step) { m_session.setStep(DataSession::Step(step)); });
@@ -167,12 +156,10 @@ QString DataPage::sourceText() const
         }
         addCounts(report.sites.size(), used, report.layout.kind == datasets::SourceKind::table);
     } else if (study) {
-        std::vector<std::vector<std::uint64_t>> splits = study->data.training;
-        splits.insert(splits.end(), {study->data.validation, study->data.test});
-        for (const std::vector<std::uint64_t>& byClass : splits) {
-            used = std::accumulate(byClass.begin(), byClass.end(), used);
+        for (const SiteCounts& site : study->data.sites) {
+            used = std::accumulate(site.testSamples.begin(), site.testSamples.end(), used);
         }
-        addCounts(study->data.hasSimulatedSites ? 0 : study->data.sites.size(), used, study->data.isTable);
+        addCounts(study->data.sites.size(), used, study->data.isTable);
     }
     return parts.join(tr(" · "));
 }

@@ -20,12 +20,6 @@ DataSession::DataSession(DatasetLoader& loader, QObject* parent)
 {
     connect(&m_import, &ImportSession::changed, this, &DataSession::onDataChanged);
     connect(&m_study, &StudySession::pcsRequested, this, &DataSession::offerToResumeOnPcs);
-    connect(&m_study.experiment(), &ExperimentController::phaseChanged, this,
-            [this](ExperimentController::Phase phase) {
-                if (phase == ExperimentController::Phase::running) {
-                    addRecentFile(RecentKind::experiments, m_study.experiment().folder());
-                }
-            });
 }
 
 DataSession::Step DataSession::step() const
@@ -79,26 +73,23 @@ bool DataSession::openStudy(const QString& folder)
 void DataSession::startStudy()
 {
     addRecentFile(RecentKind::data, m_import.path());
-    m_study.start(m_import.scenario());
+    m_study.start(m_import.scenario(), m_import.falseAlarmRate());
     setStep(Step::result);
 }
 
 void DataSession::offerStudyOnPcs()
 {
-    const auto start = [this, found = m_import.found()](std::shared_ptr<NodeAgent> agent, const Scenario& scenario,
-                                                        const ProductionAssumptions& prices) {
-        m_study.startOnPcs(std::move(agent),
-                           {scenario, found->data, datasets::doubtsAbout(found->report, scenario.dataset), {}, prices});
+    const auto start = [this](const std::shared_ptr<NodeAgent>& agent, const Scenario& scenario) {
+        m_study.start(scenario, m_import.falseAlarmRate(), agent);
         setStep(Step::result);
     };
-    Q_EMIT pcsRequested(
-        {m_import.scenario(), m_import.found()->data, start, m_study.earlierPrices(m_import.scenario())});
+    Q_EMIT pcsRequested({m_import.scenario(), m_import.found()->data, start});
 }
 
 void DataSession::offerToResumeOnPcs()
 {
-    const auto resume = [this](std::shared_ptr<NodeAgent> agent, const Scenario&, const ProductionAssumptions&) {
-        m_study.resumeOnPcs(std::move(agent));
+    const auto resume = [this](const std::shared_ptr<NodeAgent>& agent, const Scenario&) {
+        m_study.resumeOnPcs(agent);
     };
     Q_EMIT pcsRequested({m_study.study()->scenario, nullptr, resume});
 }
@@ -106,13 +97,17 @@ void DataSession::offerToResumeOnPcs()
 bool DataSession::canRepeatFromScratch() const
 {
     return m_study.hasResults() && !m_study.isActive() && m_import.isReady() && !m_study.study()->data.isOnSeveralPcs &&
-           !m_study.study()->scenario.model.backbone.empty();
+           m_study.study()->isLinear();
 }
 
 void DataSession::repeatFromScratch()
 {
     m_startsFromScratchWhenReady = true;
-    m_import.setBackbone({});
+    if (m_study.study()->data.isTable) {
+        (void)m_import.setOverride("model.id", R"("mlp")");  // Every table allows it.
+    } else {
+        m_import.setBackbone({});
+    }
 }
 
 void DataSession::onDataChanged()

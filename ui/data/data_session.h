@@ -39,7 +39,7 @@ public:
 
     void startStudy();       ///< The checked data must be ready, and no study may be active.
     void offerStudyOnPcs();  ///< Emits pcsRequested() for the checked data, which must be ready.
-    /// Returns true if the study has used a backbone and its data are still open.
+    /// Returns true if the study has used the proposed linear model and its data are still open.
     [[nodiscard]] bool canRepeatFromScratch() const;
     void repeatFromScratch();
 

@@ -81,12 +81,12 @@ private:
         m_items.back().bookmark = m_language.titleOf(m_document);
         addText(m_language.text(m_document.kind), muted, 4.0);
         addText(m_language.text(m_document.conditions), muted, 2.0);
+        if (!page.warning.text.empty()) {
+            addText(m_language.text(page.warning), {.color = QStringLiteral("slowText")}, 14.0);
+        }
         addText(m_language.text(page.headline), {.size = 17.0, .isBold = true, .leading = 1.35, .isBalanced = true},
                 20.0);
         addText(m_language.text(page.explanation), {.size = 10.5, .color = QStringLiteral("muted")}, 8.0);
-        if (!page.status.text.empty()) {
-            addText(m_language.text(page.status), {.color = QStringLiteral("slowText")}, 5.0);
-        }
         std::ranges::move(layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language),
                           std::back_inserter(m_items));
         if (!page.nextStep.text.empty()) {
@@ -95,7 +95,6 @@ private:
                       {.size = 11.0, .boldPrefixLength = int(m_language.text(heading).size())},
                       QStringLiteral("primary"));
         }
-        addText(m_language.text(page.license), {}, 10.0);
         // An empty item fills the rest of the page, so that the next section begins on a new one.
         double rest = kPageContentHeight - 1.0;
         for (const LayoutItem& item : m_items) {

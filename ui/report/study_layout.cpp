@@ -16,7 +16,6 @@ namespace {
 constexpr double kPanelTextSize = 9.0;
 constexpr double kPanelHeight = 104.0;
 constexpr double kBetweenPanels = 22.0;
-constexpr double kSiteRowHeight = 13.5;
 
 /// A titled part of the page. Its content is painted in points, in the rectangle below the title.
 struct StudyPanel {
@@ -25,21 +24,15 @@ struct StudyPanel {
     std::function<void(QPainter&, const QRectF&)> paint;
 };
 
-void paintSiteTable(QPainter& painter, const QRectF& rect, const StudyPage& page, const ReportLanguage& language)
+void paintStudyFacts(QPainter& painter, const QRectF& rect, const StudyPage& page, const ReportLanguage& language)
 {
     painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
     Canvas canvas(painter);
-    QPointF at = rect.topLeft() + QPointF(0.0, kPanelTextSize);
-    const auto drawSiteRow = [&](const std::array<LocalizedText, 3>& cells, const TextStyle& style) {
-        for (std::size_t i = 0; i < cells.size(); ++i) {
-            canvas.drawText(at + QPointF(double(i) * rect.width() / 3.0, 0.0),
-                            elideToWidth(language.text(cells[i]), style.size, 0.32 * rect.width()), style);
-        }
-        at.ry() += kSiteRowHeight;
-    };
-    drawSiteRow(page.siteColumns, {.color = QStringLiteral("muted")});
-    for (const StudyPage::SiteRow& row : page.sites) {
-        drawSiteRow({LocalizedText{"%1", {row.site}}, row.errors, row.falseAlarms}, {.isBold = row.gainsMost});
+    QPointF at = rect.topLeft() + QPointF(0.0, 18.0);
+    for (const StudyPage::Fact& fact : page.facts) {
+        canvas.drawText(at, language.text(fact.value), {13.0, QStringLiteral("primary"), true});
+        canvas.drawText(at + QPointF(86.0, 0.0), language.text(fact.meaning), {.color = QStringLiteral("muted")});
+        at.ry() += 24.0;
     }
 }
 
@@ -72,25 +65,13 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImag
     std::vector<StudyPanel> panels;
     for (const StudyPage::Chart& chart : page.charts) {
         const auto paint = [&chart, &page, &language](QPainter& painter, const QRectF& rect) {
-            paintStudyChart(painter, rect, chart, page.recommended, {language.textFunction(), kPanelTextSize});
+            paintStudyChart(painter, rect, chart, page.mainArm, {language.textFunction(), kPanelTextSize});
         };
         panels.push_back({language.text(chart.title), language.text(chart.caption), paint});
     }
-    if (!page.sites.empty()) {
-        const auto paint = [&](QPainter& painter, const QRectF& rect) {
-            paintSiteTable(painter, rect, page, language);
-        };
-        panels.push_back({language.text(page.sitesTitle), {}, paint});
-    }
-    for (const bool areFound : {true, false}) {
-        const std::vector<StudyImage>& row = areFound ? images.foundOnlyTogether : images.stillMissed;
-        const auto paint = [&row, areFound](QPainter& painter, const QRectF& rect) {
-            paintStudyImages(painter, rect, row, areFound);
-        };
-        if (!row.empty()) {
-            panels.push_back({language.text(areFound ? page.foundTitle : page.missedTitle), {}, paint});
-        }
-    }
+    panels.push_back({language.text(page.factsTitle), {}, [&](QPainter& painter, const QRectF& rect) {
+                          paintStudyFacts(painter, rect, page, language);
+                      }});
     const QSizeF size((width - kBetweenPanels) / 2.0, kPanelHeight);
     std::vector<LayoutItem> items;
     for (std::size_t first = 0; first < panels.size(); first += 2) {
@@ -101,6 +82,19 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImag
             }
         };
         items.push_back({.height = kPanelHeight, .gap = 20.0, .draw = draw});
+    }
+    if (!images.empty()) {
+        const auto draw = [&](const QRectF& rect, Canvas& canvas) {
+            canvas.painter().save();
+            canvas.painter().scale(kUnitsPerPoint, kUnitsPerPoint);
+            canvas.painter().translate(rect.topLeft());
+            paintStudyImages(canvas.painter(), rect.width(), images, page, {language.textFunction(), kPanelTextSize});
+            canvas.painter().restore();
+        };
+        items.push_back(
+            {.height = studyImagePlaces(images, width, kPanelTextSize).front().bottom() + 2.0 * kPanelTextSize,
+             .gap = 8.0,
+             .draw = draw});
     }
     return items;
 }

@@ -9,7 +9,7 @@
 /// Lays out the graphics of a study's report. The items refer to the arguments, which must outlive them.
 namespace gossip::ui {
 
-/// Lays out the charts, the sites and the images of a study's page, two in a row.
+/// Lays out the charts and the facts of a study's page, two in a row, and then its images.
 std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImages& images, double width,
                                           const ReportLanguage& language);
 

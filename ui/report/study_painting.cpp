@@ -9,15 +9,14 @@
 
 namespace gossip::ui {
 
-void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart,
-                     std::optional<StudyArm> recommended, const StudyPaintStyle& style)
+void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart, StudyArm mainArm,
+                     const StudyPaintStyle& style)
 {
     const double size = style.textSize;
     double left = rect.left();
-    double valueWidth = 3.0 * size;  // Every percentage fits, so that charts of rates get the same scale.
+    const double valueWidth = 3.0 * size;  // Every percentage fits, so that charts of rates get the same scale.
     for (const StudyPage::Bar& bar : chart.bars) {
         left = std::max(left, rect.left() + reportTextWidth(style.text(bar.label), size, true) + size);
-        valueWidth = std::max(valueWidth, chart.isCost ? reportTextWidth(style.text(bar.text), size, true) : 0.0);
     }
     const double length = std::max(0.0, rect.right() - left - valueWidth - size);
     const auto xOf = [&](double value) { return left + length * std::clamp(value / chart.axisMax, 0.0, 1.0); };
@@ -27,45 +26,58 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
     Canvas canvas(painter, style.isDark);
     const double rowHeight = rect.height() / double(kStudyArms.size());
     for (const StudyPage::Bar& bar : chart.bars) {
-        const bool isRecommended = bar.arm == recommended;
+        const bool isMain = bar.arm == mainArm;
         const QString ink = QStringLiteral("ink");
         const QString primary = QStringLiteral("primary");
-        const double y = rect.top() + (double(bar.arm) + 0.5) * rowHeight;
+        const double y = rect.top() + (double(&bar - chart.bars.data()) + 0.5) * rowHeight;
         const double baseline = y + 0.36 * size;
-        canvas.drawText({rect.left(), baseline}, style.text(bar.label), {size, ink, isRecommended});
+        canvas.drawText({rect.left(), baseline}, style.text(bar.label), {size, ink, isMain});
         canvas.fillRect({left, y - 0.3 * rowHeight, xOf(bar.value.mean) - left, 0.6 * rowHeight},
-                        isRecommended ? primary : QStringLiteral("isolated"),
-                        bar.arm == StudyArm::centralized && !isRecommended ? 0.5 : 1.0);
+                        isMain ? primary : QStringLiteral("isolated"),
+                        bar.arm == StudyArm::centralized && !isMain ? 0.5 : 1.0);
         const auto [low, high] = bar.value.interval.value_or(ConfidenceInterval{bar.value.mean, bar.value.mean});
         canvas.drawPolyline({{xOf(low), y}, {xOf(high), y}}, {ink, 0.1 * size, {}, 0.7});
         canvas.drawText({xOf(std::max(high, bar.value.mean)) + 0.6 * size, baseline}, style.text(bar.text),
-                        {size, isRecommended ? primary : ink, true});
+                        {size, isMain ? primary : ink, true});
     }
     painter.restore();
 }
 
-void paintStudyImages(QPainter& painter, const QRectF& rect, const std::vector<StudyImage>& images, bool areFound,
-                      bool isDark)
+std::vector<QRectF> studyImagePlaces(const StudyImages& images, double width, double textSize)
 {
-    const double side = std::min(rect.height(), rect.width() / 3.12);
-    const QColor color = reportColor(areFound ? QStringLiteral("running") : QStringLiteral("failed"), isDark);
-    // The marks are drawn in a circle of radius 1, because a font may lack their glyphs.
-    const QList<QLineF> check{{-0.45, 0.0, -0.1, 0.35}, {-0.1, 0.35, 0.45, -0.35}};
-    const QList<QLineF> cross{{-0.35, -0.35, 0.35, 0.35}, {-0.35, 0.35, 0.35, -0.35}};
-    for (std::size_t i = 0; i < std::min<std::size_t>(images.size(), 3); ++i) {
-        const QImage image = planarImage(images[i].pixels, images[i].shape);
-        const QRectF box(rect.topLeft() + QPointF(1.06 * side * double(i), 0.0),
-                         QSizeF(image.size()).scaled(side, side, Qt::KeepAspectRatio));
+    const double pitch = width / 8.3;  // There are at most eight images, and two gaps between their groups.
+    std::vector<QRectF> places;
+    double left = 0.0;
+    for (const StudyImage& image : images) {
+        // Each group has room for its title, however few images it has.
+        left = std::max(left, pitch * std::array{0.0, 4.15, 6.3}[std::size_t(image.outcome)]);
+        places.emplace_back(
+            QPointF(left, 1.9 * textSize),
+            QSizeF(image.shape.width, image.shape.height).scaled(0.96 * pitch, 1.2 * pitch, Qt::KeepAspectRatio));
+        left += pitch;
+    }
+    return places;
+}
+
+void paintStudyImages(QPainter& painter, double width, const StudyImages& images, const StudyPage& page,
+                      const StudyPaintStyle& style)
+{
+    const double size = style.textSize;
+    const std::vector<QRectF> places = studyImagePlaces(images, width, size);
+    for (std::size_t i = 0; i < images.size(); ++i) {
         painter.save();
         painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
-        painter.drawImage(box, image);
-        painter.translate(box.bottomRight() - 0.11 * QPointF(side, side));
-        painter.scale(0.085 * side, 0.085 * side);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(color);
-        painter.drawEllipse(QPointF(), 1.0, 1.0);
-        painter.setPen(QPen(reportColor(QStringLiteral("panel"), isDark), 0.22, Qt::SolidLine, Qt::RoundCap));
-        painter.drawLines(areFound ? check : cross);
+        painter.drawImage(places[i], planarImage(images[i].pixels, images[i].shape));
+        painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
+        Canvas canvas(painter, style.isDark);
+        if (i == 0 || images[i].outcome != images[i - 1].outcome) {
+            canvas.drawText({places[i].left(), 1.1 * size},
+                            style.text(page.imageTitles[std::size_t(images[i].outcome)]),
+                            {.size = 1.1 * size, .isBold = true});
+        }
+        canvas.drawText(places[i].bottomLeft() + QPointF(0.0, 1.3 * size),
+                        elideToWidth(QString::fromStdString(images[i].caption), 0.95 * size, width / 8.5),
+                        {0.95 * size, QStringLiteral("muted")});
         painter.restore();
     }
 }

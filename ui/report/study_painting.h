@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_page.h"
 #include "ui/report/report_language.h"
 
@@ -26,12 +27,14 @@ inline constexpr double kStudyChartHeight = 8.0;
 
 /// Paints the bars of \p chart with their labels, intervals and values, but not its title or caption. Charts with the
 /// same unit and the same width have the same scale.
-void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart,
-                     std::optional<StudyArm> recommended, const StudyPaintStyle& style);
+void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart, StudyArm mainArm,
+                     const StudyPaintStyle& style);
 
-/// Paints up to three \p images side by side, each with a check mark if \p areFound, and otherwise with a cross.
-/// They fill \p rect if it is about three times as wide as high.
-void paintStudyImages(QPainter& painter, const QRectF& rect, const std::vector<StudyImage>& images, bool areFound,
-                      bool isDark = false);
+/// Returns the place of each image in a row of the given \p width, below the titles and above the captions.
+std::vector<QRectF> studyImagePlaces(const StudyImages& images, double width, double textSize);
+
+/// Paints the row, with its titles and captions, from the painter's origin. It ends two text sizes below the images.
+void paintStudyImages(QPainter& painter, double width, const StudyImages& images, const StudyPage& page,
+                      const StudyPaintStyle& style);
 
 }  // namespace gossip::ui

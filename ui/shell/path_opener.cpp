@@ -14,7 +14,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr auto kExperimentFiles = "experiment.json prices.json study.json study.csv comparison.csv runs.csv";
+constexpr auto kExperimentFiles = "experiment.json prices.json study.json scores.csv comparison.csv runs.csv";
 /// Formats that are not read are included, because the import page says what to do with them.
 constexpr auto kDataSuffixes = "zip tar gz tgz csv tsv tab txt dat log xlsx xlsm xls xlsb ods 7z rar xz bz2 zst lzh "
                                "parquet npy npz h5 hdf5 sqlite lnk";
@@ -97,12 +97,12 @@ std::optional<PathOpener::Outcome> PathOpener::openExperiment(const QString& pat
 {
     const QFileInfo info(path);
     const QString folder = isOneOf(info.fileName(), kExperimentFiles) ? info.absolutePath() : path;
-    const std::optional<ExperimentKind> kind = experimentKindOf(folder.toStdString());
-    if (!kind) {
+    const bool isComparison = isComparisonFolder(folder.toStdString());
+    if (!isComparison && !isStudyFolder(folder.toStdString())) {
         return std::nullopt;
     }
     addRecentFile(RecentKind::experiments, folder);
-    if (kind == ExperimentKind::comparison) {
+    if (isComparison) {
         m_sessions.compare.open(folder);
         return Outcome{MainWindow::Page::compare};
     }

@@ -34,7 +34,12 @@ Result<int> nodeCommand(const NodeArguments& arguments)
                      .folder = arguments.folder,
                      .threads = arguments.threads,
                      .resume = arguments.resume,
-                     .load = [](const Scenario& scenario) { return loadData(scenario, false); },
+                     .load =
+                         [shownFor = std::string()](const Scenario& scenario) mutable {
+                             // The runs of a study have one name, and would all repeat the same questions and warnings.
+                             const bool isNew = std::exchange(shownFor, scenario.name) != scenario.name;
+                             return loadData(scenario, false, isNew ? DataWarnings::print : DataWarnings::omit);
+                         },
                      .notify = [](const LocalizedText& news) { printDiagnostic(news.str(), kExitDone); },
                      .shouldContinue = notStopped,
                      .outline = datasets::outline};

@@ -157,9 +157,8 @@ Result<int> compareCommand(CompareArguments arguments)
     };
     const bool changesPlan = arguments.variesSomething() || !arguments.settings.empty() || !arguments.equal.empty() ||
                              arguments.tunes || (!arguments.seeds.empty() && !arguments.common.options.resume);
-    if (!changesPlan && experimentKindOf(arguments.source)) {
-        Result<ExperimentOutcome> there =
-            openExperiment(arguments.source, ExperimentKind::comparison, arguments.common);
+    if (!changesPlan && isComparisonFolder(arguments.source)) {
+        Result<ExperimentOutcome> there = openExperiment(arguments.source, arguments.common);
         GOSSIP_TRY(there);
         if (!arguments.seeds.empty()) {
             Result<ExperimentPlan> extended = withMoreSeeds(there->plan, arguments.seeds);

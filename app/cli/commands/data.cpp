@@ -10,6 +10,7 @@
 #include "datasets/import/import.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/system/atomic_file.h"
+#include "engine/core/system/files.h"
 #include "engine/core/text/format.h"
 #include "engine/experiment/proposal/import_export.h"
 #include "engine/run/scenario/effective_settings.h"
@@ -190,6 +191,12 @@ Result<void> writeImportFiles(const ImportReport& report, const DataArguments& a
 /// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
 int dataCommand(const DataArguments& arguments)
 {
+    for (const std::string& output : {arguments.csv, arguments.scenario}) {
+        if (const Result<void> kept = platform::checkKeepsInput(output, arguments.path);
+            !kept && !output.ends_with(".json")) {
+            return printDiagnostic(kept.error().str(), kExitBadInput);
+        }
+    }
     installSignalHandlers();
     const Result<UserData> user = inspectUserData(arguments.path, arguments.settings, arguments.quiet);
     if (!user) {

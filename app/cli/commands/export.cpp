@@ -2,14 +2,18 @@
 #include "cli/commands.h"
 #include "cli/common/numbers.h"
 #include "cli/common/output.h"
+#include "cli/common/prompt.h"
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
+#include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_model.h"
+#include "engine/learning/model_files/model_export.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/run.h"
 
@@ -31,7 +35,9 @@ struct ExportArguments {
     std::string file;
     std::string language;  ///< "ja" or "en". If empty, the system language is used.
     std::string model;     ///< If empty, the model that the run or the study names is used.
-    std::optional<double> threshold;
+    std::string site;
+    std::optional<double> falseAlarmRate;
+    bool heatMap = false;
     report::Options pdf;  ///< Its `study.hasImages` applies to every kind of report.
     bool quiet = false;
 };
@@ -53,40 +59,69 @@ Result<ModelChoice> readModelChoice(const std::string& text)
                   : error("--model: \"%1\" is not a model; expected mean, best or a worker index", {text});
 }
 
-/// Returns the arm that \p name chooses or, if it is empty, the one that the verdict names.
-Result<StudyArm> armToExport(const Study& study, const std::string& name)
+/// Returns the model that the options choose. If they name no site, the user is asked for it.
+Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& arguments)
 {
-    const std::map<std::string, StudyArm> arms{
-        {"alone", StudyArm::local}, {"together", StudyArm::gossip}, {"centralized", StudyArm::centralized}};
-    if (arms.contains(name)) {
-        return arms.at(name);
+    const std::map<std::string, StudyArm> arms{{"", study.mainArm()},
+                                               {"alone", StudyArm::local},
+                                               {"together", StudyArm::gossip},
+                                               {"centralized", StudyArm::centralized}};
+    if (!arms.contains(arguments.model)) {
+        return error("A study has no model %1. Choose --model alone, together or centralized", {arguments.model});
     }
-    if (const std::optional<StudyArm> recommended = armToExport(study); recommended && name.empty()) {
-        return *recommended;
+    std::vector<StudyModel> models = studyModels(study, arguments.folder);
+    std::erase_if(models, [&](const StudyModel& each) { return each.arm != arms.at(arguments.model); });
+    if (models.empty()) {
+        return error(!study.isComplete()         ? "The study is unfinished"
+                     : study.data.isOnSeveralPcs ? "This model has stayed on the nodes (policy.share_lone_model). "
+                                                   "Export it there, or choose another --model"
+                                                 : "The study does not have this model");
     }
-    return error("%1. Choose --model alone, together or centralized",
-                 {name.empty() ? "The study recommends no model" : "A study has no model " + name});
+    std::vector<std::string> sites;
+    for (const StudyModel& each : models) {
+        sites.push_back(study.data.sites[each.site].name);
+    }
+    const bool areAlike =
+        models.size() == 1 || (!study.data.goodClass && !study.data.isTable && models.front().arm != StudyArm::local);
+    const std::optional<std::size_t> site = !arguments.site.empty() ? findClassName(sites, arguments.site)
+                                            : areAlike              ? 0
+                                                       : askOnTerminal("At which site will the model be used?", sites);
+    if (!site) {
+        return error(study.hasSites() ? "Each site has its own settings for this model. Choose one of %1 with --site."
+                                      : "The study has no sites; leave out --site",
+                     {formatNameList(sites)});
+    }
+    StudyModel model = models[*site];
+    const std::vector<double> stops = study.stops();
+    model.stop =
+        std::size_t(std::ranges::find(stops, arguments.falseAlarmRate.value_or(study.falseAlarmRate)) - stops.begin());
+    if (model.stop == stops.size()) {
+        return error(
+            "--false-alarms must be the study's rate, or one of 0.1%, 0.2%, 0.5%, 1%, 2%, 5%, 10%, 20%, 30% and 50%");
+    }
+    return model;
 }
 
-/// Exports the models of one arm of a study, and returns their paths, one per line.
-Result<std::string> exportFromStudy(const ExportArguments& arguments)
+Result<int> exportFromStudy(const ExportArguments& arguments)
 {
     const Result<Study> study = readStudy(arguments.folder);
     GOSSIP_TRY(study);
-    if (arguments.threshold && !study->data.goodClass) {
-        return error("--threshold needs a model with a good class, and this model has none");
+    if (arguments.falseAlarmRate && !study->data.goodClass) {
+        return error("--false-alarms needs a model with a good class, and this model has none");
     }
-    const Result<StudyArm> arm = armToExport(*study, arguments.model);
-    GOSSIP_TRY(arm);
-    const Result<std::vector<StudyModel>> models = readStudyModels(*study, arguments.folder, *arm);
-    GOSSIP_TRY(models);
-    std::string paths;
-    for (const StudyModel& model : *models) {
-        const Result<std::string> path = exportStudyModel(*study, model, arguments.file, arguments.threshold);
-        GOSSIP_TRY(path);
-        paths += *path + "\n";
+    if (arguments.heatMap && !study->hasHeatMaps()) {
+        return error("--heat-map needs the pretrained model and a good class");
     }
-    return paths;
+    const Result<StudyModel> chosen = chooseStudyModel(*study, arguments);
+    Result<io::TrainedModel> model = chosen ? loadStudyModel(*study, arguments.folder, *chosen) : chosen.error();
+    GOSSIP_TRY(model);
+    model->outputsHeatMap = arguments.heatMap;
+    GOSSIP_TRY(io::writeModel(*model, arguments.file));
+    if (study->verdict == StudyVerdict::checkData || study->verdict == StudyVerdict::notUsable) {
+        printDiagnostic("Warning: " + studyPage(*study).headline.str() + " " + studyPage(*study).explanation.str(),
+                        kExitDone);
+    }
+    return printOutput(arguments.file + "\n");
 }
 
 /// Builds the report of the folder, with the names of the built-in data and, if they are asked for, the images.
@@ -96,7 +131,7 @@ Result<report::Document> reportToExport(const ExportArguments& arguments)
     options.isSynthetic = datasets::isSynthetic;
     options.datasetLabel = datasets::labelOf;
     options.areBuiltInClasses = datasets::areBuiltInClasses;
-    if (options.study.hasImages && experimentKindOf(arguments.folder) != ExperimentKind::study) {
+    if (options.study.hasImages && !isStudyFolder(arguments.folder)) {
         const Result<Scenario> scenario = report::readReportScenario(arguments.folder);
         GOSSIP_TRY(scenario);
         const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
@@ -112,10 +147,11 @@ Result<report::Document> reportToExport(const ExportArguments& arguments)
 /// Exports a folder to a file for another program. Returns the exit code.
 Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
-    const bool isStudyModel =
-        isModelFormat(arguments.file) && experimentKindOf(arguments.folder) == ExperimentKind::study;
-    if (arguments.threshold && !isStudyModel) {
-        return printDiagnostic("--threshold applies only to the model of a study", kExitBadInput);
+    const bool isStudyModel = isModelFormat(arguments.file) && isStudyFolder(arguments.folder);
+    GOSSIP_TRY(checkKeepsSources(arguments.file, arguments.folder));
+    if ((arguments.falseAlarmRate || arguments.heatMap || !arguments.site.empty()) && !isStudyModel) {
+        return printDiagnostic("--site, --false-alarms and --heat-map apply only to the model of a study",
+                               kExitBadInput);
     }
     const bool isPdf = toLowerAscii(arguments.file).ends_with(".pdf");
     for (const CLI::Option* option : command.get_options()) {
@@ -124,8 +160,7 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
         }
     }
     if (isStudyModel) {
-        const Result<std::string> paths = exportFromStudy(arguments);
-        return paths ? printOutput(*paths) : printDiagnostic(paths.error().str(), kExitBadInput);
+        return exportFromStudy(arguments);
     }
     if (isPdf || arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
         const Result<report::Document> document = reportToExport(arguments);
@@ -169,11 +204,15 @@ void addExportCommand(CLI::App& app, int& exitCode)
         ->required();
     command
         ->add_option("--model", arguments->model,
-                     "For .onnx and .safetensors. Of a study: alone (one file per site), together or centralized "
-                     "(default: the recommended one). Of a run: mean (the averaged model; default), best (on "
+                     "For .onnx and .safetensors. Of a study: alone, together or centralized "
+                     "(default: that of the headline). Of a run: mean (the averaged model; default), best (on "
                      "validation data) or a worker index from 0")
         ->type_name("WHICH");
-    addThresholdOption(*command, arguments->threshold, "as in the study");
+    command->add_option("--site", arguments->site, "For a study's model: the site at which it will be used")
+        ->type_name("NAME");
+    addFalseAlarmsOption(*command, arguments->falseAlarmRate,
+                         "For a study's model: the share of good parts to reject (default: as in the study)");
+    command->add_flag("--heat-map", arguments->heatMap, "For a study's model: add the heat map as a second output");
     addLanguageOption(*command, arguments->language);
     addQuietFlag(*command, arguments->quiet);
     command->option_defaults()->group(kPdfOptionGroup);
@@ -193,7 +232,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->footer(formats + "All but text files embed their scenario.\n\n"
                               "Examples:\n"
                               "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
-                              "  gossiplab-cli export results/study model.onnx\n"
+                              "  gossiplab-cli export results/study model.onnx --site Osaka\n"
                               "  gossiplab-cli export results/p002 p002.xlsx\n"
                               "  gossiplab-cli export results/loss curves.svg\n"
                               "  gossiplab-cli export results/study study.xlsx --language ja\n"

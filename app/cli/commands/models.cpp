@@ -134,7 +134,7 @@ int modelsCommand(const ModelsArguments& arguments)
     if (backbone == nullptr) {
         return printDiagnostic(
             "There is no pretrained backbone named \"" + arguments.backbone +
-                "\"; name one that gossiplab-cli models lists, as in: gossiplab-cli models install resnet18 FILE",
+                "\"; name one that gossiplab-cli models lists, as in: gossiplab-cli models install dinov2-small FILE",
             kExitBadInput);
     }
     if (arguments.action == "download") {
@@ -167,8 +167,8 @@ void addModelsCommand(CLI::App& app, int& exitCode)
                    "architectures that you can train (model.id), see gossiplab-cli list models.\n\n"
                    "download is the only command that uses the internet. It honors HF_ENDPOINT, HTTPS_PROXY, NO_PROXY "
                    "and SSL_CERT_FILE.\n\n"
-                   "Examples:\n  gossiplab-cli models\n  gossiplab-cli models download resnet18\n"
-                   "  gossiplab-cli models install resnet18 /media/usb/model.safetensors");
+                   "Examples:\n  gossiplab-cli models\n  gossiplab-cli models download dinov2-small\n"
+                   "  gossiplab-cli models install dinov2-small /media/usb/model.safetensors");
     models->callback([arguments, &exitCode] { exitCode = modelsCommand(*arguments); });
 }
 

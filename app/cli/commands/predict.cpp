@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -34,6 +35,8 @@ struct PredictArguments {
     std::string model;               ///< An ONNX file written by a run or exported from the GUI.
     std::vector<std::string> files;  ///< Images, folders or tables.
     std::optional<double> threshold;
+    std::string site;
+    std::string heatMaps;  ///< The folder for them; empty if none are wanted.
     PredictionFormat format = PredictionFormat::text;
     bool quiet = false;
 };
@@ -163,6 +166,11 @@ private:
             object["defect_score"] = sample.defectScore;
         }
         object["probabilities"] = sample.answer.probabilities;
+        const std::vector<float>& heat = sample.answer.heat;
+        const int columns = predictor().model().description().input.width;
+        for (auto row = heat.begin(); row != heat.end(); row += columns) {
+            object["heat_map"].push_back(std::vector(row, row + columns));
+        }
         if (!sample.warning.text.empty()) {
             object["warning"] = sample.warning.str();
         }
@@ -243,12 +251,46 @@ private:
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
+Result<void> prepareHeatMapFolder(const std::string& folder, const ModelFile& model)
+{
+    if (model.description().layers.front().goodUnit == 0) {
+        return error("--heat-maps needs the pretrained model and a good class");
+    }
+    std::error_code failure;
+    std::filesystem::create_directories(folder, failure);
+    return !failure && std::filesystem::is_empty(folder, failure)
+               ? Result<void>()
+               : error("--heat-maps needs a new or empty folder that can be written");
+}
+
+/// The files are numbered, because images from different folders may have the same name. Returns the exit code.
+int writeHeatMaps(const Predictor& predictor, const std::vector<SamplePrediction>& answers, const std::string& folder)
+{
+    for (const SamplePrediction& sample : answers) {
+        if (sample.verdict == Verdict::defect && !folder.empty()) {
+            const std::string name = std::to_string(sample.file + 1) + "-" +
+                                     std::filesystem::path(predictor.fileName(sample.file)).stem().string();
+            if (const Result<void> written =
+                    writeHeatMap(sample, predictor.model().shape(), folder + "/" + name + ".png");
+                !written) {
+                return printDiagnostic(written.error().str(), kExitFailed);
+            }
+        }
+    }
+    return kExitDone;
+}
+
 /// Prints a trained model's prediction for every file, one line each.
 /// \return The exit code: kExitFailed if a file or row could not be read or the user pressed Ctrl-C.
 Result<int> predictCommand(const PredictArguments& arguments)
 {
-    const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
+    const Result<ModelFilePtr> model = ModelFile::read(arguments.model, arguments.site);
     GOSSIP_TRY(model);
+    GOSSIP_TRY(arguments.heatMaps.empty() ? Result<void>() : prepareHeatMapFolder(arguments.heatMaps, **model));
+    if (const io::TrainedModel& about = (*model)->description();
+        about.sites.size() > 1 && arguments.site.empty() && !arguments.quiet) {
+        printDiagnostic("The model is set for the site " + about.site + ". For another, add --site.", kExitDone);
+    }
     if (const std::optional<LocalizedText> warning = partialModelWarning((*model)->missingSites())) {
         printDiagnostic(warning->str(), kExitDone);
     }
@@ -270,7 +312,8 @@ Result<int> predictCommand(const PredictArguments& arguments)
     int printed = printOutput(formatter->header());
     predictor.run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
         progress.clear();
-        printed = std::max(printed, printOutput(formatter->formatRows(newest)));
+        printed = std::max({printed, printOutput(formatter->formatRows(newest)),
+                            writeHeatMaps(predictor, newest, arguments.heatMaps)});
         progress.update(newest, done);
         return printed == kExitDone && !stopRequested();
     });
@@ -288,6 +331,10 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     predict->add_option("MODEL", arguments->model, "The model.onnx in a run folder, or an exported model")->required();
     predict->add_option("FILES", arguments->files, "Images, folders of images, or tables (CSV or .xlsx)")->required();
     addThresholdOption(*predict, arguments->threshold, "stored in the model");
+    predict->add_option("--site", arguments->site, "The site that the files come from (default: as exported)")
+        ->type_name("NAME");
+    predict->add_option("--heat-maps", arguments->heatMaps, "Write the heat map of each NG image into this new folder")
+        ->type_name("FOLDER");
     CLI::Option* json = predict->add_flag_callback(
         "--json", [arguments] { arguments->format = PredictionFormat::json; },
         "Print JSON with the probability of every class");

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/study.h"
 #include "cli/commands.h"
+#include "cli/common/number_options.h"
 #include "cli/common/output.h"
+#include "cli/common/prompt.h"
 #include "cli/common/signals.h"
-#include "cli/experiment_command.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
-#include "cli/site_study_command.h"
+#include "cli/status_line.h"
 #include "cli/study_text.h"
 #include "cli/user_data.h"
-#include "datasets/catalog/catalog.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
-#include "engine/experiment/proposal/inspect.h"
+#include "engine/experiment/study/study_driver.h"
+#include "engine/remote/node/node_agent.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/scenario/command_line.h"
 #include "engine/run/scenario/parser.h"
@@ -34,10 +37,15 @@ namespace {
 /// Arguments of the `study` command.
 struct StudyArguments {
     std::string path;  ///< The user's data, a scenario or a study folder.
-    std::vector<std::uint64_t> seeds;
+    std::string folder;
     std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    std::optional<std::uint64_t> seed;
+    std::optional<double> falseAlarmRate;
     ProductionAssumptions prices;
-    ExperimentArguments common;
+    int threads = 0;
+    bool resume = false;
+    bool json = false;
+    bool quiet = false;
     NodeAgentOptions cluster;  ///< Its member file is empty for a study on this PC.
 };
 
@@ -45,148 +53,132 @@ struct StudyArguments {
 bool namesUserData(const std::string& path)
 {
     std::error_code unreadable;
-    return !path.ends_with(".json") && std::filesystem::exists(path, unreadable) && !experimentKindOf(path);
+    return !path.ends_with(".json") && std::filesystem::exists(path, unreadable) && !isStudyFolder(path);
 }
 
-/// Returns the scenario that the argument names, or the one that is proposed for the data that it names.
-Result<Scenario> scenarioToStudy(const StudyArguments& arguments)
+/// Returns the scenario that is proposed for the user's data. On a terminal, it asks the open questions first, and
+/// adds the answers to the settings.
+Result<Scenario> proposeAfterQuestions(StudyArguments& arguments)
 {
-    if (!namesUserData(arguments.path)) {
-        return readScenario(arguments.path, arguments.settings);
-    }
-    installSignalHandlers();
     std::vector<std::string> importSettings;
     std::ranges::copy_if(arguments.settings, std::back_inserter(importSettings), [](const std::string& setting) {
         return (setting.starts_with("dataset.") && !setting.starts_with("dataset.partition")) ||
-               isModelSetting(setting);
+               (isModelSetting(setting) && !setting.starts_with("model.init"));
     });
-    const Result<UserData> data = inspectUserData(arguments.path, importSettings, arguments.common.quiet);
+    Result<UserData> data = inspectUserData(arguments.path, importSettings, arguments.quiet);
     GOSSIP_TRY(data);
-    if (const std::string text = decisionText(data->decision); !text.empty() && !arguments.common.quiet) {
+    const datasets::ImportReport& report = data->import.report;
+    if (!report.questions.empty()) {
+        const datasets::Question& question = report.questions.front();
+        std::vector<std::string> labels;
+        for (const datasets::Question::Choice& choice : question.choices) {
+            labels.push_back(choice.label.str());
+        }
+        if (const std::optional<std::size_t> answer =
+                askOnTerminal(question.text.str() + " " + question.detail.str(), labels)) {
+            std::ranges::copy(question.choices[*answer].settings, std::back_inserter(arguments.settings));
+            *data = {};  // Two copies may not fit into memory.
+            return proposeAfterQuestions(arguments);
+        }
+    }
+    if (const std::string text = decisionText(data->decision); !text.empty() && !arguments.quiet) {
         printDiagnostic(text, kExitDone);
     }
-    return parseScenario(toJson(data->import.report.proposal), arguments.settings);
+    return parseScenario(toJson(report.proposal), arguments.settings);
 }
 
-Result<ExperimentPlan> planNewStudy(const StudyArguments& arguments)
+int printStudy(const Study& study, const std::string& folder, const StudyArguments& arguments)
 {
-    const Result<Scenario> given = scenarioToStudy(arguments);
-    GOSSIP_TRY(given);
-    installSignalHandlers();  // Not earlier; see runCommand().
-    const Scenario scenario = studyScenario(*given);
-    const auto isWanted = [](double) { return !stopRequested(); };
-    const Result<datasets::ImportResult> loaded = datasets::loadWithWarnings(scenario.dataset, isWanted);
-    GOSSIP_TRY(loaded);
-    const Result<DatasetPtr> data = datasets::withFeatures(loaded->data, scenario.model, isWanted);
-    GOSSIP_TRY(data);
-    return planStudy(scenario, *data, datasets::doubtsAbout(loaded->report, scenario.dataset), arguments.seeds);
-}
-
-/// Returns the command that repeats the study without the backbone.
-std::string fromScratchCommand(const StudyArguments& arguments)
-{
-    std::string command = "gossiplab-cli study " + shellQuoted(arguments.path);
-    for (const std::string& setting : arguments.settings) {
-        command += isModelSetting(setting) ? "" : " --set " + shellQuoted(setting);
-    }
-    return command + " --set model.id=compact-cnn";
-}
-
-int printStudy(const std::string& folder, const StudyArguments& arguments)
-{
-    const bool hasPrices = arguments.prices != ProductionAssumptions();
-    const Result<Study> study = hasPrices ? setStudyPrices(folder, arguments.prices) : readStudy(folder);
-    if (!study) {
-        return printDiagnostic(study.error().str(), kExitFailed);
-    }
-    const int printed = printOutput(arguments.common.json ? studyJson(*study) : studyText(*study, folder));
-    if (!study->scenario.model.backbone.empty() && namesUserData(arguments.path) && !arguments.common.quiet &&
-        !study->data.isOnSeveralPcs) {
-        printDiagnostic("Training from scratch takes longer, but is sometimes better: " + fromScratchCommand(arguments),
+    const int printed = printOutput(arguments.json ? studyJson(study) : studyText(study, folder));
+    if (study.isLinear() && namesUserData(arguments.path) && !arguments.quiet && !study.data.isOnSeveralPcs) {
+        std::vector<std::string> settings = arguments.settings;
+        std::erase_if(settings, isModelSetting);
+        settings.emplace_back(study.data.isTable ? "model.id=mlp" : "model.id=compact-cnn");
+        const std::string offer = study.data.isTable ? "A neural network can also learn how columns interact"
+                                                     : "Training from scratch takes longer, but is sometimes better";
+        printDiagnostic(offer + ": gossiplab-cli study " + shellQuoted(arguments.path) + " " +
+                            formatSetOptions(settings),
                         kExitDone);
     }
     return printed;
 }
 
-Result<NewSiteStudy> planStudyOnPcs(const StudyArguments& arguments)
+/// Runs a study here or on the nodes, with its progress on stderr.
+Result<Study> runWithProgress(StudyOptions options, const StudyArguments& arguments)
 {
-    const Result<Scenario> given = scenarioToStudy(arguments);
-    GOSSIP_TRY(given);
-    NewSiteStudy planned{.scenario = *given, .seeds = arguments.seeds, .prices = arguments.prices};
-    if (std::error_code unreadable; std::filesystem::exists(given->dataset.path, unreadable)) {
-        const Result<datasets::ImportResult> loaded =
-            datasets::loadWithWarnings(given->dataset, [](double) { return !stopRequested(); });
-        GOSSIP_TRY(loaded);
-        planned.localData = loaded->data;
-        planned.doubts = datasets::doubtsAbout(loaded->report, given->dataset);
+    installSignalHandlers();
+    StatusLine status(arguments.quiet);
+    options.load = [&arguments](const Scenario& scenario) {
+        return loadData(scenario, arguments.quiet, DataWarnings::print);
+    };
+    options.onProgress = [&status](double share) { status.show("Training: " + formatPercent(share, 0)); };
+    options.shouldContinue = [] { return !stopRequested(); };
+    Result<std::unique_ptr<NodeAgent>> agent = std::unique_ptr<NodeAgent>();
+    if (!arguments.cluster.memberFile.empty()) {
+        agent = NodeAgent::open(arguments.cluster);
+        GOSSIP_TRY(agent);
+        GOSSIP_TRY((*agent)->waitForNodes(options.shouldContinue));
+        status.printLine("Connected to " + formatNameList((*agent)->status().connectedNodes()));
     }
-    return planned;
-}
-
-/// Starts a study on several PCs, or resumes or prints the one in the folder that the argument names.
-Result<int> studyOnPcsCommand(const StudyArguments& arguments)
-{
-    const bool isNew = !experimentKindOf(arguments.path);
-    const ExperimentOptions& options = arguments.common.options;
-    if (!isNew && (!arguments.settings.empty() || !arguments.seeds.empty() || !options.folder.empty())) {
-        return printDiagnostic("--set, --seeds and --out cannot change an existing study", kExitBadInput);
-    }
-    if (!isNew && !options.resume) {
-        return printStudy(arguments.path, arguments);
-    }
-    if (arguments.cluster.memberFile.empty()) {
-        return printDiagnostic("This study runs on several PCs; add --join NAME.member", kExitBadInput);
-    }
-    std::string folder = isNew ? options.folder : arguments.path;
-    std::optional<NewSiteStudy> newStudy;
-    FolderReservation reservation;
-    if (isNew && !(options.resume && experimentKindOf(folder))) {
-        Result<NewSiteStudy> planned = planStudyOnPcs(arguments);
-        GOSSIP_TRY(planned);
-        Scenario named = planned->scenario;
-        named.name += "-study";
-        folder = folder.empty() ? reservation.reserve(defaultRunFolder(named)) : folder;
-        newStudy = std::move(*planned);
-    }
-    const Result<void> done = runSiteStudy(arguments.cluster, folder, std::move(newStudy), arguments.common.quiet);
-    if (!done) {
-        const std::string resume = "\nTo continue: gossiplab-cli study " + shellQuoted(folder) + " --resume --join " +
-                                   shellQuoted(arguments.cluster.memberFile);
-        return printDiagnostic(done.error().str() + (isStudyOnPcs(folder) ? resume : ""),
-                               signalExitCodeOr(kExitFailed));
-    }
-    return printStudy(folder, arguments);
+    Result<Study> study = *agent ? (*agent)->runStudy(options) : runStudy(options);
+    status.clear();
+    return study;
 }
 
 Result<int> studyCommand(StudyArguments arguments)
 {
-    GOSSIP_TRY(checkStudyPrices(arguments.prices));
-    if (!arguments.cluster.memberFile.empty() || isStudyOnPcs(arguments.path)) {
-        return studyOnPcsCommand(arguments);
+    StudyOptions options{.folder = arguments.folder,
+                         .falseAlarmRate = arguments.falseAlarmRate.value_or(kDefaultFalseAlarmRate),
+                         .prices = arguments.prices};
+    FolderReservation reservation;
+    if (isStudyFolder(arguments.path)) {
+        if (!arguments.settings.empty() || arguments.seed || arguments.falseAlarmRate || !arguments.folder.empty()) {
+            return error("--set, --seed, --false-alarms and --out cannot change an existing study; start a new one "
+                         "from the data");
+        }
+        options.folder = arguments.path;
+        const Result<Study> stored =
+            arguments.prices.isBlank() ? readStudy(options.folder) : setStudyPrices(options.folder, arguments.prices);
+        GOSSIP_TRY(stored);
+        if (!arguments.resume || stored->isComplete()) {
+            return printStudy(*stored, options.folder, arguments);
+        }
+        if (stored->data.isOnSeveralPcs == arguments.cluster.memberFile.empty()) {
+            return error(stored->data.isOnSeveralPcs ? "This study runs on several PCs; add --join NAME.member"
+                                                     : "This study runs on one PC; leave out --join");
+        }
+    } else if (isStudyFolder(options.folder)) {
+        return error(
+            "%1 already holds a study. Choose another folder, or continue with: gossiplab-cli study %1 --resume",
+            {shellQuoted(options.folder)});
+    } else {
+        Result<Scenario> scenario = namesUserData(arguments.path) ? proposeAfterQuestions(arguments)
+                                                                  : readScenario(arguments.path, arguments.settings);
+        GOSSIP_TRY(scenario);
+        scenario->seed = arguments.seed.value_or(scenario->seed);
+        options.scenario = *scenario;
+        scenario->name += "-study";
+        options.folder = options.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : options.folder;
     }
-    const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
-    const auto print = [&arguments](const ExperimentOutcome&, const std::string& folder) {
-        return printStudy(folder, arguments);
-    };
-    if (!experimentKindOf(arguments.path)) {
-        Result<ExperimentPlan> plan = planNewStudy(arguments);
-        GOSSIP_TRY(plan);
-        return runExperiment(std::move(*plan), arguments.common, load, print);
+    const Result<Study> study = runWithProgress(options, arguments);
+    if (study) {
+        return printStudy(*study, options.folder, arguments);
     }
-    if (!arguments.settings.empty() || !arguments.seeds.empty()) {
-        return printDiagnostic("--set and --seeds cannot change an existing study; start a new one from the data",
-                               kExitBadInput);
-    }
-    Result<ExperimentOutcome> there = openExperiment(arguments.path, ExperimentKind::study, arguments.common);
-    GOSSIP_TRY(there);
-    return revisitExperiment(std::move(*there), arguments.common, load, print);
+    const bool hasBegun = isStudyFolder(options.folder);
+    const std::string join =
+        arguments.cluster.memberFile.empty() ? "" : " --join " + shellQuoted(arguments.cluster.memberFile);
+    return printDiagnostic(
+        study.error().str() +
+            (hasBegun ? "\nTo continue: gossiplab-cli study " + shellQuoted(options.folder) + " --resume" + join : ""),
+        signalExitCodeOr(hasBegun || !join.empty() ? kExitFailed : kExitBadInput));
 }
 
 constexpr const char* kStudyHelp =
-    "The study trains the sites alone, together by gossip, and centralized, with five seeds. All are tuned alike on "
-    "validation data. Data without sites is split into three simulated sites.\n\n"
+    "The study trains the sites alone, together by gossip, and centralized, in five folds, and counts the missed "
+    "defects at one false-alarm rate. Data without sites get one model. On a terminal, it first asks the questions "
+    "that the data raise.\n\n"
     "With --join, each node of the cluster is a site that keeps its data, and PATH is this PC's share. Only models and "
-    "counts are sent, and all-reduce stands in for centralized training.\n\n"
+    "sums are sent, and all-reduce stands in for centralized training.\n\n"
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
     "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
     "128+N stopped by signal N.\n"
@@ -195,7 +187,7 @@ Examples:
   gossiplab-cli study our-images -o results/study
   gossiplab-cli study results/study --prices prices.json
   gossiplab-cli export results/study report.pdf
-  gossiplab-cli export results/study model.onnx
+  gossiplab-cli export results/study model.onnx --site Osaka
   gossiplab-cli study our-images --join sites.net/owner.member
   gossiplab-cli study three-factories)";
 
@@ -211,12 +203,17 @@ void addStudyCommand(CLI::App& app, int& exitCode)
                      "folder of a study to print its results")
         ->required();
     addSetOption(*study, arguments->settings, "dataset.import.good_class=OK");
-    addSeedsOption(*study, arguments->seeds);
+    addFalseAlarmsOption(*study, arguments->falseAlarmRate,
+                         "The share of good parts that every model may reject (default: 5%)");
+    addNumberOption(*study, "--seed,--seeds", arguments->seed, {0, 1e15}, "The seed of the training (default: 1)");
     addPricesOption(*study, arguments->prices);
-    addExperimentOptions(*study, arguments->common);
+    addOutOption(*study, arguments->folder, "Output folder (default: runs/<name>-study-<time>)");
+    study->add_flag("--resume", arguments->resume, "Continue the study in the folder PATH");
+    addThreadsOption(*study, arguments->threads, "Number of training threads");
+    study->add_flag("--json", arguments->json, "Print the results as JSON");
+    addQuietFlag(*study, arguments->quiet);
     study->add_option("--join", arguments->cluster.memberFile, "Run the study on the nodes of this member's cluster")
-        ->type_name("NAME.member")
-        ->excludes("--dry-run");
+        ->type_name("NAME.member");
     addDiscoveryOptions(*study, arguments->cluster);
     study->footer(kStudyHelp);
     study->callback([arguments, &exitCode] { exitCode = exitCodeOf(studyCommand(*arguments)); });

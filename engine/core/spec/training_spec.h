@@ -22,7 +22,9 @@ enum class LayerKind {
     globalAverageMaxPool,
     groupNorm,
     frozenBatchNorm,
-    residual
+    residual,
+    hinges,
+    patchHead
 };
 /// The initial values of a layer's parameters.
 enum class Initialization {
@@ -49,6 +51,7 @@ struct LayerSpec {
     Initialization init = Initialization::uniform;  ///< Linear, convolution and residual block.
     /// Group normalization: the number of channel groups. In a residual block, 0 selects frozen batch normalization.
     int groups = 0;
+    int goodUnit = 0;  ///< Patch head: the output of the good class, counted from 1, or 0 if there is none.
     bool operator==(const LayerSpec&) const = default;
 };
 
@@ -57,7 +60,7 @@ struct ModelSpec {
     std::string id = "lenet5";      ///< A built-in model. Empty if `layers` is given.
     std::vector<LayerSpec> layers;  ///< The last linear layer must have one output per class.
     /// A frozen feature extractor: the id of a pretrained backbone, or the path of a safetensors file with its weights.
-    /// If it is set, `id` and `layers` describe the head, which is all that the workers train and exchange.
+    /// If it is set, the model is the patch head, which is all that the workers train and exchange.
     std::string backbone = {};
     /// The path of the initial weights: a safetensors file, an exported model or a run folder. If empty, they are
     /// random.

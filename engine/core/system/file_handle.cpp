@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/system/file_handle.h"
 
+#include "engine/core/system/files.h"
+
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
@@ -10,6 +12,7 @@
 #include <windows.h>
 #else
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <unistd.h>
 #endif
 
@@ -89,6 +92,20 @@ bool close(Handle handle)
     return ::CloseHandle(reinterpret_cast<HANDLE>(handle)) != 0;
 }
 
+std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size)
+{
+    const HANDLE file =
+        CreateFileW(std::filesystem::path(path).c_str(), GENERIC_READ,
+                    FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr, OPEN_EXISTING, 0, nullptr);
+    LARGE_INTEGER length{};
+    const bool fits = GetFileSizeEx(file, &length) && std::size_t(length.QuadPart) == size;
+    const HANDLE mapping = fits ? CreateFileMappingW(file, nullptr, PAGE_READONLY, 0, 0, nullptr) : nullptr;
+    const auto* bytes = static_cast<const char*>(MapViewOfFile(mapping, FILE_MAP_READ, 0, 0, 0));
+    CloseHandle(mapping);
+    CloseHandle(file);
+    return {bytes, UnmapViewOfFile};
+}
+
 #else
 
 std::error_code lastError()
@@ -134,6 +151,21 @@ bool flush(Handle handle)
 bool close(Handle handle)
 {
     return ::close(int(handle)) == 0;
+}
+
+std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size)
+{
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (file < 0) {
+        return nullptr;
+    }
+    void* bytes =
+        ::lseek(file, 0, SEEK_END) == off_t(size) ? ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file, 0) : MAP_FAILED;
+    ::close(file);
+    if (bytes == MAP_FAILED) {
+        return nullptr;
+    }
+    return {static_cast<const char*>(bytes), [bytes, size](const char*) { ::munmap(bytes, size); }};
 }
 
 #endif

@@ -215,4 +215,15 @@ Result<void> AppendFile::sync()
     return flush(m_handle) ? Result<void>() : Result<void>(fileError(m_path, lastError()));
 }
 
+Result<void> checkKeepsInput(const std::string& output, const std::string& input)
+{
+    std::error_code missing;
+    for (auto path = std::filesystem::canonical(output, missing); path.has_relative_path(); path = path.parent_path()) {
+        if (std::filesystem::equivalent(path, input, missing)) {
+            return error(GOSSIP_TEXT("%1 is part of the input and was not changed. Choose another name."), {output});
+        }
+    }
+    return {};
+}
+
 }  // namespace gossip::platform

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iosfwd>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,6 +21,13 @@ std::optional<std::string> readFile(const std::string& path, std::size_t maxByte
 
 /// Reads \p size bytes at \p offset, or fewer at the end of the file or after an error.
 std::string readAt(std::istream& file, std::uint64_t offset, std::size_t size);
+
+/// Fails if \p output exists and is the file \p input, or lies in the folder \p input.
+Result<void> checkKeepsInput(const std::string& output, const std::string& input);
+
+/// Maps a file of exactly \p size bytes for reading, or returns null. While it is mapped, the file may be removed or
+/// replaced, but not shortened.
+std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size);
 
 /// Identifies the contents of a file up to a given offset.
 struct FileMark {

@@ -35,7 +35,7 @@ Result<void> createSharedFolder(const std::string& folder)
             return entry.path().filename() != kClaimsFolder && entry.path().extension() != ".part";
         });
     // The plan is the first file that is written, so it is looked for last.
-    if (hasFiles && !experimentKindOf(folder)) {
+    if (hasFiles && !isComparisonFolder(folder)) {
         return error(GOSSIP_TEXT("The run folder %1 is not empty; choose a new or empty folder"), {folder});
     }
     fs::create_directories(folder, code);

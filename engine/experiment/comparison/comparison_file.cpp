@@ -89,19 +89,6 @@ Result<double> readByteCount(const Json& value, const std::string& path)
     return scenario::notAllowed(path, value, {"500kB", "100MB", "2GB"});
 }
 
-std::vector<double> learningRateGrid(double rate)
-{
-    std::vector<double> grid{rate};
-    for (const double factor : {0.3, 3.0}) {
-        const double other = std::min(experiment::roundedToDigits(rate * factor, 3),
-                                      scenario::findKey(experiment::kLearningRateKey)->info.maximum);
-        if (other > 0.0 && std::ranges::count(grid, other) == 0) {
-            grid.push_back(other);
-        }
-    }
-    return grid;
-}
-
 /// Rejects two scenario documents whose results would be measured differently, and so could not be ranked.
 Result<void> requireSameMeasurement(const Json& first, const Json& other)
 {
@@ -149,21 +136,16 @@ public:
 private:
     Result<void> readHeader()
     {
-        GOSSIP_TRY(scenario::requireObject(m_file, "",
-                                           {"schema_version", "experiment", "description", "scenario", "set",
-                                            "protocols", "vary", "random", "arms", "match_traffic", "seeds", "tune",
-                                            "learning_rates", "equal"}));
+        GOSSIP_TRY(
+            scenario::requireObject(m_file, "",
+                                    {"schema_version", "experiment", "scenario", "set", "protocols", "vary", "random",
+                                     "arms", "match_traffic", "seeds", "tune", "learning_rates", "equal"}));
         if (m_file.value("schema_version", Json(1)) != 1) {
             return scenario::notAllowed("schema_version", m_file["schema_version"], {"1"});
         }
         const Json kind = m_file.value("experiment", Json("comparison"));
-        if (kind != "comparison" && kind != "study") {
-            return scenario::notAllowed("experiment", kind, {"comparison", "study"});
-        }
-        m_plan.experiment = kind == "study" ? ExperimentKind::study : ExperimentKind::comparison;
-        if (m_file.contains("description")) {
-            GOSSIP_TRY(scenario::requireObject(m_file["description"], "description"));
-            m_plan.description = m_file["description"].dump();
+        if (kind != "comparison") {
+            return scenario::notAllowed("experiment", kind, {"comparison"});
         }
         return {};
     }
@@ -218,9 +200,8 @@ private:
         GOSSIP_TRY(rates);
         const Result<bool> tunes = scenario::readBoolean(m_file.value("tune", Json(false)), "tune");
         GOSSIP_TRY(tunes);
-        m_plan.searches = *tunes && rates->empty() && m_plan.experiment == ExperimentKind::comparison;
-        m_plan.learningRates =
-            *tunes && rates->empty() && !m_plan.searches ? learningRateGrid(m_common.training.learningRate) : *rates;
+        m_plan.searches = *tunes && rates->empty();
+        m_plan.learningRates = *rates;
         if (m_plan.tunes() && m_common.dataset.split.validationShare <= 0.0) {
             m_common.dataset.split.validationShare = experiment::kDefaultValidationShare;
             return scenario::overrideValue(m_scenario, "dataset.split.validation_share",
@@ -468,9 +449,7 @@ private:
                 Json{{"name", draft.name}, {"set", draft.settings}, {"traffic_budget", draft.trafficBudget}});
         }
         scenario::normalizeWholeNumbers(all);
-        if (m_file.contains("description")) {
-            all["description"] = m_file["description"];
-        }
+
         m_plan.scenario = all["scenario"].dump();
         m_plan.specification = all.dump();
         GOSSIP_TRY(scenario::parseStrictJson(m_plan.specification));  // What is too large could not be read again.
@@ -514,24 +493,19 @@ bool isComparisonFile(std::string_view json)
 
 Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load)
 {
-    Json file{{"experiment", request.experiment == ExperimentKind::study ? "study" : "comparison"},
+    Json file{{"experiment", "comparison"},
               {"scenario", Json::parse(toJson(request.scenario))},
               {"protocols", request.protocols},
               {"match_traffic", request.trafficBudgets},
               {"seeds", request.seeds},
               {"tune", request.tunes},
-              {"equal", request.hasEqualTime && request.experiment != ExperimentKind::study ? "time" : "epochs"}};
+              {"equal", request.hasEqualTime ? "time" : "epochs"}};
     for (const VariedKey& varied : request.vary) {
         for (const std::string& text : varied.values) {
             const Result<Json> value = scenario::parseStrictJson(text);
             GOSSIP_TRY(value);
             file["vary"][varied.key].push_back(*value);
         }
-    }
-    if (!request.description.empty()) {
-        const Result<Json> description = scenario::parseStrictJson(request.description);
-        GOSSIP_TRY(description);
-        file["description"] = *description;
     }
     return ComparisonReader(std::move(file), ".", {}, load).read();
 }

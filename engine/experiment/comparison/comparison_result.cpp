@@ -3,8 +3,8 @@
 
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/comparison/measurement.h"
 #include "engine/experiment/planning.h"
-#include "engine/experiment/study/measurement.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/scenario/key_labels.h"
@@ -22,7 +22,7 @@ using ArmRows = std::vector<const TrialResult*>;
 
 /// The values behind the measure of one arm, from which its differences from other arms follow.
 struct ArmEvidence {
-    study::MeasurementsBySeed scores;
+    experiment::MeasurementsBySeed scores;
     std::vector<std::uint16_t> testLabels;
     std::string testSet;  ///< The fingerprint of the test samples.
     SeedValues distances;
@@ -119,9 +119,9 @@ Result<void> readScores(const ExperimentPlan& plan, const ArmRows& rows, const s
         evidence.testLabels = models->front().test.labels;
         evidence.testSet = row->data.substr(row->data.rfind(',') + 1);
         for (const ModelPredictions& model : *models) {
-            study::addScaled(evidence.scores[row->seed],
-                             study::measureScore(model.test, plan.firstScenario.evaluation.metric),
-                             1.0 / double(models->size()));
+            experiment::addScaled(evidence.scores[row->seed],
+                                  experiment::measureScore(model.test, plan.firstScenario.evaluation.metric),
+                                  1.0 / double(models->size()));
         }
     }
     return {};
@@ -212,7 +212,7 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
     addArmWarnings(rows, result);
     if (!valuesBySeed(rows, &TrialResult::score).empty()) {
         if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
-            result.score = study::estimateOverSeeds(evidence.scores, evidence.testLabels);
+            result.score = experiment::estimateOverSeeds(evidence.scores, evidence.testLabels);
         } else {
             result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, read.error().message}});
         }
@@ -275,7 +275,7 @@ std::optional<std::size_t> unbeatenRival(const std::vector<std::size_t>& order,
         leads.push_back(byTime ? logTimeRatio(rival, first)
                         : first.scores.empty()
                             ? pairedDifference(rival.distances, first.distances)
-                            : study::differenceOverSeeds(first.scores, rival.scores, first.testLabels));
+                            : experiment::differenceOverSeeds(first.scores, rival.scores, first.testLabels));
     }
     applyHolmCorrection(leads, order.size() * (order.size() - 1) / 2);
     const auto tie =
@@ -290,9 +290,14 @@ LocalizedText timeLead(const ComparisonResult& result, const std::vector<ArmEvid
     const ArmResult& other = result.arms[rival];
     const Difference ratio = logTimeRatio(evidence[rival], evidence[first]);
     const auto factor = [](double logarithm) { return formatFixed(std::exp(logarithm), 2); };
-    return {other.reached < other.runs ? GOSSIP_TEXT("%1 is at least %3 times as fast as %2.")
-                                       : GOSSIP_TEXT("%1 is %3 times as fast as %2."),
-            {result.arms[first].name, other.name, formatEstimate(ratio, factor)}};
+    const LocalizedText lead{other.reached < other.runs ? GOSSIP_TEXT("%1 is at least %3 times as fast as %2.")
+                                                        : GOSSIP_TEXT("%1 is %3 times as fast as %2."),
+                             {result.arms[first].name, other.name, formatEstimate(ratio, factor)}};
+    const std::optional<Estimate>& bytes = result.arms[first].bytesToTarget;
+    return bytes && other.bytesToTarget
+               ? LocalizedText{GOSSIP_TEXT("%1 It sends %2 to get there, against %3."),
+                               {lead, formatBytes(bytes->mean), formatBytes(other.bytesToTarget->mean)}}
+               : lead;
 }
 
 LocalizedText verdictSubject(const ComparisonResult& result)

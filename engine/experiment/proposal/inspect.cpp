@@ -72,9 +72,7 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
     }
     Scenario recipe = proposeScenario(scenario, report, *result.data);
     const bool holdsTable = report.layout.kind == SourceKind::table;
-    if (holdsTable && validationPrefersMlp(recipe, result.data)) {
-        recipe.model.id = "mlp";
-    }
+
     if (!holdsTable && !scenario.model.backbone.empty()) {
         recipe = proposeWithBackbone(std::move(recipe), report);
         recipe.model.backbone = scenario.model.backbone;
@@ -97,26 +95,6 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
     Result<LoadedData> loaded = loadWithReport(spec, source, progress);
     GOSSIP_TRY(loaded);
     return resultOf(std::move(*loaded));
-}
-
-DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
-{
-    DataDoubts doubts{.isSynthetic = isSynthetic(spec)};
-    for (const Question& question : report.questions) {
-        if (!question.isSafe) {
-            doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
-        }
-    }
-    for (const DataWarning& warning : report.warnings) {
-        if (warning.serious || warning.kind == DataWarning::Kind::shortcut) {
-            doubts.warnings.push_back(warning.text);
-        }
-    }
-    if (!spec.import.confirmed.empty()) {
-        doubts.warnings.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
-                                   {formatNameList(spec.import.confirmed)}});
-    }
-    return doubts;
 }
 
 }  // namespace gossip::datasets

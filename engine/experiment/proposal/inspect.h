@@ -5,7 +5,6 @@
 #include "datasets/import/import.h"
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/study/study.h"
 
 #include <memory>
 
@@ -42,10 +41,5 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
 /// and its report is empty unless the data is a user dataset.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
-
-/// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
-/// are the serious ones, any sign that a model could score well without looking at the defects, and the confirmed
-/// columns.
-DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

@@ -4,8 +4,6 @@
 #include "datasets/import/proposal.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "engine/run/run.h"
-#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -17,33 +15,9 @@
 namespace gossip::datasets {
 namespace {
 
-/// With fewer training images than this in any class, a pretrained backbone is worth its download.
-constexpr std::size_t kFewImagesPerClass = 200;
-
 bool holdsUserImages(const ImportReport& report)
 {
     return report.layout.kind != SourceKind::table && report.layout.kind != SourceKind::known;
-}
-
-/// Trains \p model briefly on the data of all sites, and evaluates it on the validation data.
-Result<Evaluation> tryTableModel(Scenario scenario, const char* model, const DatasetPtr& data)
-{
-    // Every changed role repeats the trial, so it takes few steps, with batches that are large enough to converge.
-    constexpr std::size_t kTrialSteps = 250;
-    constexpr int kTrialBatch = 64;
-    constexpr double kRareEvaluationsS = 3600.0;  // Only the final model counts.
-    scenario.model.id = model;
-    scenario.protocol = {};
-    scenario.protocol.id = "pooled";
-    scenario.training.batch = kTrialBatch;
-    scenario.stop = {.steps = kTrialSteps};
-    scenario.evaluation.everyS = kRareEvaluationsS;
-    const Result<Scenario> trial = checkScenario(scenario);
-    GOSSIP_TRY(trial);
-    const Result<std::unique_ptr<Run>> run = Run::start(*trial, data, {});
-    GOSSIP_TRY(run);
-    (*run)->wait();
-    return (*run)->evaluate({}, {.onValidation = true});
 }
 
 }  // namespace
@@ -54,7 +28,7 @@ ImportSpec suggestedImageSize(const ImportReport& report, const std::string& bac
         return {};
     }
     Scenario open = report.proposal;
-    open.dataset.import.height = open.dataset.import.width = 0;
+    open.dataset.import = {};
     return proposeWithBackbone(std::move(open), report).dataset.import;
 }
 
@@ -66,6 +40,7 @@ Scenario requestModel(Scenario asked, const ImportReport& report, const std::str
         const ImportSpec after = suggestedImageSize(report, backbone);
         import.height = after.height;
         import.width = after.width;
+        import.fit = import.fit == before.fit ? after.fit : import.fit;
     }
     asked.model.backbone = backbone;
     return asked;
@@ -81,24 +56,9 @@ ModelDecision decideModel(const ImportReport& report, const std::string& backbon
         std::filesystem::exists(pretrained != nullptr ? installedPath(*pretrained) : backbone, unreadable)) {
         return {.backbone = backbone};
     }
-    if (std::ranges::none_of(report.classes,
-                             [](const ClassReport& each) { return each.training < kFewImagesPerClass; })) {
-        return {};
-    }
-    return {.reason = {GOSSIP_TEXT("With this few images, a pretrained model is usually much more accurate."), {}},
+    return {.reason = {GOSSIP_TEXT("The pretrained model usually misses far fewer defects, and shows where it looked."),
+                       {}},
             .offersBackbone = true};
-}
-
-bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data)
-{
-    if (data->validation.count() == 0) {
-        return false;
-    }
-    const Result<Evaluation> linear = tryTableModel(proposal, "softmax", data);
-    const Result<Evaluation> mlp = tryTableModel(proposal, "mlp", data);
-    // Each score must lie outside the interval of the other.
-    return linear && mlp && mlp->balancedAccuracy > scoreInterval(linear->confusion, Metric::balancedAccuracy).high &&
-           linear->balancedAccuracy < scoreInterval(mlp->confusion, Metric::balancedAccuracy).low;
 }
 
 }  // namespace gossip::datasets

@@ -14,7 +14,7 @@ namespace gossip::datasets {
 struct ModelDecision {
     std::string backbone = {};    ///< The backbone to propose.
     LocalizedText reason = {};    ///< Why the backbone is offered. Empty if it is not.
-    bool offersBackbone = false;  ///< True if the images are few and the backbone is not installed.
+    bool offersBackbone = false;  ///< True if the data are images and the backbone is not installed.
 };
 
 /// Returns the image size of the proposal with \p backbone, in `height` and `width`. They are 0 without a backbone.
@@ -27,10 +27,5 @@ Scenario requestModel(Scenario asked, const ImportReport& report, const std::str
 
 /// Chooses \p backbone if it is installed and the data are a user's images. It trains nothing and returns at once.
 ModelDecision decideModel(const ImportReport& report, const std::string& backbone);
-
-/// Returns true if, after a short training on a table, an MLP scores above the whole 95 % interval of softmax
-/// regression on the validation data. Test data play no part. It returns false if the trial cannot be made.
-/// Threading: blocks for a fraction of a second, so do not call it on the GUI thread.
-bool validationPrefersMlp(const Scenario& proposal, const DatasetPtr& data);
 
 }  // namespace gossip::datasets

@@ -3,173 +3,123 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/experiment_plan.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/learning/scores/statistics.h"
 
 #include <array>
-#include <cstddef>
-#include <cstdint>
 #include <optional>
-#include <string>
-#include <vector>
 
-/// A study answers one question: on these data, is training together by gossip worth it? It is an experiment that
-/// trains each site alone, by gossip and centralized. resources/docs/comparisons.md defines every number. Rates and
-/// scores range from 0 to 1, and a higher score is better.
 namespace gossip {
 
+/// A study says how good a model is on the user's data, and whether training it together by gossip is worth it. It
+/// trains each site alone, by gossip and centralized. resources/docs/comparisons.md defines every number. An error is
+/// the share of missed defects or, without a good class, 1 minus the balanced accuracy.
 enum class StudyArm { local, gossip, centralized };
 inline constexpr std::array kStudyArms = {StudyArm::local, StudyArm::gossip, StudyArm::centralized};
+inline constexpr std::array kStudyArmIds = {"local", "gossip", "centralized"};
 
-/// What the import has to say about the data of a study.
-struct DataDoubts {
-    std::vector<LocalizedText> toFix = {};     ///< Suspected leaks, and open questions that have no safe answer.
-    std::vector<LocalizedText> warnings = {};  ///< The most harmful first.
-    bool isSynthetic = false;
+inline constexpr int kStudyFolds = 5;
+inline constexpr int kAllData = kStudyFolds;  ///< As a fold, it leaves no sample out of the training.
+inline constexpr double kDefaultFalseAlarmRate = 0.05;
+inline constexpr std::array kFalseAlarmStops{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5};
+
+/// What a site tells about its data. The counts are by class.
+struct SiteCounts {
+    std::string name;  ///< Empty if the data name no sites.
+    std::string fingerprint = {};
+    std::vector<std::uint32_t> testSamples = {};
+    std::vector<std::uint32_t> testParts = {};
+    std::vector<std::uint32_t> trainingParts = {};  ///< With five folds, these are the test parts.
+
+    bool operator==(const SiteCounts&) const = default;
 };
 
-/// The data of a study. It is stored in the study's folder, which can therefore be read without the data.
 struct StudyData {
     bool isTable = false;
-    bool hasSimulatedSites = false;      ///< True if the data name no sites and were divided among the workers.
-    bool hasUnsitedTestSamples = false;  ///< True if test samples count as a site's own because of their class.
     /// True if each site is a PC that has kept its data. All-reduce then stands in for StudyArm::centralized.
     bool isOnSeveralPcs = false;
-    std::vector<std::string> sites;
+    bool sharesLoneModels = true;  ///< False if a site's policy forbids the test on unseen kinds.
+    int folds = kStudyFolds;       ///< It is 1 if the test set is given.
     std::vector<std::string> classes;
-    std::optional<int> goodClass;                      ///< Index into `classes`.
-    std::vector<std::vector<std::uint64_t>> training;  ///< Numbers of samples, by site and then class.
-    std::vector<std::uint64_t> validation;             ///< Numbers of samples by class.
-    std::vector<std::uint64_t> test;
-    std::uint64_t testParts = 0;
+    std::optional<int> goodClass;  ///< An index into `classes`.
+    std::vector<SiteCounts> sites;
+    double sourceBytes = 0.0;
     DataDoubts doubts;
 
-    /// Returns how many models \p arm trains with each seed.
-    [[nodiscard]] std::size_t modelCount(StudyArm arm) const { return arm == StudyArm::local ? sites.size() : 1; }
+    [[nodiscard]] bool isConsistent() const;  ///< The other members require that it is.
+    [[nodiscard]] double goodSamples(std::size_t site) const;
+    [[nodiscard]] double defects(std::size_t site) const;     ///< Without a good class: all test samples.
+    [[nodiscard]] bool hasThreshold(std::size_t site) const;  ///< That takes five good parts, or no good class.
+    [[nodiscard]] bool isScored(std::size_t site) const { return hasThreshold(site) && defects(site) > 0; }
+    /// Returns the kinds of which \p site has fewer than five parts, while another site can test five.
+    [[nodiscard]] std::vector<std::uint16_t> lackedKinds(std::size_t site) const;
+    [[nodiscard]] bool lacksConsent() const;  ///< True if a site lacks a kind, and that may not be tested.
 };
 
-/// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, with a validation set,
-/// and to the end of its budget. Load the data for planStudy() with the result.
-Scenario studyScenario(Scenario scenario);
-
-inline constexpr std::size_t kStudySeeds = 5;
-
-/// Plans a study for Experiment::start(). Fails if the scenario does not train or does not fit the data.
-/// \param scenario  A result of studyScenario().
-/// \param seeds  If empty, kStudySeeds seeds are used.
-Result<ExperimentPlan> planStudy(const Scenario& scenario, const DatasetPtr& data, const DataDoubts& doubts,
-                                 std::vector<std::uint64_t> seeds = {});
-
-/// The result of one arm in one test: means over the seeds, with 95 % intervals over the seeds and the test parts.
-struct TestResult {
-    /// With a good class, 1 minus the weighted mean of the two rates below; otherwise the balanced accuracy.
-    Estimate score;
-    std::optional<Estimate> missed = {};  ///< Set if there is a good class, like the next one.
-    std::optional<Estimate> falseAlarms = {};
-    std::optional<Estimate> yearlyCost = {};  ///< Set if the prices suffice.
+/// How a model does at one of Study::stops().
+struct OperatingPoint {
+    double falseAlarms = 0.0;  ///< The actual rate, which is higher at a site with few good samples.
+    double error = 0.0;
+    double threshold = 0.0;  ///< For the exported model of one site: the log-odds above which it rejects.
 };
 
-/// The result of a site's model on that site's own test samples, with the first seed.
-struct StudySiteResult {
-    Proportion errors;       ///< Missed defects or, without a good class, misclassified samples. The total may be 0.
-    Proportion falseAlarms;  ///< The total is 0 without a good class.
+/// The result of one arm on the parts of one site.
+struct SiteCurve {
+    std::vector<OperatingPoint> curve;   ///< Empty unless StudyData::hasThreshold().
+    std::uint32_t thresholdSamples = 0;  ///< The number of good samples that have set the export's thresholds.
+    data::Standardization scaling;       ///< See io::SiteCalibration.
 };
 
-/// Where a scored model comes from.
-struct StudyModelSource {
-    std::string run;         ///< The name of its folder below runs/.
-    double threshold = 0.5;  ///< It has no meaning without a good class.
-};
-
+/// The errors come with 95 % intervals.
 struct StudyArmResult {
-    bool hasDiverged = false;  ///< If so, the arm has no results.
-    TestResult own;
-    std::optional<TestResult> other;  ///< Unset if the sites are simulated or the test could not be made.
-    std::vector<StudySiteResult> bySite;
-    double bytesSent = 0.0;                ///< Including the final averaging or the upload.
-    std::vector<double> learningRates;     ///< As tuned: one per site for StudyArm::local, and otherwise one.
-    std::vector<StudyModelSource> models;  ///< By seed and then, for StudyArm::local, by site.
+    Estimate own;
+    std::optional<Estimate> unseen;  ///< On the kinds that a site lacks, on the parts of the sites that have them.
+    std::vector<SiteCurve> bySite;
 };
 
-enum class StudyVerdict { checkData, notUsable, together, togetherIfDefectsSpread, alone, open };
+enum class StudyVerdict { checkData, notUsable, together, togetherForUnseenKinds, alone, open, singleSite };
 
-/// A study as far as it has run. It is a plain value, which study.json holds completely.
+/// A study as far as it has run.
 struct Study {
-    Scenario scenario;  ///< As it was before the tuning, so that the study can be repeated from it.
-    StudyData data;
+    Scenario scenario;
+    double falseAlarmRate = kDefaultFalseAlarmRate;
     ProductionAssumptions prices;
-    std::vector<std::uint64_t> seeds;  ///< The seeds that all arms have finished. If empty, there are no results yet.
-    std::size_t plannedSeeds = 0;
-    bool isComplete = false;
-    /// False if some model uses 50 % because it has too few good or defective validation samples.
-    bool hasTunedThresholds = false;
-    /// False if they were chosen at prices that weigh the errors differently. On one PC they always follow the prices.
-    bool thresholdsFitPrices = true;
-    std::array<StudyArmResult, kStudyArms.size()> arms;
+    StudyData data;
+    /// The traffic of each training that has finished, in the order of study::trainingsOf().
+    std::vector<std::optional<double>> bytesSent;
+    double seconds = 0.0;  ///< The real time that it has taken.
 
-    // The rest are differences of scores and what follows from them.
-    Estimate ownGain;  ///< Together minus alone. Its count is 0 if either has diverged.
-    std::optional<Estimate> otherGain;
-    Estimate centralizedLead;  ///< Centralized minus together, on own parts.
-    double margin = 0.0;       ///< The smallest gain that matters.
-    double chanceScore = 0.0;  ///< The score of the best answer that ignores the sample.
+    /// These are unset until the study is complete. A single site has only StudyArm::centralized.
+    std::array<std::optional<StudyArmResult>, kStudyArms.size()> arms;
+    Estimate ownGain;  ///< The error alone minus the error together.
+    std::optional<Estimate> unseenGain;
     StudyVerdict verdict = StudyVerdict::open;
-    bool isCentralizedUsable = false;
-    /// For an open verdict: about how many more test defects (or samples, without a good class) would decide it. It is
-    /// unset if more of them would not help.
-    std::optional<std::uint64_t> samplesToDecide;
-    std::optional<std::size_t> disagreeingSite;  ///< A site whose labels seem to contradict those of the others.
-    /// Indices of a few test samples (defects, if there is a good class), with the first seed: those that a site gets
-    /// wrong alone and right together, in the test that decides the verdict, and those that are still wrong together.
-    std::vector<std::size_t> foundOnlyTogether;
-    std::vector<std::size_t> stillMissed;
 
-    [[nodiscard]] const StudyArmResult& arm(StudyArm which) const { return arms[std::size_t(which)]; }
-    [[nodiscard]] bool isProvisional() const { return seeds.size() < kStudySeeds; }
+    [[nodiscard]] const std::optional<StudyArmResult>& arm(StudyArm which) const { return arms[std::size_t(which)]; }
+    [[nodiscard]] bool isComplete() const { return arms.back().has_value(); }
+    [[nodiscard]] bool isConsistent() const;  ///< True if the lists of a study from an untrusted source fit together.
+    [[nodiscard]] bool hasSites() const { return data.sites.size() > 1; }
+    [[nodiscard]] bool isLinear() const;  ///< True for the proposed models, after which a neural network is offered.
+    [[nodiscard]] bool hasHeatMaps() const { return data.goodClass && !scenario.model.backbone.empty(); }
+    /// Returns the arm that the headline speaks of, and that is exported unless the user chooses another.
+    [[nodiscard]] StudyArm mainArm() const;
+    /// Returns kFalseAlarmStops and the study's rate, in ascending order. Without a good class there is only the
+    /// latter.
+    [[nodiscard]] std::vector<double> stops() const;
+    [[nodiscard]] std::size_t ownStop() const;  ///< The index of the study's rate.
+    /// Returns the fold whose models are exported. The thresholds from five folds fit a linear model that is trained
+    /// again on all data, but not a neural network, whose scores shift from one training to the next.
+    [[nodiscard]] int exportedFold() const;
+
+    // These require that the arm has a result.
+    [[nodiscard]] OperatingPoint overAllSites(StudyArm which, std::size_t stop) const;
+    /// Returns the yearly cost of errors if the prices suffice. It counts one more missed defect than was seen.
+    [[nodiscard]] std::optional<double> costAt(StudyArm which, std::size_t stop) const;
+    [[nodiscard]] std::size_t cheapestStop(StudyArm which) const;
 };
-
-/// Returns the arm whose models the verdict says to use, or nullopt if it names none.
-std::optional<StudyArm> recommendedArm(const Study& study);
-
-/// Returns the arm whose models are exported unless the user chooses: the recommended one or, where the sites are
-/// simulated and the verdict is open, the centralized one.
-std::optional<StudyArm> armToExport(const Study& study);
 
 /// Fails if \p prices are given only in part, because the missing numbers would have to be invented.
 Result<void> checkStudyPrices(const ProductionAssumptions& prices);
-
-/// Returns true if \p folder holds a study on several PCs. It is no experiment; NodeAgent::runStudy() resumes it.
-bool isStudyOnPcs(const std::string& folder);
-
-/// Reads a study folder, which may be incomplete or being written, and computes the results. Blocks for up to a few
-/// seconds.
-/// \param prices  If unset, the prices that are stored in the folder are used.
-Result<Study> readStudy(const std::string& folder, const std::optional<ProductionAssumptions>& prices = {});
-
-/// Stores \p prices in a study folder, rewrites its study.json and returns the study at these prices.
-Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumptions& prices);
-
-/// Returns the contents of study.json.
-std::string studyJson(const Study& study);
-Result<Study> parseStudyJson(const std::string& text);
-
-/// A test image: C × H × W pixels, planar.
-struct StudyImage {
-    ImageShape shape;
-    std::vector<std::uint8_t> pixels;
-};
-
-/// The images of Study::foundOnlyTogether and Study::stillMissed. There are none for a table.
-struct StudyImages {
-    std::vector<StudyImage> foundOnlyTogether;
-    std::vector<StudyImage> stillMissed;
-};
-
-/// Returns the images of \p study from its \p data, which must be the data that it was made with.
-StudyImages studyImages(const Study& study, const Dataset& data);
-/// Returns them from the small copies in the study's folder. There are none if these cannot be read.
-StudyImages readStudyImages(const Study& study, const std::string& folder);
 
 }  // namespace gossip

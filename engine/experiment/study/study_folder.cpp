@@ -1,87 +1,102 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/study_folder.h"
 
-#include <algorithm>
+#include "engine/core/system/atomic_file.h"
+#include "engine/core/system/files.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/run/folder/prices_file.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/run/scenario/effective_settings.h"
+
 #include <filesystem>
-#include <limits>
-#include <utility>
 
-namespace gossip::study {
+namespace gossip {
 
-Result<StudyFolder> StudyFolder::open(const std::string& folder, const ExperimentPlan& plan)
+namespace {
+
+std::string readStudyFile(const std::string& path)
 {
-    const std::optional<StudyData> described = parseData(plan.description);
-    if (plan.experiment != ExperimentKind::study || plan.arms.size() != kStudyArms.size() || !described) {
-        return error(GOSSIP_TEXT("%1 does not hold a study; choose the folder of a study."), {folder});
-    }
-    return open(folder, *described);
+    constexpr std::size_t kMaxBytes = 64'000'000;
+    return platform::readFile(path, kMaxBytes).value_or("");
 }
 
-Result<StudyFolder> StudyFolder::open(const std::string& folder, const StudyData& described)
+}  // namespace
+
+bool isStudyFolder(const std::string& folder)
 {
-    std::optional<StudySamples> read = readSamples(folder, described);
-    if (!read || !Scorer(described, *read).canTest(Parts::own)) {
-        return error(GOSSIP_TEXT("The list of samples in %1 is missing or damaged; run the study again."), {folder});
-    }
-    return StudyFolder{folder, described, std::move(*read)};
+    std::error_code unreadable;
+    return std::filesystem::exists(folder + "/study.json", unreadable);
 }
 
-std::string StudyFolder::runFolder(const std::string& run) const
+Result<Study> readStudy(const std::string& folder)
 {
-    return (std::filesystem::path(path) / "runs" / run).string();
+    if (!isStudyFolder(folder)) {
+        return error(GOSSIP_TEXT("%1 holds no study."), {folder});
+    }
+    Result<Study> study = parseStudyJson(readStudyFile(folder + "/study.json"));
+    GOSSIP_TRY(study);
+    const Result<Scenario> scenario = readFolderScenario(folder);
+    GOSSIP_TRY(scenario);
+    const std::string text = readStudyFile(folder + "/prices.json");
+    const Result<ProductionAssumptions> prices = parsePrices(text.empty() ? "{}" : text, folder + "/prices.json");
+    GOSSIP_TRY(prices);
+    GOSSIP_TRY(checkStudyPrices(*prices));
+    study->scenario = *scenario;
+    study->prices = *prices;
+    study->seconds = parseCsvNumber(readStudyFile(folder + "/seconds.txt")).value_or(0.0);
+    return study;
 }
 
-Result<std::vector<ModelPredictions>> StudyFolder::readModels(const std::string& run, StudyArm arm) const
+Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumptions& prices)
 {
-    Result<std::vector<ModelPredictions>> models = readPredictions(runFolder(run));
-    GOSSIP_TRY(models);
-    const ModelPredictions& first = models->front();
-    const bool isShared = first.worker < 0 || models->size() == 1;
-    const bool fitsArm = arm == StudyArm::local ? !isShared && models->size() == data.sites.size() : isShared;
-    if (!fitsArm || first.test.labels != samples.test.labels || first.validation.labels != samples.validation.labels ||
-        (data.goodClass && first.test.defectScores.empty())) {
-        return foreignRunError(runFolder(run));
-    }
-    models->resize(data.modelCount(arm));  // The models before the final averaging do not count.
-    return models;
+    GOSSIP_TRY(checkStudyPrices(prices));
+    Result<Study> study = readStudy(folder);
+    GOSSIP_TRY(study);
+    study->prices = prices;
+    GOSSIP_TRY(study::writeStudy(*study, folder));
+    return study;
 }
 
-Error foreignRunError(const std::string& runFolder)
+void StudyImage::serialize(Archive& archive)
 {
-    return error(GOSSIP_TEXT("The results in %1 do not belong to this study; delete that folder and resume the study."),
-                 {runFolder});
+    constexpr int kMaxSide = 1 << 14;
+    archive.enumeration(outcome, Outcome::falseAlarm);
+    archive.bounded(shape.channels, 3, 3);
+    archive.bounded(shape.height, 1, kMaxSide);
+    archive.bounded(shape.width, 1, kMaxSide);
+    archive(caption, pixels);
+    archive.require(pixels.size() == shape.size());
 }
 
-Result<TunedRates> tunedRates(const StudyFolder& folder, const ExperimentPlan& plan,
-                              const std::vector<TrialResult>& rows)
+StudyImages readStudyImages(const std::string& folder)
 {
-    const double firstRate = plan.runs.front().learningRate.value_or(plan.firstScenario.training.learningRate);
-    TunedRates rates;
-    std::vector<std::vector<double>> lowestErrors;
-    for (const StudyArm arm : kStudyArms) {
-        rates.emplace_back(folder.data.modelCount(arm), firstRate);
-        lowestErrors.emplace_back(rates.back().size(), std::numeric_limits<double>::infinity());
-    }
-    if (!chosenTrials(plan, rows).front().isTuned) {
-        return rates;
-    }
-    const Scorer scorer(folder.data, folder.samples);
-    for (const TrialResult& row : rows) {
-        const Trial& run = plan.runs[row.run];
-        if (run.round > 0 || row.outcome == RunState::failed) {
-            continue;
-        }
-        const Result<std::vector<ModelPredictions>> models = folder.readModels(run.name, StudyArm(run.arm));
-        GOSSIP_TRY(models);
-        for (std::size_t i = 0; i < models->size(); ++i) {
-            const double errorRate = scorer.validationError((*models)[i].validation, ownerOf(StudyArm(run.arm), i));
-            if (errorRate < lowestErrors[run.arm][i]) {
-                lowestErrors[run.arm][i] = errorRate;
-                rates[run.arm][i] = *run.learningRate;
-            }
-        }
-    }
-    return rates;
+    return fromBytes<StudyImages>(readStudyFile(folder + study::kImagesFile)).value_or(StudyImages());
 }
 
-}  // namespace gossip::study
+/// The time has a file of its own, so that the same data and seed give the same study.json.
+Result<void> study::writeStudy(const Study& study, const std::string& folder)
+{
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/scenario.json", toPortableJson(study.scenario, folder)));
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/study.json", studyJson(study)));
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/prices.json", pricesJson(study.prices)));
+    return platform::writeFileAtomically(folder + "/seconds.txt", formatFixed(study.seconds, 1));
+}
+
+std::string study::modelPath(const std::string& folder, Training training, std::size_t site)
+{
+    return folder + "/models/" + kStudyArmIds[std::size_t(training.arm)] +
+           (training.arm == StudyArm::local ? std::to_string(site + 1) : "") +
+           (training.fold == kAllData ? "-all" : "-fold" + std::to_string(training.fold + 1)) + ".onnx";
+}
+
+Result<void> study::writeFoldModel(io::TrainedModel model, const Scenario& scenario, const std::string& path)
+{
+    model.backboneSource = scenario.model.backbone;
+    const Result<std::string> bytes = io::toOnnx(model);
+    std::error_code ignored;  // Writing the file reports a better error.
+    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
+    return bytes ? platform::writeFileAtomically(path, *bytes) : bytes.error();
+}
+
+}  // namespace gossip

@@ -1,49 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/experiment.h"
-#include "engine/experiment/study/scorer.h"
+#include "engine/core/archive.h"
 #include "engine/experiment/study/study.h"
-#include "engine/experiment/study/study_samples.h"
+#include "engine/learning/model_files/onnx_writer.h"
 
-#include <optional>
-#include <string>
-#include <vector>
+namespace gossip {
 
-/// Reads the untrusted files of a study's folder. All functions block.
-namespace gossip::study {
+// The files of a study's folder, which are untrusted. All functions block.
 
-/// The JSON form of StudyData, which is the description of a study's plan.
-std::string dataJson(StudyData data);
-/// Returns nullopt if \p text is invalid or its lists do not fit together.
-std::optional<StudyData> parseData(const std::string& text);
+bool isStudyFolder(const std::string& folder);  ///< Also true for a study of version 1.0, which readStudy() refuses.
+/// Reads a study, which may be incomplete. It needs no data.
+Result<Study> readStudy(const std::string& folder);
+/// Stores \p prices in a study's folder, and returns the study at these prices.
+Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumptions& prices);
 
-/// What all runs of a study have in common.
-struct StudyFolder {
-    std::string path;
-    StudyData data;
-    StudySamples samples;
+/// The contents of study.json. The parser leaves out the scenario, the prices and the time, which have their own files.
+std::string studyJson(Study study);
+Result<Study> parseStudyJson(const std::string& text);
 
-    /// Fails unless \p folder holds the samples of a study with this plan or these data.
-    static Result<StudyFolder> open(const std::string& folder, const ExperimentPlan& plan);
-    static Result<StudyFolder> open(const std::string& folder, const StudyData& described);
+/// A test image with the out-of-fold answer of Study::mainArm().
+struct StudyImage {
+    /// Without a good class, an image is found if its class is right, and otherwise missed.
+    enum class Outcome { found, missed, falseAlarm };
+    Outcome outcome = Outcome::found;
+    std::string caption;  ///< Its class and its site.
+    ImageShape shape;
+    std::vector<std::uint8_t> pixels;  ///< Planar RGB, with the heat map if the model has rejected it.
 
-    [[nodiscard]] std::string runFolder(const std::string& run) const;
-    /// Returns the answers of the models in a run of \p arm, one per site or one for all.
-    [[nodiscard]] Result<std::vector<ModelPredictions>> readModels(const std::string& run, StudyArm arm) const;
+    void serialize(Archive& archive);
+};
+using StudyImages = std::vector<StudyImage>;  ///< In the order of their outcomes.
+
+/// There are none for a table, for a study on several PCs, and if the file is damaged.
+StudyImages readStudyImages(const std::string& folder);
+
+namespace study {
+
+inline constexpr const char* kImagesFile = "/images.bin";
+inline constexpr const char* kScoresFile = "/scores.csv";
+
+Result<void> writeStudy(const Study& study, const std::string& folder);
+
+/// One run of each site alone, or one run of all sites.
+struct Training {
+    StudyArm arm = StudyArm::gossip;
+    int fold = 0;
 };
 
-Error foreignRunError(const std::string& runFolder);
+/// \param site  Matters only for StudyArm::local.
+std::string modelPath(const std::string& folder, Training training, std::size_t site);
+/// Writes a model atomically, without the backbone that \p scenario names.
+Result<void> writeFoldModel(io::TrainedModel model, const Scenario& scenario, const std::string& path);
 
-/// The learning rates of an experiment, by arm and then by model.
-using TunedRates = std::vector<std::vector<double>>;
+}  // namespace study
 
-/// Returns the rate that each model does best with on its owner's validation samples. Until every rate has been tried,
-/// all get the first. Prices have no influence, so that new ones need no training.
-Result<TunedRates> tunedRates(const StudyFolder& folder, const ExperimentPlan& plan,
-                              const std::vector<TrialResult>& rows);
-
-/// Rewrites study.json in \p folder from the runs of \p outcome, at the prices that are stored there.
-Result<void> writeStudyFile(const ExperimentOutcome& outcome, const std::string& folder);
-
-}  // namespace gossip::study
+}  // namespace gossip

@@ -1,158 +1,65 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/study_model.h"
 
-#include "engine/core/json/json_document.h"
-#include "engine/core/text/utf8.h"
-#include "engine/experiment/study/site_study.h"
+#include "engine/experiment/study/bootstrap.h"
 #include "engine/experiment/study/study_folder.h"
-#include "engine/run/folder/run_folder.h"
+#include "engine/learning/model_files/onnx_reader.h"
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
-#include <set>
-#include <string_view>
 
 namespace gossip {
 
-namespace {
-
-constexpr std::size_t kSliderSteps = 100;
-constexpr std::size_t kMaxSiteNameInFile = 40;
-
-/// A lone model gets no cost, because its site's share of the volume is unknown.
-OperatingPoint operatingPoint(const StudyModel& model, double threshold, Proportion missed, Proportion falseAlarms,
-                              const ProductionAssumptions& prices)
+std::vector<StudyModel> studyModels(const Study& study, const std::string& folder)
 {
-    OperatingPoint point{threshold, missed, falseAlarms, {}};
-    if (!model.site && missed.total > 0 && falseAlarms.total > 0) {
-        point.yearlyCost = yearlyCost(prices, missed.rate(), falseAlarms.rate());
-    }
-    return point;
-}
-
-void addOperatingPoints(StudyModel& model, const DefectScores& scores, double chosen,
-                        const ProductionAssumptions& prices)
-{
-    const std::vector<double> all = scores.thresholds();
-    std::set<double> thresholds{chosen, InspectionRule().threshold};
-    for (std::size_t step = 0; step <= kSliderSteps; ++step) {
-        thresholds.insert(all[step * (all.size() - 1) / kSliderSteps]);
-    }
-    const PieceCounts pieces = scores.pieces();
-    for (const double threshold : thresholds) {
-        const InspectionErrors errors = scores.errorsAt(threshold);
-        if (threshold == chosen) {
-            model.chosenIndex = model.curve.size();
-        }
-        model.curve.push_back(operatingPoint(model, threshold, {errors.misses, pieces.defects},
-                                             {errors.falseAlarms, pieces.good}, prices));
-    }
-}
-
-Result<InspectionRule> decisionRuleOf(const Study& study, const StudyModel& model, std::optional<double> byHand)
-{
-    if (byHand && !(*byHand >= 0.0 && *byHand <= 1.0)) {
-        return scenario::outOfRange("threshold", *byHand, 0.0, 1.0);
-    }
-    if (!study.data.goodClass) {
-        return InspectionRule();
-    }
-    return InspectionRule{study.data.classes[std::size_t(*study.data.goodClass)],
-                          byHand.value_or(model.curve[model.chosenIndex].threshold), byHand.has_value()};
-}
-
-/// A name that had to be changed gets the site's number, so that two sites do not end up with the same file.
-std::string siteNameForFile(const std::string& site, std::size_t index)
-{
-    std::string name = truncateForDisplay(site, kMaxSiteNameInFile);
-    std::ranges::replace_if(
-        name, [](char each) { return std::string_view("/\\:*?\"<>|").find(each) != std::string_view::npos; }, '_');
-    return name == site ? name : name + "-" + std::to_string(index + 1);
-}
-
-/// The sites have counted the errors at the study's threshold only, so each curve has one point.
-Result<std::vector<StudyModel>> modelsFromSites(const Study& study, const std::string& folder, StudyArm arm)
-{
-    const StudyArmResult& result = study.arm(arm);
-    std::vector<StudyModel> models(study.data.modelCount(arm));
-    for (std::size_t i = 0; i < models.size(); ++i) {
-        StudyModel& model = models[i];
-        model.arm = arm;
-        model.site = study::ownerOf(arm, i);
-        model.path = study::siteModelPath(folder, result.models[i].run, model.site);
-        if (std::error_code ignored; !std::filesystem::exists(model.path, ignored)) {
-            return error(GOSSIP_TEXT("This model has stayed in the run folders of the nodes. Models that were trained "
-                                     "alone leave them only if every site sets policy.share_lone_model."));
-        }
-        StudySiteResult sum{{0, 0}, {0, 0}};
-        for (std::size_t site = 0; site < result.bySite.size(); ++site) {
-            if (model.site.value_or(site) == site) {
-                const auto& [errors, falseAlarms] = result.bySite[site];
-                sum.errors = {sum.errors.count + errors.count, sum.errors.total + errors.total};
-                sum.falseAlarms = {sum.falseAlarms.count + falseAlarms.count,
-                                   sum.falseAlarms.total + falseAlarms.total};
+    std::vector<StudyModel> models;
+    for (const StudyArm arm : kStudyArms) {
+        for (std::size_t site = 0; study.arm(arm) && site < study.data.sites.size(); ++site) {
+            const bool isSet = !study.data.goodClass ||
+                               (study.data.hasThreshold(site) && study.arm(arm)->bySite[site].thresholdSamples > 0);
+            if (std::error_code unreadable;
+                isSet &&
+                std::filesystem::exists(study::modelPath(folder, {arm, study.exportedFold()}, site), unreadable)) {
+                models.push_back({arm, site, study.ownStop()});
             }
         }
-        model.errors = sum.errors;
-        if (study.data.goodClass) {
-            model.curve = {
-                operatingPoint(model, result.models[i].threshold, sum.errors, sum.falseAlarms, study.prices)};
-        }
     }
+    std::ranges::stable_sort(models, {}, [&study](const StudyModel& model) { return model.arm != study.mainArm(); });
     return models;
 }
 
-}  // namespace
-
-Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::string& folder, StudyArm arm)
+double thresholdOf(const Study& study, const StudyModel& model)
 {
-    const std::vector<StudyModelSource>& sources = study.arm(arm).models;
-    if (sources.size() < study.data.modelCount(arm)) {
-        return error(GOSSIP_TEXT("This model does not exist, because its training has not finished or has diverged."));
-    }
-    if (study.data.isOnSeveralPcs) {
-        return modelsFromSites(study, folder, arm);
-    }
-    const Result<study::StudyFolder> files = study::StudyFolder::open(folder, study.data);
-    GOSSIP_TRY(files);
-    const study::Scorer scorer(files->data, files->samples);
-    std::vector<StudyModel> models(study.data.modelCount(arm));
-    for (std::size_t i = 0; i < models.size(); ++i) {
-        const Result<std::vector<ModelPredictions>> answers = files->readModels(sources[i].run, arm);
-        GOSSIP_TRY(answers);
-        const SplitPredictions& test = (*answers)[i].test;
-        StudyModel& model = models[i];
-        model.arm = arm;
-        model.site = study::ownerOf(arm, i);
-        model.path = files->runFolder(sources[i].run) + "/" + (model.site ? io::localModelFile(int(i)) : "model.onnx");
-        model.errors = scorer.countErrors(test, sources[i].threshold, model.site).errors;
-        if (study.data.goodClass) {
-            addOperatingPoints(model, scorer.ownScores(test, files->samples.test, model.site), sources[i].threshold,
-                               study.prices);
+    constexpr double kAboveTies = 1e-4;  // Many good rows of a table can have exactly the score of the threshold.
+    return 1.0 / (1.0 + std::exp(-study.arm(model.arm)->bySite[model.site].curve[model.stop].threshold - kAboveTies));
+}
+
+ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model)
+{
+    const std::uint64_t samples = study.arm(model.arm)->bySite[model.site].thresholdSamples;
+    const double rate = study::actualFalseAlarmRate(study.stops()[model.stop], samples);
+    return wilsonInterval({std::uint64_t(std::lround(rate * double(samples + 1))), samples + 1});
+}
+
+Result<io::TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model)
+{
+    const std::string path = study::modelPath(folder, {model.arm, study.exportedFold()}, model.site);
+    Result<io::TrainedModel> trained = io::readModel(path);
+    GOSSIP_TRY(trained);
+    GOSSIP_TRY(io::embedBackbone(*trained, path));
+    const StudyData& data = study.data;
+    trained->inspection = {data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone, 0.5,
+                           model.stop != study.ownStop()};
+    trained->sites.clear();
+    for (const StudyModel& each : studyModels(study, folder)) {
+        if (each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site)) {
+            trained->sites.push_back({data.sites[each.site].name, thresholdOf(study, {each.arm, each.site, model.stop}),
+                                      study.arm(each.arm)->bySite[each.site].scaling});
         }
     }
-    return models;
-}
-
-Result<ModelFilePtr> loadStudyModel(const Study& study, const StudyModel& model, std::optional<double> thresholdByHand)
-{
-    const Result<InspectionRule> rule = decisionRuleOf(study, model, thresholdByHand);
-    GOSSIP_TRY(rule);
-    return ModelFile::read(model.path, *rule);
-}
-
-Result<std::string> exportStudyModel(const Study& study, const StudyModel& model, const std::string& file,
-                                     std::optional<double> thresholdByHand)
-{
-    const Result<InspectionRule> rule = decisionRuleOf(study, model, thresholdByHand);
-    GOSSIP_TRY(rule);
-    std::filesystem::path path(file);
-    if (model.site) {
-        const std::string site = siteNameForFile(study.data.sites[*model.site], *model.site);
-        path.replace_filename(path.stem().string() + "-" + site + path.extension().string());
-    }
-    GOSSIP_TRY(ModelFile::convert(model.path, path.string(), *rule));
-    return path.string();
+    GOSSIP_TRY(io::selectSite(*trained, data.sites[model.site].name));
+    return trained;
 }
 
 }  // namespace gossip

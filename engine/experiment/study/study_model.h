@@ -1,48 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/result.h"
 #include "engine/experiment/study/study.h"
-#include "engine/learning/model_files/model_file.h"
-#include "engine/learning/scores/inspection.h"
+#include "engine/learning/model_files/onnx_writer.h"
 
-#include <optional>
-#include <string>
-#include <vector>
-
-/// The models of a study's first seed, for the trial on new samples and for the export. All functions read the study's
-/// folder, need no data, and block, so do not call them on the GUI thread.
 namespace gossip {
 
-/// The errors of a model on its test samples at one threshold: on its site's own for a lone model, or else on all.
-struct OperatingPoint {
-    double threshold = 0.5;
-    Proportion missed;
-    Proportion falseAlarms;
-    std::optional<double> yearlyCost;  ///< Set if the prices suffice.
-};
-
+/// Which of a study's models is tried or exported, and how it is set. That never changes the study's result.
 struct StudyModel {
     StudyArm arm = StudyArm::gossip;
-    std::optional<std::size_t> site;  ///< Set for StudyArm::local.
-    std::string path;                 ///< The file of its parameters.
-    /// The thresholds that the user can choose from, in increasing order. Empty without a good class.
-    std::vector<OperatingPoint> curve;
-    std::size_t chosenIndex = 0;  ///< Index in `curve` of the threshold that the study has chosen and reports.
-    Proportion errors;            ///< Without a good class: the misclassified test samples.
+    std::size_t site = 0;
+    std::size_t stop = 0;  ///< An index into Study::stops().
 };
 
-/// Returns the models of \p arm: one per site for StudyArm::local, and otherwise one.
-Result<std::vector<StudyModel>> readStudyModels(const Study& study, const std::string& folder, StudyArm arm);
+/// Returns the models that a study's folder has, for every site with a threshold, at the study's rate. Those of
+/// Study::mainArm() come first.
+std::vector<StudyModel> studyModels(const Study& study, const std::string& folder);
 
-/// Loads \p model with its decision rule, exactly as exportStudyModel() writes it.
-/// \param thresholdByHand  If set, it replaces the study's threshold, and the model's metadata says so.
-Result<ModelFilePtr> loadStudyModel(const Study& study, const StudyModel& model,
-                                    std::optional<double> thresholdByHand = {});
+// The rest take one of studyModels(), at any stop.
 
-/// Writes \p model as ONNX, with its script and description, or as safetensors, depending on the extension of \p file.
-/// The name of a lone model's site is added to the file name. Returns the path of the model.
-Result<std::string> exportStudyModel(const Study& study, const StudyModel& model, const std::string& file,
-                                     std::optional<double> thresholdByHand = {});
+/// Returns the probability of a defect from which the model rejects.
+double thresholdOf(const Study& study, const StudyModel& model);
+/// Returns the false-alarm rate that the site must expect on new parts, given how few have set the threshold.
+ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model);
+/// Reads the model with its backbone. A shared model also carries the settings of the other sites. Blocks.
+Result<io::TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model);
 
 }  // namespace gossip

@@ -3,13 +3,12 @@
 
 #include "engine/core/text/format.h"
 #include "engine/experiment/study/study_sentences.h"
-#include "engine/experiment/study/verdict.h"
-#include "engine/learning/backbone/pretrained.h"
+#include "engine/experiment/study/study_training.h"
 
 #include <algorithm>
 #include <cmath>
-#include <initializer_list>
-#include <utility>
+#include <functional>
+#include <optional>
 
 namespace gossip {
 
@@ -30,148 +29,89 @@ std::string amountInUnits(double amount, std::initializer_list<std::pair<double,
     return digits(amount);
 }
 
-/// Returns the result of \p arm on own or on other sites' parts, or null if it has none.
-const TestResult* chartedResult(const Study& study, StudyArm arm, bool isOwn)
-{
-    const StudyArmResult& result = study.arm(arm);
-    if (result.hasDiverged || (!isOwn && !result.other)) {
-        return nullptr;
-    }
-    return isOwn ? &result.own : &*result.other;
-}
-
-StudyPage::Bar emptyStudyBar(const Study& study, StudyArm arm)
-{
-    return {arm, {wording::armLabel(study, arm), {}}, {"%1", {"–"}}, {}};
-}
-
-double longestStudyBar(const StudyPage::Chart& chart)
-{
-    double longest = 1e-9;  // An axis needs a length even if there are no errors.
-    for (const StudyPage::Bar& bar : chart.bars) {
-        longest = std::max({longest, bar.value.mean, bar.value.interval ? bar.value.interval->high : 0.0});
-    }
-    return longest;
-}
-
-StudyPage::Chart studyRateChart(const Study& study, bool isOwn)
+StudyPage::Chart studyChart(const Study& study, bool isOwn)
 {
     StudyPage::Chart chart;
+    const bool hasDefects = study.data.goodClass.has_value();
     for (const StudyArm arm : kStudyArms) {
-        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(study, arm));
-        if (const TestResult* result = chartedResult(study, arm, isOwn)) {
-            bar.value = result->missed.value_or(result->score);
-            bar.text = {"%1", {wording::roundedPercent(bar.value.mean)}};
+        if (study.arm(arm)) {
+            const Estimate error = isOwn ? study.arm(arm)->own : *study.arm(arm)->unseen;
+            const Estimate accuracy{1, 1.0 - error.mean,
+                                    ConfidenceInterval{1.0 - error.interval->high, 1.0 - error.interval->low}};
+            chart.bars.push_back({arm,
+                                  {wording::armLabel(study, arm), {}},
+                                  {"%1", {wording::shownPercent(study, error.mean)}},
+                                  hasDefects ? error : accuracy});
         }
     }
-    const auto falseAlarms = [&](StudyArm arm) {
-        const TestResult* result = chartedResult(study, arm, isOwn);
-        return result && result->falseAlarms ? wording::roundedPercent(result->falseAlarms->mean) : std::string("–");
-    };
-    const std::string count = formatCount(study::decidingSamples(study.data));
-    if (study.data.goodClass) {
-        chart.title = {GOSSIP_TEXT("Missed defects"), {}};
-        chart.caption = {isOwn ? GOSSIP_TEXT("%3 defects · false alarms: %1 alone, %2 together")
-                               : GOSSIP_TEXT("False alarms: %1 alone, %2 together"),
-                         {falseAlarms(StudyArm::local), falseAlarms(StudyArm::gossip), count}};
-    } else {
-        chart.title = {GOSSIP_TEXT("Balanced accuracy"), {}};
-        chart.caption = {isOwn ? GOSSIP_TEXT("Out of %1 samples · guessing gives %2")
-                               : GOSSIP_TEXT("If they appear at your site"),
-                         {count, wording::roundedPercent(study.chanceScore)}};
-    }
-    if (!study.data.hasSimulatedSites) {
-        chart.title = {isOwn ? GOSSIP_TEXT("%1: a site’s own parts") : GOSSIP_TEXT("%1: other sites’ parts"),
-                       {TextArgument(chart.title)}};
-    }
+    chart.title = {!study.hasSites() ? "%1"
+                   : isOwn           ? GOSSIP_TEXT("%1: a site’s own kinds")
+                                     : GOSSIP_TEXT("%1: other sites’ kinds, on their parts"),
+                   {translatable(!hasDefects        ? GOSSIP_TEXT("Balanced accuracy")
+                                 : study.hasSites() ? GOSSIP_TEXT("Missed")
+                                                    : GOSSIP_TEXT("Missed defects"))}};
+    chart.caption = {
+        !hasDefects        ? GOSSIP_TEXT("Guessing gives %1")
+        : study.hasSites() ? GOSSIP_TEXT("Every model is set to %1 false alarms")
+                           : GOSSIP_TEXT("At %1 false alarms"),
+        {wording::roundedPercent(hasDefects ? study.overAllSites(study.mainArm(), study.ownStop()).falseAlarms
+                                            : 1.0 / double(study.data.classes.size()))}};
     return chart;
 }
 
-StudyPage::Chart studyCostChart(const Study& study)
+std::vector<StudyPage::Fact> studyFacts(const Study& study)
 {
-    StudyPage::Chart chart;
-    // The costs are those of the test that the headline speaks of.
-    const bool isOwn = study.verdict != StudyVerdict::togetherIfDefectsSpread;
-    chart.title = {isOwn ? GOSSIP_TEXT("Cost of errors per year") : GOSSIP_TEXT("Cost per year if defects spread"), {}};
-    chart.caption = {GOSSIP_TEXT("Missed defects and false alarms"), {}};
-    if (const std::optional<double> today = todaysYearlyCost(study.prices)) {
-        chart.caption = {GOSSIP_TEXT("Today’s inspection: %1"), {roundedAmount(*today, study.prices.currency)}};
+    const StudyData& data = study.data;
+    std::vector<StudyPage::Fact> facts;
+    if (study.hasSites()) {
+        const char* meaning = data.sourceBytes == 0.0 ? GOSSIP_TEXT("sent per training")
+                              : data.isTable          ? GOSSIP_TEXT("sent per training; the rows are %1")
+                                                      : GOSSIP_TEXT("sent per training; the images are %1");
+        facts.push_back({{"%1", {formatBytes(study::bytesSentBy(study, StudyArm::gossip))}},
+                         {meaning, {formatBytes(data.sourceBytes)}}});
     }
-    for (const StudyArm arm : kStudyArms) {
-        StudyPage::Bar& bar = chart.bars.emplace_back(emptyStudyBar(study, arm));
-        if (const TestResult* result = chartedResult(study, arm, isOwn); result != nullptr && result->yearlyCost) {
-            bar.value = *result->yearlyCost;
-            bar.text = roundedAmount(bar.value.mean, study.prices.currency);
+    const bool isShort = study.seconds < 90.0;
+    facts.push_back({{isShort ? GOSSIP_TEXT("%1 s") : GOSSIP_TEXT("%1 min"),
+                      {formatFixed(isShort ? std::ceil(study.seconds) : study.seconds / 60.0, 0)}},
+                     {GOSSIP_TEXT("for the whole study"), {}}});
+    if (const std::optional<double> cost = study.costAt(study.mainArm(), study.ownStop())) {
+        const std::optional<double> today = todaysYearlyCost(study.prices);
+        facts.push_back({roundedAmount(*cost, study.prices.currency),
+                         {today ? GOSSIP_TEXT("a year for errors; today %1") : GOSSIP_TEXT("a year for errors"),
+                          {roundedAmount(today.value_or(0.0), study.prices.currency)}}});
+    }
+    return facts;
+}
+
+std::vector<std::vector<LocalizedText>> studySiteTable(const Study& study)
+{
+    const StudyData& data = study.data;
+    std::vector<std::vector<LocalizedText>> rows(1 + data.sites.size());
+    const auto addColumn = [&](const char* title, const std::function<std::string(std::size_t)>& cellOf) {
+        rows.front().push_back({title, {}});
+        for (std::size_t site = 0; site < data.sites.size(); ++site) {
+            rows[1 + site].push_back({"%1", {cellOf(site)}});
         }
-    }
-    chart.axisMax = longestStudyBar(chart);
-    chart.isCost = true;
-    return chart;
-}
-
-std::vector<StudyPage::Chart> studyPageCharts(const Study& study)
-{
-    std::vector<StudyPage::Chart> charts{studyRateChart(study, true)};
-    if (std::ranges::any_of(study.arms, [](const StudyArmResult& arm) { return arm.other.has_value(); })) {
-        charts.push_back(studyRateChart(study, false));
-    }
-    if (study.data.goodClass) {
-        const double longest = std::max(longestStudyBar(charts.front()), longestStudyBar(charts.back()));
-        charts.front().axisMax = longest;
-        charts.back().axisMax = longest;
-    }
-    if (std::ranges::any_of(study.arms, [](const StudyArmResult& arm) { return arm.own.yearlyCost.has_value(); })) {
-        charts.push_back(studyCostChart(study));
-    }
-    return charts;
-}
-
-std::vector<StudyPage::SiteRow> studySiteRows(const Study& study)
-{
-    const auto& alone = study.arm(StudyArm::local).bySite;
-    const auto& together = study.arm(StudyArm::gossip).bySite;
-    const auto change = [](const Proportion& from, const Proportion& to) {
-        return LocalizedText{GOSSIP_TEXT("%1 → %2 of %3"),
-                             {formatCount(from.count), formatCount(to.count), formatCount(from.total)}};
     };
-    const auto errorRates = [](const StudySiteResult& site) {
-        return (site.errors.total > 0 ? site.errors.rate() : 0.0) +
-               (site.falseAlarms.total > 0 ? site.falseAlarms.rate() : 0.0);
+    const auto pointOf = [&](StudyArm arm, std::size_t site) {
+        return study.arm(arm)->bySite[site].curve[study.ownStop()];
     };
-    std::vector<StudyPage::SiteRow> rows;
-    std::vector<double> gains;
-    for (std::size_t site = 0; site < std::min(alone.size(), together.size()); ++site) {
-        rows.push_back(
-            {study.data.sites[site], change(alone[site].errors, together[site].errors),
-             study.data.goodClass ? change(alone[site].falseAlarms, together[site].falseAlarms) : LocalizedText()});
-        gains.push_back(errorRates(alone[site]) - errorRates(together[site]));
+    addColumn(GOSSIP_TEXT("Site"), [&](std::size_t site) { return data.sites[site].name; });
+    if (data.goodClass) {
+        addColumn(GOSSIP_TEXT("Good samples"),
+                  [&](std::size_t site) { return formatCount(std::uint64_t(data.goodSamples(site))); });
+        addColumn(GOSSIP_TEXT("False alarms"), [&](std::size_t site) {
+            return data.hasThreshold(site) ? wording::roundedPercent(pointOf(StudyArm::gossip, site).falseAlarms) : "–";
+        });
     }
-    const auto best = std::ranges::max_element(gains);
-    if (study.verdict == StudyVerdict::together && best != gains.end() && *best > 0.0) {
-        rows[std::size_t(best - gains.begin())].gainsMost = true;
+    addColumn(data.goodClass ? GOSSIP_TEXT("Defects") : GOSSIP_TEXT("Samples"),
+              [&](std::size_t site) { return formatCount(std::uint64_t(data.defects(site))); });
+    for (const StudyArm arm : kStudyArms) {
+        addColumn(wording::armLabel(study, arm), [&](std::size_t site) {
+            return data.isScored(site) ? wording::shownPercent(study, pointOf(arm, site).error) : "–";
+        });
     }
     return rows;
-}
-
-LocalizedText studyStatusText(const Study& study)
-{
-    LocalizedText status;
-    const auto addIf = [&status](bool holds, const LocalizedText& sentence) {
-        status = holds ? wording::joined(status, sentence) : status;
-    };
-    addIf(study.isProvisional(), {GOSSIP_TEXT("Provisional result, after %1 of %2 seeds."),
-                                  {std::to_string(study.seeds.size()), std::to_string(kStudySeeds)}});
-    addIf(!study.thresholdsFitPrices,
-          {GOSSIP_TEXT("The thresholds were not chosen at these prices, so the costs may be too high. Repeat the study "
-                       "with these prices before you decide."),
-           {}});
-    addIf(wording::lacksConsent(study),
-          {GOSSIP_TEXT("The test on other sites’ parts was not made. It passes each site’s own model around, so every "
-                       "site must allow it: put %1 in node.json beside the member file, and restart the node."),
-           {R"({"policy": {"share_lone_model": true}})"}});
-    addIf(study.data.doubts.isSynthetic,
-          {GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."), {}});
-    return status;
 }
 
 }  // namespace
@@ -192,32 +132,56 @@ LocalizedText roundedAmount(double amount, const std::string& currency)
              amountInUnits(rounded, {{1e12, "兆"}, {1e8, "億"}, {1e4, "万"}}), currency}};
 }
 
+LocalizedText cheapestRateText(const Study& study, StudyArm arm)
+{
+    const std::size_t stop = study.cheapestStop(arm);
+    const std::optional<double> cost = study.costAt(arm, stop);
+    if (!cost) {
+        return {};
+    }
+    const double passAll = *yearlyCost(study.prices, 1.0, 0.0);
+    const double least = std::min({*cost, passAll, *yearlyCost(study.prices, 0.0, 1.0)});
+    return {
+        least == *cost ? GOSSIP_TEXT("At your prices, %2 false alarms cost least: %1 a year.")
+        : least == passAll
+            ? GOSSIP_TEXT("At your prices, passing every part costs less than using the model: %1 a year.")
+            : GOSSIP_TEXT("At your prices, inspecting every part again costs less than using the model: %1 a year."),
+        {roundedAmount(least, study.prices.currency),
+         wording::roundedPercent(study.overAllSites(arm, stop).falseAlarms)}};
+}
+
 StudyPage studyPage(const Study& study)
 {
     StudyPage page;
-    if (study.seeds.empty()) {
+    if (!study.isComplete()) {
         page.headline = {GOSSIP_TEXT("There is no result yet."), {}};
         return page;
     }
-    const bool hasDefects = study.data.goodClass.has_value();
+    page.warning = wording::warning(study);
     page.headline = wording::headline(study);
     page.explanation = wording::explanation(study);
-    page.status = studyStatusText(study);
-    page.recommended = recommendedArm(study);
-    page.charts = studyPageCharts(study);
-    page.foundTitle = {hasDefects ? GOSSIP_TEXT("Found only together") : GOSSIP_TEXT("Right only together"), {}};
-    page.missedTitle = {hasDefects ? GOSSIP_TEXT("Still missed") : GOSSIP_TEXT("Still wrong"), {}};
-    if (!study.data.hasSimulatedSites) {
-        page.sitesTitle = {GOSSIP_TEXT("Who gains: alone → together, first seed"), {}};
-        page.siteColumns[0] = {GOSSIP_TEXT("Site"), {}};
-        page.siteColumns[1] = {hasDefects ? GOSSIP_TEXT("Missed defects") : GOSSIP_TEXT("Misclassified"), {}};
-        page.siteColumns[2] = hasDefects ? LocalizedText{GOSSIP_TEXT("False alarms"), {}} : LocalizedText();
-        page.sites = studySiteRows(study);
+    page.mainArm = study.mainArm();
+    page.charts = {studyChart(study, true)};
+    if (study.unseenGain) {
+        page.charts.push_back(studyChart(study, false));
     }
-    const auto best = std::ranges::find(page.sites, true, &StudyPage::SiteRow::gainsMost);
-    page.nextStep = wording::nextStep(study, best == page.sites.end() ? std::string() : best->site);
-    if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
-        page.license = {backbone->licenseNote, {}};
+    double longest = study.data.goodClass ? 0.25 : 1.0;  // A few misses must not look like many.
+    for (const StudyPage::Chart& chart : page.charts) {
+        for (const StudyPage::Bar& bar : chart.bars) {
+            longest = std::max(longest, bar.value.interval->high);
+        }
+    }
+    page.charts.front().axisMax = page.charts.back().axisMax = longest;
+    page.factsTitle.text = GOSSIP_TEXT("What it takes");
+    page.facts = studyFacts(study);
+    page.imageTitles[0].text = study.hasHeatMaps()    ? GOSSIP_TEXT("Found, and where the model looked")
+                               : study.data.goodClass ? GOSSIP_TEXT("Found")
+                                                      : GOSSIP_TEXT("Classified correctly");
+    page.imageTitles[1].text = study.data.goodClass ? GOSSIP_TEXT("Missed") : GOSSIP_TEXT("Misclassified");
+    page.imageTitles[2].text = GOSSIP_TEXT("False alarms");
+    page.nextStep = wording::nextStep(study);
+    if (study.hasSites()) {
+        page.sites = studySiteTable(study);
     }
     page.evidence = wording::evidence(study);
     return page;

@@ -1,53 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/result.h"
 #include "engine/experiment/study/study.h"
 
-#include <optional>
-#include <vector>
+#include <array>
 
 namespace gossip {
 
-/// The one page that presents a study. The window, the demo, the command line, the report and the workbook all show
-/// this value and add no result of their own. A text that is empty is not shown.
+/// The one page that presents a study. The window, the command line, the report and the workbook all show this value
+/// and add no result of their own. A text that is empty is not shown.
 struct StudyPage {
     struct Bar {
         StudyArm arm = StudyArm::local;
         LocalizedText label;  ///< Such as "Together".
-        LocalizedText text;   ///< The rounded value, such as "7 %" or "¥11 million".
+        LocalizedText text;   ///< The rounded value, such as "7 %".
         Estimate value;
     };
     struct Chart {
         LocalizedText title;
         LocalizedText caption;
         std::vector<Bar> bars;
-        double axisMax = 1.0;  ///< The value at the full width. Charts of the same unit share it.
-        bool isCost = false;
+        double axisMax = 1.0;  ///< The value at the full width. All charts share it.
     };
-    struct SiteRow {
-        std::string site;
-        LocalizedText errors;       ///< Alone and together, such as "8 → 2 of 20".
-        LocalizedText falseAlarms;  ///< Empty without a good class.
-        bool gainsMost = false;
+    struct Fact {
+        LocalizedText value;  ///< Such as "1.0 MB".
+        LocalizedText meaning;
     };
 
-    LocalizedText headline;               ///< The answer in one sentence.
-    LocalizedText explanation;            ///< The second sentence.
-    LocalizedText status;                 ///< Says that the result is provisional, or that the data are synthetic.
-    std::optional<StudyArm> recommended;  ///< The bar to emphasize.
-    std::vector<Chart> charts;            ///< Own parts, other sites' parts and cost, as far as they exist.
-    LocalizedText foundTitle;             ///< The titles of the two rows of StudyImages.
-    LocalizedText missedTitle;
-    LocalizedText sitesTitle;
-    std::array<LocalizedText, 3> siteColumns;
-    std::vector<SiteRow> sites;  ///< Empty if the sites are simulated.
+    LocalizedText warning;                ///< What must be known before the result is read.
+    LocalizedText headline;               ///< How good the model is.
+    LocalizedText explanation;            ///< The verdict.
+    StudyArm mainArm = StudyArm::gossip;  ///< The bar to emphasize.
+    std::vector<Chart> charts;            ///< Own kinds and, if they were tested, unseen kinds.
+    LocalizedText factsTitle;
+    std::vector<Fact> facts;
+    std::array<LocalizedText, 3> imageTitles;  ///< By StudyImage::Outcome.
     LocalizedText nextStep;
-    LocalizedText license;                ///< The caveat of a pretrained model.
-    std::vector<LocalizedText> evidence;  ///< "Evidence and assumptions", one short paragraph each.
+    std::vector<std::vector<LocalizedText>> sites;  ///< A table with its header. Empty for a single site.
+    std::vector<LocalizedText> evidence;            ///< One short paragraph each.
 };
 
 StudyPage studyPage(const Study& study);
+
+/// Says which false-alarm rate costs least with the models of \p arm. It is empty without prices.
+LocalizedText cheapestRateText(const Study& study, StudyArm arm);
 
 /// Returns an amount as people say it, such as "¥11 million" or, in Japanese, 約1,100万円.
 LocalizedText roundedAmount(double amount, const std::string& currency);

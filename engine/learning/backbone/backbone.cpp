@@ -2,10 +2,12 @@
 #include "engine/learning/backbone/backbone.h"
 
 #include "engine/core/system/files.h"
+#include "engine/core/vector_ops.h"
 #include "engine/learning/backbone/pretrained.h"
-#include "engine/learning/nn/shapes.h"
 #include "engine/learning/nn/weights.h"
 
+#include <algorithm>
+#include <cmath>
 #include <filesystem>
 #include <optional>
 #include <system_error>
@@ -16,71 +18,101 @@ namespace {
 
 constexpr std::size_t kMaxWeightsBytes = std::size_t{256} << 20U;
 
-/// Builds a ResNet-18 (He et al., arXiv 1512.03385, table 1) from the tensors that timm and torchvision save. The
-/// numbers of filters are read from the tensors. The fourth stage is left out: it holds three quarters of the weights,
-/// and its features, which are specific to ImageNet's objects, did not help on inspection images.
-class ResNet18Builder {
+std::vector<Backbone::Dense> denseShapes(int width)
+{
+    std::vector<Backbone::Dense> layers{{3 * Backbone::kPatchSide * Backbone::kPatchSide, width}};
+    for (int block = 0; block < Backbone::kTaps.back(); ++block) {
+        layers.insert(layers.end(), Backbone::expansion, {width, width});
+        layers.insert(layers.end(), {{width, 4 * width}, {4 * width, width}});
+    }
+    return layers;
+}
+
+/// A wider token could exceed the range of PatchFeatures.
+bool isSupportedWidth(int width)
+{
+    return width > 0 && width <= 384 && width % Backbone::kHeadWidth == 0;
+}
+
+/// Converts the tensors of the transformers library.
+class BackboneBuilder {
 public:
-    explicit ResNet18Builder(nn::StoredWeights stored) : m_stored(std::move(stored)) {}
+    explicit BackboneBuilder(nn::StoredWeights stored) : m_stored(std::move(stored)) {}
 
-    Result<Backbone> build(const std::string& source)
+    std::optional<Backbone> build()
     {
-        constexpr int kStages = 3;
-        add({.kind = LayerKind::convolution, .filters = filtersOf("conv1"), .kernel = 7, .stride = 2, .padding = 3},
-            "conv1");
-        add({.kind = LayerKind::frozenBatchNorm}, "bn1");
-        m_backbone.layers.push_back({.kind = LayerKind::relu});
-        m_backbone.layers.push_back({.kind = LayerKind::maxPool, .kernel = 3, .stride = 2, .padding = 1});
-        for (int stage = 1; stage <= kStages; ++stage) {
-            const std::string module = "layer" + std::to_string(stage);
-            const int filters = filtersOf(module + ".0.conv1");
-            add({.kind = LayerKind::residual, .filters = filters, .stride = stage == 1 ? 1 : 2}, module + ".0");
-            add({.kind = LayerKind::residual, .filters = filters}, module + ".1");
-            if (stage > 1) {  // The first stage detects little more than edges.
-                m_backbone.stageEnds.push_back(m_backbone.layers.size());
-            }
+        const std::vector<float> token = m_stored.tensors["embeddings.cls_token"].values;
+        const auto width = int(token.size());
+        if (!isSupportedWidth(width)) {
+            return std::nullopt;
         }
-        std::erase_if(m_stored.tensors, [](const auto& tensor) {
-            return tensor.first.starts_with("layer4.") || tensor.first.starts_with("fc.");
-        });
-
-        const auto shapes = nn::extractorShapes(m_backbone.layers, {3, 224, 224});
-        auto parameters = shapes ? nn::importWeights(m_renamed, m_backbone.layers, *shapes, source) : shapes.error();
-        if (!parameters || !m_stored.tensors.empty()) {
-            return error(
-                GOSSIP_TEXT(
-                    "model.backbone: %1 does not hold a ResNet-18 with finite weights and the tensor names of timm or "
-                    "torchvision. Save the state_dict() of such a model as a safetensors file."),
-                {source});
+        m_backbone.grid = {width, Backbone::kMaxGridSide, Backbone::kMaxGridSide};
+        const std::vector<Backbone::Dense> shapes = denseShapes(width);
+        auto shape = shapes.begin();
+        add(*shape++, "embeddings.patch_embeddings.projection", "", "");
+        for (int index = 0; index < Backbone::kTaps.back(); ++index) {
+            const std::string block = "encoder.layer." + std::to_string(index) + ".";
+            add(*shape++, block + "attention.attention.query", block + "norm1", "",
+                1.0F / std::sqrt(float(Backbone::kHeadWidth)));
+            add(*shape++, block + "attention.attention.key", block + "norm1", "");
+            add(*shape++, block + "attention.attention.value", block + "norm1", "");
+            add(*shape++, block + "attention.output.dense", "", block + "layer_scale1");
+            add(*shape++, block + "mlp.fc1", block + "norm2", "");
+            add(*shape++, block + "mlp.fc2", "", block + "layer_scale2");
         }
-        m_backbone.parameters = std::move(*parameters);
-        return std::move(m_backbone);
+        std::vector<float> positions =
+            tensor("embeddings", ".position_embeddings", m_backbone.grid.size() + token.size());
+        std::ranges::transform(token, positions, positions.begin(), std::plus());
+        m_backbone.parameters.insert(m_backbone.parameters.end(), positions.begin(), positions.end());
+        return allFinite(m_backbone.parameters) ? std::optional(std::move(m_backbone)) : std::nullopt;
     }
 
 private:
-    /// Returns 0, which no layer accepts, if the convolution is missing.
-    [[nodiscard]] int filtersOf(const std::string& convolution) const
+    /// Returns \p neutral values if no \p module is named, and NaNs if its tensor is missing or has another size.
+    std::vector<float> tensor(const std::string& module, const char* name, std::size_t size, float neutral = 0.0F)
     {
-        const auto found = m_stored.tensors.find(convolution + ".weight");
-        return found == m_stored.tensors.end() || found->second.dims.empty() ? 0 : found->second.dims.front();
+        const std::vector<float>& values = m_stored.tensors[module + name].values;
+        return values.size() == size ? values : std::vector(size, module.empty() ? neutral : NAN);
     }
 
-    /// Appends \p layer and gives the tensors of the PyTorch \p module the names that the layer expects.
-    void add(const LayerSpec& layer, const std::string& module)
+    /// Appends the layer \p linear, with the affine part of the \p norm before it and the \p scale after it.
+    void add(const Backbone::Dense& shape, const std::string& linear, const std::string& norm, const std::string& scale,
+             float otherScale = 1.0F)
     {
-        const std::string name = "layer" + std::to_string(m_backbone.layers.size());
-        m_backbone.layers.push_back(layer);
-        for (auto next = m_stored.tensors.lower_bound(module + ".");
-             next != m_stored.tensors.end() && next->first.starts_with(module + ".");
-             next = m_stored.tensors.erase(next)) {
-            m_renamed.tensors[name + next->first.substr(module.size())] = std::move(next->second);
+        const auto inputs = std::size_t(shape.inputs);
+        const auto outputs = std::size_t(shape.outputs);
+        const std::vector<float> weights = tensor(linear, ".weight", inputs * outputs);
+        const std::vector<float> gains = tensor(norm, ".weight", inputs, 1.0F);
+        const std::vector<float> shifts = tensor(norm, ".bias", inputs);
+        const std::vector<float> scales = tensor(scale, ".lambda1", outputs, otherScale);
+        std::vector<float> biases = tensor(linear, ".bias", outputs);
+        for (std::size_t in = 0; in < inputs; ++in) {
+            for (std::size_t out = 0; out < outputs; ++out) {
+                m_backbone.parameters.push_back(gains[in] * weights[out * inputs + in] * scales[out]);
+                biases[out] += shifts[in] * weights[out * inputs + in];
+            }
         }
+        std::ranges::transform(biases, scales, std::back_inserter(m_backbone.parameters), std::multiplies());
     }
 
-    nn::StoredWeights m_stored;  ///< The tensors that no layer has taken yet.
-    nn::StoredWeights m_renamed;
+    nn::StoredWeights m_stored;
     Backbone m_backbone;
 };
+
+/// Returns the four of \p from points, with their weights, that give point \p index of \p to. This is PyTorch's bicubic
+/// interpolation (Keys, "Cubic convolution interpolation for digital image processing", 1981, with a = −0.75).
+std::array<std::pair<int, float>, 4> cubicTaps(int index, int from, int to)
+{
+    const double at = (index + 0.5) * from / to - 0.5;
+    std::array<std::pair<int, float>, 4> taps;
+    int point = int(std::floor(at)) - 1;
+    for (auto& tap : taps) {
+        const double x = std::abs(at - point);
+        const double weight = x <= 1.0 ? (1.25 * x - 2.25) * x * x + 1.0 : -0.75 * (((x - 5.0) * x + 8.0) * x - 4.0);
+        tap = {std::clamp(point++, 0, from - 1), float(weight)};
+    }
+    return taps;
+}
 
 Result<std::string> readWeightsFile(const std::string& path)
 {
@@ -93,12 +125,81 @@ Result<std::string> readWeightsFile(const std::string& path)
                      {path, kDefaultBackbone});
     }
     if (bytes->size() > kMaxWeightsBytes) {
-        return error(GOSSIP_TEXT("model.backbone: %1 is too large to be a ResNet-18."), {path});
+        return error(GOSSIP_TEXT("model.backbone: %1 is too large to be DINOv2-small."), {path});
     }
     return std::move(*bytes);
 }
 
 }  // namespace
+
+bool Backbone::isConsistent() const
+{
+    if (!isSupportedWidth(grid.channels) || std::min(grid.height, grid.width) < 1 ||
+        std::max(grid.height, grid.width) > kMaxGridSide * kMaxGridSide) {
+        return false;
+    }
+    std::size_t count = grid.size() + std::size_t(grid.channels);
+    for (const Dense& layer : denseShapes(grid.channels)) {
+        count += std::size_t((layer.inputs + 1) * layer.outputs);
+    }
+    return parameters.size() == count;
+}
+
+std::vector<Backbone::Dense> Backbone::layers() const
+{
+    std::vector<Dense> all = denseShapes(grid.channels);
+    std::span<const float> remaining = parameters;
+    for (Dense& layer : all) {
+        layer.weights = remaining.first(std::size_t(layer.inputs * layer.outputs));
+        layer.biases = remaining.subspan(layer.weights.size(), std::size_t(layer.outputs));
+        remaining = remaining.subspan(layer.weights.size() + layer.biases.size());
+    }
+    return all;
+}
+
+std::vector<float> Backbone::positions(const ImageShape& images) const
+{
+    const auto [rows, columns] = patchGrid(images.height, images.width);
+    const auto width = std::size_t(grid.channels);
+    const float* stored = parameters.data() + parameters.size() - grid.size();
+    std::vector<float> tokens(stored - width, stored);
+    for (int patch = 0; patch < rows * columns; ++patch) {
+        float* token = &*tokens.insert(tokens.end(), width, 0.0F);
+        for (const auto& [y, rowWeight] : cubicTaps(patch / columns, grid.height, rows)) {
+            for (const auto& [x, columnWeight] : cubicTaps(patch % columns, grid.width, columns)) {
+                for (std::size_t i = 0; i < width; ++i) {
+                    token[i] += rowWeight * columnWeight * stored[std::size_t(y * grid.width + x) * width + i];
+                }
+            }
+        }
+    }
+    return tokens;
+}
+
+ImageShape Backbone::featureShape(const ImageShape& images) const
+{
+    const auto [rows, columns] = patchGrid(images.height, images.width);
+    return {int(kTaps.size()) * grid.channels, rows, columns};
+}
+
+std::array<int, 2> patchGrid(int height, int width, double maxSide)
+{
+    const double side = std::clamp(std::sqrt(double(height) * width / 256.0), 4.0, maxSide);
+    return {std::max(1, int(std::lrint(height / side))), std::max(1, int(std::lrint(width / side)))};
+}
+
+Result<void> checkBackboneImages(const ImageShape& images)
+{
+    if (images.channels != 1 && images.channels != 3) {
+        return error(GOSSIP_TEXT("model.backbone needs grayscale or color images, but these have %1 channels."),
+                     {std::to_string(images.channels)});
+    }
+    if (const auto [rows, columns] = patchGrid(images.height, images.width);
+        rows > Backbone::kMaxGridSide * Backbone::kMaxGridSide / columns) {
+        return error(GOSSIP_TEXT("model.backbone takes images of up to 518 × 518 pixels. Lower dataset.import.size."));
+    }
+    return {};
+}
 
 Result<BackbonePtr> loadBackbone(const std::string& idOrPath)
 {
@@ -117,8 +218,12 @@ Result<BackbonePtr> loadBackbone(const std::string& idOrPath)
     }
     Result<nn::StoredWeights> stored = nn::parseSafetensors(*bytes, path);
     GOSSIP_TRY(stored);
-    Result<Backbone> backbone = ResNet18Builder(std::move(*stored)).build(path);
-    GOSSIP_TRY(backbone);
+    std::optional<Backbone> backbone = BackboneBuilder(std::move(*stored)).build();
+    if (!backbone) {
+        return error(GOSSIP_TEXT("model.backbone: %1 does not hold DINOv2-small with finite weights and the tensor "
+                                 "names of the transformers library."),
+                     {path});
+    }
     backbone->name = pretrained != nullptr ? pretrained->id : std::filesystem::path(path).filename().string();
     backbone->checksum = checksum;
     return std::make_shared<const Backbone>(std::move(*backbone));

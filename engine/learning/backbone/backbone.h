@@ -2,71 +2,91 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/training_spec.h"
 #include "engine/learning/data/dataset.h"
 
 #include <array>
-#include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <memory>
 #include <span>
-#include <string>
-#include <vector>
 
-/// A backbone is a pretrained network that stays frozen and turns each image into a vector of features. The image is
-/// standardized with kBackboneMean and kBackboneDeviation (a gray one becomes three channels), enlarged by
-/// backboneEnlargement() and passed through the layers. The features are, for one stage after the other, the average of
-/// each channel of the stage's output and then the maximum of each channel.
 namespace gossip {
 
 /// ImageNet's statistics of red, green and blue, for values from 0 to 255.
 inline constexpr std::array kBackboneMean{123.675F, 116.28F, 103.53F};
 inline constexpr std::array kBackboneDeviation{58.395F, 57.12F, 57.375F};
 
+/// A frozen vision transformer that describes each patch of an image: DINOv2 (Oquab et al., arXiv 2304.07193). The
+/// features of a patch are the normalized outputs of the blocks kTaps.
 struct Backbone {
+    static constexpr int kPatchSide = 14;  ///< In pixels.
+    static constexpr int kHeadWidth = 64;
+    static constexpr int kMaxGridSide = 37;
+    static constexpr std::array kTaps{6, 9, 12};
+    static constexpr float kEpsilon = 1e-6F;  ///< Of the layer normalization.
+
+    /// A linear layer, into which the neighboring scales and shifts are folded.
+    struct Dense {
+        int inputs = 0;
+        int outputs = 0;
+        std::span<const float> weights = {};  ///< Inputs × outputs.
+        std::span<const float> biases = {};
+    };
+    /// The linear layers of a block.
+    enum Role { query, key, value, projection, expansion, contraction, roleCount };
+
     std::string name;      ///< The id of a pretrained backbone, or the name of the file without its folder.
     std::string checksum;  ///< SHA-256 of the weights file, in hexadecimal.
-    std::vector<LayerSpec> layers;
-    std::vector<std::size_t>
-        stageEnds;                  ///< For each stage, the number of layers up to its end. The last is all of them.
-    std::vector<float> parameters;  ///< The row-major tensors of all layers, with batch normalization folded in.
-};
+    ImageShape grid = {};  ///< The width of a token, and the rows and columns of the stored positions.
+    /// The weights and biases of layers(), then the class token with its position, and the positions of the patches.
+    std::vector<float> parameters = {};
 
+    /// Returns true if `grid` is supported and the number of parameters fits it. The other members require that.
+    [[nodiscard]] bool isConsistent() const;
+    [[nodiscard]] std::vector<Dense> layers() const;  ///< The patch embedding, and then each Role of each block.
+    /// Returns the class token and the positions, interpolated for the patches of \p images: (1 + patches) × width.
+    [[nodiscard]] std::vector<float> positions(const ImageShape& images) const;
+    [[nodiscard]] ImageShape featureShape(const ImageShape& images) const;  ///< Features × rows × columns.
+};
 using BackbonePtr = std::shared_ptr<const Backbone>;
 
 /// Receives the finished fraction, from 0 to 1, on the calling thread. It returns false to cancel.
 using BackboneProgress = std::function<bool(double share)>;
 
 /// Loads the value of `model.backbone`: the id of an installed backbone, whose checksum is verified, or the path of a
-/// ResNet-18 in a safetensors file with the tensor names of timm and torchvision. It never uses the network.
+/// safetensors file with the tensor names of the transformers library. It never uses the network.
 Result<BackbonePtr> loadBackbone(const std::string& idOrPath);
 
-/// Returns the factor by which images of this shape are enlarged, with bilinear interpolation between pixel centers.
-int backboneEnlargement(const ImageShape& images);
+/// Returns the rows and columns of about 256 square patches that cover an image, each at least 4 and at most \p maxSide
+/// of its pixels wide.
+std::array<int, 2> patchGrid(int height, int width, double maxSide = Backbone::kPatchSide);
 
-/// A backbone that is compiled for images of one shape.
+/// Fails unless the images have one or three channels and are small enough for a backbone.
+Result<void> checkBackboneImages(const ImageShape& images);
+
+/// A backbone for images of one shape, which it resizes bilinearly to whole patches.
 /// Threading: any number of threads may use it concurrently.
 class FeatureExtractor {
 public:
-    /// Fails unless the images have one or three channels and the backbone's layers, stages and parameters agree.
-    static Result<std::shared_ptr<const FeatureExtractor>> compile(const Backbone& backbone, const ImageShape& images);
-    ~FeatureExtractor();
+    /// \param images  Must pass checkBackboneImages().
+    FeatureExtractor(BackbonePtr backbone, const ImageShape& images);
 
-    [[nodiscard]] int featureCount() const;
     /// \param image  C × H × W values from 0 to 255, planar.
-    /// \param features  Receives featureCount() values.
-    void extract(std::span<const std::uint8_t> image, std::span<float> features) const;
+    [[nodiscard]] PatchFeatures extract(std::span<const std::uint8_t> image) const;
+    [[nodiscard]] std::size_t storageBytes() const;  ///< Of PatchFeatures::storage.
+    [[nodiscard]] PatchFeatures featuresIn(std::shared_ptr<const char> storage) const;
 
 private:
-    struct Impl;
-    explicit FeatureExtractor(std::unique_ptr<Impl> impl);
-    std::unique_ptr<Impl> m_impl;
+    [[nodiscard]] std::vector<float> patchPixels(std::span<const std::uint8_t> image) const;
+
+    BackbonePtr m_backbone;
+    ImageShape m_images;
+    ImageShape m_features;
+    std::vector<float> m_positions;
 };
 
 /// Sets Dataset::backbone and Dataset::features, whose id is the backbone's checksum. The features are computed on all
-/// cores and kept in the user's cache folder, so each image passes through the backbone only once. Fails for a table
-/// and if it is canceled.
+/// cores and mapped from the user's cache folder, so each image passes through the backbone only once. Fails for a
+/// table and if it is canceled.
 Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const BackboneProgress& progress = {});
 
 }  // namespace gossip

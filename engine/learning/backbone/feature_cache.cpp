@@ -2,35 +2,23 @@
 #include "engine/learning/backbone/feature_cache.h"
 
 #include "engine/core/checksum.h"
+#include "engine/core/mutex.h"
+#include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/standard_folders.h"
 #include "engine/core/version.h"
 #include "engine/learning/backbone/pretrained.h"
 
 #include <algorithm>
-#include <cstring>
-#include <fstream>
-#include <optional>
-#include <string_view>
-#include <system_error>
-#include <utility>
-#include <vector>
+#include <map>
 
 namespace gossip {
-namespace {
 
 namespace fs = std::filesystem;
 
-/// Returns the contents of a cache file: \p bytes and their checksum.
-std::string withChecksum(std::string_view bytes)
-{
-    return std::string(bytes) + formatChecksum(checksum(bytes));
-}
-
-}  // namespace
-
-FeatureCache::FeatureCache(const Backbone& backbone, const ImageShape& images)
-    : m_settings(std::string(programVersion()) + " " + backbone.checksum + " " + std::to_string(images.height) + " " +
+FeatureCache::FeatureCache(const BackbonePtr& backbone, const ImageShape& images)
+    : m_extractor(backbone, images),
+      m_settings(std::string(programVersion()) + " " + backbone->checksum + " " + std::to_string(images.height) + " " +
                  std::to_string(images.width) + "\n")
 {
     if (const Result<fs::path> caches = cacheFolder()) {
@@ -40,34 +28,45 @@ FeatureCache::FeatureCache(const Backbone& backbone, const ImageShape& images)
     }
 }
 
-fs::path FeatureCache::fileOf(std::span<const std::uint8_t> image) const
+/// Datasets with the same image share its mapping, because the system limits the number of mappings.
+std::shared_ptr<const char> FeatureCache::map(const std::string& file) const
 {
-    return m_folder.empty() ? m_folder
-                            : m_folder / weightsChecksum(m_settings + std::string(image.begin(), image.end()));
-}
-
-bool FeatureCache::read(std::span<const std::uint8_t> image, std::span<float> features) const
-{
-    const fs::path file = fileOf(image);
-    const std::size_t size = features.size_bytes();
-    const std::optional<std::string> contents = platform::readFile(file.string(), 2 * size);
-    if (!contents || contents->size() < size ||
-        *contents != withChecksum(std::string_view(*contents).substr(0, size))) {
-        return false;
-    }
-    std::memcpy(features.data(), contents->data(), size);
+    static Mutex mutex;
+    static std::map<std::string, std::weak_ptr<const char>> mapped;
     std::error_code ignored;
     fs::last_write_time(file, fs::file_time_type::clock::now(), ignored);
-    return true;
+    const Lock lock(mutex);
+    std::shared_ptr<const char> bytes = mapped[file].lock();
+    if (!bytes) {
+        const std::size_t size = m_extractor.storageBytes();
+        const std::size_t digits = formatChecksum(0).size();
+        bytes = platform::mapFile(file, size + digits);
+        if (!bytes || formatChecksum(checksum({bytes.get(), size})) != std::string_view(bytes.get() + size, digits)) {
+            return nullptr;
+        }
+        mapped[file] = bytes;
+    }
+    return bytes;
 }
 
-void FeatureCache::write(std::span<const std::uint8_t> image, std::span<const float> features) const
+PatchFeatures FeatureCache::featuresOf(std::span<const std::uint8_t> image) const
 {
-    std::ofstream(fileOf(image), std::ios::binary)
-        << withChecksum({reinterpret_cast<const char*>(features.data()), features.size_bytes()});
+    if (m_folder.empty()) {
+        return m_extractor.extract(image);
+    }
+    const std::string file =
+        (m_folder / weightsChecksum(m_settings + std::string(image.begin(), image.end()))).string();
+    if (const std::shared_ptr<const char> known = map(file)) {
+        return m_extractor.featuresIn(known);
+    }
+    const PatchFeatures computed = m_extractor.extract(image);
+    const std::string bytes(computed.storage.get(), m_extractor.storageBytes());
+    const std::shared_ptr<const char> stored =
+        platform::writeFileAtomically(file, bytes + formatChecksum(checksum(bytes))) ? map(file) : nullptr;
+    return stored ? m_extractor.featuresIn(stored) : computed;
 }
 
-void FeatureCache::trim(std::size_t maxEntries) const
+void FeatureCache::trim(std::size_t minFiles, std::uintmax_t maxBytes) const
 {
     std::error_code failure;
     std::vector<std::pair<fs::file_time_type, fs::path>> entries;
@@ -75,8 +74,13 @@ void FeatureCache::trim(std::size_t maxEntries) const
         entries.emplace_back(next->last_write_time(failure), next->path());
     }
     std::ranges::sort(entries, std::greater());
-    for (std::size_t i = maxEntries; i < entries.size(); ++i) {
-        fs::remove(entries[i].second, failure);
+    std::uintmax_t total = 0;
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        const std::uintmax_t bytes = fs::file_size(entries[i].second, failure);
+        total += failure ? 0 : bytes;
+        if (i >= minFiles && total > maxBytes) {
+            fs::remove(entries[i].second, failure);
+        }
     }
 }
 

@@ -3,31 +3,29 @@
 
 #include "engine/learning/backbone/backbone.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <span>
-#include <string>
 
 namespace gossip {
 
-/// Keeps the features of images in the user's cache folder. Each image has a file that is named after its pixels, so
-/// nothing is computed again after another split, with additional images or after a canceled attempt. A checksum
-/// detects half-written files, and every failure only costs time.
+/// Keeps the features of images in the user's cache folder, and maps them from there, so that they need not fit into
+/// memory. Each image has a file that is named after its pixels, so nothing is computed again with additional images or
+/// after a canceled attempt. A checksum detects damaged files.
 /// Threading: any number of threads and processes may use the cache at once.
 class FeatureCache {
 public:
-    FeatureCache(const Backbone& backbone, const ImageShape& images);
+    FeatureCache(const BackbonePtr& backbone, const ImageShape& images);
 
-    /// Returns false if the cache does not have the features of \p image.
-    bool read(std::span<const std::uint8_t> image, std::span<float> features) const;
-    void write(std::span<const std::uint8_t> image, std::span<const float> features) const;
-    /// Removes the least recently used entries beyond the first \p maxEntries. The default is about 2 GB.
-    void trim(std::size_t maxEntries = 250'000) const;
+    /// Computes the features unless the cache has them. If they cannot be written, they stay in memory.
+    [[nodiscard]] PatchFeatures featuresOf(std::span<const std::uint8_t> image) const;
+    /// Removes the least recently used files beyond \p maxBytes, but keeps at least \p minFiles.
+    void trim(std::size_t minFiles, std::uintmax_t maxBytes = 4'000'000'000) const;
 
 private:
-    [[nodiscard]] std::filesystem::path fileOf(std::span<const std::uint8_t> image) const;
+    [[nodiscard]] std::shared_ptr<const char> map(const std::string& file) const;
 
+    FeatureExtractor m_extractor;
     std::filesystem::path m_folder;  ///< Empty if the user has no cache folder.
     std::string m_settings;          ///< Everything but the pixels that the features depend on.
 };

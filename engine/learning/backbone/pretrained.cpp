@@ -285,12 +285,9 @@ Result<void> storeBackbone(const PretrainedBackbone& backbone, const std::string
 const std::vector<PretrainedBackbone>& pretrainedBackbones()
 {
     static const std::vector<PretrainedBackbone> backbones{
-        {kDefaultBackbone, "ResNet-18", "timm/resnet18.a1_in1k", 46'807'446,
-         "80c49dee3da4822c009c5a7fe591e9223c5a2cfcf95a4067ca4dfb5a7b89c612",
-         GOSSIP_TEXT("The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow "
-                     "only non-commercial research and education. Those terms may apply to the weights too, so check "
-                     "before commercial use."),
-         2 * (128 + 256)}};
+        {kDefaultBackbone, "DINOv2-small", "facebook/dinov2-small", 88'249'960,
+         "ae1e99fcefd534ed978cdeb8326f08030c96e28b7a81ffcbc98a857c84d14be1",
+         GOSSIP_TEXT("The weights are published by Meta under Apache-2.0, which allows commercial use.")}};
     return backbones;
 }
 

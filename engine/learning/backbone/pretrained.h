@@ -14,16 +14,15 @@
 /// Threading: every function is safe on any thread.
 namespace gossip {
 
-inline constexpr const char* kDefaultBackbone = "resnet18";
+inline constexpr const char* kDefaultBackbone = "dinov2-small";
 
 struct PretrainedBackbone {
     std::string id;          ///< The value of `model.backbone`.
-    std::string label;       ///< "ResNet-18", in every language.
+    std::string label;       ///< "DINOv2-small", in every language.
     std::string repository;  ///< On huggingface.co.
     std::uint64_t bytes = 0;
     std::string checksum;     ///< SHA-256, in hexadecimal.
     std::string licenseNote;  ///< Marked with GOSSIP_TEXT. The user must see it before downloading.
-    int featureCount = 0;     ///< Per image. It tells the size of a head without loading the weights.
 };
 
 const std::vector<PretrainedBackbone>& pretrainedBackbones();

@@ -69,10 +69,57 @@ void addColumn(Standardization& scaling, const float* column, std::size_t rows, 
     scaling.deviation.push_back(!isBinary && varies ? deviation : 1.0F);
 }
 
+Standardization patchStatistics(const std::vector<PatchFeatures>& images)
+{
+    std::vector<double> moments(images.front().moments.size());
+    for (const PatchFeatures& image : images) {
+        for (std::size_t i = 0; i < moments.size(); ++i) {
+            moments[i] += double(image.moments[i]) / double(images.size());
+        }
+    }
+    Standardization scaling;
+    for (std::size_t i = 0, features = moments.size() / 2; i < features; ++i) {
+        scaling.mean.push_back(float(moments[i]));
+        scaling.deviation.push_back(float(std::sqrt(std::max(1e-9, moments[features + i] - moments[i] * moments[i]))));
+    }
+    return scaling;
+}
+
+/// The first percentile is taken, because a blank frame may have slipped into the training images.
+float leastContrast(const LabeledSamples& images, const ImageShape& shape)
+{
+    constexpr std::size_t kMaxExamined = 1000;
+    std::vector<double> contrasts{0.0};
+    for (std::size_t i = 0; i < images.count(); i += images.count() / kMaxExamined + 1) {
+        contrasts.push_back(contrastOf(std::span(images.pixels).subspan(i * shape.size(), shape.size()), shape));
+    }
+    std::ranges::sort(contrasts);
+    return float(std::exp2(std::floor(std::log2(contrasts[(contrasts.size() + 98) / 100]))));
+}
+
 }  // namespace
+
+double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape)
+{
+    const std::size_t area = image.size() / std::size_t(shape.channels);
+    double variance = 0.0;
+    for (; !image.empty(); image = image.subspan(area)) {
+        std::uint64_t sum = 0;
+        std::uint64_t squares = 0;
+        for (const std::uint64_t pixel : image.first(area)) {
+            sum += pixel;
+            squares += pixel * pixel;
+        }
+        variance += double(squares) / double(area) - std::pow(double(sum) / double(area), 2);
+    }
+    return std::sqrt(std::max(0.0, variance) / shape.channels);
+}
 
 Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape)
 {
+    if (!images.patches.empty()) {
+        return patchStatistics(images.patches);
+    }
     Standardization scaling;
     if (!images.values.empty()) {
         for (std::size_t column = 0; column < shape.size(); ++column) {
@@ -80,6 +127,7 @@ Standardization computeStandardization(const LabeledSamples& images, const Image
         }
         return scaling;
     }
+    scaling.leastContrast = leastContrast(images, shape);
     const double count = double(images.count()) * double(shape.height) * double(shape.width);
     for (int channel = 0; channel < shape.channels; ++channel) {
         const Histogram counts = countPixels(images, shape, channel);

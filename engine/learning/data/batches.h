@@ -35,12 +35,9 @@ using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 /// so could not fill a batch, or if a site has no workers.
 Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
 
-/// Per-channel standardization, (value − mean) / deviation, with statistics from the training set. Pixel values are
-/// 0–255.
-struct Standardization {
-    std::vector<float> mean;       ///< per channel
-    std::vector<float> deviation;  ///< Population standard deviation per channel; 1 for a constant channel, so never 0.
-};
+/// Returns the standard deviation of the pixels of one image around the means of their channels.
+double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape);
+
 /// Computes the mean and standard deviation of each channel or table column. Binary columns (one-hot categories, flags)
 /// are left unscaled, because a rare 1 would become a huge value.
 Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape);
@@ -114,6 +111,7 @@ public:
     /// Gathers a batch of center crops. If a margin is odd, its smaller half is at the top or left.
     void operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices, std::span<float> out) const;
     [[nodiscard]] const ImageShape& window() const { return m_window; }
+    [[nodiscard]] const Standardization& scaling() const { return m_scaling; }
 
 private:
     void copy(const std::uint8_t* image, const ImageCrop& crop, float* to) const;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/result.h"
+
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -21,8 +24,39 @@ struct ImageShape {
     bool operator==(const ImageShape&) const = default;
 };
 
-/// The samples and labels of one split (training, validation or test) of a dataset. Either `pixels` or `values` is
-/// filled.
+namespace data {
+
+/// Per-channel standardization, (value − mean) / deviation, with statistics from the training set. Pixel values are
+/// 0–255.
+struct Standardization {
+    std::vector<float> mean;       ///< per channel
+    std::vector<float> deviation;  ///< Population standard deviation per channel; 1 for a constant channel, so never 0.
+    /// For pixels: a standard deviation within one image that nearly all training images exceed. It is rounded down to
+    /// a power of two, so that it tells little about any image.
+    float leastContrast = 0.0F;
+};
+}  // namespace data
+
+/// What a backbone makes of one image. The features are normalized to less than ±20, so they are kept as fixed-point
+/// numbers, which are more precise than floats of 16 bits.
+struct PatchFeatures {
+    static constexpr float kUnit = 1.0F / 1600.0F;
+
+    std::shared_ptr<const char> storage;
+    std::span<const float> moments;        ///< Each feature's mean over the patches, and then each one's mean square.
+    std::span<const std::int16_t> values;  ///< Patches × features, in multiples of kUnit.
+};
+
+/// What casts doubt on results from a dataset.
+struct DataDoubts {
+    std::vector<LocalizedText> toFix = {};     ///< Open questions that have no safe answer.
+    std::vector<LocalizedText> warnings = {};  ///< The most harmful first.
+    LocalizedText likelyCause = {};            ///< A warning that could explain a failed model; may be empty.
+    bool isSynthetic = false;
+};
+
+/// The samples and labels of one split (training, validation or test) of a dataset. One of `pixels`, `values` and
+/// `patches` is filled.
 struct LabeledSamples {
     std::vector<std::uint8_t> pixels;        ///< Image data: N × C × H × W, planar, 0–255.
     std::vector<std::uint16_t> labels;       ///< N class indices, each less than the number of classes.
@@ -32,6 +66,10 @@ struct LabeledSamples {
     std::vector<std::string> names = {};
     /// N numbers that are equal for the samples of one part, or empty if every sample is a part of its own.
     std::vector<std::uint32_t> parts = {};
+    /// User datasets only: N hashes of the contents, which depend neither on names nor on other samples.
+    std::vector<std::uint64_t> keys = {};
+    std::vector<bool> isImputed = {};  ///< For each of `values`, whether it replaces a missing number. May be empty.
+    std::vector<PatchFeatures> patches = {};
 
     [[nodiscard]] std::size_t count() const { return labels.size(); }
 };
@@ -54,14 +92,18 @@ struct Dataset {
     /// Tables and image lists only: the column whose cells are the class names.
     /// For classes from file names, it is the pattern.
     std::string labelColumn = {};
-    /// Tables only: for each of `train.values`, whether it replaces a missing number.
-    std::vector<bool> isImputed = {};
+    /// False if the test set was drawn at random, and neither given by the source nor by the order in time.
+    bool hasGivenTest = true;
+    DataDoubts doubts = {};
     bool has16BitImages = false;                    ///< User datasets only.
-    std::shared_ptr<const Backbone> backbone = {};  ///< The backbone that computed `features`; null without them.
-    /// The features of every image, as a table with the same splits, order and labels; see addFeatures().
+    std::shared_ptr<const Backbone> backbone = {};  ///< Null unless it has computed `features`.
+    /// What the trained layers read instead of the samples, with the same splits, order and labels. For images, these
+    /// are a backbone's patches; see addFeatures(). In a study, a table's row is followed by a copy that its site has
+    /// standardized.
     std::shared_ptr<const Dataset> features = {};
+    /// For such a table: the statistics of all training rows, followed by those of the first site.
+    data::Standardization tableScaling = {};
 
-    /// Returns what the trained layers read: the features if there is a backbone, and otherwise the samples themselves.
     [[nodiscard]] const Dataset& modelInputs() const { return features ? *features : *this; }
 };
 

@@ -118,6 +118,7 @@ Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::ve
             layer = nn::withDefaults(layer);
             layer.init = {};
             layer.rate = {};
+            layer.goodUnit = {};
         }
         if (!layers.empty()) {
             layers.back().units = {};

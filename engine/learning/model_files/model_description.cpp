@@ -44,6 +44,7 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
         {"fit", stored.value("fit", "pad")},
         {"range_16_bit", Description::array({level(range[0]), level(range[1])})},
         {"brightness", {{"mean", average(pixels.mean)}, {"deviation", average(pixels.deviation)}}},
+        {"least_contrast", pixels.leastContrast},
         {"steps",
          {"Apply the EXIF orientation, and composite transparent pixels over white.",
           "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
@@ -66,9 +67,9 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
     } else {
         column["fill"] = fill;
         column["offset"] = stored.value("offset", 0.0);
-        if (input < std::min(model.mean.size(), model.deviation.size())) {
-            column["mean"] = stored.value("offset", 0.0) + double(model.mean[input]);
-            column["deviation"] = model.deviation[input];
+        if (const data::Standardization usual = sampleStatistics(model); input < usual.mean.size()) {
+            column["mean"] = stored.value("offset", 0.0) + double(usual.mean[input]);
+            column["deviation"] = usual.deviation[input];
         }
     }
     return column;
@@ -139,6 +140,13 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
         {"outputs", Description::array({kProbabilitiesOutputName})},
         {"preprocessing", describePreprocessing(model)},
         {kProvenanceName, model.provenance}};
+    if (model.outputsHeatMap) {
+        description["outputs"].push_back(kHeatMapOutputName);
+    }
+    for (const SiteCalibration& site : model.sites) {
+        description["site"] = model.site;
+        description["site_thresholds"][site.name] = site.threshold;
+    }
     if (model.inspection.isSetByHand) {
         description["threshold_set_by_hand"] = true;
     }

@@ -19,44 +19,31 @@ namespace gossip {
 
 namespace {
 
-Result<io::TrainedModel> loadCompleteModel(const std::string& path, const std::optional<InspectionRule>& rule)
+Result<io::TrainedModel> loadCompleteModel(const std::string& path)
 {
-    const Result<std::string> bytes = io::readModelBytes(path);
-    GOSSIP_TRY(bytes);
-    Result<io::TrainedModel> model = io::fromOnnx(*bytes, path);
+    Result<io::TrainedModel> model = io::readModel(path);
     GOSSIP_TRY(model);
     GOSSIP_TRY(io::embedBackbone(*model, path));
-    model->inspection = rule.value_or(model->inspection);
     return model;
 }
 
 }  // namespace
 
 struct ModelFile::Impl {
-    std::vector<float> logitsOf(const LabeledSamples& samples, std::size_t index)
+    Prediction infer(const LabeledSamples& inputs, std::size_t index)
     {
         nn::useOneThread();
         std::unique_ptr<nn::ExecutionSlot> slot = acquireSlot();
-        const std::span<float> input = slot->inferenceInput();
-        if (extractor) {
-            gather(featuresOf(samples, index), std::array{0U}, input);
-        } else {
-            gather(samples, std::array{std::uint32_t(index)}, input);
-        }
-        const std::span<const float> output = slot->infer(parameters, 1);
-        std::vector<float> logits(output.begin(), output.end());
+        const std::span<const float> logits = slot->infer(parameters, gather, inputs, std::array{std::uint32_t(index)});
+        const std::span<const float> heat = slot->heatMap();
+        Prediction answer{int(std::ranges::max_element(logits) - logits.begin()),
+                          {},
+                          {logits.begin(), logits.end()},
+                          {heat.begin(), heat.end()}};
+        metrics::appendSoftmax(logits, answer.probabilities);
         const Lock lock(mutex);
         idleSlots.push_back(std::move(slot));
-        return logits;
-    }
-
-    [[nodiscard]] LabeledSamples featuresOf(const LabeledSamples& samples, std::size_t index) const
-    {
-        const std::size_t size = model.sampleShape.size();
-        const std::span<const std::uint8_t> image = std::span(samples.pixels).subspan(index * size, size);
-        LabeledSamples features{.pixels = {}, .labels = {0}, .values = std::vector<float>(model.input.size())};
-        extractor->extract(image, features.values);
-        return features;
+        return answer;
     }
 
     std::unique_ptr<nn::ExecutionSlot> acquireSlot()
@@ -72,9 +59,9 @@ struct ModelFile::Impl {
         return std::make_unique<nn::ExecutionSlot>(net);
     }
 
-    io::TrainedModel model;  ///< Its parameters have been moved to `parameters`, and its backbone to `extractor`.
+    io::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
     data::Standardization statistics;
-    std::shared_ptr<const FeatureExtractor> extractor;  ///< Null without a backbone.
+    std::optional<FeatureExtractor> extractor;
     std::shared_ptr<const nn::Net> net;
     data::BatchGatherer gather;
     FlatArray parameters;
@@ -85,38 +72,40 @@ struct ModelFile::Impl {
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 ModelFile::~ModelFile() = default;
 
-Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path,
-                                                         const std::optional<InspectionRule>& rule)
+Result<ModelFilePtr> ModelFile::read(const std::string& path, const std::string& site)
 {
-    Result<io::TrainedModel> model = loadCompleteModel(path, rule);
+    Result<io::TrainedModel> model = loadCompleteModel(path);
     GOSSIP_TRY(model);
-    data::Standardization statistics = io::sampleStatistics(*model);
-    const BackbonePtr backbone = std::exchange(model->backbone, {});
-    auto extractor =
-        backbone ? FeatureExtractor::compile(*backbone, model->sampleShape) : std::shared_ptr<const FeatureExtractor>();
-    GOSSIP_TRY(extractor);
-    nn::useOneThread();
-    auto net = nn::Net::compile({.layers = model->layers, .input = model->input, .batch = 1, .inferenceBatch = 1});
-    GOSSIP_TRY(net);
-    FlatArray parameters((*net)->flatSize());
-    (*net)->importPlain(std::exchange(model->parameters, {}), parameters);
-    data::BatchGatherer gather(backbone ? model->input : model->sampleShape, model->input,
-                               {model->mean, model->deviation});
-    return std::shared_ptr<const ModelFile>(new ModelFile(std::unique_ptr<Impl>(new Impl{std::move(*model),
-                                                                                         std::move(statistics),
-                                                                                         std::move(*extractor),
-                                                                                         std::move(*net),
-                                                                                         std::move(gather),
-                                                                                         std::move(parameters),
-                                                                                         {},
-                                                                                         {}})));
+    GOSSIP_TRY(site.empty() ? Result<void>() : io::selectSite(*model, site));
+    return compile(std::move(*model));
 }
 
-Result<void> ModelFile::convert(const std::string& from, const std::string& to,
-                                const std::optional<InspectionRule>& rule)
+Result<ModelFilePtr> ModelFile::compile(io::TrainedModel model)
 {
-    const Result<io::TrainedModel> model = loadCompleteModel(from, rule);
+    nn::useOneThread();
+    const auto net = nn::Net::compile({.layers = model.layers, .input = model.input, .batch = 1, .inferenceBatch = 1});
+    GOSSIP_TRY(net);
+    FlatArray parameters((*net)->flatSize());
+    (*net)->importPlain(std::exchange(model.parameters, {}), parameters);
+    const data::BatchGatherer gather(model.backbone || model.repeatsRows() ? model.input : model.sampleShape,
+                                     model.input, {model.mean, model.deviation});
+    std::unique_ptr<Impl> impl(
+        new Impl{model, io::sampleStatistics(model), {}, *net, gather, std::move(parameters), {}, {}});
+    if (model.backbone && model.backboneSource.empty()) {
+        impl->extractor.emplace(model.backbone, model.sampleShape);
+    }
+    return ModelFilePtr(new ModelFile(std::move(impl)));
+}
+
+Result<void> ModelFile::convert(const std::string& from, const std::string& to)
+{
+    const Result<io::TrainedModel> model = loadCompleteModel(from);
     return model ? io::writeModel(*model, to) : Result<void>(model.error());
+}
+
+const io::TrainedModel& ModelFile::description() const
+{
+    return m_impl->model;
 }
 
 const std::vector<std::string>& ModelFile::classNames() const
@@ -154,11 +143,18 @@ const std::vector<std::string>& ModelFile::missingSites() const
 
 Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index) const
 {
-    const std::vector<float> logits = m_impl->logitsOf(samples, index);
-    Prediction prediction;
-    prediction.label = int(std::max_element(logits.begin(), logits.end()) - logits.begin());
-    metrics::appendSoftmax(logits, prediction.probabilities);
-    return prediction;
+    const std::size_t size = shape().size();
+    LabeledSamples inputs;
+    if (m_impl->extractor && samples.patches.empty()) {
+        inputs.patches = {m_impl->extractor->extract(std::span(samples.pixels).subspan(index * size, size))};
+    } else if (m_impl->model.repeatsRows()) {
+        for (std::size_t i = 0; i < 2 * size; ++i) {
+            inputs.values.push_back(samples.values[index * size + i % size]);
+        }
+    } else {
+        return m_impl->infer(samples, index);
+    }
+    return m_impl->infer(inputs, 0);
 }
 
 }  // namespace gossip

@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/learning/model_files/onnx_writer.h"
 #include "engine/learning/scores/inspection.h"
 
 #include <cstddef>
@@ -19,6 +20,8 @@ namespace gossip {
 struct Prediction {
     int label = 0;                     ///< The most probable class.
     std::vector<float> probabilities;  ///< One value per class.
+    std::vector<float> logits = {};    ///< Unlike probabilities, they do not round to ties.
+    std::vector<float> heat = {};  ///< The log-odds of a defect in each patch of patchGrid(), if the model gives them.
 };
 
 /// An immutable trained model, loaded from an ONNX file and ready for inference.
@@ -27,13 +30,13 @@ class ModelFile {
 public:
     /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
     /// or truncated. If the file holds only a head (see RunOptions::writesBackbone), its backbone must be on this PC.
-    /// \param rule  If set, it replaces the stored one, as it does in convert().
-    static Result<std::shared_ptr<const ModelFile>> read(const std::string& path,
-                                                         const std::optional<InspectionRule>& rule = {});
+    /// \param site  If not empty, the model is set to this site; see io::selectSite().
+    static Result<std::shared_ptr<const ModelFile>> read(const std::string& path, const std::string& site = {});
+    /// A head without its backbone takes only samples that have their patches.
+    static Result<std::shared_ptr<const ModelFile>> compile(io::TrainedModel model);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     /// An ONNX file is always written with its backbone.
-    static Result<void> convert(const std::string& from, const std::string& to,
-                                const std::optional<InspectionRule>& rule = {});
+    static Result<void> convert(const std::string& from, const std::string& to);
     ~ModelFile();
 
     [[nodiscard]] const std::vector<std::string>& classNames() const;
@@ -45,7 +48,8 @@ public:
     /// The statistics of the training samples, with one value per channel or table input.
     [[nodiscard]] const std::vector<float>& mean() const;
     [[nodiscard]] const std::vector<float>& deviation() const;
-    [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
+    [[nodiscard]] const InspectionRule& inspection() const;     ///< Its good class is empty if the model has no rule.
+    [[nodiscard]] const io::TrainedModel& description() const;  ///< Without its parameters.
     /// For a partial model of a run on several PCs, returns the PCs that its final averaging did not include.
     [[nodiscard]] const std::vector<std::string>& missingSites() const;
 

@@ -61,6 +61,7 @@ void modelInputFields(JsonArchive& json, TrainedModel& model)
     shapeField(json, "window", model.input);
     json.field("mean", model.mean);
     json.field("deviation", model.deviation);
+    json.optionalField("least_contrast", model.leastContrast);
 }
 
 void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
@@ -87,6 +88,16 @@ void modelEntries(JsonArchive& json, TrainedModel& model)
         json.require("missing_sites", hasValidMissingSites(model));
     }
     json.optionalField("trained_images", model.trainedImages);
+    json.optionalField("sites", model.sites, [&model](JsonArchive& entry, SiteCalibration& site) {
+        entry.field("name", site.name);
+        entry.field("threshold", site.threshold);
+        entry.optionalField("mean", site.scaling.mean);
+        entry.optionalField("deviation", site.scaling.deviation);
+        entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape));
+    });
+    if (!model.sites.empty()) {
+        json.field("site", model.site);
+    }
 }
 
 /// Like modelEntries(), for a model with a backbone.
@@ -102,9 +113,6 @@ void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
         entry.field("deviation", statistics.deviation);
     });
     json.require("pixel_statistics", isValidNormalization(model.pixelStatistics, model.sampleShape));
-    if (model.backboneSource.empty()) {
-        json.field("backbone_stages", backbone.stageEnds);
-    }
 }
 
 void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* key, std::vector<LayerSpec>& layers)
@@ -127,11 +135,9 @@ Metadata metadataOf(TrainedModel model)
         metadata["preprocessing"] = model.preprocessing;
     }
     if (model.backbone) {
-        Backbone backbone{model.backbone->name, model.backbone->checksum, {}, model.backbone->stageEnds, {}};
+        Backbone backbone{model.backbone->name, model.backbone->checksum};
         backboneEntries(json, model, backbone);
-        if (model.backboneSource.empty()) {
-            json.derived("backbone_layers", scenario::layersFormat().write(model.backbone->layers));
-        } else {
+        if (!model.backboneSource.empty()) {
             metadata["backbone_source"] = model.backboneSource;
         }
     }
@@ -161,7 +167,8 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
                      model.backboneSource == truncateForDisplay(model.backboneSource, kMaxShownPathLength));
         backboneEntries(json, model, *backbone);
         if (model.backboneSource.empty()) {
-            readLayersEntry(json, metadata, "backbone_layers", backbone->layers);
+            backbone->grid = {model.input.channels / int(Backbone::kTaps.size()), model.input.height,
+                              model.input.width};
             backbone->parameters = std::move(backboneParameters);
         }
     }

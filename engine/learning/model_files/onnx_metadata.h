@@ -15,8 +15,8 @@ using Metadata = std::map<std::string, std::string>;  ///< The values are plain 
 
 /// Returns the entries `class_names`, `gossiplab` (see provenanceJson()), `layers` (as in a scenario), `input` (the
 /// size, crop and normalization that the graph also applies before the first layer) and, if present, `preprocessing`
-/// and `inspection`. A backbone adds `backbone` (its name and checksum), `pixel_statistics`, and either
-/// `backbone_source` or `backbone_layers` and `backbone_stages`.
+/// and `inspection`. A backbone adds `backbone` (its name and checksum), `pixel_statistics`, and, if the file lacks it,
+/// `backbone_source`. A study's model has `sites` and `site`.
 Metadata metadataOf(TrainedModel model);
 
 /// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.

@@ -3,6 +3,7 @@
 
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/nn/shapes.h"
+#include "engine/learning/nn/table_data.h"
 
 #include <google/protobuf/io/coded_stream.h>
 
@@ -156,6 +157,10 @@ bool isConsistentModel(const TrainedModel& model)
 Result<std::string> readModelBytes(const std::string& path)
 {
     std::error_code unknown;  // Ignored: the read below reports a better error.
+    if (std::filesystem::is_directory(path, unknown)) {
+        return error(GOSSIP_TEXT("%1 is a folder, not a model. Write its model to a file first: %2"),
+                     {path, "gossiplab-cli export FOLDER model.onnx"});
+    }
     if (std::filesystem::is_other(path, unknown)) {
         return error(GOSSIP_TEXT("%1 is not a file"), {path});  // Opening a pipe could block forever.
     }
@@ -193,6 +198,9 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
         }
     }
     std::string invalidEntry = applyMetadata(metadata, model, std::move(backboneParameters));
+    if (model.backbone && !model.layers.empty() && model.layers.back().kind == LayerKind::linear) {
+        return retiredFormatError(source);
+    }
     if (invalidEntry.empty() && !isConsistentModel(model)) {
         invalidEntry = "parameters";
     }
@@ -228,6 +236,12 @@ Result<void> embedBackbone(TrainedModel& model, const std::string& source)
                      {source, path});
     }
     return {};
+}
+
+Result<TrainedModel> readModel(const std::string& path)
+{
+    const Result<std::string> bytes = readModelBytes(path);
+    return bytes ? fromOnnx(*bytes, path) : bytes.error();
 }
 
 }  // namespace gossip::io

@@ -23,4 +23,7 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
 /// for other models. Fails if the backbone is missing or is not the one that the head was trained on.
 Result<void> embedBackbone(TrainedModel& model, const std::string& source);
 
+/// Calls readModelBytes() and fromOnnx().
+Result<TrainedModel> readModel(const std::string& path);
+
 }  // namespace gossip::io

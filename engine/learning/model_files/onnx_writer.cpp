@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/onnx_writer.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/core/version.h"
+#include "engine/learning/model_files/onnx_graph.h"
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/nn/layers/normalization.h"
 #include "engine/learning/nn/layers/residual.h"
@@ -22,8 +24,6 @@ namespace gossip::io {
 
 namespace {
 
-using Dims = std::vector<std::int64_t>;
-
 constexpr int kIrVersion = 8;  // The IR version of ONNX 1.10 to 1.12.
 constexpr int kOpset = 13;     // Supported by every runtime since 2020.
 constexpr const char* kOwnDomain = "gossiplab";
@@ -33,70 +33,20 @@ Error onnxExportError(const std::string& what)
     return error(GOSSIP_TEXT("The model cannot be exported to ONNX: %1"), {what});
 }
 
-/// Returns the shapes of the backbone's layers. The images must be within the limits of hasConsistentInput().
-Result<std::vector<nn::LayerShape>> backboneShapes(const TrainedModel& model)
+void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& attributes, const LayerSpec& layer)
 {
-    const ImageShape& images = model.sampleShape;
-    const int factor = backboneEnlargement(images);
-    return nn::extractorShapes(model.backbone->layers, {3, images.height * factor, images.width * factor});
-}
-
-bool backboneFitsHead(const TrainedModel& model)
-{
-    const Backbone& backbone = *model.backbone;
-    const auto shapes = backboneShapes(model);
-    if (!shapes || nn::totalCount(nn::parameterShapes(*shapes)) != backbone.parameters.size()) {
-        return false;
-    }
-    std::size_t begin = 0;
-    std::size_t features = 0;
-    for (const std::size_t end : backbone.stageEnds) {
-        if (end <= std::exchange(begin, end) || end > shapes->size()) {
-            return false;
+    for (const nn::OnnxAttribute& attribute : attributes) {
+        if (attribute.member != nullptr) {
+            addAttribute(node, attribute.name, Dims(std::size_t(attribute.repeats), layer.*attribute.member));
+        } else if (!attribute.list.empty()) {
+            addAttribute(node, attribute.name, Dims(attribute.list.begin(), attribute.list.end()));
+        } else {
+            addAttribute(node, attribute.name, attribute.value);
         }
-        features += 2 * std::size_t((*shapes)[end - 1].out.channels);
     }
-    return begin == shapes->size() && features == std::size_t(model.input.channels);
 }
 
-/// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.
-class GraphBuilder {
-public:
-    GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)
-        : m_graph(graph),
-          m_model(model),
-          m_current(model.isTable ? kTableInputName : kImageInputName),
-          m_flat(model.isTable),
-          m_remaining(model.parameters)
-    {}
-
-    Result<void> build();
-
-private:
-    void addInputsAndOutputs();
-    void addCenterCrop();
-    void addBackbone();
-    void addBackbonePlaceholder();
-    void addNormalization(std::span<const float> mean, std::span<const float> deviation);
-    void addLayer(const LayerSpec& layer, const nn::LayerShape& shape);
-    void addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters);
-    void addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters);
-    void addResidualBlock(const LayerSpec& block, const ImageShape& in, std::span<const std::string> parameters);
-    void addReshape(const Dims& dims);
-    [[nodiscard]] std::string constantName() const { return "constant_" + std::to_string(m_graph.node_size()); }
-    void flattenOnce();
-
-    onnx::NodeProto& addNode(const char* type, const std::vector<std::string>& constants = {});
-    void addInitializer(const std::string& name, const Dims& dims, std::span<const float> values);
-    void addInitializer(const std::string& name, const Dims& values);
-
-    onnx::GraphProto& m_graph;
-    const TrainedModel& m_model;
-    std::string m_current;               // Name of the latest node's output.
-    bool m_flat;                         // True once the output has the shape N × values.
-    std::span<const float> m_remaining;  // The parameters of the layers that have not been added yet.
-    std::string m_prefix;                // Precedes the names of tensors.
-};
+}  // namespace
 
 void addAttribute(onnx::NodeProto& node, const char* name, std::int64_t value)
 {
@@ -124,20 +74,6 @@ void addTextAttribute(onnx::NodeProto& node, const char* name, const char* text)
     attribute.set_s(text);
 }
 
-void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& attributes, const LayerSpec& layer)
-{
-    for (const nn::OnnxAttribute& attribute : attributes) {
-        if (attribute.member != nullptr) {
-            addAttribute(node, attribute.name, Dims(std::size_t(attribute.repeats), layer.*attribute.member));
-        } else if (!attribute.list.empty()) {
-            addAttribute(node, attribute.name, Dims(attribute.list.begin(), attribute.list.end()));
-        } else {
-            addAttribute(node, attribute.name, attribute.value);
-        }
-    }
-}
-
-/// Declares a float tensor with the dynamic batch dimension "N" followed by \p dims.
 void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dims& dims)
 {
     value.set_name(name);
@@ -188,7 +124,7 @@ void GraphBuilder::addInputsAndOutputs()
     const ImageShape& shape = m_model.sampleShape;
     declareFloatTensor(*m_graph.add_input(), m_current.c_str(),
                        m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
-    // A second output would be a trap: OpenCV returns only one by default, and not necessarily the first.
+    // The heat map is optional, because OpenCV returns only one by default, and not necessarily the first.
     declareFloatTensor(*m_graph.add_output(), kProbabilitiesOutputName, {std::int64_t(m_model.classNames.size())});
 }
 
@@ -207,43 +143,11 @@ void GraphBuilder::addCenterCrop()
     addNode("Slice", {"crop_starts", "crop_ends", "crop_axes"});
 }
 
-void GraphBuilder::addBackbone()
-{
-    const Backbone& backbone = *m_model.backbone;
-    m_prefix = kBackboneTensorPrefix;
-    m_remaining = backbone.parameters;
-    addNormalization(kBackboneMean, kBackboneDeviation);  // Broadcasting turns a gray image into three channels.
-    if (const auto factor = float(backboneEnlargement(m_model.sampleShape)); factor > 1.0F) {
-        addInitializer("enlargement", {4}, std::array{1.0F, 1.0F, factor, factor});
-        onnx::NodeProto& resize = addNode("Resize", {"", "enlargement"});
-        addTextAttribute(resize, "mode", "linear");
-        // Interpolating between pixel centers is the default, but OpenCV refuses a node that does not say so.
-        addTextAttribute(resize, "coordinate_transformation_mode", "half_pixel");
-    }
-    const std::vector<nn::LayerShape> shapes = *backboneShapes(m_model);
-    std::vector<std::string> pooled;
-    std::size_t next = 0;
-    for (const std::size_t end : backbone.stageEnds) {
-        for (; next < end; ++next) {
-            addLayer(nn::withDefaults(backbone.layers[next]), shapes[next]);
-        }
-        for (const char* pooling : {"GlobalAveragePool", "GlobalMaxPool"}) {
-            const onnx::NodeProto& node = addNode(pooling);
-            pooled.push_back(std::exchange(m_current, node.input(0)));
-        }
-    }
-    m_current = pooled.front();
-    addAttribute(addNode("Concat", {pooled.begin() + 1, pooled.end()}), "axis", 1);
-    flattenOnce();
-    m_prefix.clear();
-    m_remaining = m_model.parameters;
-}
-
 void GraphBuilder::addBackbonePlaceholder()
 {
     addNode("ThisFileLacksItsBackbone_ExportTheModelWithGossipLab").set_domain(kOwnDomain);
-    declareFloatTensor(*m_graph.add_value_info(), m_current.c_str(), {m_model.input.channels});
-    m_flat = true;
+    declareFloatTensor(*m_graph.add_value_info(), m_current.c_str(),
+                       {m_model.input.channels, m_model.input.height, m_model.input.width});
 }
 
 void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const float> deviation)
@@ -295,6 +199,10 @@ void GraphBuilder::addNodes(const LayerSpec& layer, const ImageShape& in, std::s
         addGroupNorm(layer.groups, in, parameters);
     } else if (layer.kind == LayerKind::residual) {
         addResidualBlock(layer, in, parameters);
+    } else if (layer.kind == LayerKind::hinges) {
+        addHinges();
+    } else if (layer.kind == LayerKind::patchHead) {
+        addPatchHead(layer, parameters);
     }
     std::vector<std::string> values{m_current};
     for (const nn::OnnxOperator& onnxOperator : nn::descriptorOf(layer.kind).onnx) {
@@ -321,18 +229,49 @@ void GraphBuilder::addReshape(const Dims& dims)
     addNode("Reshape", {name});
 }
 
+void GraphBuilder::addInstanceNorm(std::int64_t channels, float epsilon)
+{
+    const std::vector<std::string> identity{constantName() + "_ones", constantName() + "_zeros"};
+    addInitializer(identity[0], {channels}, std::vector<float>(std::size_t(channels), 1.0F));
+    addInitializer(identity[1], {channels}, std::vector<float>(std::size_t(channels), 0.0F));
+    onnx::AttributeProto& attribute = *addNode("InstanceNormalization", identity).add_attribute();
+    attribute.set_name("epsilon");
+    attribute.set_type(onnx::AttributeProto::FLOAT);
+    attribute.set_f(epsilon);
+}
+
+onnx::NodeProto& GraphBuilder::addWithConstant(const char* type, const std::vector<float>& values, const Dims& dims)
+{
+    const std::string name = constantName();
+    addInitializer(name, dims, values);
+    return addNode(type, {name});
+}
+
+void GraphBuilder::addConcat(const std::vector<std::string>& inputs)
+{
+    m_current = inputs.front();
+    addAttribute(addNode("Concat", {inputs.begin() + 1, inputs.end()}), "axis", 1);
+}
+
+void GraphBuilder::addHinges()
+{
+    std::vector<std::string> parts{m_current};
+    parts.push_back(addNode("Abs").output(0));
+    for (const float sign : {1.0F, -1.0F}) {
+        m_current = parts.front();
+        addWithConstant("Mul", {sign});
+        addWithConstant("Add", {-1.0F});
+        parts.push_back(addNode("Relu").output(0));
+    }
+    addConcat(parts);
+}
+
 /// Opset 13 has no group normalization, so each group is normalized as one channel of an instance.
 void GraphBuilder::addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters)
 {
     constexpr std::int64_t kSameBatch = 0;
     addReshape({kSameBatch, groups, std::int64_t(in.size()) / groups});
-    const std::vector<std::string> identity{constantName() + "_ones", constantName() + "_zeros"};
-    addInitializer(identity[0], {groups}, std::vector<float>(std::size_t(groups), 1.0F));
-    addInitializer(identity[1], {groups}, std::vector<float>(std::size_t(groups), 0.0F));
-    onnx::AttributeProto& epsilon = *addNode("InstanceNormalization", identity).add_attribute();
-    epsilon.set_name("epsilon");
-    epsilon.set_type(onnx::AttributeProto::FLOAT);
-    epsilon.set_f(nn::kGroupNormEpsilon);
+    addInstanceNorm(groups, nn::kGroupNormEpsilon);
     addReshape({kSameBatch, in.channels, in.height, in.width});
     const auto applyToChannels = [&](const char* type, const std::string& parameter) {
         const std::string images = std::exchange(m_current, parameter);
@@ -381,7 +320,9 @@ Result<void> GraphBuilder::build()
         return onnxExportError("its parameters do not fit its layers");
     }
     addInputsAndOutputs();
-    if (!m_model.backbone) {
+    if (m_model.repeatsRows()) {
+        addConcat({m_current, addWithConstant("Mul", {1.0F}).output(0)});
+    } else if (!m_model.backbone) {
         addCenterCrop();
     } else if (m_model.backboneSource.empty()) {
         addBackbone();
@@ -400,8 +341,6 @@ Result<void> GraphBuilder::build()
     return {};
 }
 
-}  // namespace
-
 bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected)
 {
     return std::ranges::equal(model.dims, expected, {}, {}, &nn::ParameterShape::dims) &&
@@ -415,16 +354,45 @@ bool hasConsistentInput(const TrainedModel& model)
     if (full.height < 1 || full.width < 1 || std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
         return false;
     }
-    if (!model.backbone) {
-        return full.channels == input.channels && full.height >= input.height && full.width >= input.width;
+    if (bool(model.backbone) != (std::ranges::count(model.layers, LayerKind::patchHead, &LayerSpec::kind) > 0)) {
+        return false;
     }
-    return !model.isTable && (full.channels == 1 || full.channels == 3) && input.height == 1 && input.width == 1 &&
-           (!model.backboneSource.empty() || backboneFitsHead(model));
+    if (!model.backbone) {
+        return model.repeatsRows()
+                   ? input == ImageShape{2 * full.channels, 1, 1}
+                   : full.channels == input.channels && full.height >= input.height && full.width >= input.width;
+    }
+    return !model.isTable && checkBackboneImages(full) &&
+           (!model.backboneSource.empty() ||
+            (model.backbone->isConsistent() && model.backbone->featureShape(full) == input));
 }
 
 data::Standardization sampleStatistics(const TrainedModel& model)
 {
-    return model.backbone ? model.pixelStatistics : data::Standardization{model.mean, model.deviation};
+    const int skipped = model.repeatsRows() ? model.sampleShape.channels : 0;
+    const std::vector<float>& mean = model.backbone ? model.pixelStatistics.mean : model.mean;
+    const std::vector<float>& deviation = model.backbone ? model.pixelStatistics.deviation : model.deviation;
+    return {{mean.begin() + skipped, mean.end()}, {deviation.begin() + skipped, deviation.end()}, model.leastContrast};
+}
+
+Result<void> selectSite(TrainedModel& model, const std::string& site)
+{
+    const std::size_t columns = model.repeatsRows() ? model.sampleShape.size() : 0;
+    std::vector<std::string> names;
+    for (const SiteCalibration& each : model.sites) {
+        if (each.name == site && each.scaling.mean.size() == columns && each.scaling.deviation.size() == columns) {
+            std::ranges::copy_backward(each.scaling.mean, model.mean.end());
+            std::ranges::copy_backward(each.scaling.deviation, model.deviation.end());
+            model.inspection.threshold = each.threshold;
+            model.site = site;
+            return {};
+        }
+        names.push_back(each.name);
+    }
+    return error(names.size() < 2
+                     ? GOSSIP_TEXT("This model has no settings for other sites.")
+                     : GOSSIP_TEXT("Each site has its own settings for this model. Choose one of %1 with --site."),
+                 {formatNameList(names)});
 }
 
 Result<std::string> toOnnx(const TrainedModel& model)

@@ -16,8 +16,16 @@ namespace gossip::io {
 inline constexpr const char* kImageInputName = "images";
 inline constexpr const char* kTableInputName = "rows";
 inline constexpr const char* kProbabilitiesOutputName = "probabilities";
+inline constexpr const char* kHeatMapOutputName = "heat_map";
 inline constexpr const char* kLogitsTensorName = "logits";  ///< The input of the softmax.
 inline constexpr const char* kBackboneTensorPrefix = "backbone.";
+
+/// What a study's model needs in order to be used at one site.
+struct SiteCalibration {
+    std::string name;
+    double threshold = 0.5;              ///< See InspectionRule.
+    data::Standardization scaling = {};  ///< For a table: of the second copy of each row.
+};
 
 /// A trained model with everything that is needed to use it outside Gossip Lab.
 struct TrainedModel {
@@ -36,7 +44,8 @@ struct TrainedModel {
     InspectionRule inspection;  ///< Its good class is empty if there is no rule.
     /// For a partial model of a run on several PCs: the PCs that its final averaging did not include.
     std::vector<std::string> missingSites;
-    /// If it is set, `layers` are the head, `input` is features × 1 × 1, and `mean` and `deviation` are per feature.
+    /// If it is set, `layers` are the head, `input` is features × rows × columns, and `mean` and `deviation` are per
+    /// feature.
     BackbonePtr backbone;
     /// Unless it is empty, the model's file holds only the head, and this is the value for loadBackbone(). Of a
     /// backbone that was read from such a file, only the name and the checksum are known.
@@ -45,7 +54,17 @@ struct TrainedModel {
     data::Standardization pixelStatistics;
     /// The result of trainedImages(), by which a run that continues this model recognizes test images that it has seen.
     std::vector<std::uint64_t> trainedImages;
+    float leastContrast = 0.0F;  ///< See data::Standardization.
+    std::vector<SiteCalibration> sites;
+    std::string site;             ///< The one of `sites` that the model is set to.
+    bool outputsHeatMap = false;  ///< Whether the ONNX graph has a second output, N × 1 × rows × columns.
+
+    /// Returns true if the first layer reads each row twice; see Dataset::features.
+    [[nodiscard]] bool repeatsRows() const { return isTable && input.size() == 2 * sampleShape.size(); }
 };
+
+/// Gives \p model the threshold and the scaling of one of its sites. The error lists them.
+Result<void> selectSite(TrainedModel& model, const std::string& site);
 
 /// Returns true if the dimensions and the number of the model's parameters are those of \p expected.
 bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected);

@@ -21,6 +21,9 @@ from PIL import Image, ImageOps
 
 IMAGE_FORMATS = ["JPEG", "PNG", "BMP", "PPM", "TIFF", "WEBP"]
 IMAGE_ENDINGS = ".jpg .jpeg .jpe .jfif .png .bmp .dib .pgm .ppm .pbm .pnm .tif .tiff .webp".split()
+# These cannot be read, and are reported so that no part passes unseen.
+IMAGE_ENDINGS += """.gif .heic .heif .hif .avif .jp2 .j2k .jxl .dng .cr2 .cr3 .nef .arw .tga .orf .rw2 .raf .raw .jpf .jpx
+    .j2c .jxr .jls .dcm .dicom .psd .exr .fits .pfm .pam .qoi .btf .apng""".split()
 # TIFF tags.
 SUBFILE_TYPE, BITS, COMPRESSION, PHOTOMETRIC, PLANAR, EXTRA_SAMPLES, SAMPLE_FORMAT = 254, 258, 259, 262, 284, 338, 339
 TABLE_ENDINGS = ".csv .tsv .xlsx .xlsm".split()
@@ -133,10 +136,19 @@ def image_samples(path, settings):
     is_far = abs(sample.mean() - usual["mean"]) > (1 if is_blank else 6) * usual["deviation"]
     if is_far:
         yield "", sample, "The image is far darker or brighter than the training images; check the lighting"
-    elif (sample == sample[:, :1, :1]).all():
-        yield "", sample, "The image is blank: all its pixels are the same; check the camera"
+    elif np.sqrt(sample.var(axis=(1, 2)).mean()) <= settings["least_contrast"] / 2:
+        yield "", sample, "The image is blank: it has far less contrast than the training images; check the camera"
     else:
         yield "", sample, ""
+
+
+def with_heat_map(sample, heat):
+    """Tints the patches whose odds of a defect are above the mean, and the hottest one most."""
+    mean = heat.max() + np.log(np.exp(heat - heat.max()).mean())
+    tint = 0.7 * np.maximum(heat - mean, 0) / max(heat.max() - mean, 1e-9)
+    rows, columns = map(resampling, heat.shape, heat.shape, sample.shape[1:])
+    tinted = sample + rows @ tint @ columns.T * (np.reshape([255, 120, 0], (3, 1, 1)) - sample)
+    return Image.fromarray(tinted.round().astype(np.uint8).transpose(1, 2, 0))
 
 
 class RowError(ValueError):
@@ -245,17 +257,20 @@ class Classifier:
         self.good_class = self.description["good_class"]
         self.threshold = self.description["threshold"]
 
-    def classify(self, path):
+    def classify(self, path, heat_map_path=None):
         """Yields the row number, the probability of each class, the verdict and a warning for each sample in a file.
-        If a sample gets no answer, its probabilities are None and the warning is the reason."""
+        If a sample gets no answer, its probabilities are None and the warning is the reason.
+        The heat map is saved if the verdict is NG."""
         samples = table_samples if self.is_table else image_samples
         for row, sample, note in samples(path, self.description["preprocessing"]):
             if sample is None:
                 yield row, None, "", note
                 continue
             batch = {self.description["input"]["name"]: sample[None].astype(np.float32)}
-            probabilities = self.session.run(["probabilities"], batch)[0][0]
+            probabilities, *heat = (output[0] for output in self.session.run(self.description["outputs"], batch))
             if np.isfinite(probabilities).all():
+                if heat_map_path and self.verdict(probabilities, "") == "NG":
+                    with_heat_map(sample, heat[0][0]).save(heat_map_path)
                 yield row, probabilities, self.verdict(probabilities, note), note
             else:
                 yield row, None, "", "the model's output is not a number; its training may have diverged"
@@ -308,8 +323,18 @@ def main():
     parser.add_argument("files", nargs="+", type=pathlib.Path, help="images or CSV tables, or folders of them")
     parser.add_argument("--model", default=pathlib.Path(__file__).with_suffix(""), help="default: %(default)s")
     parser.add_argument("--threshold", type=threshold, help="the defect score from which a sample is NG: 35%% or 0.35")
+    parser.add_argument("--site", help="use the threshold of another site than the one that the model was exported for")
+    parser.add_argument("--heat-maps", type=pathlib.Path, metavar="FOLDER", help="a new folder for the heat maps of NG images")
     arguments = parser.parse_args()
     model = Classifier(arguments.model)
+    if arguments.site not in (None, model.description.get("site")):
+        if model.is_table or arguments.site not in model.description.get("site_thresholds", {}):
+            parser.error("export the model for that site")
+        model.threshold = model.description["site_thresholds"][arguments.site]
+    if arguments.heat_maps:
+        if "heat_map" not in model.description["outputs"] or any(arguments.heat_maps.glob("*")):
+            parser.error("--heat-maps needs a new or empty folder, and a model that was exported with its heat map")
+        arguments.heat_maps.mkdir(parents=True, exist_ok=True)
     if arguments.threshold is not None:
         if model.good_class is None or not 0 <= arguments.threshold <= 1:
             parser.error("--threshold needs a value from 0% to 100% (0 to 1) and a model with a good class")
@@ -319,12 +344,14 @@ def main():
         parser.error("there are no files for this model")
 
     sys.stdout.reconfigure(encoding="utf-8", errors="surrogateescape")
+    sys.stdout.write("\ufeff")  # Excel recognizes UTF-8 only by this mark.
     output = SpreadsheetWriter(sys.stdout)
     output.writerow(["file", "row", "class", "probability", "verdict", "error", *(f"p({c})" for c in model.classes), "warning"])
     exit_code = 0
-    for file in files:
+    for number, file in enumerate(files, 1):
+        heat_map_path = arguments.heat_maps and arguments.heat_maps / f"{number}-{file.stem}.png"
         try:
-            for row, probabilities, verdict, note in model.classify(file):
+            for row, probabilities, verdict, note in model.classify(file, heat_map_path):
                 if probabilities is None:
                     print(f"{file}{row and f', row {row}'}: {note}", file=sys.stderr)
                     output.writerow([file, row, "", "", "", note, *[""] * len(model.classes), ""])

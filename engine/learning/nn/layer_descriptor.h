@@ -23,6 +23,9 @@ inline constexpr int kMaxKernel = 255;       ///< Max pooling stores the positio
 
 inline constexpr std::size_t kMaxLayerTensors = 9;  ///< The parameter tensors of a residual block with a projection.
 
+/// Multiplies the biases of a patch head, so that they learn faster and decay less than the weights.
+inline constexpr float kPatchBiasInput = 4.0F;
+
 /// One learnable tensor of a layer.
 struct ParameterShape {
     std::string name;       ///< The name in model files, such as "layer0.weight".
@@ -114,8 +117,8 @@ struct LayerDescriptor {
     /// Creates the forward and backward passes. Null if the layer computes nothing or consists of other layers.
     std::unique_ptr<Layer> (*make)(const LayerArguments&) = nullptr;
     bool canFuseRelu = false;  ///< True if the forward pass can also apply a ReLU that follows the layer.
-    /// The last node gives the layer's output. The ONNX writer itself builds group normalization and residual blocks,
-    /// whose nodes depend on the shapes.
+    /// The last node gives the layer's output. The ONNX writer itself builds the layers whose nodes do not
+    /// fit this form.
     std::vector<OnnxOperator> onnx = {};
 };
 

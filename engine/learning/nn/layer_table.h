@@ -23,6 +23,8 @@ LayerDescriptor globalAverageMaxPoolingDescriptor();
 LayerDescriptor groupNormDescriptor();
 LayerDescriptor frozenBatchNormDescriptor();
 LayerDescriptor residualDescriptor();
+LayerDescriptor hingesDescriptor();
+LayerDescriptor patchHeadDescriptor();
 
 /// In the order of LayerKind.
 inline constexpr std::array kLayerTable{linearDescriptor,
@@ -38,6 +40,8 @@ inline constexpr std::array kLayerTable{linearDescriptor,
                                         globalAverageMaxPoolingDescriptor,
                                         groupNormDescriptor,
                                         frozenBatchNormDescriptor,
-                                        residualDescriptor};
+                                        residualDescriptor,
+                                        hingesDescriptor,
+                                        patchHeadDescriptor};
 
 }  // namespace gossip::nn

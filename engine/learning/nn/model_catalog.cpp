@@ -173,6 +173,13 @@ const std::vector<NamedModel>& namedModels()
         {{"resnet20", GOSSIP_TEXT("Residual network with 20 layers, group normalization and about 270,000 parameters. "
                                   "It is the usual benchmark for CIFAR-10.")},
          always(resnet20())},
+        {{kTableModel, GOSSIP_TEXT("Softmax regression on piecewise-linear functions of each column, for your tables. "
+                                   "It learns tolerances on both sides, but no interactions.")},
+         always({flatten, layerOfKind(LayerKind::hinges), {.units = 10, .init = Initialization::zeros}})},
+        {{kPatchHead,
+          GOSSIP_TEXT(
+              "Judges every patch of an image by the features of the pretrained backbone, and so gives a heat map.")},
+         always({layerOfKind(LayerKind::patchHead)})},
     };
     return all;
 }
@@ -211,7 +218,8 @@ const std::vector<ModelInfo>& models()
     return all;
 }
 
-Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes)
+Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes,
+                                            std::optional<int> goodClass)
 {
     std::vector<LayerSpec> layers = model.layers;
     if (layers.empty()) {
@@ -229,6 +237,8 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
     }
     if (layers.back().kind == LayerKind::linear) {
         layers.back().units = classes;
+    } else if (layers.back().kind == LayerKind::patchHead) {
+        layers.back() = {.kind = LayerKind::patchHead, .units = classes, .goodUnit = goodClass.value_or(-1) + 1};
     }
     insertFlatten(layers);
     std::transform(layers.begin(), layers.end(), layers.begin(), nn::withDefaults);

@@ -6,11 +6,15 @@
 #include "engine/learning/data/dataset.h"
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 /// The built-in models, and how a model is fitted to the data.
 namespace gossip {
+
+inline constexpr const char* kTableModel = "piecewise-linear";
+inline constexpr const char* kPatchHead = "patch-head";  ///< The model on top of a backbone.
 
 /// Describes a built-in model.
 struct ModelInfo {
@@ -22,7 +26,8 @@ const std::vector<ModelInfo>& models();
 
 /// Returns the layers of \p model adapted to the data; the last linear layer gets one unit per class. Fails if the
 /// model does not fit the data, e.g. if a kernel is larger than its input.
-Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes);
+Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes,
+                                            std::optional<int> goodClass = {});
 
 /// Returns the number of trainable parameters of a network with these layers.
 std::size_t parameterCount(const std::vector<LayerSpec>& layers, const ImageShape& input);

@@ -6,6 +6,7 @@
 #include "engine/core/philox.h"
 #include "engine/learning/nn/layers/cross_entropy.h"
 #include "engine/learning/nn/layers/fused_convolution.h"
+#include "engine/learning/nn/layers/patch_head.h"
 #include "engine/learning/nn/layers/residual.h"
 #include "engine/learning/nn/net_impl.h"
 #include "engine/learning/nn/shapes.h"
@@ -148,9 +149,6 @@ Program trainingProgram(CompiledNet& impl, const Layers& layers)
 {
     ProgramBuilder builder(impl.engine, Pass::training, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
-    if (impl.options.isFrozen) {
-        return {};  // The forward pass was built only because it lays out the parameters.
-    }
     Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights, impl.options.labelSmoothing);
     const auto first =
         std::find_if(layers.begin(), layers.end(), [](const auto& layer) { return layer->hasParameters(); });
@@ -186,7 +184,7 @@ void describeParameters(CompiledNet& impl, const ParameterTable& table)
 
 Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShape>& shapes)
 {
-    std::size_t activations = options.input.size();
+    std::size_t activations = options.inputFloats();
     for (const LayerShape& shape : shapes) {
         activations += shape.activations();
     }
@@ -253,8 +251,7 @@ Net::~Net() = default;
 
 Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
 {
-    const Result<std::vector<LayerShape>> shapes =
-        (options.isFrozen ? extractorShapes : layerShapes)(options.layers, options.input);
+    const Result<std::vector<LayerShape>> shapes = layerShapes(options.layers, options.input);
     GOSSIP_TRY(shapes);
     GOSSIP_TRY(checkBatches(options, *shapes));
     try {
@@ -262,10 +259,20 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         impl->options = options;
         impl->classes = int(shapes->back().out.size());
         ParameterTable table;
-        const LayerSetting setting{FusedConvolution::isSupported(), table};
-        const Layers layers = LayerFactory(options.layers, *shapes, setting).make();
-        impl->training = trainingProgram(*impl, layers);
-        impl->inference = inferenceProgram(*impl, layers);
+        if (options.isPatchHead()) {
+            const std::vector<ParameterShape>& tensors = shapes->front().parameters;
+            const Tensor weights = table.add(tensors[0], plainLayout({impl->classes, options.input.channels}));
+            const Tensor biases = table.add(tensors[1], plainLayout({impl->classes}));
+            impl->training =
+                patchHeadProgram({impl->engine, Pass::training, impl->implementations}, options, weights, biases);
+            impl->inference =
+                patchHeadProgram({impl->engine, Pass::inference, impl->implementations}, options, weights, biases);
+        } else {
+            const LayerSetting setting{FusedConvolution::isSupported(), table};
+            const Layers layers = LayerFactory(options.layers, *shapes, setting).make();
+            impl->training = trainingProgram(*impl, layers);
+            impl->inference = inferenceProgram(*impl, layers);
+        }
         describeParameters(*impl, table);
         return std::shared_ptr<const Net>(new Net(std::move(impl)));
     } catch (const std::exception& exception) {
@@ -298,7 +305,7 @@ std::size_t Net::slotBytes() const
 {
     const CompiledNet& data = *m_impl;
     const std::size_t inputs =
-        data.options.input.size() * std::size_t(data.options.batch + data.options.inferenceBatch) * sizeof(float);
+        data.options.inputFloats() * std::size_t(data.options.batch + data.options.inferenceBatch) * sizeof(float);
     return inputs + std::max(data.training.arenaBytes, data.inference.arenaBytes) +
            std::max(data.training.scratchpadBytes, data.inference.scratchpadBytes);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/learning/data/batches.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/nn/model_catalog.h"
 
@@ -36,9 +37,10 @@ struct NetOptions {
     int inferenceBatch = 50;
     std::vector<float> classWeights = {};  ///< Training loss weight of each class. If empty, all weights are 1.
     double labelSmoothing = 0.0;           ///< See TrainingSpec.
-    /// A frozen network is only used for inference. It may end with any layer, whose output ExecutionSlot::infer()
-    /// returns.
-    bool isFrozen = false;
+
+    [[nodiscard]] bool isPatchHead() const { return layers.front().kind == LayerKind::patchHead; }
+    /// Returns the size of one sample in the input buffers of a slot.
+    [[nodiscard]] std::size_t inputFloats() const { return isPatchHead() ? 0 : input.size(); }
 };
 
 /// A network compiled for fixed batch sizes: oneDNN primitives and the layout of the parameters, but no values.
@@ -104,6 +106,9 @@ public:
     /// is NetOptions::batch for training and NetOptions::inferenceBatch for inference.
     [[nodiscard]] std::span<float> trainingInput();
     [[nodiscard]] std::span<float> inferenceInput();
+    /// For a patch head, this takes the place of both buffers. The arguments must last until the next pass has run.
+    void setPatches(const LabeledSamples& split, std::span<const std::uint32_t> samples,
+                    const data::Standardization& scaling);
 
     /// Runs the forward and backward pass over trainingInput().
     /// \param parameters, gradient  flat arrays of flatSize() floats, aligned to 64 bytes. The gradient is overwritten,
@@ -116,6 +121,12 @@ public:
     /// Forward pass over the first \p count images of inferenceInput(), dropout off.
     /// \return logits, count × classes, row-major; valid until the next call
     std::span<const float> infer(std::span<const float> parameters, int count);
+    /// Gathers the center crops, rows or patches of \p samples, and calls infer().
+    std::span<const float> infer(std::span<const float> parameters, const data::BatchGatherer& gather,
+                                 const LabeledSamples& split, std::span<const std::uint32_t> samples);
+    /// After infer(), returns the log-odds of a defect for each patch of the last image, row by row. It is empty unless
+    /// the network is a patch head with a good class.
+    [[nodiscard]] std::span<const float> heatMap() const;
 
 private:
     struct Impl;

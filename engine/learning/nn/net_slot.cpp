@@ -30,8 +30,8 @@ struct ExecutionSlot::Impl {
         : net(std::move(shared)),
           data(*net->m_impl),
           stream(data.engine),
-          trainingFloats(data.options.input.size() * std::size_t(data.options.batch)),
-          inferenceFloats(data.options.input.size() * std::size_t(data.options.inferenceBatch)),
+          trainingFloats(data.options.inputFloats() * std::size_t(data.options.batch)),
+          inferenceFloats(data.options.inputFloats() * std::size_t(data.options.inferenceBatch)),
           trainingInput(trainingFloats * sizeof(float)),
           inferenceInput(inferenceFloats * sizeof(float)),
           arena(std::max(data.training.arenaBytes, data.inference.arenaBytes)),
@@ -92,6 +92,32 @@ std::span<const float> ExecutionSlot::infer(std::span<const float> parameters, i
     frame.base[std::size_t(MemoryRegion::parameters)] = bytes(parameters);
     m_impl->inference.run(frame, m_impl->stream);
     return {frame.at(m_impl->data.inference.output), std::size_t(count) * std::size_t(m_impl->data.classes)};
+}
+
+void ExecutionSlot::setPatches(const LabeledSamples& split, std::span<const std::uint32_t> samples,
+                               const data::Standardization& scaling)
+{
+    for (Frame* frame : {&m_impl->trainingFrame, &m_impl->inferenceFrame}) {
+        frame->patches = split.patches;
+        frame->samples = samples;
+        frame->scaling = &scaling;
+    }
+}
+
+std::span<const float> ExecutionSlot::infer(std::span<const float> parameters, const data::BatchGatherer& gather,
+                                            const LabeledSamples& split, std::span<const std::uint32_t> samples)
+{
+    split.patches.empty() ? gather(split, samples, inferenceInput()) : setPatches(split, samples, gather.scaling());
+    return infer(parameters, int(samples.size()));
+}
+
+std::span<const float> ExecutionSlot::heatMap() const
+{
+    const CompiledNet& net = m_impl->data;
+    const Frame& frame = m_impl->inferenceFrame;
+    const int patches =
+        net.options.layers.front().goodUnit > 0 ? net.options.input.height * net.options.input.width : 0;
+    return {frame.at(net.inference.output) + frame.samples.size() * std::size_t(net.classes), std::size_t(patches)};
 }
 
 }  // namespace gossip::nn

@@ -87,6 +87,13 @@ struct Operation<dnnl::eltwise_forward> : dnnl::eltwise_forward::desc {
 };
 
 template <>
+struct Operation<dnnl::softmax_forward> : dnnl::softmax_forward::desc {
+    Operation(dnnl::prop_kind kind, dnnl::algorithm, const Layout& src, const Layout& /*dst*/, int axis)
+        : desc(kind, src, axis)
+    {}
+};
+
+template <>
 struct Operation<dnnl::eltwise_backward> : dnnl::eltwise_backward::desc {
     Operation(dnnl::algorithm algorithm, const Layout& diffSrc, const Layout& /*diffDst*/, const Layout& dst)
         : desc(algorithm, diffSrc, dst)

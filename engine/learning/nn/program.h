@@ -37,6 +37,10 @@ struct Frame {
     std::span<const std::uint16_t> labels;
     DropoutKey dropout;
     double loss = 0.0;
+    /// The input of a patch head: the features of a split, the indices of the batch, and the standardization.
+    std::span<const PatchFeatures> patches;
+    std::span<const std::uint32_t> samples;
+    const data::Standardization* scaling = nullptr;
 
     template <class T = float>
     [[nodiscard]] T* at(const MemoryLocation& location) const

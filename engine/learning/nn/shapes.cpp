@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/nn/shapes.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -38,16 +39,15 @@ std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers
 
 Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
-    if (!layers.empty() && layers.back().kind != LayerKind::linear) {
+    const bool hasPatchHead = std::ranges::count(layers, LayerKind::patchHead, &LayerSpec::kind) > 0;
+    if (hasPatchHead && layers.size() > 1) {
+        return error(GOSSIP_TEXT("model.layers: a patch-head must be the only layer."));
+    }
+    if (!layers.empty() && !hasPatchHead && layers.back().kind != LayerKind::linear) {
         return error(
             GOSSIP_TEXT("model.layers ends with a %1 layer; the last layer must be linear, with one output per class."),
             {descriptorOf(layers.back().kind).name});
     }
-    return extractorShapes(layers, input);
-}
-
-Result<std::vector<LayerShape>> extractorShapes(const std::vector<LayerSpec>& layers, const ImageShape& input)
-{
     if (auto failure = checkLayerListAndInput(layers, input)) {
         return *failure;
     }

@@ -18,9 +18,6 @@ namespace gossip::nn {
 /// kMaxParameters parameters or kMaxActivations activations per sample).
 Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers, const ImageShape& input);
 
-/// Like layerShapes(), but for a feature extractor, which may end with any layer.
-Result<std::vector<LayerShape>> extractorShapes(const std::vector<LayerSpec>& layers, const ImageShape& input);
-
 /// Returns the parameter tensors of all layers, in the order in which networks and model files store them.
 std::vector<ParameterShape> parameterShapes(const std::vector<LayerShape>& shapes);
 /// Returns the number of learnable values in \p parameters.

@@ -71,16 +71,15 @@ Result<void> checkTableCompatibility(const Scenario& scenario)
 Result<void> checkHeadCompatibility(const Scenario& scenario)
 {
     const ModelSpec& model = scenario.model;
-    if (model.backbone.empty()) {
-        return {};
+    if (model.backbone == "resnet18") {
+        return retiredFormatError("model.backbone resnet18");
     }
-    if (model.layers.empty() ? !isTabularModel(model.id) : std::ranges::any_of(model.layers, isSpatialLayer)) {
-        return error(
-            GOSSIP_TEXT("model.backbone: the model on top of a backbone reads features, not images. Set model.id "
-                        "to one of %1, or use only linear, relu and dropout layers."),
-            {tabularModelNames()});
+    const bool isPatchHead =
+        model.layers.empty() ? model.id == kPatchHead : model.layers.front().kind == LayerKind::patchHead;
+    if (model.backbone.empty() == isPatchHead) {
+        return error(GOSSIP_TEXT("model.backbone and the model patch-head need each other. Set both or neither."));
     }
-    if (augmentsImages(scenario.training.augment)) {
+    if (isPatchHead && augmentsImages(scenario.training.augment)) {
         return error(
             GOSSIP_TEXT(
                 "training.augment cannot be used with model.backbone, because the features of each image are computed "
@@ -88,6 +87,13 @@ Result<void> checkHeadCompatibility(const Scenario& scenario)
             {"gossiplab-cli data"});
     }
     return {};
+}
+
+Error retiredFormatError(const std::string& what)
+{
+    return error(GOSSIP_TEXT("%1 is from Gossip Lab 1.0 and must be trained again for this version, but the script "
+                             "that was exported with its model still works."),
+                 {what});
 }
 
 }  // namespace gossip

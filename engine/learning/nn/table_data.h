@@ -17,10 +17,10 @@ namespace gossip {
 /// Fails if the scenario uses features that need images: convolution, pooling or augmentation.
 Result<void> checkTableCompatibility(const Scenario& scenario);
 
-/// The head of a scenario that has a backbone and names no model.
-inline constexpr const char* kDefaultHead = "softmax";
-
-/// Like checkTableCompatibility(), for a head, which reads a table of features. Succeeds if there is no backbone.
+/// Fails unless a backbone and the patch head come together, and without augmentation.
 Result<void> checkHeadCompatibility(const Scenario& scenario);
+
+/// Returns the refusal of a study or of a model on ResNet-18 from version 1.0.
+Error retiredFormatError(const std::string& what);
 
 }  // namespace gossip

@@ -82,19 +82,16 @@ double datasetBytes(const DatasetPtr& dataset)
 
 double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline)
 {
-    constexpr double kWeightCopies = 5.0;  // The file, its tensors, the folded and the compiled weights, and a spare.
-    constexpr double kFeatureBytes = 8000.0;    // For each image.
-    constexpr double kActivationBytes = 600.0;  // For each pixel of the image that a core works on.
-    constexpr double kEnlargedPixels = 128.0 * 128.0;
+    constexpr double kWeightCopies = 5.0;      // The file, its tensors, the folded weights as they grow, and a spare.
+    constexpr double kFeatureBytes = 1000.0;   // For each image. The features themselves are mapped from disk.
+    constexpr double kActivationBytes = 32e6;  // For the largest image that a core can work on.
     const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);
     if (backbone == nullptr) {
         return outline.loadBytes;
     }
-    const ImportSpec& import = scenario.dataset.import;
-    const double pixels = std::max(double(import.height) * import.width, kEnlargedPixels);
     // The images are copied when they get their features.
     return 2.0 * outline.loadBytes + kWeightCopies * double(backbone->bytes) + kFeatureBytes * outline.images +
-           kActivationBytes * pixels * platform::coreCount();
+           kActivationBytes * platform::coreCount();
 }
 
 Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bool usesUserDataset,

@@ -231,16 +231,14 @@ Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate&
                      {formatNameList(absent)});
     }
     std::uint64_t id = 0;  // The run keeps the id of the last proposal, so that the nodes keep their loaded data.
-    const RunManifest proposed{std::uint64_t(1e3 * transport::unixTimeS()), toJson(*sent),
-                               scenario.workload == Workload::training && !scenario.dataset.path.empty()};
-    Result<RunManifest> manifest = negotiateRun(
-        proposed,
-        [&](const RunManifest& next) {
-            id = transport::randomId();
-            const auto proposal = CommandLog::create(id, m_impl->withSignature(id, next));
-            return proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
-        },
-        options.unitesClasses);
+    RunManifest proposed{std::uint64_t(1e3 * transport::unixTimeS()), toJson(*sent),
+                         scenario.workload == Workload::training && !scenario.dataset.path.empty()};
+    proposed.studyFold = options.studyFold;
+    Result<RunManifest> manifest = negotiateRun(proposed, [&](const RunManifest& next) {
+        id = transport::randomId();
+        const auto proposal = CommandLog::create(id, m_impl->withSignature(id, next));
+        return proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
+    });
     GOSSIP_TRY(manifest);
     manifest->earlierRuns = m_impl->knownRuns();
     std::erase(manifest->earlierRuns, id);  // A node knows the id from the proposal, and may have reported it.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/experiment/study/study_driver.h"
 #include "engine/learning/data/data_outline.h"
 #include "engine/remote/node/site_policy.h"
 #include "engine/remote/transport/members.h"
@@ -93,8 +94,9 @@ struct StartOptions {
     bool withoutAbsent = false;  ///< Confirms that the run is to start without the PCs of absentPcs().
     /// This PC's copy of a user dataset, if it has one. Of a table, it supplies the column names for the scenario.
     DatasetPtr localData = {};
-    /// If the PCs have different class folders, the run learns the classes of all of them instead of failing.
-    bool unitesClasses = false;
+    /// Set for a run of a study: each node trains on all its samples but those of this fold. If the PCs have different
+    /// class folders, such a run learns the classes of all of them.
+    std::optional<std::uint8_t> studyFold = {};
 };
 
 /// Settings for NodeAgent::serve().
@@ -122,8 +124,6 @@ struct MemberChange {
     /// For the user: which nodes have confirmed, which were not reached, and whether lists had to be merged.
     std::vector<LocalizedText> report;
 };
-
-struct SiteStudyOptions;
 
 /// One process of a cluster member: either a node, or a client that observes and controls runs. It communicates with
 /// the other processes on a background thread.
@@ -168,10 +168,10 @@ public:
     /// Fetches the result of the newest finished run from the nodes' disks into \p folder, which must be new or empty:
     /// clusterResultFiles(), and the model unless the run keeps models from observers. Needs no local data.
     Result<ClusterResult> fetchResult(const std::string& folder, const ContinuePredicate& shouldContinue);
-    /// Runs or resumes a study on the nodes' own data, in a folder that readStudy() can read after the first run.
-    /// Blocks until it is complete. Fails if it is canceled or a node leaves, and keeps the finished runs then. It
-    /// needs the roles controller and observer, and only one study may run at a time.
-    Result<void> runStudy(const SiteStudyOptions& options);
+    /// Like gossip::runStudy(), on the nodes' own data. Unless `nodes.hosts` names the PCs, all invited ones take part.
+    /// The scenario needs a `dataset.path`; if that is a table on this PC, it supplies the names of the columns. Fails
+    /// if a node leaves. It needs the roles controller and observer, and only one study may run at a time.
+    Result<Study> runStudy(const StudyOptions& options);
     /// Runs the main loop of a node: takes part in one run after another until NodeOptions::shouldContinue returns
     /// false. Records the requests of other members in audit.jsonl in NodeOptions::folder.
     Result<void> serve(const NodeOptions& options);

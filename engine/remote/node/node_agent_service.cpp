@@ -39,12 +39,12 @@ struct SavedRun {
 
 /// Identifies the request for which a dataset was checked and loaded. The id of the run is not enough: a hostile
 /// controller could reuse it to train on the site's data under rules that apply to a built-in dataset.
-using DatasetKey = std::tuple<std::uint64_t, std::string, std::string, bool>;
+using DatasetKey = std::tuple<std::uint64_t, std::string, std::string, bool, std::optional<std::uint8_t>>;
 
 DatasetKey datasetKeyOf(const CommandLog& commandLog)
 {
     const RunManifest& manifest = commandLog.manifest;
-    return {commandLog.run.id, manifest.issuer, manifest.scenario, manifest.usesUserDataset};
+    return {commandLog.run.id, manifest.issuer, manifest.scenario, manifest.usesUserDataset, manifest.studyFold};
 }
 
 /// Returns true if fewer than half of the messages that \p workers sent to other PCs have arrived. The totals of a run
@@ -103,6 +103,7 @@ private:
     SiteTester m_tester;
     DatasetKey m_datasetKey;
     DatasetPtr m_dataset;
+    std::shared_ptr<const study::Folds> m_folds;  ///< Set in a study; m_dataset is then one of its training sets.
     CommandLogPtr m_restoredLog;
     CommandLogPtr m_commandLog;
     std::string m_runFolder;
@@ -179,6 +180,7 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
     if (m_datasetKey != datasetKeyOf(commandLog)) {
         m_datasetKey = {};
         m_dataset.reset();
+        m_folds.reset();
         GOSSIP_TRY(m_guard.checkBeforeLoading(commandLog));
         const Result<DatasetPtr> loaded = m_options.load(localScenario(commandLog));
         if (!loaded) {
@@ -194,6 +196,13 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
             GOSSIP_TRY(checkValuesAreListed(commandLog.run.scenario.dataset, m_name, **loaded, m_options.notify));
         }
         m_dataset = *loaded;
+        if (const auto fold = commandLog.manifest.studyFold;
+            fold && *fold <= kAllData && m_dataset && commandLog.run.usesUserDataset) {
+            Result<study::Folds> folds = m_tester.divide(commandLog.run.scenario, m_dataset);
+            GOSSIP_TRY(folds);
+            m_folds = std::make_shared<const study::Folds>(std::move(*folds));
+            m_dataset = m_folds->trainingSet(*fold);
+        }
         m_datasetKey = datasetKeyOf(commandLog);
     }
     GOSSIP_TRY(m_guard.checkLoaded(commandLog, m_dataset));
@@ -221,8 +230,9 @@ Result<void> NodeService::joinRun(int host)
     }
     const std::string path = (folder / m_runFolder).string();
     m_session = m_agent.createSession(m_commandLog, host, false, m_guard.privateSteps(*m_commandLog));
-    auto run = startDistributedRun(m_session, scenario, m_dataset,
-                                   {.folder = path, .threads = m_options.threads, .resume = resumes});
+    auto run = startDistributedRun(
+        m_session, scenario, m_dataset,
+        {.folder = path, .threads = m_options.threads, .resume = resumes, .writesBackbone = !m_folds});
     if (!run) {
         return reportLocally(run.error());
     }
@@ -271,25 +281,24 @@ void NodeService::pollRun()
 void NodeService::offerRunToStudy(const Summary* summary)
 {
     const std::vector<int> workers = m_session->share().workers;
-    if (!m_commandLog->run.usesUserDataset || !m_dataset || workers.size() != 1) {
+    if (!m_folds || workers.size() != 1) {
         return;
     }
     const std::string folder = (fs::path(m_options.folder) / m_runFolder).string();
     const std::optional<ClusterResult> result = summary != nullptr ? readClusterResult(folder) : std::nullopt;
     Heartbeat counters;
     m_session->fillHeartbeat(counters);
-    m_tester.setLastRun(SiteTester::LastRun{.log = m_commandLog,
-                                            .scenario = localScenario(*m_commandLog),
-                                            .dataset = m_dataset,
-                                            .folder = folder,
-                                            .hasDiverged = summary == nullptr || summary->stoppedBy == "divergence",
-                                            .isFinished = result && result->missingSites().empty() &&
-                                                          summary->outcome == RunState::finished &&
-                                                          m_session->hasTakenPrivateSteps(),
-                                            .isAlone = result && result->isOfSeparateModels,
-                                            .sharesFinalModel = m_session->sharesFinalModel(),
-                                            .losesMessages = summary != nullptr && losesMostMessages(*summary, workers),
-                                            .bytesSent = counters.metrics.exchangeBytes});
+    m_tester.setLastRun(
+        SiteTester::LastRun{.log = m_commandLog,
+                            .folds = m_folds,
+                            .folder = folder,
+                            .hasDiverged = summary == nullptr || summary->stoppedBy == "divergence",
+                            .isFinished = result && !result->isOfSeparateModels && result->missingSites().empty() &&
+                                          summary->outcome == RunState::finished && m_session->hasTakenPrivateSteps(),
+
+                            .sharesFinalModel = m_session->sharesFinalModel(),
+                            .losesMessages = summary != nullptr && losesMostMessages(*summary, workers),
+                            .bytesSent = counters.metrics.exchangeBytes});
 }
 
 void NodeService::releaseRun()

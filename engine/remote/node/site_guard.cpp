@@ -134,7 +134,8 @@ Result<void> SiteGuard::checkLoaded(const CommandLog& runLog, const DatasetPtr& 
                        ? Result<void>()
                        : counted(kSitePolicy, checkRunLength(m_name, m_policy.minSteps, scenario, samples)));
     }
-    const double loadedBytes = datasetBytes(dataset);
+    // A study holds all samples, those of the fold, and those of the lone training.
+    const double loadedBytes = datasetBytes(dataset) * (runLog.manifest.studyFold ? 3.0 : 1.0);
     const double runBytes = estimateRunBytes(scenario, *layout, m_name, m_options.threads);
     if (!fits(loadedBytes + runBytes)) {
         const auto estimate = [&](const Scenario& other) -> Result<double> {
@@ -153,6 +154,11 @@ Result<void> SiteGuard::checkLoaded(const CommandLog& runLog, const DatasetPtr& 
                                       {smallModel}}));
     }
     m_datasetBytes = loadedBytes;
+    m_mappedBytes = dataset && dataset->backbone
+                        ? sizeof(std::int16_t) *
+                              double(dataset->features->shape.size() *
+                                     (dataset->train.count() + dataset->validation.count() + dataset->test.count()))
+                        : 0.0;
     m_runBytes = runBytes;
     makeRoomFor(runBytes);
     return {};
@@ -196,7 +202,7 @@ Result<void> SiteGuard::checkRunning(const CommandLog& runLog)
 {
     constexpr double kWithCheckpoint = 3.0;  // Leaving a run writes a checkpoint, which needs room too.
     const double fixed = m_idleBytes + m_datasetBytes;
-    if (residentBytesNow() <= fixed + std::max(m_runBytes, (m_limitBytes - fixed) / kWithCheckpoint)) {
+    if (residentBytesNow() - m_mappedBytes <= fixed + std::max(m_runBytes, (m_limitBytes - fixed) / kWithCheckpoint)) {
         return {};
     }
     const Error why = error(GOSSIP_TEXT("%1 has left the run, which was growing beyond its limit of %2 MB "

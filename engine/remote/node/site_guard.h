@@ -59,6 +59,7 @@ private:
     const double m_idleBytes;
     double m_datasetBytes = 0.0;  ///< Of the run that checkLoaded() accepted last, like m_runBytes.
     double m_runBytes = 0.0;
+    double m_mappedBytes = 0.0;  ///< Features count as resident, but the system can take their memory at any time.
 };
 
 }  // namespace gossip::remote

@@ -1,46 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/site_tester.h"
 
+#include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
-#include "engine/core/vector_ops.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/study/site_test.h"
+#include "engine/experiment/study/study_training.h"
+#include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/remote/node/site_rules.h"
-#include "engine/run/evaluation_job.h"
-#include "engine/run/scored_model.h"
+#include "engine/remote/session/shared_columns.h"
 
 #include <array>
-#include <filesystem>
-#include <map>
-#include <set>
-#include <utility>
 
 namespace gossip::remote {
-
-namespace {
-
-/// How the models of one run have answered the site's test samples.
-struct StoredTest {
-    std::string issuer;
-    std::string proof;  ///< The proofOfTestSamples().
-    std::vector<std::uint16_t> labels;
-    std::vector<std::uint32_t> parts;
-    std::map<std::uint32_t, study::Answers> answersByHost = {};
-
-    void serialize(Archive& archive) { archive(issuer, proof, labels, parts, answersByHost); }
-};
-
-std::optional<StoredTest> readStoredTest(const std::string& path)
-{
-    constexpr std::size_t kMaxBytes = 100'000'000;
-    return fromBytes<StoredTest>(platform::readFile(path, kMaxBytes).value_or(""));
-}
-
-std::vector<std::uint64_t> samplesByClass(const LabeledSamples& split, const Dataset& data)
-{
-    return study::countByClass({split.labels, {}, {}}, data.classNames.size());
-}
-
-}  // namespace
 
 SiteTester::SiteTester(NodeAgent::Impl& agent, const NodeOptions& options)
     : m_agent(agent),
@@ -50,7 +23,7 @@ SiteTester::SiteTester(NodeAgent::Impl& agent, const NodeOptions& options)
 
 void SiteTester::answer(const StudyExchange::Call& question)
 {
-    constexpr std::array kNames{"study-describe", "study-model", "study-test", "study-count"};
+    constexpr std::array kNames{"study-describe", "study-train", "study-keep", "study-test"};
     Result<std::string> reply = replyTo(question);
     AuditRecord line{question.peer.name, question.peer.host, kNames[std::size_t(question.request.question)],
                      reply ? "accepted" : "refused"};
@@ -63,178 +36,142 @@ void SiteTester::answer(const StudyExchange::Call& question)
     }
 }
 
+Result<study::Folds> SiteTester::divide(Scenario scenario, const DatasetPtr& data) const
+{
+    if (!data->doubts.toFix.empty()) {
+        // A question that has arguments names folders or columns, which stay here.
+        const TextArgument& question = data->doubts.toFix.front().arguments.front();
+        m_options.notify(data->doubts.toFix.front());
+        return error(
+            GOSSIP_TEXT(
+                "%1 has an open question about its data. The node's output on that PC says how to answer it. %2"),
+            {m_name, question.arguments.empty() ? question : TextArgument("")});
+    }
+    scenario.dataset.partition = {};
+    return local(study::Folds::make(scenario, data, [](std::vector<double> numbers) {
+        const ColumnSummary told = summarizeColumn(std::move(numbers));
+        return std::array{told.mean, told.deviation};
+    }));
+}
+
 Result<std::string> SiteTester::replyTo(const StudyExchange::Call& question)
 {
     GOSSIP_TRY(checkIssuer(m_name, m_options.policy, question.peer.name));
-    const StudyQuestion kind = question.request.question;
-    if (kind == StudyQuestion::count) {
-        return count(question);
-    }
     const bool isLast =
         m_last && m_last->log->run.id == question.run && m_last->log->manifest.issuer == question.peer.name;
-    if (isLast && !m_last->hasDiverged && !m_last->isFinished && m_last->losesMessages) {
+    if (isLast && m_last->hasDiverged) {
+        return study::divergedError();
+    }
+    if (isLast && !m_last->isFinished && m_last->losesMessages) {
         return Error{lostMessagesWarning(m_name)};  // An overloaded link also keeps a site from the final averaging.
     }
-    if (!isLast || !(m_last->hasDiverged ? kind == StudyQuestion::describe : m_last->isFinished)) {
+    if (!isLast || !m_last->isFinished) {
         return error(GOSSIP_TEXT("%1 has not finished a run of the study with all other PCs. See the node's output on "
                                  "that PC, and resume the study."),
                      {m_name});
     }
-    return kind == StudyQuestion::describe ? describe()
-           : kind == StudyQuestion::model  ? releaseModel()
-                                           : test(question.request, question.body);
+    const StudyQuestion kind = question.request.question;
+    const std::string body = question.body ? *question.body : "";
+    return kind == StudyQuestion::describe     ? describe()
+           : kind == StudyQuestion::trainAlone ? trainAlone()
+           : kind == StudyQuestion::keep       ? keep(question.request.host, body)
+                                               : test(body);
+}
+
+Study SiteTester::ownStudy() const
+{
+    Study own;
+    own.scenario = m_last->log->run.scenario;
+    own.data = m_last->folds->description();
+    own.data.isOnSeveralPcs = true;
+    own.data.sharesLoneModels = m_options.policy.sharesLoneModel;
+    own.data.sites.front().name = m_name;
+    own.data.doubts = {};
+    return own;
 }
 
 Result<std::string> SiteTester::describe()
 {
-    const Dataset& dataset = *m_last->dataset;
-    const std::vector<std::uint32_t>& parts = dataset.test.parts;
-    const std::size_t partCount = parts.empty() ? dataset.test.count() : std::set(parts.begin(), parts.end()).size();
-    RunDescription description{.isTable = dataset.train.pixels.empty(),
-                               .hasDiverged = m_last->hasDiverged,
-                               .releasesModel = releasesModel(),
-                               .losesMessages = m_last->losesMessages,
-                               .bytesSent = m_last->bytesSent,
-                               .training = samplesByClass(dataset.train, dataset),
-                               .validation = samplesByClass(dataset.validation, dataset),
-                               .test = samplesByClass(dataset.test, dataset),
-                               .testParts = std::uint32_t(partCount),
-                               .validationCounts = {}};
-    if (!description.hasDiverged) {
-        const Result<io::TrainedModel> model = ownModel();
-        GOSSIP_TRY(model);
-        const Result<ModelPredictions> predictions = evaluate(model->parameters);
-        GOSSIP_TRY(predictions);
-        description.validationCounts =
-            study::tally(dataset.validation.labels, {}, {study::answersOf(predictions->validation)}).table;
-        if (m_last->isAlone && releasesModel()) {
-            m_agent.studies().allowBodyBytes(toBytes(model->parameters).size());
-        }
-    }
-    return toBytes(description);
-}
-
-bool SiteTester::releasesModel() const
-{
-    return m_last->isAlone ? m_options.policy.sharesLoneModel : m_last->sharesFinalModel;
-}
-
-Result<std::string> SiteTester::releaseModel() const
-{
-    Result<io::TrainedModel> model = releasesModel() ? ownModel() : policyRefusal();
+    constexpr std::size_t kMaxStudyBytes = 1'000'000;
+    const Scenario& scenario = m_last->log->run.scenario;
+    const std::string path = modelPath(isGossip(scenario.protocol.id) ? StudyArm::gossip : StudyArm::centralized, 0);
+    const Result<io::TrainedModel> model = local(io::readModel(m_last->folder + "/model.onnx"));
     GOSSIP_TRY(model);
-    if (model->backbone) {  // Only the head is sent.
-        model->backboneSource = model->backbone->name;
-    }
-    const Result<std::string> onnx = io::toOnnx(*model);
-    return onnx ? onnx : localError(onnx.error());
+    GOSSIP_TRY(local(study::writeFoldModel(*model, scenario, path)));
+    const Result<std::string> onnx = local(io::readModelBytes(path));
+    GOSSIP_TRY(onnx);
+    m_agent.studies().allowBodyBytes(onnx->size() + kMaxStudyBytes);
+    return toBytes(RunDescription{studyJson(ownStudy()), !m_last->folds->description().doubts.warnings.empty(),
+                                  m_last->losesMessages, m_last->bytesSent, m_last->sharesFinalModel ? *onnx : ""});
 }
 
-Result<std::string> SiteTester::test(const StudyRequest& request, const MessageBody& body) const
+Result<std::string> SiteTester::trainAlone()
 {
-    const CommandLog& runLog = *m_last->log;
-    const Dataset& dataset = *m_last->dataset;
-    const std::string path = testFile(runLog.run.id);
-    StoredTest stored{runLog.manifest.issuer, proofOfTestSamples(m_name, dataset), dataset.test.labels,
-                      dataset.test.parts};
-    // A hostile member could use the id of a long forgotten run again, with other samples.
-    if (auto earlier = readStoredTest(path);
-        earlier && earlier->proof == stored.proof && earlier->issuer == stored.issuer) {
-        stored = std::move(*earlier);
+    const std::string path = modelPath(StudyArm::local, ownHost());
+    if (!m_last->hasTrainedAlone) {
+        const DatasetPtr data = m_last->folds->trainingSet(*m_last->log->manifest.studyFold, 0);
+        const Scenario scenario = study::armScenario(m_last->log->run.scenario, StudyArm::local);
+        GOSSIP_TRY(checkRunLength(m_name, m_options.policy.minSteps, scenario, data->train.count()));
+        const Result<study::TrainedArm> trained = local(study::train(
+            scenario, data, 1, [this] { return m_options.shouldContinue() && !m_agent.proposals().pending(); }));
+        GOSSIP_TRY(trained);
+        GOSSIP_TRY(local(study::writeFoldModel(trained->model, scenario, path)));
+        m_last->hasTrainedAlone = true;
     }
-    if (stored.answersByHost.contains(request.host)) {
-        return std::string();
-    }
-    Result<io::TrainedModel> model = ownModel();
-    GOSSIP_TRY(model);
-    if (request.host != std::uint32_t(*runLog.findHost(m_name))) {
-        // Only the parameters come from the other site. The layers are those that the policy has accepted.
-        auto foreign = body ? fromBytes<std::vector<float>>(*body) : std::nullopt;
-        if (!m_last->isAlone || !releasesModel() || request.host >= runLog.run.scenario.nodes.hosts.size() ||
-            !foreign || foreign->size() != model->parameters.size() || !allFinite(*foreign)) {
-            return policyRefusal();
-        }
-        model->parameters = std::move(*foreign);
-    }
-    const Result<ModelPredictions> predictions = evaluate(model->parameters);
-    GOSSIP_TRY(predictions);
-    stored.answersByHost[request.host] = study::answersOf(predictions->test, request.threshold);
-    std::error_code ignored;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-    const Result<void> written = platform::writeFileAtomically(path, toBytes(stored));
-    return written ? Result<std::string>(std::string()) : localError(written.error());
+    return m_options.policy.sharesLoneModel ? local(io::readModelBytes(path)) : std::string();
 }
 
-Result<std::string> SiteTester::count(const StudyExchange::Call& question) const
+/// Apart from its classes, the model must have the layers that the policy has accepted.
+Result<std::string> SiteTester::keep(std::uint32_t owner, const std::string& onnx) const
 {
-    const Error lost =
-        error(GOSSIP_TEXT("%1 no longer has the tests of this study, or its data have changed. Start its "
-                          "node with the same data and --out folder as before, or start a new study."),
-              {m_name});
-    std::optional<StoredTest> samples;
-    std::vector<study::Answers> models;
-    std::set<std::pair<std::uint64_t, std::uint32_t>>
-        listed;  // Repeats would let a request claim any amount of memory.
-    for (const auto& [run, host] : question.request.models) {
-        std::optional<StoredTest> stored = readStoredTest(testFile(run));
-        if (!stored || stored->issuer != question.peer.name || !stored->answersByHost.contains(host) ||
-            (samples && samples->proof != stored->proof) || !listed.emplace(run, host).second) {
-            return lost;
-        }
-        models.push_back(std::move(stored->answersByHost[host]));
-        samples = std::move(stored);
+    const Scenario& scenario = m_last->log->run.scenario;
+    if (!m_options.policy.sharesLoneModel || owner >= scenario.nodes.hosts.size() || owner == ownHost()) {
+        return policyRefusal();
     }
-    if (!samples) {
-        return lost;
+    const Result<io::TrainedModel> own = io::readModel(m_last->folder + "/model.onnx");
+    const Result<io::TrainedModel> foreign = io::fromOnnx(onnx, "model.onnx");
+    if (!own || !foreign || foreign->input != own->input ||
+        !std::equal(own->layers.begin(), own->layers.end() - 1, foreign->layers.begin(), foreign->layers.end() - 1)) {
+        return policyRefusal();
     }
-    study::Tally counted = study::tally(samples->labels, samples->parts, models);
-    if (question.request.proof != samples->proof) {
-        counted.order.clear();
-    }
-    return toBytes(TestCounts{std::move(counted.table), std::move(counted.order)});
+    GOSSIP_TRY(local(study::writeFoldModel(*foreign, scenario, modelPath(StudyArm::local, owner))));
+    return std::string();
 }
 
-Result<io::TrainedModel> SiteTester::ownModel() const
+Result<std::string> SiteTester::test(const std::string& json) const
 {
-    const std::string path = m_last->folder + "/model.onnx";
-    const Result<std::string> bytes = io::readModelBytes(path);
-    Result<io::TrainedModel> model = bytes ? io::fromOnnx(*bytes, path) : bytes.error();
-    if (!model) {
-        return localError(model.error());
+    const Result<Study> asked = parseStudyJson(json);
+    const Result<Study> earlier = readStudy(studyFolder());
+    Study own = ownStudy();
+    if (!asked || asked->data.sites.size() != own.scenario.nodes.hosts.size() ||
+        asked->data.sites[ownHost()] != own.data.sites.front() ||
+        (earlier && earlier->falseAlarmRate != asked->falseAlarmRate)) {
+        return study::changedDataError();
     }
-    return model;
+    own.falseAlarmRate = asked->falseAlarmRate;
+    own.data.sharesLoneModels = own.data.sharesLoneModels && asked->data.sharesLoneModels;
+    own.data.sites = asked->data.sites;
+    study::SiteTest tested(own, ownHost(), *m_last->folds, studyFolder());
+    const Result<study::SiteTally> tally = local(tested.run());
+    GOSSIP_TRY(tally);
+    GOSSIP_TRY(local(platform::writeFileAtomically(studyFolder() + study::kScoresFile,
+                                                   study::scoresCsvHeader(own) + tested.csvLines())));
+    GOSSIP_TRY(local(study::writeStudy(own, studyFolder())));
+    m_options.notify({GOSSIP_TEXT("This site's scores and models are in %1."), {studyFolder()}});
+    return toBytes(*tally);
 }
 
-/// \param parameters  As in io::TrainedModel, for the layers of the last run.
-Result<ModelPredictions> SiteTester::evaluate(const std::vector<float>& parameters) const
+/// Other data, and another member's study of the same name, get another folder.
+std::string SiteTester::studyFolder() const
 {
-    const CommandLog& runLog = *m_last->log;
-    const Dataset& dataset = *m_last->dataset;
-    const Result<RunSetup> setup =
-        prepareRun(m_last->scenario, m_last->dataset, 1, runLog.shareOf(*runLog.findHost(m_name)));
-    if (!setup) {
-        return localError(setup.error());
-    }
-    FlatArray flat(setup->net->flatSize());
-    setup->net->importPlain(parameters, flat);
-    nn::ExecutionSlot slot(setup->net);
-    const auto evaluationOn = [&](const LabeledSamples& split) {
-        if (split.count() == 0) {
-            return Evaluation();
-        }
-        EvaluationJob job(setup->net, setup->data);
-        const std::size_t model = job.add(flat, {.onValidation = &split == &dataset.validation, .probabilities = true});
-        while (job.runChunk(slot)) {}
-        return job.result(model);
-    };
-    const FinalModels scored{{}, ScoredModel{-1, evaluationOn(dataset.test), evaluationOn(dataset.validation)}};
-    const std::optional<int> goodClass = findGoodClass(dataset.classNames, m_last->scenario.dataset.import.goodClass);
-    return predictionsOf(scored, dataset, goodClass).front();
+    const std::vector identity{m_last->log->manifest.issuer, m_last->log->run.scenario.name,
+                               m_last->folds->description().sites.front().fingerprint};
+    return m_options.folder + "/studies/" + weightsChecksum(toBytes(identity)).substr(0, 16);
 }
 
-std::string SiteTester::testFile(std::uint64_t run) const
+std::string SiteTester::modelPath(StudyArm arm, std::size_t site) const
 {
-    return m_options.folder + "/tests/" + std::to_string(run);
+    return study::modelPath(studyFolder(), {arm, *m_last->log->manifest.studyFold}, site);
 }
 
 /// Shows an error on this PC only, because it may name a file, and returns one that can be sent.

@@ -1,20 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/study_exchange.h"
 
-#include "engine/learning/data/fingerprint.h"
 #include "engine/remote/transport/member_list.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace gossip::remote {
-
-std::string proofOfTestSamples(const std::string& site, const Dataset& data)
-{
-    const LabeledSamples& test = data.test;
-    const std::string contents = test.pixels.empty() ? toBytes(test.values) : toBytes(data::imageChecksums(test));
-    return transport::keyedHash(toBytes(site) + toBytes(test.labels) + contents, "the test samples of a site");
-}
 
 LocalizedText lostMessagesWarning(const std::string& site)
 {

@@ -3,7 +3,6 @@
 
 #include "engine/core/archive.h"
 #include "engine/core/mutex.h"
-#include "engine/experiment/study/paired_counts.h"
 #include "engine/remote/session/wire_messages.h"
 
 #include <cstdint>
@@ -16,35 +15,14 @@ namespace gossip::remote {
 
 /// The body of the reply to StudyQuestion::describe.
 struct RunDescription {
-    bool isTable = false;
-    bool hasDiverged = false;
-    bool releasesModel = false;  ///< For a lone model, this also means that the site tests those of other sites.
+    std::string study;  ///< The study.json of a study that has only this site, and no results or warnings.
+    bool hasWarnings = false;
     bool losesMessages = false;
     std::uint64_t bytesSent = 0;
-    std::vector<std::uint64_t> training;  ///< Numbers of samples by class, like the next two.
-    std::vector<std::uint64_t> validation;
-    std::vector<std::uint64_t> test;
-    std::uint32_t testParts = 0;
-    study::CountTable validationCounts;  ///< Of the site's model. Empty if the run has diverged.
+    std::string model = {};  ///< As ONNX, without its backbone. Empty if the run keeps it from observers.
 
-    void serialize(Archive& archive)
-    {
-        archive(isTable, hasDiverged, releasesModel, losesMessages, bytesSent, training, validation, test, testParts,
-                validationCounts);
-    }
+    void serialize(Archive& archive) { archive(study, hasWarnings, losesMessages, bytesSent, model); }
 };
-
-/// The body of the reply to StudyQuestion::count.
-struct TestCounts {
-    study::CountTable table;
-    std::vector<std::uint32_t> order;  ///< Tally::order, but only for a PC that has proved to have the same samples.
-
-    void serialize(Archive& archive) { archive(table, order); }
-};
-
-/// Returns a hash that only a holder of the test samples of \p data can compute. It differs for each \p site, so that
-/// one site cannot pass it on to another.
-std::string proofOfTestSamples(const std::string& site, const Dataset& data);
 
 /// Returns the warning that most of the models which \p site sent in a run did not arrive.
 LocalizedText lostMessagesWarning(const std::string& site);

@@ -6,6 +6,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/nn/table_data.h"
+#include "engine/learning/scores/inspection.h"
 #include "engine/remote/session/listed_values.h"
 #include "engine/remote/session/run_start.h"
 #include "engine/remote/session/shared_columns.h"
@@ -91,7 +92,7 @@ std::vector<ColumnProfile> profileColumns(const Dataset& set)
         // Nothing is said about a text column, because the frequencies of its categories can amount to its cells.
         std::vector<double> numbers;
         for (std::size_t i = input; categories.empty() && i < set.train.values.size(); i += set.shape.size()) {
-            if (set.isImputed.empty() || !set.isImputed[i]) {
+            if (set.train.isImputed.empty() || !set.train.isImputed[i]) {
                 numbers.push_back(offset + double(set.train.values[i]));
             }
         }
@@ -171,6 +172,10 @@ data::Standardization poolStatistics(const std::vector<DatasetProfile>& all,
         return sum / double(samples);
     };
     data::Standardization pooled;
+    pooled.leastContrast = 255.0F;
+    for (const DatasetProfile& each : all) {
+        pooled.leastContrast = std::min(pooled.leastContrast, std::max(0.0F, (each.*member).leastContrast));
+    }
     for (std::size_t i = 0; i < (all.front().*member).mean.size(); ++i) {
         const double mean = meanOf([i](const data::Standardization& own) { return double(own.mean[i]); });
         const double variance = meanOf([&](const data::Standardization& own) {
@@ -185,7 +190,7 @@ data::Standardization poolStatistics(const std::vector<DatasetProfile>& all,
 /// Returns a scenario that makes the nodes describe their images without computing any features.
 Scenario withoutBackbone(Scenario scenario)
 {
-    scenario.model = {.id = kDefaultHead, .layers = {}};
+    scenario.model = {.id = "softmax", .layers = {}};
     scenario.dataset.scaling.clear();
     return scenario;
 }
@@ -221,6 +226,32 @@ Result<void> checkCommonClasses(const Answers& answers)
             !same) {
             return error(GOSSIP_TEXT("%1 To learn the classes of all PCs as they are, add: --set %2"),
                          {same.error().message, shellQuoted(setting)});
+        }
+    }
+    return {};
+}
+
+/// Sites may see different defects. If they do not have the same good class, or else any class, in common, they
+/// probably have other names for the same thing.
+Result<void> checkClassesFitTogether(const Answers& answers, const std::string& namedGood)
+{
+    const auto goodClassOf = [&namedGood](const DatasetProfile& site) {
+        const std::optional<int> good = findGoodClass(site.classes, namedGood);
+        return good ? classKey(site.classes[std::size_t(*good)]) : std::string();
+    };
+    const std::vector<DatasetProfile>& all = answers.profiles;
+    const auto nameOf = [&answers](std::size_t site) {
+        return std::next(answers.nodes.begin(), std::ptrdiff_t(site))->first;
+    };
+    for (std::size_t site = 0; site < all.size(); ++site) {
+        const auto isShared = [&all](const std::string& name) {
+            return std::ranges::count_if(all, [&name](const DatasetProfile& each) {
+                       return findClassName(each.classes, name).has_value();
+                   }) > 1;
+        };
+        const std::size_t next = (site + 1) % all.size();
+        if (goodClassOf(all[site]) != goodClassOf(all[next]) || std::ranges::none_of(all[site].classes, isShared)) {
+            return checkSameClasses(nameOf(site), all[site], nameOf(next), all[next]);
         }
     }
     return {};
@@ -331,8 +362,8 @@ DatasetProfile profileDataset(const Dataset& set, const ImportSpec& import)
 {
     DatasetProfile profile{set.classNames, set.shape, set.preprocessing, 0, set.train.count(), {}};
     if (isTable(set)) {
-        profile.scaling.mean.assign(set.shape.size(), 0.0F);
-        profile.scaling.deviation.assign(set.shape.size(), 1.0F);
+        profile.scaling.mean.assign(set.modelInputs().shape.size(), 0.0F);
+        profile.scaling.deviation.assign(set.modelInputs().shape.size(), 1.0F);
         profile.columns = profileColumns(set);
         // Without a fill value from the scenario, the description holds a column's median, which is a cell.
         if (std::ranges::any_of(tableColumnsOf(set), [&import](const TableColumn& column) {
@@ -351,8 +382,6 @@ DatasetProfile profileDataset(const Dataset& set, const ImportSpec& import)
         profile.backbone = set.backbone->checksum;
         profile.pixelStatistics =
             std::exchange(profile.scaling, data::computeStandardization(set.features->train, set.features->shape));
-        // A feature that is constant on this PC gets the deviation 1, which would distort the pooled deviation.
-        std::ranges::replace(profile.scaling.deviation, 1.0F, 0.0F);
     }
     return profile;
 }
@@ -412,7 +441,7 @@ DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
     return whole;
 }
 
-Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool unitesClasses)
+Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask)
 {
     Result<Scenario> scenario = parseScenario(proposal.scenario);
     GOSSIP_TRY(scenario);
@@ -422,9 +451,10 @@ Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool
     Result<Answers> answers = askForProfiles(proposal, ask);
     GOSSIP_TRY(answers);
     if (const Result<void> same = checkCommonClasses(*answers); !same) {
-        if (!unitesClasses || !proposal.usesUserDataset || !scenario->dataset.classes.empty()) {
+        if (!proposal.studyFold || !proposal.usesUserDataset || !scenario->dataset.classes.empty()) {
             return same.error();
         }
+        GOSSIP_TRY(checkClassesFitTogether(*answers, scenario->dataset.import.goodClass));
         scenario->dataset.classes = classesOfAll(*answers);
         std::ranges::sort(scenario->dataset.classes);
     }

@@ -40,7 +40,6 @@ using AskNodes =
 /// Returns the unsigned manifest of a run, whose scenario leaves nothing about the preprocessing to a PC's own data.
 /// Image size, color, 16-bit levels and fill values are derived from the replies to \p proposal. The completed
 /// scenario is proposed once more. Only that proposal has the backbone, so features are computed once.
-/// \param unitesClasses  See StartOptions.
-Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask, bool unitesClasses = false);
+Result<RunManifest> negotiateRun(RunManifest proposal, const AskNodes& ask);
 
 }  // namespace gossip::remote

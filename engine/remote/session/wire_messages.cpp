@@ -47,9 +47,9 @@ static void serialize(Archive& a, ColumnSummary& v) { a(v.count, v.mean, v.devia
 static void serialize(Archive& a, ColumnProfile& v) { a(v.name, v.categories, v.numbers); }
 static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.preprocessing, v.layout, v.samples,
     v.scaling.mean, v.scaling.deviation, v.columns, v.levels, v.backbone, v.pixelStatistics.mean,
-    v.pixelStatistics.deviation); }
+    v.pixelStatistics.deviation, v.scaling.leastContrast, v.pixelStatistics.leastContrast); }
 static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
-    v.earlierRuns, v.issuer, v.signature); }
+    v.earlierRuns, v.issuer, v.signature, v.studyFold); }
 static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
 static void serialize(Archive&, DuplicateNode&) {}
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
@@ -68,9 +68,8 @@ static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerMode
 static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
 static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
 static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes, v.modelHash); }
-static void serialize(Archive& a, StudyQuestion& v) { a.enumeration(v, StudyQuestion::count); }
-static void serialize(Archive& a, TestedModelId& v) { a(v.run, v.host); }
-static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host, v.threshold, v.models, v.proof); }
+static void serialize(Archive& a, StudyQuestion& v) { a.enumeration(v, StudyQuestion::test); }
+static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host); }
 static void serialize(Archive& a, StudyReply& v) { a(v.id, v.problem); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
     v.unreachableHosts, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }

@@ -86,7 +86,9 @@ struct RunManifest {
     std::string issuer = {};  ///< Name of the member who started or proposed the run. Verified on receipt.
     /// The issuer's signature of the serialized message with this field empty. Nodes only forward it.
     std::string signature = {};
+    std::optional<std::uint8_t> studyFold = {};  ///< See StartOptions.
 };
+
 /// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
 struct ProposalReply {
     std::variant<DatasetProfile, LocalizedText> profileOrProblem;
@@ -246,23 +248,15 @@ struct ResultReply {
 // --- Messages of a study on several PCs. The envelope names the run that has just ended. ---
 
 enum class StudyQuestion : std::uint8_t {
-    describe,  ///< The reply, which waits for the end of the run, holds a RunDescription.
-    model,     ///< The reply holds model.onnx, without its backbone.
-    test,      ///< The node tests one model and keeps the answers. The body holds the parameters of another site's.
-    count      ///< The reply holds the TestCounts of models of any earlier runs.
-};
-/// Identifies a model that a node has tested.
-struct TestedModelId {
-    std::uint64_t run = 0;
-    std::uint32_t host = 0;  ///< The index in `nodes.hosts` of the PC that it comes from.
+    describe,    ///< The node keeps the run's model for the test. The reply waits for that, and holds a RunDescription.
+    trainAlone,  ///< The node trains a model by itself on the run's fold. The reply holds it if the policy allows.
+    keep,        ///< The body holds the lone model of another site, which the node keeps for the test.
+    test  ///< The body holds study.json. The node tests all models that it has kept, and replies with a SiteTally.
 };
 struct StudyRequest {
     std::uint64_t id = 0;
     StudyQuestion question = StudyQuestion::describe;
-    std::uint32_t host = 0;  ///< For a test: whose model, and at which threshold.
-    double threshold = 0.0;
-    std::vector<TestedModelId> models = {};  ///< For a count: the models, and the sender's proofOfTestSamples().
-    std::string proof = {};
+    std::uint32_t host = 0;  ///< The index in `nodes.hosts` of the PC whose model is to be kept.
 };
 struct StudyReply {
     std::uint64_t id = 0;

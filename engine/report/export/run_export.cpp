@@ -42,7 +42,7 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
 {
     constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
-    for (const char* name : {"metrics.csv", "runs.csv", "study.csv"}) {
+    for (const char* name : {"metrics.csv", "runs.csv", "scores.csv"}) {
         const std::string source = (std::filesystem::path(folder) / name).string();
         if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
             table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
@@ -62,8 +62,8 @@ const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
-        {{".csv",
-          "The metrics of a run (its events go to NAME.events.csv), or one row per run of a comparison or study"},
+        {{".csv", "The metrics of a run (its events go to NAME.events.csv), the runs of a comparison, or the scores of "
+                  "a study"},
          writeUntranslated<writeMainTable>},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
@@ -126,6 +126,7 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
                                                 const StudyExportOptions& study)
 {
+    GOSSIP_TRY(checkKeepsSources(path, folder));
     const ExporterEntry* format = findExporter(path);
     if (format == nullptr) {
         std::string known;
@@ -175,6 +176,21 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         notes.push_back(*partial);
     }
     return notes;
+}
+
+Result<void> checkKeepsSources(const std::string& output, const std::string& folder)
+{
+    const Result<Scenario> scenario = readFolderScenario(folder);
+    for (const std::string& input :
+         scenario ? std::vector{scenario->dataset.path, scenario->model.init, scenario->model.backbone}
+                  : std::vector<std::string>()) {
+        GOSSIP_TRY(platform::checkKeepsInput(output, input));
+    }
+    for (const char* own : {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "predictions.csv",
+                            "comparison.csv", "model.onnx", "best.onnx", "models", "runs"}) {
+        GOSSIP_TRY(platform::checkKeepsInput(output, folder + "/" + own));
+    }
+    return {};
 }
 
 }  // namespace gossip

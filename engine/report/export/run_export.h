@@ -44,4 +44,7 @@ bool isModelFormat(const std::string& path);
 /// Returns the path of the file in a run directory that holds \p model. Returns an empty string if there is none.
 std::string modelFileIn(const std::string& folder, ModelChoice model);
 
+/// Fails if \p output would replace the data or the results of the run, comparison or study in \p folder.
+Result<void> checkKeepsSources(const std::string& output, const std::string& folder);
+
 }  // namespace gossip

@@ -59,7 +59,7 @@ private:
 void writeStudyPageSheet(StudySheetWriter sheet, const StudyPage& page)
 {
     sheet.addRow({page.headline}, true);
-    for (const LocalizedText& sentence : {page.explanation, page.status, page.nextStep, page.license}) {
+    for (const LocalizedText& sentence : {page.warning, page.explanation, page.nextStep}) {
         sheet.addRow({sentence});
     }
     for (const StudyPage::Chart& chart : page.charts) {
@@ -69,18 +69,18 @@ void writeStudyPageSheet(StudySheetWriter sheet, const StudyPage& page)
                       {GOSSIP_TEXT("95 % confidence interval"), {}}},
                      true);
         for (const StudyPage::Bar& bar : chart.bars) {
-            std::vector<double> numbers(bar.value.count > 0 ? 1 : 0, bar.value.mean);
-            if (bar.value.interval) {
-                numbers.insert(numbers.end(), {bar.value.interval->low, bar.value.interval->high});
-            }
-            sheet.addRow({bar.label, bar.text}, bar.arm == page.recommended, numbers, !chart.isCost);
+            sheet.addRow({bar.label, bar.text}, bar.arm == page.mainArm,
+                         {bar.value.mean, bar.value.interval->low, bar.value.interval->high}, true);
         }
         sheet.addRow({chart.caption});
         sheet.addRow({});
     }
-    sheet.addRow(std::vector(page.siteColumns.begin(), page.siteColumns.end()), true);
-    for (const StudyPage::SiteRow& row : page.sites) {
-        sheet.addRow({LocalizedText{"%1", {row.site}}, row.errors, row.falseAlarms}, row.gainsMost);
+    for (const StudyPage::Fact& fact : page.facts) {
+        sheet.addRow({fact.value, fact.meaning});
+    }
+    sheet.addRow({});
+    for (const std::vector<LocalizedText>& row : page.sites) {
+        sheet.addRow(row, &row == &page.sites.front());
     }
     sheet.addRow({});
     for (const LocalizedText& sentence : page.evidence) {
@@ -95,14 +95,10 @@ void writeSampleCountsSheet(StudySheetWriter sheet, const StudyData& data)
         header.push_back({"%1", {name}});
     }
     sheet.addRow(header, true);
-    const auto addCounts = [&sheet](const LocalizedText& name, const std::vector<std::uint64_t>& counts) {
-        sheet.addRow({name}, false, std::vector<double>(counts.begin(), counts.end()));
-    };
-    for (std::size_t site = 0; site < data.sites.size(); ++site) {
-        addCounts({GOSSIP_TEXT("Training data at site %1"), {data.sites[site]}}, data.training[site]);
+    for (const SiteCounts& site : data.sites) {
+        sheet.addRow({LocalizedText{site.name.empty() ? GOSSIP_TEXT("Test data") : "%1", {site.name}}}, false,
+                     std::vector<double>(site.testSamples.begin(), site.testSamples.end()));
     }
-    addCounts({GOSSIP_TEXT("Validation data"), {}}, data.validation);
-    addCounts({GOSSIP_TEXT("Test data"), {}}, data.test);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study_folder.h"
 #include "engine/report/export/study_sheets.h"
 #include "engine/report/sites_result.h"
 #include "engine/run/folder/cluster_result_text.h"
@@ -272,7 +273,7 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
                                                  const StudyExportOptions& options)
 {
     std::optional<Study> study;
-    if (experimentKindOf(folder) == ExperimentKind::study) {
+    if (isStudyFolder(folder)) {
         Result<Study> read = readStudy(folder);
         GOSSIP_TRY(read);
         study = std::move(*read);

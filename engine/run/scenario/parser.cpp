@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/parser.h"
 
+#include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/protocol_overrides.h"
@@ -38,7 +39,7 @@ Result<Scenario> resolve(Json document)
     }
     if (!scenario.model.backbone.empty() && scenario.model.layers.empty() &&
         findValue(document, "model.id") == nullptr) {
-        scenario.model.id = kDefaultHead;
+        scenario.model.id = kPatchHead;
     }
     if (findValue(document, "workers.step_ms") == nullptr) {
         scenario.workers.stepMs = defaultStepMs(scenario.clock);

@@ -8,6 +8,7 @@
 #include "engine/learning/data/initial_vector.h"
 #include "engine/learning/data/labels.h"
 #include "engine/learning/nn/adamw.h"
+#include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/sgd.h"
 #include "engine/run/metrics/derived_metrics.h"
 
@@ -44,6 +45,11 @@ public:
                     : m_training.momentum > 0.0              ? net.flatSize()
                                                              : 0)
     {
+        if (scenario.model.id == kTableModel) {
+            // This is the penalty of a logistic regression with C = 1.
+            m_training.weightDecay += 2.0 / double(m_data->samplesPerEpoch);
+            m_undecayed = net.parameters().back();
+        }
         if (data::needsAugmenter(m_training.augment)) {
             m_augmenter.emplace(m_data->dataset->shape, m_data->gather.window());
             m_augmentations.resize(m_images.size());
@@ -79,6 +85,8 @@ public:
         const LabeledSamples& train = m_data->dataset->modelInputs().train;
         if (m_augmenter) {
             (*m_augmenter)(train, m_images, m_augmentations, m_data->scaling, slot->trainingInput());
+        } else if (!train.patches.empty()) {
+            slot->setPatches(train, m_images, m_data->scaling);
         } else {
             m_data->gather(train, m_images, m_views, slot->trainingInput());
         }
@@ -148,6 +156,9 @@ private:
         if (m_training.optimizer == Optimizer::adamw) {
             return nn::adamwUpdate(x, m_moments, m_gradient, rate, float(m_training.weightDecay), ++m_updates);
         }
+        for (std::size_t i = m_undecayed.offset; i < m_undecayed.offset + m_undecayed.storage; ++i) {
+            m_gradient[i] -= float(m_training.weightDecay) * x[i];
+        }
         nn::sgdUpdate(x, m_moments, m_gradient, rate, float(m_training.momentum), float(m_training.weightDecay),
                       m_training.nesterov);
     }
@@ -170,7 +181,8 @@ private:
     std::uint64_t m_updates = 0;  ///< Number of AdamW updates in m_moments.
     float m_learningRate = 0.0F;
     bool m_defersNext = false;
-    bool m_isDeferred = false;  ///< True if the protocol applies the gradient of the latest step.
+    bool m_isDeferred = false;      ///< True if the protocol applies the gradient of the latest step.
+    nn::ParameterView m_undecayed;  ///< As in logistic regression, the biases of the tables' model do not decay.
     nn::DropoutKey m_dropout;
 };
 
@@ -210,9 +222,10 @@ private:
             return data::BatchSampler(part, m_scenario.seed, std::uint32_t(worker));
         }
         // Workers that train one model balance the classes together. If each balanced its own shard, a class that all
-        // sites hold would still outweigh those that only one site holds.
+        // sites hold would still outweigh those that only one site holds. Real sites, however, know only their own
+        // samples.
         const std::vector<double> sizes =
-            communicates(m_scenario.protocol)
+            communicates(m_scenario.protocol) && m_scenario.dataset.partition.kind != PartitionKind::sites
                 ? m_classSizes
                 : data::classSizes(m_classSizes.size(), m_data->labels, std::span(&part, 1));
         return data::BalancedSampler(part, m_data->labels, sizes, m_scenario.seed, std::uint32_t(worker));

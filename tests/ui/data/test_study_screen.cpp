@@ -10,7 +10,7 @@
 #include "ui/common/model/prediction_panel.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/report_dialog.h"
-#include "ui/common/study/study_view.h"
+#include "ui/data/study/study_view.h"
 #include "ui/lab/cluster/cluster_dialog.h"
 
 #include <QDir>

@@ -14,8 +14,7 @@ struct StudyOffer {
     Scenario scenario;
     DatasetPtr localData;  ///< Null if the study has already begun.
     /// Starts or resumes the study. The scenario has the classes and categories that the user has listed.
-    std::function<void(std::shared_ptr<NodeAgent>, const Scenario&, const ProductionAssumptions&)> start;
-    ProductionAssumptions prices = {};  ///< A new study chooses its thresholds at these prices.
+    std::function<void(std::shared_ptr<NodeAgent>, const Scenario&)> start;
 };
 
 }  // namespace gossip::ui

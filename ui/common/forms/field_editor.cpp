@@ -238,7 +238,7 @@ void FieldEditor::choose(int index)
     const auto submit = [this, id] { Q_EMIT edited(m_field.path, toJsonString(id)); };
     if (!choice.isValid()) {
         showChoices();  // The old value stays if the user cancels.
-        submitPath(QFileDialog::getOpenFileName(this, tr("Choose the weights of a ResNet-18"), QString(),
+        submitPath(QFileDialog::getOpenFileName(this, tr("Choose the weights of a DINOv2-small"), QString(),
                                                 tr("Weights (*.safetensors);;All files (*)")));
     } else if (pretrained != nullptr && installedPath(*pretrained).empty()) {
         showChoices();

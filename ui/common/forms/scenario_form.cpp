@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
 #include "ui/common/forms/value_text.h"
 
@@ -57,7 +58,7 @@ void adaptToBackbone(Scenario& scenario, const std::string& backbone)
         scenario.training.augment = {};
     }
     if (!checkHeadCompatibility(scenario)) {
-        scenario.model = {kDefaultHead, {}, backbone};
+        scenario.model = {kPatchHead, {}, backbone};
     }
 }
 

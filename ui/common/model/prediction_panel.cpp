@@ -5,6 +5,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/sample_grid.h"
+#include "ui/common/sample_image.h"
 #include "ui/common/theme/role.h"
 
 #include <QBoxLayout>
@@ -46,6 +47,9 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
     tile.image = sample.image;
     tile.fileName = QFileInfo(sample.file).fileName();
     tile.isRejected = prediction.verdict == datasets::Verdict::defect;
+    if (tile.isRejected && !prediction.heatMap.empty()) {
+        tile.image = sampleImage({prediction.heatMap, {0}}, {3, sample.image.height(), sample.image.width()}, 0);
+    }
     tile.details = problem.text.empty() ? source : PredictionPanel::tr("%1: %2").arg(source, engineText(problem));
     if (!prediction.rejection.text.empty()) {
         tile.caption << PredictionPanel::tr("unreadable");

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/model/sample_grid.h"
 
+#include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
 
+#include <QApplication>
 #include <QTextDocument>
 
 #include <algorithm>
@@ -11,9 +13,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kTileImageSide(64);
+constexpr Px kTileImageSide(96);
 constexpr Px kTileWidth(108);
-constexpr Px kTileHeight(142);
+constexpr Px kTileHeight(174);
 constexpr std::size_t kTilesInOneRow = 5;
 
 QIcon tileIcon(const QImage& image)
@@ -36,6 +38,14 @@ SampleGrid::SampleGrid(QWidget* parent) : QListWidget(parent)
     setIconSize({kTileImageSide.rounded(), kTileImageSide.rounded()});
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setTabKeyNavigation(false);
+    const auto enlarge = [this](const QListWidgetItem* entry) {
+        if (const auto image = entry->data(Qt::UserRole).value<QImage>();
+            !image.isNull() && QApplication::activePopupWidget() == nullptr) {
+            showEnlarged(image, this);
+        }
+    };
+    connect(this, &QListWidget::itemClicked, this, enlarge);
+    connect(this, &QListWidget::itemActivated, this, enlarge);
     hide();
 }
 
@@ -56,6 +66,7 @@ void SampleGrid::setTiles(const std::vector<SampleTile>& tiles)
         }
         if (hasImages) {
             entry->setIcon(tileIcon(tile.image));
+            entry->setData(Qt::UserRole, tile.image);
             entry->setFont(uiFont(11, tile.isRejected));
             const QString name =
                 QFontMetrics(entry->font()).elidedText(tile.fileName, Qt::ElideMiddle, tileSize.width() - 12);

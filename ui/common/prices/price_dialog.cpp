@@ -102,10 +102,11 @@ PriceDialog::PriceDialog(const ProductionAssumptions& initial, QWidget* parent)
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(24, 20, 24, 16);
     grid->setSpacing(8);
-    grid->addWidget(makePlainLabel(tr("The thresholds and the result follow these prices, without new training. They "
-                                      "are saved with this study."),
-                                   "muted"),
-                    0, 0, 1, 3);
+    grid->addWidget(
+        makePlainLabel(
+            tr("The prices give the cost per year and the cheapest false-alarm rate. They are saved with this study."),
+            "muted"),
+        0, 0, 1, 3);
     const auto addRow = [grid](const QString& name, const QString& help, QLineEdit* edit, const QString& unit) {
         const int row = grid->rowCount();
         auto* unitLabel = new QLabel(unit);

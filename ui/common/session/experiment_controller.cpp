@@ -118,8 +118,7 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
 
 void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
 {
-    const bool isStudy = first.experiment == gossip::ExperimentKind::study;
-    folder = reserveRunFolder(reservation, first.firstScenario, isStudy ? "study-" : "comparison-");
+    folder = reserveRunFolder(reservation, first.firstScenario, "comparison-");
     plan = std::make_shared<const gossip::ExperimentPlan>(first);
     rows.clear();
     progress = {};

@@ -38,11 +38,11 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
 {
     setRole(this, "bottomRow");
     setRole(m_status, "muted");
-    setRole(m_start, "primary");
-    for (QPushButton* link : {m_change, m_download, m_undo, m_cancel, m_severalPcs}) {
+    setRole(m_download, "primary");
+    for (QPushButton* link : {m_change, m_undo, m_cancel, m_severalPcs}) {
         setRole(link, "link");
     }
-    m_download->setToolTip(tr("With this few images, a pretrained model is usually much more accurate."));
+    m_download->setToolTip(tr("The pretrained model usually misses far fewer defects, and shows where it looked."));
     m_severalPcs->setToolTip(
         tr("Runs the study on the PCs of several sites. Each keeps its data; these are this PC's."));
     m_undo->setShortcut(QKeySequence::Undo);
@@ -86,6 +86,7 @@ void ImportFooter::refresh()
     m_change->setVisible(isFound);
     m_change->setEnabled(!isInspecting);
     m_download->setVisible(m_session.offersBackbone());
+    setRole(m_start, m_session.offersBackbone() ? "" : "primary");
     m_undo->setVisible(m_session.canUndo() && !isInspecting);
     m_status->setText(statusText());
     m_progress->setFixedWidth(kImportProgressWidth.rounded());
@@ -118,9 +119,11 @@ QString ImportFooter::trainingText() const
     const Dataset& dataset = *m_session.found()->data;
     const auto total = double(dataset.train.count() + dataset.validation.count() + dataset.test.count());
     QStringList parts = {tr("Model: %1").arg(model),
-                         tr("%1 held out for testing").arg(percentText(double(dataset.test.count()) / total, 0))};
-    if (scenario.dataset.partition.kind != PartitionKind::sites) {
-        parts << tr("%1 simulated sites").arg(scenario.workers.count);
+                         !dataset.hasGivenTest
+                             ? tr("5 folds")
+                             : tr("%1 held out for testing").arg(percentText(double(dataset.test.count()) / total, 0))};
+    if (!m_session.found()->report.goodClass.empty()) {
+        parts << tr("%1 false alarms").arg(compactPercentText(m_session.falseAlarmRate()));
     }
     return parts.join(tr(" · "));
 }

@@ -68,11 +68,10 @@ bool ImportSession::offersBackbone() const
 Scenario ImportSession::scenario() const
 {
     Scenario result = m_found->report.proposal;
-    const bool hasRealSites = result.dataset.partition.kind == PartitionKind::sites;
     for (const auto& [key, json] : m_settings.overrides) {
         // An override that the latest import no longer allows is skipped.
         Result<Scenario> edited = withField(result, key, json);
-        if (edited && !(hasRealSites && key == "workers.count")) {
+        if (edited) {
             result = std::move(*edited);
         }
     }
@@ -96,6 +95,12 @@ Result<void> ImportSession::assign(const std::vector<std::string>& assignments)
     next.requested.dataset = assigned->dataset;
     change(std::move(next));
     return {};
+}
+
+void ImportSession::setFalseAlarmRate(double rate)
+{
+    m_falseAlarmRate = rate;
+    Q_EMIT changed();
 }
 
 void ImportSession::setBackbone(const std::string& backbone)

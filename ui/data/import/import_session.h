@@ -3,6 +3,7 @@
 
 #include "engine/core/spec/scenario.h"
 #include "engine/experiment/proposal/inspect.h"
+#include "engine/experiment/study/study.h"
 #include "ui/common/background_job.h"
 #include "ui/data/import/example_images.h"
 
@@ -49,12 +50,14 @@ public:
     [[nodiscard]] bool isReady() const { return m_found && !m_isInspecting && m_failure.isEmpty(); }
     /// Returns true if the data are ready and every open question has a safe answer.
     [[nodiscard]] bool canStart() const;
-    /// Returns true if the backbone is not installed although it would help with so few images.
+    /// Returns true if the data are images and the backbone is not installed.
     [[nodiscard]] bool offersBackbone() const;
     /// Returns the proposal with the user's overrides. There must be a found().
     [[nodiscard]] Scenario scenario() const;
     [[nodiscard]] ExampleImages& examples() { return m_examples; }
 
+    [[nodiscard]] double falseAlarmRate() const { return m_falseAlarmRate; }
+    void setFalseAlarmRate(double rate);
     void setImport(const ImportSpec& import);
     /// Applies assignments to keys of `dataset` as `--set` does. On error, nothing changes.
     Result<void> assign(const std::vector<std::string>& assignments);
@@ -81,6 +84,7 @@ private:
     void finish(Result<datasets::ImportResult> outcome, const datasets::Layout& shown);
 
     std::string m_backbone;
+    double m_falseAlarmRate = kDefaultFalseAlarmRate;
     Settings m_settings;
     std::vector<Settings> m_history;
     std::shared_ptr<datasets::Importer> m_importer;  ///< Only the running task may call it.

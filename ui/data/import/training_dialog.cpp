@@ -2,6 +2,7 @@
 #include "ui/data/import/training_dialog.h"
 
 #include "engine/experiment/proposal/model_decision.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/choice_box.h"
 #include "ui/common/forms/field_editor.h"
@@ -24,8 +25,6 @@ namespace gossip::ui {
 namespace {
 
 constexpr auto kTrainedModelKey = "model.id";
-constexpr auto kTestShareKey = "dataset.split.test_share";
-constexpr auto kSimulatedSitesKey = "workers.count";
 constexpr int kOfferedImageSides[] = {32, 48, 64, 96, 128, 224, 320};  // In pixels.
 constexpr Px kTrainingDialogWidth(460);
 constexpr Px kImageSizeBoxWidth(152);  // That of the other rows.
@@ -65,9 +64,15 @@ TrainingDialog::TrainingDialog(ImportSession& session, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->addWidget(m_editors.at(kBackbonePath));
     column->addWidget(m_editors.at(kTrainedModelKey));
-    column->addWidget(makeSizeRow());
-    column->addWidget(m_editors.at(kTestShareKey));
-    column->addWidget(m_editors.at(kSimulatedSitesKey));
+    column->addWidget(makeRow(tr("Image size"), m_size));
+    auto* rates = new ChoiceBox(this);
+    for (const double rate : kFalseAlarmStops) {
+        rates->addItem(compactPercentText(rate), rate);
+    }
+    rates->setCurrentIndex(rates->findData(session.falseAlarmRate()));
+    connect(rates, &QComboBox::activated, this,
+            [this](int stop) { m_session.setFalseAlarmRate(kFalseAlarmStops[std::size_t(stop)]); });
+    column->addWidget(makeRow(tr("False alarms"), rates));
     column->addSpacing(8);
     column->addWidget(makePlainLabel(tr("Merge classes"), "title"));
     column->addWidget(
@@ -86,27 +91,22 @@ TrainingDialog::TrainingDialog(ImportSession& session, QWidget* parent)
 void TrainingDialog::makeEditors()
 {
     const std::vector<FieldInfo> fields = formFields(m_session.scenario());
-    for (const std::string key : {kBackbonePath, kTrainedModelKey, kTestShareKey, kSimulatedSitesKey}) {
+    for (const std::string key : {kBackbonePath, kTrainedModelKey}) {
         FieldInfo field = *std::ranges::find(fields, key, &FieldInfo::path);
-        if (key == kSimulatedSitesKey) {
-            field.label = tr("Number of simulated sites").toStdString();
-            field.help = tr("Your data name no sites, so they are divided at random.").toStdString();
-            field.minimum = 2;
-        }
         m_editors[key] = new FieldEditor(field, FieldLayout::narrow, this);
         connect(m_editors[key], &FieldEditor::edited, this, &TrainingDialog::edit);
     }
 }
 
-QWidget* TrainingDialog::makeSizeRow()
+QWidget* TrainingDialog::makeRow(const QString& name, QWidget* box)
 {
     auto* line = new QWidget(this);
-    m_size->setAccessibleName(tr("Image size"));
-    m_size->setFixedWidth(kImageSizeBoxWidth.rounded());
+    box->setAccessibleName(name);
+    box->setFixedWidth(kImageSizeBoxWidth.rounded());
     auto* row = new QHBoxLayout(line);
     row->setContentsMargins({});
-    row->addWidget(new QLabel(tr("Image size")), 1);
-    row->addWidget(m_size);
+    row->addWidget(new QLabel(name), 1);
+    row->addWidget(box);
     return line;
 }
 
@@ -120,8 +120,6 @@ void TrainingDialog::refresh()
         return;
     }
     Scenario shown = m_session.scenario();
-    const bool hasRealSites = shown.dataset.partition.kind == PartitionKind::sites;
-    shown.dataset.split = m_session.requested().dataset.split;  // A value that has failed stays until it is corrected.
     shown.model.backbone = m_session.requested().model.backbone;
     for (const auto& [key, editor] : m_editors) {
         // An unchanged value is not set again, because the user may be typing in its field.
@@ -131,7 +129,7 @@ void TrainingDialog::refresh()
     }
     const bool hasImages = m_session.found()->files != nullptr;
     m_editors.at(kBackbonePath)->setVisible(hasImages);
-    m_editors.at(kSimulatedSitesKey)->setVisible(!hasRealSites);
+    m_editors.at(kTrainedModelKey)->setVisible(shown.model.backbone.empty());
     m_size->parentWidget()->setVisible(hasImages);
     m_failure->setText(m_session.failure());
     m_failure->setVisible(!m_session.failure().isEmpty());
@@ -184,8 +182,7 @@ void TrainingDialog::edit(const std::string& key, const std::string& json)
         m_session.setBackbone(parseJsonValue(json).toString().toStdString());
         return;
     }
-    const Result<void> applied =
-        key == kTestShareKey ? m_session.assign({key + "=" + json}) : m_session.setOverride(key, json);
+    const Result<void> applied = m_session.setOverride(key, json);
     if (applied) {
         m_editors.at(key)->setValue(json);
     } else {

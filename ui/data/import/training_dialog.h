@@ -24,7 +24,7 @@ public:
 
 private:
     void makeEditors();
-    QWidget* makeSizeRow();
+    QWidget* makeRow(const QString& name, QWidget* box);
     void refresh();
     void showSizes();
     void showMerging();

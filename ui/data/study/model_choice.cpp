@@ -11,12 +11,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr QLatin1String kChosenModelKey("model");
-constexpr QLatin1String kChosenThresholdKey("threshold");
-
-QString studyModelKey(const StudyModel& model)
-{
-    return QStringLiteral("%1-%2").arg(int(model.arm)).arg(model.site.value_or(0));
-}
+constexpr QLatin1String kChosenStopKey("stop");
 
 }  // namespace
 
@@ -29,13 +24,9 @@ void ModelChoice::onStudyChanged()
 {
     if (m_folder != m_session.folder()) {
         m_folder = m_session.folder();
-        m_modelKey.clear();
-        if (!m_folder.isEmpty()) {
-            const QSettings stored(filePath(), QSettings::IniFormat);
-            const QVariant threshold = stored.value(kChosenThresholdKey);
-            m_modelKey = stored.value(kChosenModelKey).toString();
-            m_threshold = threshold.isValid() ? std::optional(threshold.toDouble()) : std::nullopt;
-        }
+        const QSettings stored(filePath(), QSettings::IniFormat);
+        m_index = stored.value(kChosenModelKey, -1).toInt();
+        m_stop = stored.value(kChosenStopKey, -1).toInt();
     }
     Q_EMIT changed();
 }
@@ -45,44 +36,40 @@ QString ModelChoice::filePath() const
     return QDir(m_folder).filePath(QStringLiteral("model-choice.ini"));
 }
 
-bool ModelChoice::isChosen(const StudyModel& candidate) const
+int ModelChoice::index() const
 {
-    return studyModelKey(candidate) == m_modelKey;
+    const std::size_t count = m_session.models().size();
+    return count == 1 ? 0 : std::size_t(m_index) < count ? m_index : -1;
 }
 
-const StudyModel* ModelChoice::model() const
+std::optional<StudyModel> ModelChoice::model() const
 {
-    const std::vector<StudyModel>& models = m_session.models();
-    const auto chosen = std::ranges::find_if(models, [this](const StudyModel& one) { return isChosen(one); });
-    if (chosen != models.end()) {
-        return &*chosen;
+    if (index() < 0) {
+        return std::nullopt;
     }
-    return !models.empty() && armToExport(*m_session.study()) ? &models.front() : nullptr;
+    StudyModel chosen = m_session.models()[std::size_t(index())];
+    chosen.stop = std::size_t(m_stop) < m_session.study()->stops().size() ? std::size_t(m_stop) : chosen.stop;
+    return chosen;
 }
 
-std::size_t ModelChoice::pointIndex() const
+void ModelChoice::choose(int index)
 {
-    const StudyModel& shown = *model();
-    const auto byHand = std::ranges::find_if(
-        shown.curve, [this](const OperatingPoint& point) { return point.threshold == m_threshold; });
-    return isChosen(shown) && byHand != shown.curve.end() ? std::size_t(byHand - shown.curve.begin())
-                                                          : shown.chosenIndex;
+    m_index = index;
+    store(kChosenModelKey, index);
 }
 
-std::optional<double> ModelChoice::thresholdByHand() const
+void ModelChoice::setStop(int stop)
 {
-    return pointIndex() != model()->chosenIndex ? m_threshold : std::nullopt;
+    m_stop = stop;
+    store(kChosenStopKey, stop);
 }
 
-void ModelChoice::choose(const StudyModel& chosen, std::optional<double> threshold)
+void ModelChoice::store(QLatin1String key, int value)
 {
-    m_modelKey = studyModelKey(chosen);
-    m_threshold = threshold;
     QSettings stored(filePath(), QSettings::IniFormat);
-    stored.setValue(kChosenModelKey, m_modelKey);
-    stored.setValue(kChosenThresholdKey, threshold ? QVariant(*threshold) : QVariant());
+    stored.setValue(key, value);
     stored.sync();
-    if (threshold && stored.status() != QSettings::NoError) {
+    if (key == kChosenStopKey && stored.status() != QSettings::NoError) {
         Q_EMIT failed(tr("The threshold holds only until the study is closed, because %1 cannot be written.")
                           .arg(QDir::toNativeSeparators(filePath())));
     }

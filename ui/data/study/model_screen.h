@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QPushButton;
@@ -39,7 +40,6 @@ private:
     void refreshTrial();
     void askForPathAndExport();
     [[nodiscard]] QString modelName(const StudyModel& model) const;
-    [[nodiscard]] QString explanationText() const;
 
     const StudySession& m_session;
     ModelChoice& m_choice;
@@ -49,6 +49,7 @@ private:
     PredictionPanel* m_trial;
     QString m_triedModel;  ///< The name of the model that m_trial has.
     QPushButton* m_cluster;
+    QCheckBox* m_heatMap;
     QPushButton* m_export;
     BackgroundJob m_exporting;  // Declared last, so that its task ends before the other members are destroyed.
 };

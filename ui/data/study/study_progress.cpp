@@ -15,7 +15,7 @@ namespace gossip::ui {
 
 namespace {
 
-using StudyPhase = ExperimentController::Phase;
+using StudyStage = StudySession::Progress::Stage;
 
 constexpr int kStudyProgressSteps = 1000;
 constexpr Px kStudyProgressWidth(160);
@@ -46,9 +46,7 @@ StudyProgress::StudyProgress(StudySession& session)
     connect(m_cancel, &QPushButton::clicked, &session, &StudySession::cancel);
     connect(m_resume, &QPushButton::clicked, &session, &StudySession::resume);
     connect(&session, &StudySession::changed, this, &StudyProgress::refresh);
-    connect(&session.experiment(), &ExperimentController::loadProgress, this,
-            [this](double share) { m_bar->setValue(int(share * kStudyProgressSteps)); });
-    connect(&session.experiment(), &ExperimentController::updated, this, &StudyProgress::refresh);
+    connect(&session, &StudySession::progressed, this, &StudyProgress::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudyProgress::refresh);
     refresh();
 }
@@ -56,40 +54,25 @@ StudyProgress::StudyProgress(StudySession& session)
 /// Whole minutes keep the text from fluctuating with the estimate.
 QString StudyProgress::activityText() const
 {
-    if (m_session.isActiveOnPcs()) {
-        return tr("Training on several PCs…");
-    }
-    switch (m_session.experiment().phase()) {
-    case StudyPhase::idle:
+    if (!m_session.isActive()) {
         return m_session.canResume() ? tr("The study is unfinished.") : QString();
-    case StudyPhase::preparing:
-        return tr("Reading the data…");
-    case StudyPhase::stopping:
-        return tr("Saving what has been trained so far…");
-    case StudyPhase::running:
-        break;
     }
-    const std::optional<double> seconds = m_session.experiment().progress().secondsLeft;
-    return !seconds          ? tr("Training…")
-           : *seconds < 60.0 ? tr("Less than a minute left")
-                             : tr("About %1 min left").arg(std::lround(*seconds / 60.0));
+    const auto& [stage, share, seconds] = m_session.progress();
+    const std::array activities{tr("Reading the data…"), tr("Training…"), tr("Saving what has been trained so far…")};
+    return activities[std::size_t(stage)] + u' ' +
+           (!seconds          ? QString()
+            : *seconds < 60.0 ? tr("Less than a minute left")
+                              : tr("About %1 min left").arg(std::lround(*seconds / 60.0)));
 }
 
 void StudyProgress::refresh()
 {
-    const ExperimentController& experiment = m_session.experiment();
     m_activity->setText(activityText());
-    if (experiment.phase() == StudyPhase::running) {
-        m_bar->setValue(int(experiment.progress().fraction * kStudyProgressSteps));
-    } else if (m_session.isActiveOnPcs()) {
-        m_bar->setValue(int(m_session.runsDoneOnPcs().rate() * kStudyProgressSteps));
-    } else if (!experiment.isActive()) {
-        m_bar->setValue(0);
-    }
+    m_bar->setValue(int(m_session.progress().share * kStudyProgressSteps));
     m_bar->setFixedWidth(kStudyProgressWidth.rounded());
     m_bar->setVisible(m_session.isActive());
     m_cancel->setVisible(m_session.isActive());
-    m_cancel->setEnabled(experiment.phase() != StudyPhase::stopping);
+    m_cancel->setEnabled(m_session.progress().stage != StudyStage::stopping);
     m_resume->setVisible(m_session.canResume());
 }
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/study_screen.h"
 
+#include "engine/report/report.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/prices/price_dialog.h"
 #include "ui/common/report_dialog.h"
-#include "ui/common/study/study_view.h"
 #include "ui/data/data_session.h"
 #include "ui/data/study/step_layout.h"
 #include "ui/data/study/study_progress.h"
+#include "ui/data/study/study_view.h"
 
 #include <QDir>
 #include <QPushButton>
@@ -16,13 +17,32 @@
 
 namespace gossip::ui {
 
+namespace {
+
+/// Returns a few evenly spaced images to look at while the study runs.
+StudyImages imagesToWaitWith(const Dataset& dataset)
+{
+    constexpr std::size_t kCount = 8;
+    const LabeledSamples& all = dataset.train;
+    StudyImages images;
+    for (std::size_t i = 0; i < kCount && !all.pixels.empty(); ++i) {
+        const std::size_t sample = i * all.count() / kCount;
+        const std::uint8_t* pixels = &all.pixels[sample * dataset.shape.size()];
+        images.push_back(
+            {{}, dataset.classNames[all.labels[sample]], dataset.shape, {pixels, pixels + dataset.shape.size()}});
+    }
+    return images;
+}
+
+}  // namespace
+
 StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     : QWidget(parent),
       m_session(session),
       m_failure(makePlainLabel({}, "error")),
       m_view(new StudyView),
       m_watch(new QPushButton(tr("Watch it train"))),
-      m_repeat(new QPushButton(tr("Repeat with training from scratch"))),
+      m_repeat(new QPushButton),
       m_use(new QPushButton(tr("Use the model"))),
       m_report(new QPushButton(tr("Make a report")))
 {
@@ -30,7 +50,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     setRole(m_report, "primary");
     m_watch->setToolTip(
         tr("Repeats the gossip training in the Lab with the study's settings. The study's results do not change."));
-    m_repeat->setToolTip(tr("Starts another study without the pretrained model. It takes longer, and is better on some "
+    m_repeat->setToolTip(tr("Starts another study that trains a whole network. It takes longer, and is better on some "
                             "data. This study stays in File ▸ Recent."));
     m_report->setToolTip(tr("Writes a report for management or an Excel workbook. Its first page is this page."));
     const StepLayout parts = layOutStep(this);
@@ -56,27 +76,25 @@ void StudyScreen::refresh()
 {
     const StudySession& shown = m_session.study();
     const bool hasResults = shown.hasResults();
-    const bool isOnPcs = shown.study() ? shown.study()->data.isOnSeveralPcs : shown.isActiveOnPcs();
+    const bool isOnPcs = shown.study() && shown.study()->data.isOnSeveralPcs;
     if (hasResults) {
         m_view->setPage(studyPage(*shown.study()), shown.images());
     } else if (shown.isActive() || shown.study()) {
-        const Proportion done = shown.runsDoneOnPcs();
+        const ImportPtr& found = m_session.importSession().found();
         m_view->setQuestion(
-            shown.isActiveOnPcs() && done.count > 0
-                ? tr("The PCs have finished %1 of at least %2 training runs.").arg(done.count).arg(done.total)
-                : tr("Is gossip worth it on your data?"),
-            isOnPcs ? tr("A first result appears once the PCs have trained alone, by gossip and by all-reduce.")
-                    : tr("The study trains each site alone, all sites together, and one centralized model. A "
-                         "first result appears once each has been trained."));
+            engineText(report::studyQuestion()),
+            tr("Every model is tested on parts that it has not seen. Sites train alone, together and centralized."),
+            found ? imagesToWaitWith(*found->data) : StudyImages());
     } else {
         m_view->setQuestion(shown.failure().isEmpty() ? tr("Reading the study…") : QString(), {});
     }
-    // Several PCs test at one threshold only, so later prices would judge thresholds that do not fit them.
-    m_view->setOffersPrices(hasResults && !isOnPcs && shown.study()->data.goodClass);
+    m_view->setOffersPrices(hasResults && shown.study()->data.goodClass);
     m_failure->setText(shown.failure());
     m_failure->setVisible(!shown.failure().isEmpty());
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());
+    m_repeat->setText(hasResults && shown.study()->data.isTable ? tr("Repeat with a neural network")
+                                                                : tr("Repeat with training from scratch"));
     m_repeat->setVisible(m_session.canRepeatFromScratch());
     m_use->setEnabled(m_session.lastStep() == DataSession::Step::use);
     m_report->setEnabled(hasResults);

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_model.h"
-#include "engine/remote/node/site_study_options.h"
+#include "engine/remote/node/node_agent.h"
 #include "engine/run/folder/summary_writer.h"
 #include "ui/common/background_job.h"
-#include "ui/common/session/experiment_controller.h"
 
+#include <QElapsedTimer>
 #include <QObject>
 #include <QString>
 
@@ -27,44 +28,46 @@ class DatasetLoader;
 class StudySession : public QObject {
     Q_OBJECT
 public:
+    struct Progress {
+        enum class Stage { reading, training, stopping };
+        Stage stage = Stage::reading;
+        double share = 0.0;                      ///< Of the stage.
+        std::optional<double> secondsLeft = {};  ///< In the stage.
+    };
+
     /// \param loader  Must outlive this object.
     explicit StudySession(DatasetLoader& loader, QObject* parent = nullptr);
 
-    [[nodiscard]] ExperimentController& experiment() { return m_experiment; }
     /// Returns the results so far. Unset until the folder has been read for the first time.
     [[nodiscard]] const std::optional<Study>& study() const { return m_contents.study; }
     [[nodiscard]] const StudyImages& images() const { return m_contents.images; }
-    /// Returns the models that the verdict names, or those of all arms if it names none.
+    /// See studyModels().
     [[nodiscard]] const std::vector<StudyModel>& models() const { return m_contents.models; }
-    [[nodiscard]] bool hasResults() const { return study() && !study()->seeds.empty(); }
-    [[nodiscard]] const QString& folder() const { return m_folder; }    ///< Empty until the folder exists.
+    [[nodiscard]] bool hasResults() const { return study() && study()->isComplete(); }
+    [[nodiscard]] const QString& folder() const { return m_folder; }
     [[nodiscard]] const QString& failure() const { return m_failure; }  ///< Empty unless something went wrong.
     [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
-    [[nodiscard]] bool isActive() const { return m_experiment.isActive() || isActiveOnPcs(); }
-    [[nodiscard]] bool isActiveOnPcs() const { return m_onPcs.isBusy(); }
-    [[nodiscard]] Proportion runsDoneOnPcs() const { return m_runsDoneOnPcs; }  ///< The total is a lower bound.
-    /// True while study() may be older than the folder.
-    [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
-    [[nodiscard]] bool canResume() const { return !isActive() && !isReading() && study() && !study()->isComplete; }
-    /// Returns the prices that were last entered for the data of \p scenario, or blank ones.
-    [[nodiscard]] ProductionAssumptions earlierPrices(const Scenario& scenario) const;
+    [[nodiscard]] bool isActive() const { return m_running.isBusy(); }
+    [[nodiscard]] const Progress& progress() const { return m_progress; }
+    [[nodiscard]] bool canResume() const { return !isActive() && study() && !hasResults(); }
 
-    /// The next four replace the study, which must not be active.
-    /// A study on one PC starts with the prices that were entered for the previous study of the same data.
-    void start(const Scenario& scenario);
-    void startOnPcs(std::shared_ptr<NodeAgent> agent, NewSiteStudy wanted);
+    /// The next three replace the study, which must not be active.
+    /// A study starts with the prices that were entered for the previous study of the same data.
+    /// \param agent  Null for a study on this PC.
+    void start(const Scenario& scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent = {});
     void open(const QString& folder);  ///< Needs neither the data nor permission to write.
     void close();
 
     void cancel();  ///< Keeps the finished runs, so that the study can be resumed.
     void resume();  ///< For a study on several PCs, this only emits pcsRequested().
-    void resumeOnPcs(std::shared_ptr<NodeAgent> agent) { runOnPcs(std::move(agent), m_folder, {}); }
+    void resumeOnPcs(const std::shared_ptr<NodeAgent>& agent) { run({}, agent); }
     /// Stores \p prices in the study's folder, and computes the results again.
     void setPrices(const ProductionAssumptions& prices);
 
 Q_SIGNALS:
     void replaced();  ///< The study has been closed, or another one started or opened. It is followed by changed().
     void changed();   ///< Anything but the progress may have changed.
+    void progressed();
     void pcsRequested();
 
 private:
@@ -73,31 +76,22 @@ private:
         StudyImages images;
         std::vector<StudyModel> models;
     };
-    static Result<void> readFolder(const std::string& folder, const std::optional<ProductionAssumptions>& newPrices,
-                                   Contents& contents);
-    void runOnPcs(std::shared_ptr<NodeAgent> agent, const QString& target, std::optional<NewSiteStudy> wanted);
-    void onSavedOnPcs(const QString& target, Proportion runsDone);
-    void onPhaseChanged();
-    void onUpdated();
-    void requestRead();
-    void readIfRequested();
+    void run(StudyOptions options, const std::shared_ptr<NodeAgent>& agent);
+    void setProgress(Progress::Stage stage, double share);
+    BackgroundJob::Completion readFolder(const QString& path, const Result<Study>& outcome);
 
     DatasetLoader& m_loader;
-    ExperimentController m_experiment;
     QString m_folder;
     QString m_failure;
     Contents m_contents;
-    std::string m_dataPath;  ///< Empty unless the study was started here.
     std::map<std::string, ProductionAssumptions> m_pricesByDataPath;
-    std::optional<ProductionAssumptions> m_unsavedPrices;
-    std::size_t m_finishedRuns = 0;  ///< As of the latest request to read the results.
-    bool m_isReadRequested = false;
-    bool m_resumesAfterOpening = false;
-    Proportion m_runsDoneOnPcs;
+    Progress m_progress;
+    QElapsedTimer m_stageClock;
+    double m_firstShare = 0.0;  ///< Where m_stageClock started.
     FolderReservation m_reservation;
     // The jobs are declared last, so that their tasks end before the other members are destroyed.
     BackgroundJob m_reading;
-    BackgroundJob m_onPcs;
+    BackgroundJob m_running;
 };
 
 }  // namespace gossip::ui

@@ -16,38 +16,26 @@
 
 namespace gossip::ui {
 
-namespace {
-
-QString errorCountText(const Proportion& errors)
-{
-    const QString count =
-        ThresholdPanel::tr("%1 of %2")
-            .arg(QLocale().toString(qulonglong(errors.count)), QLocale().toString(qulonglong(errors.total)));
-    return errors.total == 0 ? count : ThresholdPanel::tr("%1 (%2)").arg(count, percentText(errors.rate(), 0));
-}
-
-}  // namespace
-
 ThresholdPanel::ThresholdPanel(const StudySession& session, ModelChoice& choice)
     : m_session(session),
       m_choice(choice),
       m_controls(new QWidget),
       m_threshold(makePlainLabel({})),
       m_slider(new QSlider(Qt::Horizontal)),
-      m_origin(makePlainLabel({})),
+      m_cheapest(makePlainLabel({}, "muted")),
       m_reset(new QPushButton(tr("Reset")))
 {
     setRole(m_reset, "link");
-    m_slider->setAccessibleName(tr("Threshold"));
-    m_slider->setToolTip(tr("A sample is NG if its defect score reaches the threshold. A lower threshold misses fewer "
-                            "defects and gives more false alarms."));
+    m_slider->setAccessibleName(tr("False alarms"));
+    m_slider->setToolTip(tr("The more good parts the model may reject, the fewer defects it misses."));
+    m_slider->setPageStep(1);
     auto* controls = new QGridLayout(m_controls);
     controls->setContentsMargins({});
     controls->setColumnStretch(0, 1);
     controls->addWidget(m_threshold, 0, 0);
     controls->addWidget(m_reset, 0, 1);
     controls->addWidget(m_slider, 1, 0, 1, 2);
-    controls->addWidget(m_origin, 2, 0, 1, 2);
+    controls->addWidget(m_cheapest, 2, 0, 1, 2);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 14, 0, 14);
     row->setSpacing(36);
@@ -62,11 +50,8 @@ ThresholdPanel::ThresholdPanel(const StudySession& session, ModelChoice& choice)
         row->addLayout(column, 1);
     }
 
-    connect(m_slider, &QSlider::valueChanged, this, [this](int index) {
-        const StudyModel& model = *m_choice.model();
-        m_choice.choose(model, model.curve[std::size_t(index)].threshold);
-    });
-    connect(m_reset, &QPushButton::clicked, this, [this] { m_choice.choose(*m_choice.model()); });
+    connect(m_slider, &QSlider::valueChanged, &choice, &ModelChoice::setStop);
+    connect(m_reset, &QPushButton::clicked, this, [this] { m_choice.setStop(int(m_session.study()->ownStop())); });
     connect(&choice, &ModelChoice::changed, this, &ThresholdPanel::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ThresholdPanel::refresh);
     refresh();
@@ -74,22 +59,26 @@ ThresholdPanel::ThresholdPanel(const StudySession& session, ModelChoice& choice)
 
 void ThresholdPanel::refresh()
 {
-    const StudyModel* model = m_choice.model();
-    const bool hasThreshold = model != nullptr && !model->curve.empty();
+    const std::optional<StudyModel> model = m_choice.model();
+    const std::optional<Study>& study = m_session.study();
+    const bool hasThreshold = model && study->data.goodClass;
     QStringList titles;
     QStringList values;
+    if (model) {
+        const double wrong = study->arm(model->arm)->bySite[model->site].curve[model->stop].error;
+        titles << (hasThreshold ? tr("Missed defects") : tr("Balanced accuracy"));
+        values << (study->data.isScored(model->site) ? percentText(hasThreshold ? wrong : 1.0 - wrong, 0)
+                                                     : QStringLiteral("–"));
+    }
     if (hasThreshold) {
         refreshSlider();
-        const OperatingPoint& point = model->curve[m_choice.pointIndex()];
-        titles << tr("Missed defects") << tr("False alarms");
-        values << errorCountText(point.missed) << errorCountText(point.falseAlarms);
-        if (point.yearlyCost) {
-            titles << tr("Cost of errors per year");
-            values << engineText(roundedAmount(*point.yearlyCost, m_session.study()->prices.currency));
+        const auto [low, high] = expectedFalseAlarms(*study, *model);
+        titles << tr("False alarms to expect");
+        values << tr("%1 to %2").arg(percentText(low), percentText(high));
+        if (const std::optional<double> cost = study->costAt(model->arm, model->stop)) {
+            titles << (study->hasSites() ? tr("Cost per year, all sites") : tr("Cost of errors per year"));
+            values << engineText(roundedAmount(*cost, study->prices.currency));
         }
-    } else if (model != nullptr) {
-        titles << tr("Misclassified");
-        values << errorCountText(model->errors);
     }
     m_controls->setVisible(hasThreshold);
     for (std::size_t i = 0; i < m_numbers.size(); ++i) {
@@ -102,21 +91,19 @@ void ThresholdPanel::refresh()
 
 void ThresholdPanel::refreshSlider()
 {
-    const std::vector<OperatingPoint>& curve = m_choice.model()->curve;
-    const QString threshold = percentText(curve[m_choice.pointIndex()].threshold);
-    const bool isByHand = m_choice.thresholdByHand().has_value();
+    const Study& study = *m_session.study();
+    const StudyModel model = *m_choice.model();
+    const std::vector<OperatingPoint>& curve = study.arm(model.arm)->bySite[model.site].curve;
+    const QString rate = compactPercentText(curve[model.stop].falseAlarms);
     const QSignalBlocker blocker(m_slider);
-    m_slider->setVisible(curve.size() > 1);  // A study on several PCs has counted at one threshold only.
     m_slider->setRange(0, int(curve.size()) - 1);
-    m_slider->setValue(int(m_choice.pointIndex()));
-    m_slider->setAccessibleDescription(threshold);
+    m_slider->setValue(int(model.stop));
+    m_slider->setAccessibleDescription(rate);
     m_threshold->setFont(uiFont(14, true));
-    m_threshold->setText(tr("Threshold: %1").arg(threshold));
-    setRole(m_origin, isByHand ? "warning" : "muted");
-    m_origin->setText(isByHand ? tr("Set by hand. It changes the trial and the export, but not the result.")
-                               : tr("The threshold that the study reports."));
-    m_reset->setVisible(curve.size() > 1);
-    m_reset->setEnabled(isByHand);
+    m_threshold->setText(
+        tr("Reject %1 of the good parts (score from %2)").arg(rate, percentText(thresholdOf(study, model))));
+    m_cheapest->setText(engineText(cheapestRateText(study, model.arm)));
+    m_reset->setEnabled(model.stop != study.ownStop());
 }
 
 }  // namespace gossip::ui

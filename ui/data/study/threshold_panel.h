@@ -34,7 +34,7 @@ private:
     QWidget* m_controls;
     QLabel* m_threshold;
     QSlider* m_slider;
-    QLabel* m_origin;
+    QLabel* m_cheapest;
     QPushButton* m_reset;
     std::array<Number, 3> m_numbers{};
 };

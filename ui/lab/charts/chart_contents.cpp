@@ -151,7 +151,7 @@ report::LineFigure ChartContents::scores() const
 {
     report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, true);
     figure.y.maximum = 100.0;
-    if (const double target = m_lab.shownScenario().effectiveTargetAccuracy(); target > 0.0) {
+    if (const double target = m_lab.shownScenario().effectiveTargetAccuracy(); target > 0.0 && m_selected) {
         figure.targetLine = {{}, 100.0 * target};
     }
     if (!m_selected) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/time_chart.h"
 
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/label_layout.h"
@@ -203,6 +204,13 @@ void TimeChart::drawLineLabels(QPainter& painter) const
         }
     }
     const double row = scaled(kChartRowHeight - 3.0);
+    if (m_figure.targetLine) {
+        const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
+        painter.setPen(theme().muted);
+        painter.drawText(QRectF(plotRect().left(), y, plotRect().width() - scaled(4.0), row),
+                         Qt::AlignRight | Qt::TextDontClip,
+                         tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
+    }
     const std::vector<double> centers = placeLabels(wanted, row, plotRect().top() + row / 3.0, plotRect().bottom());
     for (std::size_t i = 0; i < centers.size(); ++i) {
         const report::Line& line = *labeled[i];

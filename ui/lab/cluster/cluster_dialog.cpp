@@ -5,7 +5,6 @@
 #include "engine/run/scenario/parser.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/prices/price_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/role.h"
@@ -109,7 +108,6 @@ void ClusterDialog::makeButtons()
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
     m_start = makeButton("startOnPcs", [this] { m_study ? startStudy() : prepareStart(); });
-    m_prices = makeButton("studyPrices", [this] { askForPrices(); });
     m_watch = makeButton("watchPcs", [this] { attachToRun(m_lab.nextScenario(), {}); });
     m_leave = makeButton("leavePcs", [this] { m_lab.control().leave(); });
     m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
@@ -159,7 +157,7 @@ void ClusterDialog::layOut()
     column->addWidget(m_report);
     column->addWidget(m_next);
     column->addWidget(m_problems);
-    addRow({m_prices, m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
+    addRow({m_start, m_watch, m_leave, m_saveResult, nullptr, m_close});
 }
 
 void ClusterDialog::setTexts()
@@ -190,10 +188,8 @@ void ClusterDialog::setTexts()
             "run."));
     if (m_study) {
         name(m_start, tr("Run the study on these PCs"),
-             tr("Each PC trains and tests on its own data, and sends only models and counts."));
+             tr("Each PC trains and tests on its own data, and sends only models and sums."));
     }
-    name(m_prices, tr("Prices…"), tr("The thresholds are chosen at these prices, so enter them before the start."));
-    m_prices->setVisible(m_study && m_study->localData);
     name(m_watch, tr("Watch the run"),
          tr("Shows and records the current run from now on. If the run has ended, fetches its result."));
     name(m_leave, tr("Stop watching"), tr("Stops recording in this window. The run continues on the PCs."));
@@ -246,9 +242,7 @@ QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
         return tr("Invite each PC that will train, including this one if it takes part.");
     }
     if (m_study && !status.connectedNodes().empty()) {
-        return !m_study->localData
-                   ? tr("Ready for the study.")
-                   : tr("Ready for the study. Enter any prices now, because they cannot be changed later.");
+        return tr("Ready for the study.");
     }
     return status.connectedNodes().empty() ? tr("No PC is responding.")
                                            : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab.settings()));
@@ -450,21 +444,12 @@ void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
     }
 }
 
-void ClusterDialog::askForPrices()
-{
-    auto* dialog = new PriceDialog(m_study->prices, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &PriceDialog::entered, this,
-            [this](const ProductionAssumptions& prices) { m_study->prices = prices; });
-    dialog->open();
-}
-
 void ClusterDialog::startStudy()
 {
     StudyOffer offer = *m_study;
     if (confirmListedValues(offer.scenario, offer.localData)) {
         hide();  // The main window shows the study, or why it cannot start.
-        offer.start(m_agent, offer.scenario, offer.prices);
+        offer.start(m_agent, offer.scenario);
     }
 }
 

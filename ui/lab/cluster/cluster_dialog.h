@@ -63,7 +63,6 @@ private:
     /// Lets the user list the classes and categories of a table in \p scenario. Returns false if the run is not to
     /// start.
     bool confirmListedValues(gossip::Scenario& scenario, const gossip::DatasetPtr& localData);
-    void askForPrices();
     void startStudy();
     /// Starts a new run if \p startOptions is set, and otherwise watches the existing one.
     void attachToRun(const gossip::Scenario& edited, const std::optional<gossip::StartOptions>& startOptions);
@@ -87,7 +86,7 @@ private:
     QLabel* m_next = new QLabel;
     QLabel* m_problems = new QLabel;
     QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
-    QPushButton *m_saveResult{}, *m_prices{};
+    QPushButton* m_saveResult{};
     BackgroundJob m_loading;
     BackgroundJob m_memberJob;
 };

@@ -243,6 +243,7 @@ void DemoPage::refreshButtons()
     m_network->setText(m_demo.currentRace() == DemoRun::badRace ? tr("Good network") : tr("Bad network"));
     for (QPushButton* button : {m_network, m_disconnect, m_crash, m_again}) {
         const bool isFault = button == m_disconnect || button == m_crash;
+        button->setFocusPolicy(Qt::TabFocus);  // After a click, it would pass the focus on to Close when it is hidden.
         button->setFont(uiFont(17, true));
         button->setMinimumHeight(Px(46).rounded());
         button->setVisible(scene == DemoScene::race ? button != m_crash : scene == DemoScene::breakIt && isFault);
@@ -263,12 +264,27 @@ QString DemoPage::faultSentence()
                    : tr("The factories are still learning. In a moment, you can break something.");
     }
     const LabMoment& now = run->latest();
-    const std::optional<double> lowest = now.scored->metrics.workerAccuracyMin;
-    return hasFaults(now.status) ? tr("No factory waits, but defects seen only elsewhere slowly fade until all are "
-                                      "back. The least accurate has %1.")
-                                       .arg(percentText(lowest, 0))
-                                 : tr("All are back, and exchange what they have learned. The least accurate has %1.")
-                                       .arg(percentText(lowest, 0));
+    QStringList scores;
+    for (const WorkerRow& row : now.scored->workers) {
+        if (row.testAccuracy) {
+            scores << RunTexts::replicaTitle(run->scenario, row.worker) + u' ' + percentText(row.testAccuracy, 0);
+        }
+    }
+    return hasFaults(now.status)
+               ? tr("No factory waits. One that is cut off slowly forgets the others’ defects. %1")
+                     .arg(scores.join(tr(" · ")))
+               : tr("All are back, and exchange what they have learned. %1").arg(scores.join(tr(" · ")));
+}
+
+QString DemoPage::raceHeadline()
+{
+    const std::vector<LabRunPtr>& runs = m_demo.lab(m_demo.currentRace()).runs();
+    if (runs.size() < 2 || !runs[0]->toTarget() || !runs[1]->toTarget()) {
+        return tr("With gossip, no factory waits. Synchronously, all wait at every step.");
+    }
+    return tr("Gossip held %1 after %2, and synchronous training after %3.")
+        .arg(compactPercentText(m_demo.target()), secondsText(runs[0]->toTarget()->seconds),
+             secondsText(runs[1]->toTarget()->seconds));
 }
 
 void DemoPage::refreshTexts()
@@ -285,9 +301,8 @@ void DemoPage::refreshTexts()
          tr("They start again with update gossip: each tells the others what it has just learned. There is no "
             "server.")},
         {tr("If a link or a PC fails, the others go on."), faultSentence()},
-        {tr("With gossip, no factory waits for another."),
-         tr("The same images and PCs, in simulated time: %1 of delay, and %2 of the messages are lost.")
-             .arg(RunTexts::latency(network.latencyMs), compactPercentText(network.loss))},
+        {raceHeadline(), tr("The same images and PCs, in simulated time: %1 of delay, and %2 of the messages are lost.")
+                             .arg(RunTexts::latency(network.latencyMs), compactPercentText(network.loss))},
         {tr("What gossip achieved in these runs"),
          tr("Every number was measured just now. Real images are harder, so try your own.")}};
     m_headline->setText(all[std::size_t(m_demo.scene())].first);
@@ -321,6 +336,10 @@ void DemoPage::refreshChart()
     }
     for (const LabRunPtr& run : m_demo.scene() > DemoScene::alone ? shownLab().runs() : std::vector<LabRunPtr>()) {
         add(run, RaceCard::sideOf(*run), run->color);
+        if (const std::optional<Transfer> held = run->toTarget(); held && isRace) {
+            figure.lines.push_back(
+                {{}, run->color, {{held->seconds, 0.0}, {held->seconds, figure.targetLine->at}}, {2, 2}});
+        }
     }
     m_chart->setFigure(std::move(figure));
 }

@@ -46,6 +46,7 @@ private:
     QPushButton* makeFaultButton(LabFault fault, int worker);
     [[nodiscard]] LabSession& shownLab();
     [[nodiscard]] QString faultSentence();
+    [[nodiscard]] QString raceHeadline();
     void turn(int scenes);
     void refresh();
     void refreshButtons();

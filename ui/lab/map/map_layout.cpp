@@ -89,8 +89,10 @@ std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRec
 
 std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus)
 {
-    const int columns = isTorus ? replicas / topology::torusRows(replicas)
-                                : std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
+    const bool isSquare = std::pow(std::round(std::sqrt(replicas)), 2) == replicas;
+    const int columns = isTorus || isSquare
+                            ? replicas / topology::torusRows(replicas)
+                            : std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
     const int rows = (replicas + columns - 1) / columns;
     const double cell = std::min(bounds.width() / columns, bounds.height() / rows);
     const QPointF first = bounds.center() - cell * QPointF(columns - 1, rows - 1) / 2.0;

@@ -186,13 +186,15 @@ QString RunTexts::shortName(const LabRun& run)
     if (!run.stepName.empty()) {
         return textInCurrentLanguage(run.stepName);
     }
-    const QString protocol = protocolText(run.scenario.protocol.id);
+    const QString comma = tr(", ", "between the differences of a run");
+    const QString protocol =
+        protocolText(run.scenario.protocol.id) + (run.isReplay ? comma + tr("replayed") : QString());
     const std::vector<RunMark> events = marks(run);
     if (!run.opponent.expired() || (run.changedKeys.empty() && events.empty())) {
         return protocol;
     }
     return (run.changedKeys.empty() ? events.front().label : settingText(run.scenario, run.changedKeys.front())) +
-           tr(", ", "between the differences of a run") + protocol;
+           comma + protocol;
 }
 
 QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)

@@ -287,6 +287,8 @@ void addModelKeys(const Rows& rows)
                  {"lenet5", GOSSIP_TEXT("LeNet-5")},
                  {"easgd-cnn", GOSSIP_TEXT("EASGD-CNN (7 layers, slower)")},
                  {"small-cnn", GOSSIP_TEXT("small CNN (any image size)")},
+                 {kTableModel, GOSSIP_TEXT("piecewise linear (for your tables)")},
+                 {kPatchHead, GOSSIP_TEXT("patch head")},
                  {"compact-cnn", GOSSIP_TEXT("compact CNN (for your images)")},
                  {"resnet20", GOSSIP_TEXT("ResNet-20 (slow)")}})
         .omittedIf([](const Scenario& s) { return !s.model.layers.empty(); })
@@ -295,10 +297,11 @@ void addModelKeys(const Rows& rows)
     rows.custom("model.layers", readModelLayers, [](const Scenario& s) { return layersFormat().write(s.model.layers); })
         .texts(GOSSIP_TEXT("Model layers"));
     rows.text("model.backbone", GOSSIP_MEMBER(model.backbone), 0, 4096)
-        .texts(GOSSIP_TEXT("Pretrained backbone"),
-               GOSSIP_TEXT(
-                   "A frozen network that turns each image into features: resnet18, or the path of a safetensors file "
-                   "with a ResNet-18. The workers then train and exchange only the model on top of it, the head."))
+        .texts(
+            GOSSIP_TEXT("Pretrained backbone"),
+            GOSSIP_TEXT(
+                "A frozen network that turns each image into features: dinov2-small, or the path of a safetensors file "
+                "with such a model. The workers then train and exchange only the model on top of it, the head."))
         .omittedIf([](const Scenario& s) { return s.model.backbone.empty(); })
         .labelOf = backboneChoiceLabel;
     rows.text("model.init", GOSSIP_MEMBER(model.init), 0, 4096)

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/prompt.h"
+
+#include "cli/common/output.h"
+#include "cli/common/terminal_format.h"
+
+#include <iostream>
+#include <unistd.h>
+
+namespace gossip::cli {
+
+std::optional<std::size_t> askOnTerminal(const std::string& question, const std::vector<std::string>& choices)
+{
+    if (::isatty(STDIN_FILENO) == 0 || !isStderrTerminal()) {
+        return std::nullopt;
+    }
+    std::string text = question;
+    for (std::size_t i = 0; i < choices.size(); ++i) {
+        text += "\n  " + std::to_string(i + 1) + "  " + choices[i];
+    }
+    printDiagnostic(text, kExitDone);
+    for (std::string answer; std::cerr << "Number: " << std::flush, std::getline(std::cin, answer);) {
+        for (std::size_t i = 0; i < choices.size(); ++i) {
+            if (answer == std::to_string(i + 1)) {
+                return i;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/study/study_driver.h"
+
+#include "engine/core/executor.h"
+#include "engine/core/mutex.h"
+#include "engine/core/system/atomic_file.h"
+#include "engine/core/system/file_handle.h"
+#include "engine/core/system/folder_lock.h"
+#include "engine/experiment/study/study_training.h"
+#include "engine/run/run_engine.h"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+
+namespace gossip::study {
+
+namespace {
+
+Result<Study> newStudy(const StudyOptions& options)
+{
+    if (options.scenario->workload != Workload::training) {
+        return error(GOSSIP_TEXT("A study compares trained models; choose data or a scenario that trains one."));
+    }
+    if (!options.scenario->model.init.empty()) {
+        return error(GOSSIP_TEXT("A study cannot use model.init, whose model may have seen the test samples. To train "
+                                 "again, repeat the study on all data."));
+    }
+    if (const StopSpec stop = studyScenario(*options.scenario).stop; stop.epochs <= 0.0 && stop.steps == 0) {
+        return error(GOSSIP_TEXT("A study needs a training budget; set stop.steps or stop.epochs."));
+    }
+    GOSSIP_TRY(checkStudyPrices(options.prices));
+    std::error_code failure;
+    std::filesystem::create_directories(options.folder, failure);
+    if (failure) {
+        return platform::fileError(options.folder, failure);
+    }
+    if (!std::filesystem::is_empty(options.folder, failure)) {
+        return error(GOSSIP_TEXT("%1 already exists and was not changed. Move it away, or choose another name."),
+                     {options.folder});
+    }
+    Study study;
+    study.scenario = *options.scenario;
+    study.falseAlarmRate = options.falseAlarmRate;
+    study.prices = options.prices;
+    return study;
+}
+
+Result<void> checkSomeSiteIsScored(const StudyData& data)
+{
+    for (std::size_t site = 0; site < data.sites.size(); ++site) {
+        if (data.isScored(site)) {
+            return {};
+        }
+    }
+    return error(GOSSIP_TEXT(
+        "A study needs a site that can test at least five good parts and one defect. Add samples of other parts."));
+}
+
+/// \param save  Is called after each training.
+Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& options,
+                            const std::function<Result<void>()>& save)
+{
+    const std::vector<Training> trainings = trainingsOf(study);
+    study.bytesSent.resize(trainings.size());
+    const Study before = study;
+    const auto record = [&]() -> Result<void> {
+        GOSSIP_TRY(save());
+        options.onProgress(1.0 - double(std::ranges::count(study.bytesSent, std::optional<double>())) /
+                                     double(trainings.size()));
+        return {};
+    };
+    Mutex mutex;
+    Result<void> outcome = record();
+    Executor executor(sites.concurrentTrainings());
+    for (std::size_t i = 0; i < trainings.size(); ++i) {
+        executor.enqueue([&, i] {
+            if (const Lock lock(mutex); !outcome || before.bytesSent[i]) {
+                return;
+            }
+            const Result<double> bytes = options.shouldContinue() ? sites.train(before, trainings[i]) : stoppedError();
+            const Lock lock(mutex);
+            study.bytesSent[i] = bytes ? std::optional(*bytes) : std::nullopt;
+            outcome = !outcome ? outcome : bytes ? record() : bytes.error();
+        });
+    }
+    executor.wait();
+    return outcome;
+}
+
+}  // namespace
+
+Result<Study> drive(Sites& sites, const StudyOptions& options)
+try {
+    Result<Study> study = options.scenario ? newStudy(options) : readStudy(options.folder);
+    if (!study || study->isComplete()) {
+        return study;
+    }
+    const auto lock = platform::FolderLock::acquire(options.folder);
+    GOSSIP_TRY(lock);
+    const auto save = [&, earlierS = study->seconds, began = std::chrono::steady_clock::now()] {
+        study->seconds = earlierS + std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+        return writeStudy(*study, options.folder);
+    };
+    const Result<StudyData> data = sites.open(study->scenario);
+    GOSSIP_TRY(data);
+    if (options.scenario) {
+        study->data = *data;
+    }
+    if (data->sites != study->data.sites || data->classes != study->data.classes ||
+        data->isOnSeveralPcs != study->data.isOnSeveralPcs) {
+        return changedDataError();
+    }
+    GOSSIP_TRY(checkSomeSiteIsScored(*data));
+    GOSSIP_TRY(trainRemaining(sites, *study, options, save));
+    const Result<std::vector<SiteTally>> tallies = sites.test(*study);
+    GOSSIP_TRY(tallies);
+    if (!conclude(*study, *tallies)) {
+        return changedDataError();
+    }
+    if (const StudyImages images = sites.examples(); !images.empty()) {
+        GOSSIP_TRY(platform::writeFileAtomically(options.folder + kImagesFile, toBytes(images)));
+    }
+    GOSSIP_TRY(save());
+    return study;
+} catch (const std::exception&) {
+    return errorOfCurrentException();
+}
+
+Error changedDataError()
+{
+    return error(GOSSIP_TEXT(
+        "The data of the sites do not fit what the study has seen so far. If they have changed, start a new study."));
+}
+
+}  // namespace gossip::study

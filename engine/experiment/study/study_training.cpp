@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/study/study_training.h"
+
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/run.h"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <thread>
+
+namespace gossip {
+
+namespace {
+
+/// Replaces each group of workers by one worker, so that training alone gives one model per site.
+void mergeWorkersOfEachSite(Scenario& scenario)
+{
+    const std::vector<int> siteOfWorker = scenario.groupOfWorker();
+    WorkersSpec& workers = scenario.workers;
+    if (workers.groups.size() < 2 || std::ranges::count(siteOfWorker, -1) > 0) {
+        return;
+    }
+    if (int(workers.groups.size()) < workers.count) {
+        // These settings are about single workers and have no meaning for the merged ones.
+        scenario.dataset.labelNoiseByWorker.clear();
+        scenario.topology = {};
+        scenario.topologyChanges.clear();
+        workers.speed.clear();
+        workers.count = int(workers.groups.size());
+        for (int site = 0; site < workers.count; ++site) {
+            workers.groups[std::size_t(site)].second = {site};
+        }
+    }
+    workers.names.assign(std::size_t(workers.count), {});
+    for (const auto& [name, members] : workers.groups) {
+        workers.names[std::size_t(members.front())] = name;
+    }
+}
+
+}  // namespace
+
+Scenario studyScenario(Scenario scenario)
+{
+    constexpr double kStepMs = 10.0;
+    scenario.clock = Clock::simulated;
+    scenario.nodes = {};
+    scenario.faults.clear();
+    if (scenario.workers.stepMs <= 0.0 || scenario.workers.measureStep) {
+        scenario.workers.stepMs = kStepMs;
+        scenario.workers.measureStep = false;
+    }
+    const StopSpec stop = scenario.stop;
+    const double stepsInTime = std::ceil(stop.seconds * 1000.0 / scenario.workers.stepMs) * scenario.workers.count;
+    scenario.stop = stop.steps > 0      ? StopSpec{.steps = stop.steps}
+                    : stop.epochs > 0.0 ? StopSpec{.epochs = stop.epochs}
+                                        : StopSpec{.steps = std::uint64_t(stepsInTime)};
+    mergeWorkersOfEachSite(scenario);
+    for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
+        scenario.workers.names.push_back(std::to_string(site + 1));
+    }
+    if (!isGossip(scenario.protocol.id) || !communicates(scenario.protocol)) {
+        scenario.protocol = {};
+        scenario.protocol.id = "gosgd-rr";
+    }
+    scenario.protocolOverrides.clear();
+    scenario.dataset.split.validationShare = 0.0;
+    scenario.evaluation.goal = 0.0;
+    return scenario;
+}
+
+namespace study {
+
+std::vector<Training> trainingsOf(const Study& study)
+{
+    std::vector<Training> all;
+    for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
+        if (study.hasSites()) {
+            all.insert(all.end(), {{StudyArm::gossip, fold}, {StudyArm::local, fold}});
+        }
+        all.push_back({StudyArm::centralized, fold});
+    }
+    return all;
+}
+
+double bytesSentBy(const Study& study, StudyArm arm)
+{
+    const std::vector<Training> all = trainingsOf(study);
+    for (std::size_t i = 0; i < std::min(all.size(), study.bytesSent.size()); ++i) {
+        if (all[i].arm == arm && all[i].fold == study.exportedFold()) {
+            return study.bytesSent[i].value_or(0.0);
+        }
+    }
+    return 0.0;
+}
+
+Scenario armScenario(Scenario scenario, StudyArm arm)
+{
+    scenario.evaluation.everyS = 3600.0;  // Only the final model counts.
+    scenario.dataset.partition = {};
+    if (arm == StudyArm::gossip) {
+        scenario.dataset.partition.kind = scenario.nodes.hosts.empty() ? PartitionKind::sites : PartitionKind::iid;
+        return scenario;
+    }
+    Scenario single;
+    std::tie(single.name, single.seed, single.dataset, single.model, single.training, single.evaluation) = std::tie(
+        scenario.name, scenario.seed, scenario.dataset, scenario.model, scenario.training, scenario.evaluation);
+    single.dataset.labelNoiseByWorker.clear();
+    single.clock = Clock::simulated;
+    single.protocol.id = "isolated";
+    single.workers.count = 1;
+    single.workers.stepMs = 1.0;
+    single.stop = {.epochs = scenario.stop.epochs,
+                   .steps = scenario.stop.steps / std::uint64_t(scenario.workers.count)};
+    if (arm == StudyArm::centralized) {
+        // With the batches of all sites in one, the same learning rate suits centralized training as suits gossip.
+        constexpr int kMaxBatch = 512;
+        const int batches = std::clamp(kMaxBatch / scenario.training.batch, 1, scenario.workers.count);
+        single.training.batch *= batches;
+        single.stop.steps = scenario.stop.steps / std::uint64_t(batches);
+    }
+    return single;
+}
+
+Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,
+                         const std::function<bool()>& shouldContinue)
+{
+    const Result<std::unique_ptr<Run>> run = Run::start(scenario, data, {.folder = {}, .threads = threads});
+    GOSSIP_TRY(run);
+    while (!(*run)->hasEnded()) {
+        if (!shouldContinue()) {
+            return stoppedError();
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    const Summary& summary = (*run)->wait();
+    if (summary.outcome != RunState::finished) {
+        return summary.stoppedBy == "divergence" ? divergedError() : Error{summary.reason};
+    }
+    Result<io::TrainedModel> model = (*run)->trainedModel({});
+    GOSSIP_TRY(model);
+    return TrainedArm{std::move(*model), double(summary.totalBytes())};
+}
+
+Error divergedError()
+{
+    return error(
+        GOSSIP_TEXT("A training of the study has diverged. Start a new study with a lower training.learning_rate."));
+}
+
+Error stoppedError()
+{
+    return error(GOSSIP_TEXT("The study was stopped."));
+}
+
+}  // namespace study
+
+}  // namespace gossip

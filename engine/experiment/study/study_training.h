@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/experiment/study/folds.h"
+#include "engine/experiment/study/study_folder.h"
+
+#include <functional>
+
+namespace gossip {
+
+/// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, by gossip, without
+/// validation or faults, and to the end of its budget.
+Scenario studyScenario(Scenario scenario);
+
+namespace study {
+
+/// Returns the trainings of a study. For each fold, gossip comes first.
+std::vector<Training> trainingsOf(const Study& study);
+/// Returns the traffic of the training of \p arm whose model is exported.
+double bytesSentBy(const Study& study, StudyArm arm);
+
+/// Returns the scenario for a training of \p arm on one PC. Every arm sees equally many samples per site.
+/// \param scenario  The study's scenario.
+Scenario armScenario(Scenario scenario, StudyArm arm);
+
+struct TrainedArm {
+    io::TrainedModel model;
+    double bytesSent = 0.0;  ///< Including the final averaging.
+};
+
+/// Blocks. Fails if the training diverges or \p shouldContinue returns false.
+Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,
+                         const std::function<bool()>& shouldContinue);
+
+Error divergedError();
+Error stoppedError();
+
+}  // namespace study
+
+}  // namespace gossip

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/model_files/onnx_graph.h"
+
+#include <array>
+#include <cmath>
+#include <numbers>
+#include <span>
+#include <utility>
+
+namespace gossip::io {
+
+// The backbone and its head, from operators that OpenCV 4 supports too. Tokens have the shape N × tokens × width, so
+// that an instance normalization is a layer normalization.
+
+namespace {
+
+constexpr std::int64_t kKeepBatch = 0;
+
+std::string backboneTensorName(std::size_t layer, const char* part)
+{
+    return kBackboneTensorPrefix + ("layer" + std::to_string(layer)) + part;
+}
+
+}  // namespace
+
+void GraphBuilder::addSlice(std::int64_t first, std::int64_t end)
+{
+    const std::vector<std::string> names{constantName() + "_starts", constantName() + "_ends",
+                                         constantName() + "_axes"};
+    addInitializer(names[0], {first});
+    addInitializer(names[1], {end});
+    addInitializer(names[2], {1});
+    addNode("Slice", names);
+}
+
+void GraphBuilder::addDense(std::size_t layer)
+{
+    addNode("MatMul", {backboneTensorName(layer, ".weight")});
+    addNode("Add", {backboneTensorName(layer, ".bias")});
+}
+
+void GraphBuilder::addTransformerBlock(std::size_t firstLayer, std::int64_t tokens)
+{
+    const std::int64_t width = m_model.backbone->grid.channels;
+    const std::string input = m_current;
+    addInstanceNorm(tokens, Backbone::kEpsilon);
+    const std::string normalized = m_current;
+    const auto addHeads = [&](Backbone::Role role, const Dims& order) {
+        m_current = normalized;
+        addDense(firstLayer + role);
+        addReshape({kKeepBatch, tokens, width / Backbone::kHeadWidth, Backbone::kHeadWidth});
+        addAttribute(addNode("Transpose"), "perm", order);
+        return m_current;
+    };
+    const std::string values = addHeads(Backbone::value, {0, 2, 1, 3});
+    const std::string keys = addHeads(Backbone::key, {0, 2, 3, 1});
+    addHeads(Backbone::query, {0, 2, 1, 3});
+    addNode("MatMul", {keys});
+    addAttribute(addNode("Softmax"), "axis", 3);
+    addNode("MatMul", {values});
+    addAttribute(addNode("Transpose"), "perm", {0, 2, 1, 3});
+    addReshape({kKeepBatch, tokens, width});
+    addDense(firstLayer + Backbone::projection);
+    const std::string attended = addNode("Add", {input}).output(0);
+
+    addInstanceNorm(tokens, Backbone::kEpsilon);
+    addDense(firstLayer + Backbone::expansion);
+    const std::string hidden = m_current;  // GELU(x) = x · (1 + erf(x / √2)) / 2
+    addWithConstant("Mul", {1.0F / std::numbers::sqrt2_v<float>});
+    addNode("Erf");
+    addWithConstant("Add", {1.0F});
+    addNode("Mul", {hidden});
+    addWithConstant("Mul", {0.5F});
+    addDense(firstLayer + Backbone::contraction);
+    addNode("Add", {attended});
+}
+
+void GraphBuilder::addBackbone()
+{
+    constexpr int kSide = Backbone::kPatchSide;
+    const Backbone& backbone = *m_model.backbone;
+    const ImageShape& images = m_model.sampleShape;
+    const auto [features, rows, columns] = m_model.input;
+    const int tokens = 1 + rows * columns;
+    // In this order, the tensors are Backbone::parameters again.
+    const std::vector<Backbone::Dense> layers = backbone.layers();
+    for (std::size_t i = 0; i < layers.size(); ++i) {
+        addInitializer(backboneTensorName(i, ".weight"), {layers[i].inputs, layers[i].outputs}, layers[i].weights);
+        addInitializer(backboneTensorName(i, ".bias"), {layers[i].outputs}, layers[i].biases);
+    }
+    const std::string positions = backboneTensorName(0, ".positions");
+    addInitializer(positions, {1, tokens, backbone.grid.channels}, backbone.positions(images));
+
+    if (images.channels == 1) {
+        addAttribute(addWithConstant("Conv", {1.0F, 1.0F, 1.0F}, {3, 1, 1, 1}), "kernel_shape", {1, 1});
+    }
+    m_prefix = kBackboneTensorPrefix;
+    addNormalization(kBackboneMean, kBackboneDeviation);
+    m_prefix.clear();
+    if (images.height != kSide * rows || images.width != kSide * columns) {
+        // The size is rounded down, so the factor must not be.
+        const auto factor = [](int patches, int pixels) {
+            return std::nextafter(float(kSide * patches) / float(pixels), HUGE_VALF);
+        };
+        addInitializer("enlargement", {4},
+                       std::array{1.0F, 1.0F, factor(rows, images.height), factor(columns, images.width)});
+        onnx::NodeProto& resize = addNode("Resize", {"", "enlargement"});
+        addTextAttribute(resize, "mode", "linear");
+        // Interpolating between pixel centers is the default, but OpenCV refuses a node that does not say so.
+        addTextAttribute(resize, "coordinate_transformation_mode", "half_pixel");
+    }
+    addReshape({kKeepBatch, 3, rows, kSide, columns, kSide});
+    addAttribute(addNode("Transpose"), "perm", {0, 2, 4, 1, 3, 5});
+    addReshape({kKeepBatch, tokens - 1, layers.front().inputs});
+    addDense(0);
+    addInitializer("class_token_pads", {0, 1, 0, 0, 0, 0});
+    addNode("Pad", {"class_token_pads"});
+    addNode("Add", {positions});
+
+    std::vector<std::string> taps;
+    for (std::size_t block = 0; taps.size() < Backbone::kTaps.size(); ++block) {
+        addTransformerBlock(1 + block * Backbone::roleCount, tokens);
+        if (int(block) + 1 == Backbone::kTaps[taps.size()]) {
+            const std::string output = m_current;
+            addSlice(1, tokens);
+            addInstanceNorm(tokens - 1, Backbone::kEpsilon);
+            addAttribute(addNode("Transpose"), "perm", {0, 2, 1});
+            taps.push_back(std::exchange(m_current, output));
+        }
+    }
+    addConcat(taps);
+    addReshape({kKeepBatch, features, rows, columns});
+}
+
+/// With the shares p of the patches, the logarithm of their mean odds is Σ p · heat − Σ p · log p − log(patches).
+/// Unlike the odds themselves, that cannot overflow.
+void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::string> parameters)
+{
+    const int patches = m_model.input.height * m_model.input.width;
+    addWithConstant("Mul", {1.0F / nn::kPatchBiasInput});
+    addAttribute(addNode("Conv", {parameters.begin(), parameters.end()}), "kernel_shape", {1, 1});
+    const std::string scores = addWithConstant("Mul", {nn::kPatchBiasInput}).output(0);
+    if (head.goodUnit == 0) {
+        addNode("GlobalAveragePool");
+        return flattenOnce();
+    }
+    // Returns the softmax of N × values, and continues with the logarithm of the sum of their exponentials, N × 1.
+    const auto addLogSumExp = [this](int values) {
+        const std::string logits = m_current;
+        addAttribute(addNode("Softmax"), "axis", 1);
+        const std::string shares = m_current;
+        addWithConstant("Add", {1e-30F});
+        addNode("Log");
+        addNode("Neg");
+        addNode("Add", {logits});
+        addNode("Mul", {shares});
+        addWithConstant("MatMul", std::vector(std::size_t(values), 1.0F), {values, 1});
+        return shares;
+    };
+    addSlice(head.goodUnit - 1, head.goodUnit);
+    if (m_model.outputsHeatMap) {
+        m_graph.mutable_node()->rbegin()->set_output(0, m_current = kHeatMapOutputName);
+        declareFloatTensor(*m_graph.add_output(), kHeatMapOutputName, {1, m_model.input.height, m_model.input.width});
+    }
+    flattenOnce();
+    addWithConstant("Add", {-std::log(float(patches))});
+    const std::string patchShares = addLogSumExp(patches);
+    const std::string defect = std::exchange(m_current, patchShares);
+    addReshape({kKeepBatch, patches, 1});
+    const std::string pooling = std::exchange(m_current, scores);
+    addReshape({kKeepBatch, head.units, patches});
+    addNode("MatMul", {pooling});
+    addReshape({kKeepBatch, head.units});
+
+    // The logit of the good class is set such that the odds of all others together are those of a defect.
+    const auto perClass = [&head](float ofGood, float ofOthers) {
+        std::vector<float> values(std::size_t(head.units), ofOthers);
+        values[std::size_t(head.goodUnit - 1)] = ofGood;
+        return values;
+    };
+    const std::string kinds = addWithConstant("Mul", perClass(0.0F, 1.0F), {1, head.units}).output(0);
+    addWithConstant("Add", perClass(-1e4F, 0.0F), {1, head.units});
+    addLogSumExp(head.units);
+    addNode("Sub", {defect});
+    addWithConstant("MatMul", perClass(1.0F, 0.0F), {1, head.units});
+    addNode("Add", {kinds});
+}
+
+}  // namespace gossip::io

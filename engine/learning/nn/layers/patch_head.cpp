@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/learning/nn/layers/patch_head.h"
+
+#include "engine/learning/nn/kernels/simd.h"
+#include "engine/learning/nn/layer_table.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numeric>
+#include <span>
+
+namespace gossip::nn {
+
+namespace {
+
+/// Separate partial sums let the compiler vectorize without reordering additions.
+GOSSIP_KERNEL void scorePatches(const std::int16_t* values, std::span<const float> weights, std::span<float> scores)
+{
+    constexpr std::size_t kLanes = 32;  // It divides the number of features.
+    for (float& score : scores) {
+        float sums[kLanes] = {};
+        for (std::size_t i = 0; i < weights.size(); i += kLanes, values += kLanes) {
+            for (std::size_t lane = 0; lane < kLanes; ++lane) {
+                sums[lane] += float(values[lane]) * weights[i + lane];
+            }
+        }
+        score += std::reduce(sums, sums + kLanes);
+    }
+}
+
+GOSSIP_KERNEL void addPatch(const std::int16_t* values, float share, std::span<float> pooled)
+{
+    for (std::size_t i = 0; i < pooled.size(); ++i) {
+        pooled[i] += share * float(values[i]);
+    }
+}
+
+float logSumOfExponentials(std::span<const float> values)
+{
+    const float largest = std::ranges::max(values);
+    float sum = 0.0F;
+    for (const float value : values) {
+        sum += std::exp(value - largest);
+    }
+    return largest + std::log(sum);
+}
+
+/// The patches are read where they are, because standardizing a copy would take longer than the whole step.
+class PatchHead final : public Kernel {
+public:
+    PatchHead(const NetOptions& options, bool isTraining, const Tensor& weights, const Tensor& biases,
+              const Tensor& memory)
+        : m_options(options),
+          m_isTraining(isTraining),
+          m_features(std::size_t(options.input.channels)),
+          m_patches(options.input.size() / m_features),
+          m_classes(std::size_t(options.layers.front().units)),
+          m_good(std::size_t(options.layers.front().goodUnit - 1)),
+          m_weights(weights.location),
+          m_biases(biases.location),
+          m_memory(memory.location)
+    {
+        m_options.classWeights.resize(m_classes, 1.0F);
+    }
+
+    void run(Frame& frame) const override
+    {
+        const std::span heat(frame.at(m_memory) + frame.samples.size() * m_classes, m_patches);
+        const std::span pooled(heat.data() + m_patches, m_features);
+        if (m_isTraining) {
+            std::fill_n(frame.at({MemoryRegion::gradient, m_weights.offset}), m_classes * m_features, 0.0F);
+            std::fill_n(frame.at({MemoryRegion::gradient, m_biases.offset}), m_classes, 0.0F);
+            frame.loss = 0.0;
+        }
+        for (std::size_t n = 0; n < frame.samples.size(); ++n) {
+            const float defect = pool(frame, frame.patches[frame.samples[n]].values.data(), heat, pooled);
+            const std::span logits(frame.at(m_memory) + n * m_classes, m_classes);
+            for (std::size_t k = 0; k < m_classes; ++k) {
+                logits[k] = k == m_good ? -HUGE_VALF
+                                        : std::transform_reduce(pooled.begin(), pooled.end(),
+                                                                frame.at(m_weights) + k * m_features,
+                                                                kPatchBiasInput * frame.at(m_biases)[k]);
+            }
+            const float total = logSumOfExponentials(logits);
+            for (std::size_t k = 0; k < m_classes; ++k) {
+                logits[k] = k == m_good ? -defect : logits[k] - total;
+            }
+            if (m_isTraining) {
+                addGradient(frame, frame.labels[n], logits, pooled);
+            }
+        }
+    }
+
+private:
+    /// Fills \p heat, and \p pooled with the standardized features, weighted by the odds of their patches.
+    /// \return The log-odds of a defect.
+    float pool(const Frame& frame, const std::int16_t* values, std::span<float> heat, std::span<float> pooled) const
+    {
+        const data::Standardization& scaling = *frame.scaling;
+        std::ranges::fill(heat, 0.0F);
+        if (m_good < m_classes) {
+            const std::span<float> scaledWeights = pooled;
+            float offset = kPatchBiasInput * frame.at(m_biases)[m_good];
+            for (std::size_t i = 0; i < m_features; ++i) {
+                const float weight = frame.at(m_weights)[m_good * m_features + i] / scaling.deviation[i];
+                scaledWeights[i] = weight * PatchFeatures::kUnit;
+                offset -= weight * scaling.mean[i];
+            }
+            std::ranges::fill(heat, offset);
+            vectorized<scorePatches>()(values, scaledWeights, heat);
+        }
+        const float total = logSumOfExponentials(heat);
+        std::ranges::fill(pooled, 0.0F);
+        for (std::size_t patch = 0; patch < m_patches; ++patch) {
+            vectorized<addPatch>()(values + patch * m_features, std::exp(heat[patch] - total), pooled);
+        }
+        for (std::size_t i = 0; i < m_features; ++i) {
+            pooled[i] = (pooled[i] * PatchFeatures::kUnit - scaling.mean[i]) / scaling.deviation[i];
+        }
+        return total - std::log(float(m_patches));
+    }
+
+    /// \param logits  The log-odds of the good class, and the log-probabilities of the kinds given a defect.
+    void addGradient(Frame& frame, std::size_t label, std::span<const float> logits,
+                     std::span<const float> pooled) const
+    {
+        const auto smoothing = float(m_options.labelSmoothing);
+        const float weight = m_options.classWeights[label] / float(frame.samples.size());
+        for (std::size_t k = 0; k < m_classes; ++k) {
+            const std::size_t choices = k == m_good ? 2 : m_classes - (m_good < m_classes ? 1 : 0);
+            const float target = (k == label ? 1.0F - smoothing : 0.0F) + smoothing / float(choices);
+            float slope = 0.0F;
+            if (k == m_good) {
+                const float total = logSumOfExponentials(std::array{logits[k], 0.0F});
+                slope = weight * (target - std::exp(logits[k] - total));
+                frame.loss += double(weight * (total - target * logits[k]));
+            } else if (label != m_good) {
+                slope = weight * (std::exp(logits[k]) - target);
+                frame.loss -= double(weight * target * logits[k]);
+            }
+            float* row = frame.at({MemoryRegion::gradient, m_weights.offset}) + k * m_features;
+            for (std::size_t i = 0; i < m_features; ++i) {
+                row[i] += slope * pooled[i];
+            }
+            frame.at({MemoryRegion::gradient, m_biases.offset})[k] += slope * kPatchBiasInput;
+        }
+    }
+
+    NetOptions m_options;
+    bool m_isTraining;
+    std::size_t m_features;
+    std::size_t m_patches;
+    std::size_t m_classes;
+    std::size_t m_good;  ///< Beyond the classes if there is no good class.
+    MemoryLocation m_weights;
+    MemoryLocation m_biases;
+    MemoryLocation m_memory;
+};
+
+Result<LayerShape> patchHeadShape(const LayerContext& context)
+{
+    const int units = context.spec.units;
+    GOSSIP_TRY(context.checkRange("units", units, 2, kMaxChannels));
+    GOSSIP_TRY(context.checkRange("good_unit", context.spec.goodUnit, 0, units));
+    return LayerShape{context.in,
+                      {units, 1, 1},
+                      weightAndBias(context.name(), {units, context.in.channels, 1, 1}, Initialization::zeros)};
+}
+
+}  // namespace
+
+Program patchHeadProgram(ProgramBuilder builder, const NetOptions& options, const Tensor& weights, const Tensor& biases)
+{
+    const std::int64_t batch = builder.isTraining() ? options.batch : options.inferenceBatch;
+    const auto [features, rows, columns] = options.input;
+    const Tensor memory =
+        builder.allocate(plainLayout({batch * options.layers.front().units + rows * columns + features}));
+    builder.addStep(std::make_shared<PatchHead>(options, builder.isTraining(), weights, biases, memory));
+    return builder.finish(memory.location);
+}
+
+LayerDescriptor patchHeadDescriptor()
+{
+    return {
+        .kind = LayerKind::patchHead,
+        .name = "patch-head",
+        .fields = {{"units", &LayerSpec::units, 2, kMaxChannels}, {"good_unit", &LayerSpec::goodUnit, 0, kMaxChannels}},
+        .input = LayerInput::image,
+        .shape = patchHeadShape};
+}
+
+}  // namespace gossip::nn

@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/data/study/study_view.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/model/plain_label.h"
+#include "ui/common/sample_image.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/report/image_grid_layout.h"
+#include "ui/report/study_painting.h"
+
+#include <QBoxLayout>
+#include <QGridLayout>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QPushButton>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr Px kStudyChartTextSize(14);
+
+enum StudyGridRow { kChartTitleRow, kCaptionRow, kBarsRow };
+
+/// A widget that a function paints.
+class StudyGraphic : public QWidget {
+public:
+    using Painter = std::function<void(QPainter&, const QRectF&)>;
+    explicit StudyGraphic(Painter draw) : m_draw(std::move(draw)) {}
+
+protected:
+    void paintEvent(QPaintEvent*) override
+    {
+        QPainter painter(this);
+        m_draw(painter, rect());
+    }
+
+private:
+    Painter m_draw;
+};
+
+StudyPaintStyle windowStudyStyle()
+{
+    return {.text = [](const LocalizedText& text) { return engineText(text); },
+            .textSize = kStudyChartTextSize,
+            .isDark = theme().dark};
+}
+
+/// The example images. A click enlarges one.
+class StudyImageRow : public StudyGraphic {
+public:
+    /// The arguments must outlive the widget.
+    StudyImageRow(const StudyImages& images, const StudyPage& page)
+        : StudyGraphic([&](QPainter& painter, const QRectF& area) {
+              paintStudyImages(painter, area.width(), images, page, windowStudyStyle());
+          }),
+          m_images(images)
+    {
+        setCursor(Qt::PointingHandCursor);
+    }
+
+    [[nodiscard]] bool hasHeightForWidth() const override { return true; }
+    [[nodiscard]] int heightForWidth(int available) const override
+    {
+        return m_images.empty() ? 0
+                                : int(studyImagePlaces(m_images, available, kStudyChartTextSize).front().bottom() +
+                                      2.5 * kStudyChartTextSize);
+    }
+
+protected:
+    void mouseReleaseEvent(QMouseEvent* click) override
+    {
+        const std::vector<QRectF> places = studyImagePlaces(m_images, width(), kStudyChartTextSize);
+        for (std::size_t i = 0; i < places.size(); ++i) {
+            if (places[i].contains(click->position())) {
+                showEnlarged(planarImage(m_images[i].pixels, m_images[i].shape), this);
+            }
+        }
+    }
+
+private:
+    const StudyImages& m_images;
+};
+
+void showStudyText(QLabel* label, const QString& text)
+{
+    label->setText(text);
+    label->setVisible(!text.isEmpty());
+}
+
+QString studyBarsText(const StudyPage::Chart& chart)
+{
+    QStringList bars;
+    for (const StudyPage::Bar& bar : chart.bars) {
+        bars << StudyView::tr("%1: %2").arg(engineText(bar.label), engineText(bar.text));
+    }
+    return bars.join(StudyView::tr(" · "));
+}
+
+QString studySitesHtml(const StudyPage& page)
+{
+    QString rows;
+    for (const std::vector<LocalizedText>& row : page.sites) {
+        rows += QStringLiteral("<tr style='color:%1'>").arg((rows.isEmpty() ? theme().muted : theme().ink).name());
+        for (const LocalizedText& cell : row) {
+            rows += QStringLiteral("<td style='padding:0 24px 4px 0'>%1</td>").arg(engineText(cell).toHtmlEscaped());
+        }
+        rows += QStringLiteral("</tr>");
+    }
+    return rows.isEmpty()
+               ? rows
+               : QStringLiteral("<b>%1</b><table>%2</table>").arg(engineText(page.charts.front().title), rows);
+}
+
+QString studyFactsHtml(const StudyPage& page)
+{
+    QString rows;
+    for (const StudyPage::Fact& fact : page.facts) {
+        rows += QStringLiteral("<tr><td style='padding-right:14px; white-space:nowrap; font-size:%1px; "
+                               "color:%2'><b>%3</b></td><td valign='middle'>%4</td></tr>")
+                    .arg(QString::number(Px(22).rounded()), theme().primary.name(),
+                         engineText(fact.value).toHtmlEscaped(), engineText(fact.meaning).toHtmlEscaped());
+    }
+    return rows.isEmpty() ? rows : QStringLiteral("<table>%1</table>").arg(rows);
+}
+
+}  // namespace
+
+StudyView::StudyView()
+    : m_headline(makePlainLabel({})),
+      m_explanation(makePlainLabel({}, "muted")),
+      m_warning(makePlainLabel({}, "warning")),
+      m_grid(new QGridLayout),
+      m_prices(new QPushButton(tr("Enter prices…"), this)),
+      m_factsTitle(makePlainLabel({})),
+      m_facts(makePlainLabel({}, "muted")),
+      m_imageRow(new StudyImageRow(m_images, m_page)),
+      m_nextStep(makePlainLabel({})),
+      m_fold(new QPushButton),
+      m_evidence(makePlainLabel({}))
+{
+    setRole(m_prices, "link");
+    setRole(m_fold, "link");
+    m_prices->setToolTip(tr("Lets you enter your production volume and the cost of errors. The study then shows the "
+                            "cost per year without retraining."));
+    m_fold->setStyleSheet(QStringLiteral("padding-left: 0"));
+    for (QLabel* label : {m_facts, m_nextStep, m_evidence}) {
+        label->setTextFormat(Qt::RichText);
+    }
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(4);
+    column->addWidget(m_warning);
+    column->addWidget(m_headline);
+    column->addWidget(m_explanation);
+    column->addLayout(m_grid);
+    column->addWidget(m_imageRow);
+    column->addWidget(m_nextStep);
+    column->addWidget(m_fold, 0, Qt::AlignLeft);
+    column->addWidget(m_evidence);
+    m_grid->setContentsMargins(0, 18, 0, 10);
+    m_grid->setHorizontalSpacing(24);
+    m_grid->setVerticalSpacing(4);
+    for (std::size_t index = 0; index < m_charts.size(); ++index) {
+        m_charts[index] = makeChartColumn(index);
+    }
+    m_prices->setStyleSheet(m_fold->styleSheet());
+    auto* facts = new QVBoxLayout;
+    facts->addWidget(m_factsTitle);
+    facts->addWidget(m_facts);
+    facts->addWidget(m_prices, 1, Qt::AlignLeft | Qt::AlignTop);
+    facts->addStretch();
+    m_grid->addLayout(facts, 0, 2, kBarsRow + 2, 1);
+    m_grid->setRowStretch(kBarsRow + 1, 1);
+    m_grid->setColumnStretch(2, 1);
+    connect(m_prices, &QPushButton::clicked, this, &StudyView::pricesRequested);
+    connect(m_fold, &QPushButton::clicked, this, [this] {
+        m_showsEvidence = !m_showsEvidence;
+        refreshEvidence();
+    });
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudyView::refresh);
+    setQuestion({}, {});
+}
+
+StudyView::ChartColumn StudyView::makeChartColumn(std::size_t index)
+{
+    const auto paintBars = [this, index](QPainter& painter, const QRectF& area) {
+        paintStudyChart(painter, area, m_page.charts[index], m_page.mainArm, windowStudyStyle());
+    };
+    const ChartColumn made{makePlainLabel({}), makePlainLabel({}, "muted"), new StudyGraphic(paintBars)};
+    m_grid->addWidget(made.title, kChartTitleRow, int(index));
+    m_grid->addWidget(made.caption, kCaptionRow, int(index));
+    m_grid->addWidget(made.bars, kBarsRow, int(index));
+    return made;
+}
+
+void StudyView::setPage(const StudyPage& page, const StudyImages& images)
+{
+    m_page = page;
+    m_images = images;
+    m_headline->setText(engineText(page.headline));
+    showStudyText(m_explanation, engineText(page.explanation));
+    showStudyText(m_warning, engineText(page.warning));
+    refresh();
+}
+
+void StudyView::setQuestion(const QString& headline, const QString& explanation, const StudyImages& images)
+{
+    m_showsEvidence = false;
+    setPage({}, images);
+    m_headline->setText(headline);
+    showStudyText(m_explanation, explanation);
+}
+
+void StudyView::setOffersPrices(bool offers)
+{
+    m_prices->setVisible(offers);
+}
+
+void StudyView::refresh()
+{
+    m_headline->setFont(uiFont(26, true));
+    m_explanation->setFont(uiFont(15));
+    refreshCharts();
+    m_factsTitle->setFont(uiFont(15, true));
+    showStudyText(m_factsTitle, engineText(m_page.factsTitle));
+    showStudyText(m_facts, studyFactsHtml(m_page));
+    m_imageRow->setAccessibleName(engineText(m_page.imageTitles.front()));
+    m_imageRow->setVisible(!m_images.empty());
+    m_imageRow->updateGeometry();
+    const QString next = engineText(m_page.nextStep).toHtmlEscaped();
+    m_nextStep->setFont(uiFont(14));
+    showStudyText(m_nextStep, next.isEmpty() ? next : QStringLiteral("<b>%1</b> %2").arg(tr("Next step."), next));
+    refreshEvidence();
+    update();
+}
+
+void StudyView::refreshCharts()
+{
+    for (std::size_t index = 0; index < m_charts.size(); ++index) {
+        const ChartColumn& column = m_charts[index];
+        const StudyPage::Chart chart = index < m_page.charts.size() ? m_page.charts[index] : StudyPage::Chart();
+        column.title->setFont(uiFont(15, true));
+        showStudyText(column.title, engineText(chart.title));
+        showStudyText(column.caption, engineText(chart.caption));
+        column.bars->setAccessibleName(engineText(chart.title));
+        column.bars->setAccessibleDescription(studyBarsText(chart));
+        column.bars->setFixedHeight(int(kStudyChartHeight * kStudyChartTextSize));
+        column.bars->setVisible(!chart.bars.empty());
+        m_grid->setColumnStretch(int(index), chart.bars.empty() ? 0 : 1);
+    }
+}
+
+void StudyView::refreshEvidence()
+{
+    m_fold->setAccessibleName(m_page.sites.empty() ? tr("Evidence and assumptions")
+                                                   : tr("Results per site, evidence and assumptions"));
+    QString html = studySitesHtml(m_page);
+    for (const LocalizedText& paragraph : m_page.evidence) {
+        html += QStringLiteral("<p style='margin:4px 0'>%1</p>").arg(engineText(paragraph).toHtmlEscaped());
+    }
+    m_fold->setText((m_showsEvidence ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) + m_fold->accessibleName());
+    m_fold->setVisible(!html.isEmpty());
+    showStudyText(m_evidence, m_showsEvidence ? html : QString());
+}
+
+}  // namespace gossip::ui
