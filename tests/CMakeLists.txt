@@ -160,6 +160,9 @@ endforeach()
 # The lessons' stated spread of accuracies was also measured with AVX2.
 set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
 
+gossip_add_test(test_cli_study cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_study.py)
+set_property(TEST test_cli_study APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
+
 # Several PCs as processes, in network namespaces where those can be created.
 function(gossip_add_cluster_test name script)
     gossip_add_test(${name} cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/remote/${script} ${ARGN})
@@ -207,7 +210,7 @@ endforeach()
 # These depend on real time on all cores: a node that is kept from the processor counts as silent, for example.
 set(command_tests
     test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process
-    test_cli_reports test_cli_resume test_cli_study test_cli_compare test_exported_script test_onnx_runtime)
+    test_cli_reports test_cli_resume test_cli_compare test_exported_script test_onnx_runtime)
 set_property(TEST ${command_tests} test_many_comparison_kills test_node_agent test_site_policy test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.
@@ -220,7 +223,7 @@ set(threaded_tests ${command_tests}
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_robust_aggregation test_runs_under_faults
     test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_site_policy
-    test_industrial_images test_model_decision test_backbone)
+    test_industrial_images test_model_decision test_backbone test_study)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen

@@ -56,7 +56,7 @@ install_safetensors() {
 download_backbone() {
     heading "pretrained backbone"
     if ! XDG_DATA_HOME=$PWD/build/pretrained XDG_DATA_DIRS=$PWD/build/pretrained \
-        build/release/bin/gossiplab-cli models download resnet18 --yes --quiet; then
+        build/release/bin/gossiplab-cli models download dinov2-small --yes --quiet; then
         [[ -z ${CI:-} ]]
     fi
 }

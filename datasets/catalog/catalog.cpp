@@ -7,6 +7,7 @@
 #include "datasets/builtin/stripes.h"
 #include "datasets/builtin/surface.h"
 #include "datasets/catalog/load_with_report.h"
+#include "datasets/import/data_warnings.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
 #include "engine/core/spec/data_path.h"
@@ -338,35 +339,6 @@ std::string datasetName(DatasetSpec spec)
     return isDirectory(spec.path) ? name : name.substr(0, name.find('.'));
 }
 
-/// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
-/// are the serious ones, any sign that a model could score well without looking at the defects, and the confirmed
-/// columns.
-DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
-{
-    DataDoubts doubts{.isSynthetic = isSynthetic(spec)};
-    for (const Question& question : report.questions) {
-        if (!question.isSafe) {
-            doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
-        }
-    }
-    for (const DataWarning& warning : report.warnings) {
-        using enum DataWarning::Kind;
-        const bool harms = warning.kind == conflict || warning.kind == shrunkImages || warning.kind == changedData ||
-                           (warning.serious && warning.kind != leak && warning.kind != shortcut);
-        if (harms && doubts.likelyCause.text.empty()) {
-            doubts.likelyCause = warning.text;
-        }
-        if (warning.serious || warning.kind == shortcut) {
-            doubts.warnings.push_back(warning.text);
-        }
-    }
-    if (!spec.import.confirmed.empty()) {
-        doubts.warnings.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
-                                   {formatNameList(spec.import.confirmed)}});
-    }
-    return doubts;
-}
-
 }  // namespace
 
 std::vector<DatasetInfo> catalog()
@@ -402,6 +374,7 @@ try {
     GOSSIP_TRY(loaded);
     loaded->data.id = spec.path.empty() ? spec.id : datasetName(spec);
     loaded->data.doubts = doubtsAbout(loaded->report, spec);
+    loaded->data.doubts.isSynthetic = isSynthetic(spec);
     if (progress && !progress(1.0)) {
         return loadCancelled();
     }

@@ -146,6 +146,13 @@ Result<void> ImageReading::readList()
     if (!foldersGiveClasses) {
         layout = {SourceKind::list,  {}, {}, columns.columns(), list.table.format, list.table.sheets,
                   list.table.preview};
+        // Masks that the list does not name are left out either way.
+        std::erase_if(manifest.questions, [&](const Question& asked) {
+            std::vector<Sample> all = manifest.samples;
+            std::ranges::for_each(all, [](Sample& each) { each.reason = {}; });
+            return asked.kind == Question::Kind::masks && columns.applyTo(all) &&
+                   std::ranges::none_of(asked.samples, [&all](std::size_t i) { return all[i].isUsable(); });
+        });
         manifest.samples = std::move(listed);
         manifest.questions.insert(manifest.questions.end(), columns.questions().begin(), columns.questions().end());
     }

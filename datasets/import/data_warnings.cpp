@@ -250,4 +250,30 @@ void finishReport(ImportReport& report)
     report.summary = summarizeReport(report);
 }
 
+DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
+{
+    DataDoubts doubts;
+    for (const Question& question : report.questions) {
+        if (!question.isSafe) {
+            doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
+        }
+    }
+    for (const DataWarning& warning : report.warnings) {
+        using enum DataWarning::Kind;
+        const bool harms = warning.kind == conflict || warning.kind == shrunkImages || warning.kind == changedData ||
+                           (warning.serious && warning.kind != leak && warning.kind != shortcut);
+        if (harms && doubts.likelyCause.text.empty()) {
+            doubts.likelyCause = warning.text;
+        }
+        if (warning.serious || warning.kind == shortcut) {
+            doubts.warnings.push_back(warning.text);
+        }
+    }
+    if (!spec.import.confirmed.empty()) {
+        doubts.warnings.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
+                                   {formatNameList(spec.import.confirmed)}});
+    }
+    return doubts;
+}
+
 }  // namespace gossip::datasets

@@ -2,11 +2,17 @@
 #pragma once
 
 #include "datasets/common/import_report.h"
+#include "engine/learning/data/dataset.h"
 
 namespace gossip::datasets {
 
 /// Adds the warnings about conflicting labels and too few samples, brings the warnings and questions into the order
 /// that ImportReport describes, and writes the summary.
 void finishReport(ImportReport& report);
+
+/// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
+/// are the serious ones, any sign that a model could score well without looking at the defects, and the confirmed
+/// columns.
+DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

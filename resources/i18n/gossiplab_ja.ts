@@ -1034,14 +1034,6 @@
         <translation>送信先</translation>
     </message>
     <message>
-        <source>Is training together by gossip worth it?</source>
-        <translation>ゴシップ方式による共同学習の導入評価</translation>
-    </message>
-    <message>
-        <source>Validation data</source>
-        <translation>検証データ</translation>
-    </message>
-    <message>
         <source>Test data</source>
         <translation>テストデータ</translation>
     </message>
@@ -1052,10 +1044,6 @@
     <message>
         <source>Sample counts</source>
         <translation>データ件数</translation>
-    </message>
-    <message>
-        <source>Training data at site %1</source>
-        <translation>学習データ（拠点%1）</translation>
     </message>
     <message>
         <source>95 % confidence interval</source>
@@ -1576,14 +1564,6 @@
     <message>
         <source>A study needs a training budget; set stop.steps or stop.epochs.</source>
         <translation>導入評価には学習量の指定が必要です。stop.stepsまたはstop.epochsを設定してください。</translation>
-    </message>
-    <message>
-        <source>The results in %1 do not belong to this study; delete that folder and resume the study.</source>
-        <translation>%1の結果は、この導入評価のものではありません。そのフォルダーを削除してから再開してください。</translation>
-    </message>
-    <message>
-        <source>“%1” has no result, because its training diverged.</source>
-        <translation>「%1」は学習が発散したため、結果がありません。</translation>
     </message>
     <message>
         <source>Centralized</source>
@@ -2256,10 +2236,6 @@
     <message>
         <source>%1: a grid needs the number of values; add a count</source>
         <translation>%1：kindがgridの場合は値の個数が必要です。countを追加してください</translation>
-    </message>
-    <message>
-        <source>%1 does not hold a study; choose the folder of a study.</source>
-        <translation>%1は導入評価の結果フォルダーではありません。導入評価で作成したフォルダーを選択してください。</translation>
     </message>
     <message>
         <source>Local only</source>
@@ -4686,10 +4662,6 @@
         <translation>明るさ、鮮明さ、サイズ、日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
     </message>
     <message>
-        <source>Cost of errors per year</source>
-        <translation>誤判定による年間費用</translation>
-    </message>
-    <message>
         <source>Today&apos;s cost assumes %1 %2 per month for inspection, and a miss rate of %3.</source>
         <translation>現在の費用の前提は、月間の検査費%1%2、見逃し率%3です。</translation>
     </message>
@@ -4718,16 +4690,8 @@
         <translation>実行中の時間の測り方です。実時間は、このPCまたは複数のPCの時計で測ります。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
     <message>
-        <source>With this few images, a pretrained model is usually much more accurate.</source>
-        <translation>画像が少ないため、事前学習済みモデルを使うと正解率が大きく上がる見込みです。</translation>
-    </message>
-    <message>
         <source>model.backbone: cannot read %1. Use %2 or the path of a safetensors file.</source>
         <translation>model.backbone：%1を読み込めません。%2、またはsafetensorsファイルのパスを指定してください。</translation>
-    </message>
-    <message>
-        <source>model.backbone: %1 is too large to be a ResNet-18.</source>
-        <translation>model.backbone：%1は、ResNet-18としてはサイズが大きすぎます。</translation>
     </message>
     <message>
         <source>The pretrained model %1 is not installed. Download it on the Data page or with %2.</source>
@@ -4736,10 +4700,6 @@
     <message>
         <source>The pretrained model %1 is damaged. Replace it with %2.</source>
         <translation>事前学習済みモデル%1が破損しています。%2で入れ直してください。</translation>
-    </message>
-    <message>
-        <source>The layers and the weights of the backbone %1 do not match.</source>
-        <translation>バックボーン%1の層と重みが一致しません。</translation>
     </message>
     <message>
         <source>model.backbone needs grayscale or color images, but these have %1 channels.</source>
@@ -4796,10 +4756,6 @@
     <message>
         <source>The file from %1 was discarded because its size or checksum is not that of %2. Try again. If this happens again, the file on the server has changed.</source>
         <translation>%1から取得したファイルは、サイズまたはチェックサムが%2と一致しないため破棄しました。やり直しても同じ場合は、サーバー上のファイルが変更されています。</translation>
-    </message>
-    <message>
-        <source>The weights are published under Apache-2.0, but they were trained on ImageNet, whose terms allow only non-commercial research and education. Those terms may apply to the weights too, so check before commercial use.</source>
-        <translation>事前学習済みモデルはApache-2.0ライセンスで公開されていますが、学習に使われたImageNetの利用は、非商用の研究と教育に限られています。この条件がモデルにも及ぶ可能性があるため、商用で利用する前にご確認ください。</translation>
     </message>
     <message>
         <source>%1 cannot be opened. Check that it exists and that you may read it.</source>
@@ -4870,10 +4826,6 @@
         <translation>model.layers[%1]：%2層は畳み込み層の直後に置いてください。</translation>
     </message>
     <message>
-        <source>model.backbone: the model on top of a backbone reads features, not images. Set model.id to one of %1, or use only linear, relu and dropout layers.</source>
-        <translation>model.backbone：バックボーンの後段のモデルは、画像ではなく特徴量を入力とします。model.idに%1のいずれかを指定するか、linear、relu、dropoutの層のみを使用してください。</translation>
-    </message>
-    <message>
         <source>%1 is not a safetensors file, or it is damaged. In PyTorch, save the weights with safetensors.torch.save_file().</source>
         <translation>%1 はsafetensorsファイルではないか、破損しています。PyTorchでは safetensors.torch.save_file() で重みを保存してください。</translation>
     </message>
@@ -4934,10 +4886,6 @@
         <translation>シナリオではほかのPCのファイルを指定できないため、model.init は複数PCでの実行には使えません。削除するか、1台のPCで学習してください。</translation>
     </message>
     <message>
-        <source>A frozen network that turns each image into features: resnet18, or the path of a safetensors file with a ResNet-18. The workers then train and exchange only the model on top of it, the head.</source>
-        <translation>画像を特徴量に変換する、学習済みの固定ネットワークです。resnet18、またはResNet-18のsafetensorsファイルのパスを指定します。各PCは、その後段のモデル（ヘッド）のみを学習して交換します。</translation>
-    </message>
-    <message>
         <source>Use %1</source>
         <translation>%1を使う</translation>
     </message>
@@ -4948,14 +4896,6 @@
     <message>
         <source>Use the file names</source>
         <translation>ファイル名を使う</translation>
-    </message>
-    <message>
-        <source>Every method started from an already trained model (model.init), which makes their differences smaller. If that model has seen any of the test samples, all results are too good.</source>
-        <translation>どの方式も学習済みのモデル（model.init）から開始したため、方式間の差は小さく出ます。そのモデルがテストデータの一部を学習していた場合、結果はすべて実際より良く出ます。</translation>
-    </message>
-    <message>
-        <source>model.backbone: %1 does not hold a ResNet-18 with finite weights and the tensor names of timm or torchvision. Save the state_dict() of such a model as a safetensors file.</source>
-        <translation>model.backbone：%1は、timmまたはtorchvisionのテンソル名を持つResNet-18ではないか、重みにNaNや無限大を含んでいます。該当するモデルのstate_dict()をsafetensors形式で保存してください。</translation>
     </message>
     <message>
         <source>%1 could not be reached (%2). Check the environment variable HF_ENDPOINT, which names this server. If your network requires a proxy, set the environment variable HTTPS_PROXY.</source>
@@ -5008,10 +4948,6 @@
     <message>
         <source>%1: another program is writing to this file; give each run its own folder</source>
         <translation>%1：別のプログラムがこのファイルに書き込んでいます。実行ごとに別のフォルダーを指定してください</translation>
-    </message>
-    <message>
-        <source>The image is blank: all its pixels are the same; check the camera</source>
-        <translation>すべての画素が同じ値で、何も写っていません。カメラを確認してください</translation>
     </message>
     <message>
         <source>The outputs of the initial weights were assumed to be in the order %1, but torchvision&apos;s ImageFolder sorts these names differently. If the accuracy at the start is low, reorder the rows of the last layer.</source>
@@ -5842,42 +5778,6 @@
         <translation>次の列は、入力に使ってよいことを確認済みです：%1。</translation>
     </message>
     <message>
-        <source>The list of samples in %1 is missing or damaged; run the study again.</source>
-        <translation>%1のサンプル一覧がないか、破損しています。もう一度実行してください。</translation>
-    </message>
-    <message>
-        <source>This model does not exist, because its training has not finished or has diverged.</source>
-        <translation>学習が終わっていないか発散したため、このモデルはありません。</translation>
-    </message>
-    <message>
-        <source>Out of %1 samples · guessing gives %2</source>
-        <translation>%1件で評価 · 当て推量では%2</translation>
-    </message>
-    <message>
-        <source>If they appear at your site</source>
-        <translation>自拠点でも扱う場合</translation>
-    </message>
-    <message>
-        <source>%1: a site’s own parts</source>
-        <translation>%1：自拠点の製品</translation>
-    </message>
-    <message>
-        <source>%1: other sites’ parts</source>
-        <translation>%1：他拠点の製品</translation>
-    </message>
-    <message>
-        <source>Missed defects and false alarms</source>
-        <translation>見逃しと過検出の合計</translation>
-    </message>
-    <message>
-        <source>Today’s inspection: %1</source>
-        <translation>現在の検査：%1</translation>
-    </message>
-    <message>
-        <source>Provisional result, after %1 of %2 seeds.</source>
-        <translation>暫定結果です（試行%2回中%1回が完了）。</translation>
-    </message>
-    <message>
         <source>¥%1</source>
         <translation>約%2円</translation>
     </message>
@@ -5890,168 +5790,16 @@
         <translation>約%2%3</translation>
     </message>
     <message>
-        <source>Found only together</source>
-        <translation>共同学習でのみ検出できた不良</translation>
-    </message>
-    <message>
-        <source>Right only together</source>
-        <translation>共同学習でのみ正解した例</translation>
-    </message>
-    <message>
-        <source>Still missed</source>
-        <translation>共同学習でも見逃した不良</translation>
-    </message>
-    <message>
-        <source>Still wrong</source>
-        <translation>共同学習でも誤判定した例</translation>
-    </message>
-    <message>
-        <source>A study needs test samples of the classes that the sites train on, with both good parts and defects among them. Add such samples to the test set.</source>
-        <translation>各拠点が学習するクラスのテストデータが必要で、良品と不良品の両方を含む必要があります。テストデータに追加してください。</translation>
-    </message>
-    <message>
-        <source>%1 balanced accuracy</source>
-        <translation>クラス平均正解率%1</translation>
-    </message>
-    <message>
-        <source>%1 missed defects and %2 false alarms</source>
-        <translation>見逃し%1、過検出%2</translation>
-    </message>
-    <message>
-        <source>is slightly better, with %1</source>
-        <translation>わずかに改善し、%1になります</translation>
-    </message>
-    <message>
-        <source>raises the balanced accuracy from %1 to %2</source>
-        <translation>クラス平均正解率が%1から%2に上がります</translation>
-    </message>
-    <message>
-        <source>cuts missed defects from %1 to %2</source>
-        <translation>見逃しが%1から%2に減ります</translation>
-    </message>
-    <message>
-        <source>cuts the yearly cost from %1 to %2, with %3 missed defects (alone: %4)</source>
-        <translation>年間費用が%1から%2に減ります（見逃しは単独%4、共同%3）</translation>
-    </message>
-    <message>
-        <source>cuts missed defects from %1 to %2, with %3 false alarms (alone: %4)</source>
-        <translation>見逃しが%1から%2に減ります（過検出は単独%4、共同%3）</translation>
-    </message>
-    <message>
-        <source>cuts false alarms from %1 to %2, with %3 missed defects (alone: %4)</source>
-        <translation>過検出が%1から%2に減ります（見逃しは単独%4、共同%3）</translation>
-    </message>
-    <message>
-        <source>Training together %1.</source>
-        <translation>共同学習により、%1。</translation>
-    </message>
-    <message>
-        <source>a loss of %1</source>
-        <translation>%1の増加</translation>
-    </message>
-    <message>
-        <source>a saving of %1</source>
-        <translation>%1の削減</translation>
-    </message>
-    <message>
-        <source>Training together probably brings between %1 and %2 a year.</source>
-        <translation>単独と比べた共同学習の年間費用は、%1から%2までの範囲と見込まれます。</translation>
-    </message>
-    <message>
-        <source>The likely gain from training together is %1 to %2 points, averaged over misses and false alarms.</source>
-        <translation>共同学習による改善幅は、見逃しと過検出の平均で%1～%2ポイントと見込まれます。</translation>
-    </message>
-    <message>
-        <source>The likely gain from training together is %1 to %2 points.</source>
-        <translation>共同学習による改善幅は、%1～%2ポイントと見込まれます。</translation>
-    </message>
-    <message>
-        <source>On other sites’ parts, training together %1. Own parts are undecided.</source>
-        <translation>他拠点の製品では、共同学習により%1。自拠点の製品での効果は、まだ判断できません。</translation>
-    </message>
-    <message>
-        <source>On other sites’ parts, training together %1. On own parts it is slightly worse.</source>
-        <translation>他拠点の製品では、共同学習により%1。自拠点の製品では、やや悪化します。</translation>
-    </message>
-    <message>
-        <source>Too early to tell: missed defects are %1 alone and %2 together.</source>
-        <translation>まだ判断できません。見逃しは単独で%1、共同で%2です。</translation>
-    </message>
-    <message>
-        <source>Too early to tell: the balanced accuracy is %1 alone and %2 together.</source>
-        <translation>まだ判断できません。クラス平均正解率は単独で%1、共同で%2です。</translation>
-    </message>
-    <message>
-        <source>About %1 more test defects would decide it.</source>
-        <translation>テスト用の不良があと約%1件あれば、判断できる見込みです。</translation>
-    </message>
-    <message>
-        <source>About %1 more test samples would decide it.</source>
-        <translation>テストデータがあと約%1件あれば、判断できる見込みです。</translation>
-    </message>
-    <message>
-        <source>table rows</source>
-        <translation>表データ</translation>
-    </message>
-    <message>
-        <source>images</source>
-        <translation>画像</translation>
-    </message>
-    <message>
-        <source>Collecting all %1 in one place beats training together: %2.</source>
-        <translation>%1を1か所に集約すると共同学習を上回り、%2になります。</translation>
-    </message>
-    <message>
-        <source>That is as good as collecting all %1 in one place.</source>
-        <translation>%1を1か所に集約した場合と同等の結果です。</translation>
-    </message>
-    <message>
-        <source>Uploading the %3 (%2) takes less traffic than gossip (%1).</source>
-        <translation>通信量は、共同学習（%1）よりも%3の送信（%2）のほうが少なく済みます。</translation>
-    </message>
-    <message>
-        <source>The sites exchange %1 of models instead of %2 of %3.</source>
-        <translation>拠点間で送るのは、%3（%2）ではなくモデル（%1）だけです。</translation>
-    </message>
-    <message>
-        <source>Centralized training may do, with %1.</source>
-        <translation>1か所に集約して学習すれば%1となり、実用になる可能性があります。</translation>
-    </message>
-    <message>
-        <source>Centralized training would not do either.</source>
-        <translation>1か所に集約して学習しても不十分です。</translation>
-    </message>
-    <message>
-        <source>Training together gives %1.</source>
-        <translation>共同学習では%1です。</translation>
-    </message>
-    <message>
         <source>Keep today’s inspection for now: in this estimate, it costs less.</source>
         <translation>試算では現在の検査のほうが費用が低いため、当面は現在の検査を続けてください。</translation>
-    </message>
-    <message>
-        <source>Try each site’s own model beside today’s inspection for a month.</source>
-        <translation>各拠点の単独モデルを、現在の検査と並行して1か月試してください。</translation>
-    </message>
-    <message>
-        <source>Ask whether what one site sees can occur at another. If so, try the shared model beside today’s inspection for a month.</source>
-        <translation>他拠点の事例が自拠点でも起こりうるかを確認してください。起こりうる場合は、共同モデルを現在の検査と並行して1か月試してください。</translation>
     </message>
     <message>
         <source>Try the model beside today’s inspection for a month.</source>
         <translation>共同モデルを、現在の検査と並行して1か月試してください。</translation>
     </message>
     <message>
-        <source>Try the model beside today’s inspection for a month, starting in %1.</source>
-        <translation>まず%1で、共同モデルを現在の検査と並行して1か月試してください。</translation>
-    </message>
-    <message>
         <source>%1: %2 points (95 % interval %3 to %4).</source>
         <translation>%1は%2ポイントです（95%信頼区間：%3～%4）。</translation>
-    </message>
-    <message>
-        <source>Gain of together over alone</source>
-        <translation>単独に対する共同の改善幅</translation>
     </message>
     <message>
         <source>Gain of together over alone, on own parts</source>
@@ -6062,44 +5810,12 @@
         <translation>他拠点の製品での、単独に対する共同の改善幅</translation>
     </message>
     <message>
-        <source>Gain of centralized over together</source>
-        <translation>1か所に集約した場合の、共同に対する改善幅</translation>
-    </message>
-    <message>
-        <source>the mean of the miss rate and the false alarm rate, weighted by what they cost</source>
-        <translation>見逃し率と過検出率を費用で重み付けした平均</translation>
-    </message>
-    <message>
-        <source>the mean of the miss rate and the false alarm rate</source>
-        <translation>見逃し率と過検出率の平均</translation>
-    </message>
-    <message>
-        <source>Gains are measured in %1. A gain matters from %2 points.</source>
-        <translation>改善幅は、%1で測っています。%2ポイント以上を意味のある改善とみなします。</translation>
-    </message>
-    <message>
         <source>Alone</source>
         <translation>単独</translation>
     </message>
     <message>
         <source>Together</source>
         <translation>共同</translation>
-    </message>
-    <message>
-        <source>Check the data before you trust this result of %1.</source>
-        <translation>先にデータを確認してください。%1という結果は、まだ信頼できません。</translation>
-    </message>
-    <message>
-        <source>Training together is worse than training alone, which gives %1.</source>
-        <translation>共同学習は単独学習に及びません。単独では%1です。</translation>
-    </message>
-    <message>
-        <source>Training alone is enough: %1.</source>
-        <translation>単独学習で十分です（%1）。</translation>
-    </message>
-    <message>
-        <source>The sites are simulated, so this shows only what more data would bring.</source>
-        <translation>拠点は仮想のため、この結果からわかるのはデータを増やした場合の効果だけです。</translation>
     </message>
     <message>
         <source>The labels of %1 disagree with those of the other sites.</source>
@@ -6110,52 +5826,8 @@
         <translation>データを確認・修正してから、もう一度評価してください。</translation>
     </message>
     <message>
-        <source>Check the labels of %1, and repeat the study.</source>
-        <translation>%1のラベルを確認してから、もう一度評価してください。</translation>
-    </message>
-    <message>
-        <source>Find out whether the data may be collected in one place.</source>
-        <translation>データを1か所に集約できるかどうかを確認してください。</translation>
-    </message>
-    <message>
         <source>Check the labels, and collect more and clearer examples of what the models get wrong.</source>
         <translation>ラベルを確認し、誤判定の多い種類について、特徴がはっきりしたデータを追加してください。</translation>
-    </message>
-    <message>
-        <source>Do not invest in gossip on this result alone. Try the centralized model, and repeat the study with data from real sites.</source>
-        <translation>この結果だけで共同学習への投資を決めないでください。1か所に集約して学習したモデルを試し、実際の拠点のデータでもう一度評価してください。</translation>
-    </message>
-    <message>
-        <source>Collect more test samples of every class at every site, and repeat the study.</source>
-        <translation>各拠点ですべての種類のテストデータを追加し、もう一度評価してください。</translation>
-    </message>
-    <message>
-        <source>Let the study finish before you decide.</source>
-        <translation>評価が完了してから判断してください。</translation>
-    </message>
-    <message>
-        <source>The test has %1 samples of %2 parts, which no model was trained or tuned on. Bars are means over the seeds (%3), and lines are 95 % intervals over seeds and parts. Examples and counts use the first seed.</source>
-        <translation>テストには、学習にも調整にも使っていない%1件（製品%2個）を使いました。棒は試行%3回の平均、線は試行と製品のばらつきを含む95%信頼区間です。例と件数は1回目の試行のものです。</translation>
-    </message>
-    <message>
-        <source>“Own parts” tests each site’s model on that site’s samples, so a large site counts more. “Other sites’ parts” tests it on the samples of the others.</source>
-        <translation>「自拠点の製品」は各拠点のモデルをその拠点のデータで評価した結果で、規模の大きい拠点ほど強く反映されます。「他拠点の製品」は、他の拠点のデータで評価した結果です。</translation>
-    </message>
-    <message>
-        <source>Test samples that belong to no site count as a site’s own if it trains on their class, and otherwise as other sites’ parts.</source>
-        <translation>拠点の指定がないテストデータは、その種類を学習している拠点では自拠点の製品、それ以外の拠点では他拠点の製品として扱います。</translation>
-    </message>
-    <message>
-        <source>Each model’s threshold was chosen on validation data. The export uses the same one.</source>
-        <translation>判定しきい値は、モデルごとに検証データで決めました。保存するモデルも同じ値を使います。</translation>
-    </message>
-    <message>
-        <source>Where the validation data were too few to choose a threshold, it is 50 %. The export uses the same one.</source>
-        <translation>検証データが少ないモデルでは、判定しきい値を50%としました。保存するモデルも同じ値を使います。</translation>
-    </message>
-    <message>
-        <source>All training ran on one PC, with a simulated network. The results hold only for products, equipment and defects like those in these data.</source>
-        <translation>学習はすべて1台のPCで行い、ネットワークはシミュレーションです。結果は、今回のデータと同様の製品・設備・不良にのみ当てはまります。</translation>
     </message>
     <message>
         <source>This report is abridged. The study’s workbook lists every site and warning.</source>
@@ -6310,10 +5982,6 @@
         <translation>%1は、導入評価の実行を他のすべてのPCとともに完了できませんでした。そのPCでノードの出力を確認し、導入評価を再開してください。</translation>
     </message>
     <message>
-        <source>%1 no longer has the tests of this study, or its data have changed. Start its node with the same data and --out folder as before, or start a new study.</source>
-        <translation>%1にこの導入評価のテスト結果がないか、データが変更されています。前回と同じデータと--outフォルダーでノードを起動するか、導入評価をやり直してください。</translation>
-    </message>
-    <message>
         <source>%1 does not send or test this model (policy.share_lone_model in its node.json).</source>
         <translation>%1は、このモデルの送信やテストを行いません（node.jsonのpolicy.share_lone_model）。</translation>
     </message>
@@ -6322,16 +5990,8 @@
         <translation>%1が送ったモデルは、半分も届いていません。回線が遅い場合は、workers.step_msを大きくするか、通信の頻度を下げてください。</translation>
     </message>
     <message>
-        <source>The replies of the PCs do not fit together. If the data of a site have changed, start a new study.</source>
-        <translation>各PCの応答が一致しません。拠点のデータを変更した場合は、導入評価をやり直してください。</translation>
-    </message>
-    <message>
         <source>Another run has been started on these PCs. Resume the study when it has ended.</source>
         <translation>これらのPCで別の実行が開始されました。終了してから導入評価を再開してください。</translation>
-    </message>
-    <message>
-        <source>All runs of the study have diverged. Lower training.learning_rate.</source>
-        <translation>導入評価のすべての学習が発散しました。training.learning_rateを下げてください。</translation>
     </message>
     <message>
         <source>%1 has left the study. Start its node, and resume the study.</source>
@@ -6354,32 +6014,8 @@
         <translation>最初から実行し直します。未完了の実行は%1に移動しました。</translation>
     </message>
     <message>
-        <source>%1 does not hold a study on several PCs, or it is damaged.</source>
-        <translation>%1は複数台のPCでの導入評価のフォルダーではないか、壊れています。</translation>
-    </message>
-    <message>
-        <source>This model has stayed in the run folders of the nodes. Models that were trained alone leave them only if every site sets policy.share_lone_model.</source>
-        <translation>このモデルは各ノードの結果フォルダーにあります。単独モデルは、全拠点がpolicy.share_lone_modelを設定した場合にのみ取得できます。</translation>
-    </message>
-    <message>
-        <source>All-reduce beats gossip: %1, for %2 of traffic instead of %3.</source>
-        <translation>All-reduceはゴシップより良い結果です（%1）。通信量は%3に対して%2です。</translation>
-    </message>
-    <message>
-        <source>Judging by all-reduce: %1</source>
-        <translation>All-reduceの結果から判断しています。%1</translation>
-    </message>
-    <message>
-        <source>Gain of all-reduce over together</source>
-        <translation>共同に対するAll-reduceの改善</translation>
-    </message>
-    <message>
         <source>All-reduce</source>
         <translation>All-reduce</translation>
-    </message>
-    <message>
-        <source>Each site trained and tested on its own PC, and sent only models and counts. All-reduce, which averages the models after every step, stands in for centralized training. The results hold only for products, equipment and defects like those in these data.</source>
-        <translation>各拠点が自分のPCで学習とテストを行い、モデルと件数だけを送りました。集約学習の代わりに、毎ステップでモデルを平均するAll-reduceを使っています。結果は、このデータと同様の製品、設備、不良にのみ当てはまります。</translation>
     </message>
     <message>
         <source>This program was built without the Excel export. Export a CSV table instead.</source>
@@ -6396,30 +6032,6 @@
     <message>
         <source>All sites used the same test set, so the rows are not added up.</source>
         <translation>すべての拠点が同じテストデータを使ったため、各行は合計していません。</translation>
-    </message>
-    <message>
-        <source>Cost per year if defects spread</source>
-        <translation>不良が広がった場合の年間費用</translation>
-    </message>
-    <message>
-        <source>Keep today’s inspection: alone or together, the models’ errors would cost more, at best %1 a year.</source>
-        <translation>現時点では導入を推奨しません。単独でも共同でも、誤判定の費用が年間%1以上となり、現在の検査より高くつきます。</translation>
-    </message>
-    <message>
-        <source>Alone or together, the models are not good enough: the better has %1.</source>
-        <translation>単独でも共同でも、実用水準に届きません。良いほうでも%1です。</translation>
-    </message>
-    <message>
-        <source>On other sites’ parts, training together %1. On own parts it makes little difference.</source>
-        <translation>他拠点の製品では、共同学習により%1。自拠点の製品では、ほとんど差がありません。</translation>
-    </message>
-    <message>
-        <source>This matters if their defects can appear at your site.</source>
-        <translation>他拠点の不良が自拠点でも起こりうるなら、この差が効いてきます。</translation>
-    </message>
-    <message>
-        <source>This matters if their kinds of parts can appear at your site.</source>
-        <translation>他拠点と同じ種類の製品を自拠点でも扱うなら、この差が効いてきます。</translation>
     </message>
     <message>
         <source>Costs need four numbers above 0: the parts per month, the defect rate, and the costs of a missed defect and of a false alarm.</source>
@@ -6458,14 +6070,6 @@
         <translation>所要時間：約%1分</translation>
     </message>
     <message>
-        <source>The thresholds were not chosen at these prices, so the costs may be too high. Repeat the study with these prices before you decide.</source>
-        <translation>判定しきい値はこの単価で選んだものではないため、費用が高めに出ている可能性があります。判断の前に、この単価で導入評価をやり直してください。</translation>
-    </message>
-    <message>
-        <source>Images and warnings about the data come from this PC only, and labels that differ between sites can go unnoticed. Check the data at each site.</source>
-        <translation>画像とデータの警告は、このPCのものだけです。拠点間のラベルの食い違いを検出できないこともあります。データは各拠点で確認してください。</translation>
-    </message>
-    <message>
         <source>The command below repeats the run, without any faults or changes that were added by hand. The scenario is embedded in this file.</source>
         <translation>次のコマンドで再実行できます。実行中に手動で加えた障害や変更は含まれません。シナリオは本ファイルに埋め込まれています。</translation>
     </message>
@@ -6486,22 +6090,6 @@
         <translation>通信量%2での%1</translation>
     </message>
     <message>
-        <source>%3 defects · false alarms: %1 alone, %2 together</source>
-        <translation>不良%3件で評価 · 過検出：単独%1、共同%2</translation>
-    </message>
-    <message>
-        <source>False alarms: %1 alone, %2 together</source>
-        <translation>過検出：単独%1、共同%2</translation>
-    </message>
-    <message>
-        <source>%1 → %2 of %3</source>
-        <translation>%3件中 %1→%2件</translation>
-    </message>
-    <message>
-        <source>The test on other sites’ parts was not made. It passes each site’s own model around, so every site must allow it: put %1 in node.json beside the member file, and restart the node.</source>
-        <translation>他拠点の製品でのテストは未実施です。単独モデルを他拠点に渡すため、全拠点の許可が必要です。許可するには、招待ファイルと同じフォルダーのnode.jsonに%1と書き、ノードを起動し直します。</translation>
-    </message>
-    <message>
         <source>¥0</source>
         <translation>0円</translation>
     </message>
@@ -6510,20 +6098,8 @@
         <translation>0ドル</translation>
     </message>
     <message>
-        <source>Who gains: alone → together, first seed</source>
-        <translation>拠点別の件数：単独→共同（1回目の試行）</translation>
-    </message>
-    <message>
         <source>Misclassified</source>
         <translation>誤判定</translation>
-    </message>
-    <message>
-        <source>Keep today’s inspection for now: it costs %1 a year, and the model’s errors would cost %2.</source>
-        <translation>当面は現在の検査の継続をおすすめします。年間費用は、現在の検査が%1、モデルの誤判定が%2です。</translation>
-    </message>
-    <message>
-        <source>Ask every site to allow the test on other sites’ parts, and repeat the study.</source>
-        <translation>他拠点の製品でのテストを全拠点に許可してもらい、導入評価をやり直してください。</translation>
     </message>
     <message>
         <source>Variant</source>
@@ -6696,6 +6272,406 @@
     <message>
         <source>training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps, stop.seconds or training.schedule.epochs</source>
         <translation>training.schedule：%1には学習の長さが必要です。stop.epochs、stop.steps、stop.seconds、training.schedule.epochsのいずれかを設定してください</translation>
+    </message>
+    <message>
+        <source>Lists with one column per class, such as %1, are not read. Put the images of each class into a folder of its own</source>
+        <translation>%1のように、クラスごとに列があるリストは読み込めません。画像をクラスごとのフォルダーに分けてください</translation>
+    </message>
+    <message>
+        <source>Do all of %1 hold good parts?</source>
+        <translation>%1はすべて良品ですか？</translation>
+    </message>
+    <message>
+        <source>Good parts that count as defects would appear as missed defects.</source>
+        <translation>良品を不良として扱うと、見逃しとして数えられてしまいます。</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>%1のみ</translation>
+    </message>
+    <message>
+        <source>All of them</source>
+        <translation>すべて良品</translation>
+    </message>
+    <message>
+        <source>%1. Taken as classes: %2 (from %3). Taken as sites: %4.</source>
+        <translation>%1。クラスとみなしたもの：%2（%3より）。拠点とみなしたもの：%4。</translation>
+    </message>
+    <message>
+        <source>the folders</source>
+        <translation>フォルダー名</translation>
+    </message>
+    <message>
+        <source>%1 Still open: %2</source>
+        <translation>%1未回答の質問：%2</translation>
+    </message>
+    <message>
+        <source>The image is blank: it has far less contrast than the training images; check the camera</source>
+        <translation>画像のコントラストが学習画像より極端に低く、何も写っていないようです。カメラを確認してください</translation>
+    </message>
+    <message>
+        <source>%1 is part of the input and was not changed. Choose another name.</source>
+        <translation>%1は入力データの一部のため、変更しませんでした。別の名前を指定してください。</translation>
+    </message>
+    <message>
+        <source>%1 It sends %2 to get there, against %3.</source>
+        <translation>%1到達までの通信量は%2で、相手は%3です。</translation>
+    </message>
+    <message>
+        <source>The pretrained model usually misses far fewer defects, and shows where it looked.</source>
+        <translation>事前学習済みモデルを使うと、多くの場合は見逃しが大きく減り、注目箇所も表示できます。</translation>
+    </message>
+    <message>
+        <source>All samples of %1 count as one part, so none can be tested. Add other parts, or check what names the part.</source>
+        <translation>%1のサンプルはすべて同じ部品とみなされるため、テストできません。別の部品を追加するか、部品の指定を確認してください。</translation>
+    </message>
+    <message>
+        <source>A study cannot use model.init, whose model may have seen the test samples. To train again, repeat the study on all data.</source>
+        <translation>model.initのモデルはテストデータを学習済みの可能性があるため、導入評価には使えません。再学習するには、全データで導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>A study needs a site that can test at least five good parts and one defect. Add samples of other parts.</source>
+        <translation>導入評価には、良品5個と不良1個以上をテストできる拠点が必要です。別の部品のサンプルを追加してください。</translation>
+    </message>
+    <message>
+        <source>The data of the sites do not fit what the study has seen so far. If they have changed, start a new study.</source>
+        <translation>拠点のデータが、これまでの内容と一致しません。データを変更した場合は、新しい導入評価を始めてください。</translation>
+    </message>
+    <message>
+        <source>%1 holds no study.</source>
+        <translation>%1に導入評価の結果はありません。</translation>
+    </message>
+    <message>
+        <source>%1: a site’s own kinds</source>
+        <translation>%1：自拠点にある種類</translation>
+    </message>
+    <message>
+        <source>%1: other sites’ kinds, on their parts</source>
+        <translation>%1：他拠点だけの種類（他拠点の部品）</translation>
+    </message>
+    <message>
+        <source>Missed</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>Guessing gives %1</source>
+        <translation>当て推量では%1</translation>
+    </message>
+    <message>
+        <source>Every model is set to %1 false alarms</source>
+        <translation>どのモデルも過検出%1に設定</translation>
+    </message>
+    <message>
+        <source>At %1 false alarms</source>
+        <translation>過検出%1のとき</translation>
+    </message>
+    <message>
+        <source>sent per training</source>
+        <translation>学習1回の通信量</translation>
+    </message>
+    <message>
+        <source>sent per training; the rows are %1</source>
+        <translation>学習1回の通信量（元の表は%1）</translation>
+    </message>
+    <message>
+        <source>sent per training; the images are %1</source>
+        <translation>学習1回の通信量（元の画像は%1）</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1分</translation>
+    </message>
+    <message>
+        <source>for the whole study</source>
+        <translation>導入評価全体の所要時間</translation>
+    </message>
+    <message>
+        <source>a year for errors; today %1</source>
+        <translation>誤判定の年間費用（現状は%1）</translation>
+    </message>
+    <message>
+        <source>a year for errors</source>
+        <translation>誤判定の年間費用</translation>
+    </message>
+    <message>
+        <source>Good samples</source>
+        <translation>良品数</translation>
+    </message>
+    <message>
+        <source>Defects</source>
+        <translation>不良数</translation>
+    </message>
+    <message>
+        <source>Samples</source>
+        <translation>サンプル数</translation>
+    </message>
+    <message>
+        <source>At your prices, %2 false alarms cost least: %1 a year.</source>
+        <translation>この単価では、過検出%2のときに費用が最小（年間%1）になります。</translation>
+    </message>
+    <message>
+        <source>At your prices, passing every part costs less than using the model: %1 a year.</source>
+        <translation>この単価では、モデルを使わずに全数を通すほうが低コスト（年間%1）です。</translation>
+    </message>
+    <message>
+        <source>At your prices, inspecting every part again costs less than using the model: %1 a year.</source>
+        <translation>この単価では、モデルを使わずに全数を再検査するほうが低コスト（年間%1）です。</translation>
+    </message>
+    <message>
+        <source>What it takes</source>
+        <translation>必要なもの</translation>
+    </message>
+    <message>
+        <source>Found, and where the model looked</source>
+        <translation>検出した不良とモデルの注目箇所</translation>
+    </message>
+    <message>
+        <source>Found</source>
+        <translation>検出した不良</translation>
+    </message>
+    <message>
+        <source>Classified correctly</source>
+        <translation>正しく分類</translation>
+    </message>
+    <message>
+        <source>For its own kinds, there are too few samples to tell.</source>
+        <translation>自拠点にある種類については、データが少なく、まだ判断できません。</translation>
+    </message>
+    <message>
+        <source>For its own kinds, it is slightly worse.</source>
+        <translation>自拠点にある種類では、わずかに劣ります。</translation>
+    </message>
+    <message>
+        <source>For its own kinds, it gains little or nothing.</source>
+        <translation>自拠点にある種類では、効果はほとんどありません。</translation>
+    </message>
+    <message>
+        <source>Training together helps with kinds that a site has not seen.</source>
+        <translation>自拠点で見たことのない種類には、共同学習が有効です。</translation>
+    </message>
+    <message>
+        <source>Training together is better than training alone: %2 against %1.</source>
+        <translation>共同学習は単独学習より優れています（共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>On a site’s own kinds, training together is worse than training alone: %2 against %1.</source>
+        <translation>自拠点にある種類では、共同学習は単独学習より劣ります（共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>On a site’s own kinds, training together gains little or nothing: %2 against %1 alone.</source>
+        <translation>自拠点にある種類では、共同学習の効果はほとんどありません（共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>There are too few samples to tell whether training together helps: %2 against %1 alone.</source>
+        <translation>データが少なく、共同学習の効果はまだ判断できません（共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>Each of the %1 samples was tested once, in five folds, by models that were not trained on its part. Nothing was tuned.</source>
+        <translation>5分割交差検証により、%1件のサンプルを、その部品を学習していないモデルで1回ずつテストしました。設定の調整は行っていません。</translation>
+    </message>
+    <message>
+        <source>The test has %1 samples: the given test set, or the latest rows. Nothing was trained or tuned on them.</source>
+        <translation>テストには、指定されたテストデータまたは最新の行の%1件を使いました。学習や調整には使っていません。</translation>
+    </message>
+    <message>
+        <source>The lines are 95 % intervals from a bootstrap over parts. The file scores.csv has every answer, so that all numbers can be checked.</source>
+        <translation>横線は、部品単位のブートストラップによる95%信頼区間です。すべての判定はscores.csvにあり、数値を検算できます。</translation>
+    </message>
+    <message>
+        <source>At each site, each model is set to reject %1 of the good test samples, or more if these are few. Misses are averaged over 0.5 to 1.5 times that rate, which can read a few points above a plain count.</source>
+        <translation>各モデルは、拠点ごとに良品の%1を不良と判定するよう設定しています。良品が少ない拠点では、これより高くなります。見逃し率はその0.5～1.5倍の範囲の平均のため、単純に数えた値より数ポイント高くなることがあります。</translation>
+    </message>
+    <message>
+        <source>The exported model is trained again on all samples.</source>
+        <translation>出力するモデルは、全サンプルで学習し直したものです。</translation>
+    </message>
+    <message>
+        <source>The exported model is the first one that was tested, so that its thresholds fit it.</source>
+        <translation>判定しきい値が合うように、最初にテストしたモデルをそのまま出力します。</translation>
+    </message>
+    <message>
+        <source>The second chart tests a site’s model on kinds of which it has fewer than five parts, on the parts of the other sites. It promises no saving, because it cannot tell a new kind from another product.</source>
+        <translation>2つ目のグラフは、自拠点に5個未満しかない種類を、他拠点の部品でテストした結果です。不良の種類の違いと製品の違いを区別できないため、費用の削減を約束するものではありません。</translation>
+    </message>
+    <message>
+        <source>A gain counts if its interval lies above 0 and reaches 5 points.</source>
+        <translation>信頼区間が0を上回り、上限が5ポイント以上のときに効果ありと判定します。</translation>
+    </message>
+    <message>
+        <source>Each site trained and tested on its own PC, which keeps its scores and images. All-reduce stands in for centralized training, and sent %1.</source>
+        <translation>各拠点が自分のPCで学習とテストを行い、スコアと画像はそのPCに残しています。集約学習の代わりにAll-reduceを使い、その通信量は%1でした。</translation>
+    </message>
+    <message>
+        <source>All training ran on one PC, with a simulated network.</source>
+        <translation>学習はすべて1台のPCで行い、ネットワークはシミュレーションです。</translation>
+    </message>
+    <message>
+        <source>Check the data before you trust this result.</source>
+        <translation>この結果を使う前に、データを確認してください。</translation>
+    </message>
+    <message>
+        <source>This may explain the result: %1.</source>
+        <translation>結果の原因として考えられること：%1。</translation>
+    </message>
+    <message>
+        <source>%1 is not scored, because it has fewer than five good parts.</source>
+        <translation>%1は良品が5個未満のため、評価していません。</translation>
+    </message>
+    <message>
+        <source>The shared model</source>
+        <translation>共同モデル</translation>
+    </message>
+    <message>
+        <source>A site’s own model</source>
+        <translation>単独モデル</translation>
+    </message>
+    <message>
+        <source>The model</source>
+        <translation>このモデル</translation>
+    </message>
+    <message>
+        <source>%1 misses %2 of the defects and rejects %3 of the good parts.</source>
+        <translation>%1は不良の%2を見逃し、良品の%3を過検出します。</translation>
+    </message>
+    <message>
+        <source>%1 has a balanced accuracy of %2.</source>
+        <translation>%1のクラス平均正解率は%2です。</translation>
+    </message>
+    <message>
+        <source>There is no verdict until the question about the data is answered.</source>
+        <translation>データについての質問に回答するまで、結論は出せません。</translation>
+    </message>
+    <message>
+        <source>That is not good enough: even at 20 % false alarms, more than 20 % of the defects pass.</source>
+        <translation>実用には不十分です。過検出を20%まで許しても、不良の20%超を見逃します。</translation>
+    </message>
+    <message>
+        <source>That is not good enough: it is not clearly better than guessing.</source>
+        <translation>実用には不十分です。当て推量より良いとは言えません。</translation>
+    </message>
+    <message>
+        <source>On new parts like these, expect it to miss %1 to %2.</source>
+        <translation>同様の新しい部品では、見逃しは%1～%2と見込まれます。</translation>
+    </message>
+    <message>
+        <source>On new samples like these, expect %1 to %2.</source>
+        <translation>同様の新しいサンプルでは、%1～%2と見込まれます。</translation>
+    </message>
+    <message>
+        <source>The kinds that a site has not seen were not tested.</source>
+        <translation>自拠点で見たことのない種類はテストしていません。</translation>
+    </message>
+    <message>
+        <source>To test them, every site must let its own model travel: put %1 in node.json beside the member file, restart the node, and repeat the study.</source>
+        <translation>テストするには、全拠点で単独モデルの送信を許可します。メンバーファイルと同じ場所のnode.jsonに%1と書き、ノードを再起動して導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>Check that the marks lie on real defects.</source>
+        <translation>色の付いた箇所が実際の不良と合っているか確認してください。</translation>
+    </message>
+    <message>
+        <source>The data name no sites, so there is no verdict on gossip.</source>
+        <translation>データに拠点の区別がないため、ゴシップ学習についての結論はありません。</translation>
+    </message>
+    <message>
+        <source>The results hold only for products, equipment and defects like those in these data.</source>
+        <translation>結果は、このデータと同様の製品、設備、不良にのみ当てはまります。</translation>
+    </message>
+    <message>
+        <source>A training of the study has diverged. Start a new study with a lower training.learning_rate.</source>
+        <translation>学習が発散しました。training.learning_rateを下げて、新しい導入評価を始めてください。</translation>
+    </message>
+    <message>
+        <source>The study was stopped.</source>
+        <translation>導入評価を中止しました。</translation>
+    </message>
+    <message>
+        <source>model.backbone: %1 is too large to be DINOv2-small.</source>
+        <translation>model.backbone：%1はDINOv2-smallとしては大きすぎます。</translation>
+    </message>
+    <message>
+        <source>model.backbone takes images of up to 518 × 518 pixels. Lower dataset.import.size.</source>
+        <translation>model.backboneで扱える画像は518 × 518ピクセルまでです。dataset.import.sizeを小さくしてください。</translation>
+    </message>
+    <message>
+        <source>model.backbone: %1 does not hold DINOv2-small with finite weights and the tensor names of the transformers library.</source>
+        <translation>model.backbone：%1は、transformersライブラリのテンソル名と有限の重みを持つDINOv2-smallではありません。</translation>
+    </message>
+    <message>
+        <source>model.backbone takes up to %1 images. Set dataset.train_limit, or train from scratch.</source>
+        <translation>model.backboneで扱える画像は%1枚までです。dataset.train_limitを設定するか、ゼロから学習してください。</translation>
+    </message>
+    <message>
+        <source>The weights are published by Meta under Apache-2.0, which allows commercial use.</source>
+        <translation>重みはMetaがApache-2.0で公開しており、商用利用できます。</translation>
+    </message>
+    <message>
+        <source>%1 is a folder, not a model. Write its model to a file first: %2</source>
+        <translation>%1はフォルダーで、モデルではありません。先にモデルをファイルに出力してください：%2</translation>
+    </message>
+    <message>
+        <source>This model has no settings for other sites.</source>
+        <translation>このモデルには、ほかの拠点用の設定がありません。</translation>
+    </message>
+    <message>
+        <source>Each site has its own settings for this model. Choose one of %1 with --site.</source>
+        <translation>このモデルの設定は拠点ごとに異なります。--siteで%1のいずれかを指定してください。</translation>
+    </message>
+    <message>
+        <source>Softmax regression on piecewise-linear functions of each column, for your tables. It learns tolerances on both sides, but no interactions.</source>
+        <translation>各列の区分線形関数を使う、表データ用のソフトマックス回帰です。両側の公差を学習できますが、列どうしの交互作用は学習できません。</translation>
+    </message>
+    <message>
+        <source>Judges every patch of an image by the features of the pretrained backbone, and so gives a heat map.</source>
+        <translation>事前学習済みバックボーンの特徴量で画像をパッチごとに判定し、ヒートマップを出力します。</translation>
+    </message>
+    <message>
+        <source>model.layers: a patch-head must be the only layer.</source>
+        <translation>model.layers：patch-headは、ほかの層と組み合わせられません。</translation>
+    </message>
+    <message>
+        <source>model.backbone and the model patch-head need each other. Set both or neither.</source>
+        <translation>model.backboneとモデルpatch-headは組み合わせて使います。両方を設定するか、両方を外してください。</translation>
+    </message>
+    <message>
+        <source>%1 is from Gossip Lab 1.0 and must be trained again for this version, but the script that was exported with its model still works.</source>
+        <translation>%1はGossip Lab 1.0のもので、このバージョンでは学習し直す必要がありますが、モデルと一緒に出力したスクリプトは引き続き使えます。</translation>
+    </message>
+    <message>
+        <source>%1 has an open question about its data. The node&apos;s output on that PC says how to answer it. %2</source>
+        <translation>%1のデータに未回答の質問があります。回答方法は、そのPCのノードの出力に表示されています。%2</translation>
+    </message>
+    <message>
+        <source>This site&apos;s result, scores and models are in %1.</source>
+        <translation>この拠点の結果、スコア、モデルは%1にあります。</translation>
+    </message>
+    <message>
+        <source>Only one of %1 and %2 has a test set of its own. Give one to every site or to none.</source>
+        <translation>%1と%2の一方にだけテストデータの指定があります。全拠点で指定するか、指定をなくしてください。</translation>
+    </message>
+    <message>
+        <source>%1 has warnings about its data; see the node&apos;s output on that PC</source>
+        <translation>%1のデータに警告があります。そのPCのノードの出力を確認してください</translation>
+    </message>
+    <message>
+        <source>How well can a model inspect these parts?</source>
+        <translation>この部品をモデルでどこまで検査できるか</translation>
+    </message>
+    <message>
+        <source>Results per site</source>
+        <translation>拠点別の結果</translation>
+    </message>
+    <message>
+        <source>piecewise linear (for your tables)</source>
+        <translation>区分線形（表データ用）</translation>
+    </message>
+    <message>
+        <source>patch head</source>
+        <translation>パッチヘッド</translation>
+    </message>
+    <message>
+        <source>A frozen network that turns each image into features: dinov2-small, or the path of a safetensors file with such a model. The workers then train and exchange only the model on top of it, the head.</source>
+        <translation>画像を特徴量に変換する、固定されたネットワークです。dinov2-small、または同じ形式のsafetensorsファイルのパスを指定します。学習と交換の対象は、その上のヘッドだけです。</translation>
     </message>
 </context>
 <context>
@@ -7060,18 +7036,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>これらのPCで導入評価を実行</translation>
     </message>
     <message>
-        <source>Each PC trains and tests on its own data, and sends only models and counts.</source>
-        <translation>各PCが自分のデータで学習とテストを行い、モデルと件数だけを送ります。</translation>
-    </message>
-    <message>
-        <source>Prices…</source>
-        <translation>単価を入力…</translation>
-    </message>
-    <message>
-        <source>The thresholds are chosen at these prices, so enter them before the start.</source>
-        <translation>判定しきい値はこの単価で決めるため、開始前に入力してください。</translation>
-    </message>
-    <message>
         <source>Copy each member file to its PC, and run this command there. Port %1 must be open. Built-in data need no --data.
 %2</source>
         <translation>招待ファイルを各PCにコピーし、次のコマンドを実行してください。ポート%1の開放が必要です。内蔵データの場合、--dataは不要です。
@@ -7082,8 +7046,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>導入評価を開始できます。</translation>
     </message>
     <message>
-        <source>Ready for the study. Enter any prices now, because they cannot be changed later.</source>
-        <translation>導入評価を開始できます。単価は後から変更できないため、使う場合は先に入力してください。</translation>
+        <source>Each PC trains and tests on its own data, and sends only models and sums.</source>
+        <translation>各PCが自分のデータで学習とテストを行い、モデルと集計値だけを送ります。</translation>
     </message>
 </context>
 <context>
@@ -7433,20 +7397,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>まだ学習中です。まもなく障害を試せます。</translation>
     </message>
     <message>
-        <source>No factory waits, but defects seen only elsewhere slowly fade until all are back. The least accurate has %1.</source>
-        <translation>どの工場も待ちません。復旧までは、他工場の不良を少しずつ忘れます。正解率は最低で%1です。</translation>
-    </message>
-    <message>
-        <source>All are back, and exchange what they have learned. The least accurate has %1.</source>
-        <translation>全工場が復帰し、学んだ内容を交換しています。正解率は最低で%1です。</translation>
-    </message>
-    <message>
         <source>They start again with update gossip: each tells the others what it has just learned. There is no server.</source>
         <translation>更新ゴシップで最初から学習します。学んだ内容を互いに伝え合うだけで、サーバーはありません。</translation>
-    </message>
-    <message>
-        <source>With gossip, no factory waits for another.</source>
-        <translation>ゴシップ学習では、どの工場もほかを待ちません。</translation>
     </message>
     <message>
         <source>The same images and PCs, in simulated time: %1 of delay, and %2 of the messages are lost.</source>
@@ -7459,6 +7411,26 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Every number was measured just now. Real images are harder, so try your own.</source>
         <translation>数値はすべて、いま測定したものです。実際の画像はより難しいため、お手持ちの画像でお試しください。</translation>
+    </message>
+    <message>
+        <source>No factory waits. One that is cut off slowly forgets the others’ defects. %1</source>
+        <translation>どの工場も待ちません。孤立した工場は、他工場の不良を少しずつ忘れます。%1</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
+    </message>
+    <message>
+        <source>All are back, and exchange what they have learned. %1</source>
+        <translation>全工場が復帰し、学んだ内容を交換しています。%1</translation>
+    </message>
+    <message>
+        <source>With gossip, no factory waits. Synchronously, all wait at every step.</source>
+        <translation>ゴシップ学習は待ちません。同期学習は毎回、全工場を待ちます。</translation>
+    </message>
+    <message>
+        <source>Gossip held %1 after %2, and synchronous training after %3.</source>
+        <translation>正解率%1で安定するまで、ゴシップは%2、同期は%3でした。</translation>
     </message>
 </context>
 <context>
@@ -7747,10 +7719,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>「%1」は%2の範囲で入力してください（入力値：%3）。</translation>
     </message>
     <message>
-        <source>Choose the weights of a ResNet-18</source>
-        <translation>ResNet-18の重みファイルを選択</translation>
-    </message>
-    <message>
         <source>Weights (*.safetensors);;All files (*)</source>
         <translation>重み (*.safetensors);;すべてのファイル (*)</translation>
     </message>
@@ -7765,6 +7733,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Choose a file…</source>
         <translation>ファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Choose the weights of a DINOv2-small</source>
+        <translation>DINOv2-smallの重みを選択</translation>
     </message>
 </context>
 <context>
@@ -7990,10 +7962,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>導入評価を開始</translation>
     </message>
     <message>
-        <source>With this few images, a pretrained model is usually much more accurate.</source>
-        <translation>画像が少ないため、事前学習済みモデルを使うと正解率が大きく上がる見込みです。</translation>
-    </message>
-    <message>
         <source>Takes back the latest answer or change.</source>
         <translation>直前の回答または変更を取り消します。</translation>
     </message>
@@ -8014,10 +7982,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>テストデータ%1</translation>
     </message>
     <message>
-        <source>%1 simulated sites</source>
-        <translation>仮想拠点%1か所</translation>
-    </message>
-    <message>
         <source> · </source>
         <translation>・</translation>
     </message>
@@ -8032,6 +7996,18 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Runs the study on the PCs of several sites. Each keeps its data; these are this PC&apos;s.</source>
         <translation>複数拠点のPCで導入評価を行います。データは持ち出しません。表示中のデータは、このPCの分です。</translation>
+    </message>
+    <message>
+        <source>The pretrained model usually misses far fewer defects, and shows where it looked.</source>
+        <translation>事前学習済みモデルを使うと、多くの場合は見逃しが大きく減り、注目箇所も表示できます。</translation>
+    </message>
+    <message>
+        <source>5 folds</source>
+        <translation>5分割交差検証</translation>
+    </message>
+    <message>
+        <source>%1 false alarms</source>
+        <translation>過検出%1</translation>
     </message>
 </context>
 <context>
@@ -8682,44 +8658,48 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>モデル</translation>
     </message>
     <message>
-        <source>Choose a model</source>
-        <translation>モデルを選択</translation>
-    </message>
-    <message>
-        <source>The model that %1 trained alone</source>
-        <translation>%1の単独モデル</translation>
-    </message>
-    <message>
-        <source>The model trained together</source>
-        <translation>共同モデル</translation>
-    </message>
-    <message>
-        <source>The centralized model</source>
-        <translation>1か所に集約して学習したモデル</translation>
-    </message>
-    <message>
-        <source>Choose the one that you want to try or export.</source>
-        <translation>試したいモデル、またはエクスポートするモデルを選んでください。</translation>
-    </message>
-    <message>
-        <source>These are its own errors on its site’s test data. The bars of the result are means over several trainings.</source>
-        <translation>自拠点のテストデータに対する、このモデルの誤判定です。「結果」のグラフは複数回の試行の平均です。</translation>
-    </message>
-    <message>
-        <source>These are its own errors on all test data. The bars of the result are means over several trainings.</source>
-        <translation>すべてのテストデータに対する、このモデルの誤判定です。「結果」のグラフは複数回の試行の平均です。</translation>
-    </message>
-    <message>
-        <source>The study recommends no model.</source>
-        <translation>この導入評価では、推奨するモデルはありません。</translation>
-    </message>
-    <message>
         <source>ONNX model (*.onnx)</source>
         <translation>ONNXモデル (*.onnx)</translation>
     </message>
     <message>
-        <source>The model trained by all-reduce</source>
-        <translation>All-reduceで学習したモデル</translation>
+        <source>With the heat map as a second output</source>
+        <translation>ヒートマップを2つ目の出力に含める</translation>
+    </message>
+    <message>
+        <source>Choose the site</source>
+        <translation>拠点を選択</translation>
+    </message>
+    <message>
+        <source>%1: its own model</source>
+        <translation>%1：単独モデル</translation>
+    </message>
+    <message>
+        <source>%1: the shared model</source>
+        <translation>%1：共同モデル</translation>
+    </message>
+    <message>
+        <source>%1: the model trained by all-reduce</source>
+        <translation>%1：All-reduceで学習したモデル</translation>
+    </message>
+    <message>
+        <source>%1: the centralized model</source>
+        <translation>%1：集約して学習したモデル</translation>
+    </message>
+    <message>
+        <source>Your model</source>
+        <translation>学習したモデル</translation>
+    </message>
+    <message>
+        <source>At which site will the model be used?</source>
+        <translation>モデルをどの拠点で使いますか？</translation>
+    </message>
+    <message>
+        <source>What you set here changes the trial and the export, but not the result.</source>
+        <translation>ここでの設定は試用と出力に反映されます。結果は変わりません。</translation>
+    </message>
+    <message>
+        <source>Each site has its own threshold.</source>
+        <translation>判定しきい値は拠点ごとに異なります。</translation>
     </message>
 </context>
 <context>
@@ -8922,10 +8902,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>単価</translation>
     </message>
     <message>
-        <source>The thresholds and the result follow these prices, without new training. They are saved with this study.</source>
-        <translation>入力した単価に合わせて、判定しきい値と結果を計算し直します。再学習は不要です。単価はこの導入評価と一緒に保存されます。</translation>
-    </message>
-    <message>
         <source>Currency</source>
         <translation>通貨</translation>
     </message>
@@ -8952,6 +8928,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>How many parts all sites together inspect per month.</source>
         <translation>全拠点の合計で、1か月に検査する製品の数です。</translation>
+    </message>
+    <message>
+        <source>The prices give the cost per year and the cheapest false-alarm rate. They are saved with this study.</source>
+        <translation>単価から、年間費用と、費用が最小になる過検出率を求めます。単価はこの導入評価と一緒に保存されます。</translation>
     </message>
 </context>
 <context>
@@ -9417,10 +9397,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Training…</source>
         <translation>学習しています…</translation>
     </message>
-    <message>
-        <source>Training on several PCs…</source>
-        <translation>複数台のPCで学習中…</translation>
-    </message>
 </context>
 <context>
     <name>gossip::ui::StudyScreen</name>
@@ -9449,28 +9425,20 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>モデルを使う</translation>
     </message>
     <message>
-        <source>Starts another study without the pretrained model. It takes longer, and is better on some data. This study stays in File ▸ Recent.</source>
-        <translation>事前学習済みモデルを使わずに、もう一度導入評価を行います。時間はかかりますが、データによっては良い結果になります。今の結果は「ファイル」メニューから再び開けます。</translation>
-    </message>
-    <message>
-        <source>Is gossip worth it on your data?</source>
-        <translation>お手持ちのデータで、ゴシップ方式は有効か</translation>
-    </message>
-    <message>
-        <source>The study trains each site alone, all sites together, and one centralized model. A first result appears once each has been trained.</source>
-        <translation>単独、共同、1か所に集約の3通りで学習します。それぞれ1回ずつ終わると、最初の結果を表示します。</translation>
-    </message>
-    <message>
         <source>Reading the study…</source>
         <translation>導入評価を読み込んでいます…</translation>
     </message>
     <message>
-        <source>A first result appears once the PCs have trained alone, by gossip and by all-reduce.</source>
-        <translation>各PCで単独、共同、All-reduceの学習が終わると、最初の結果を表示します。</translation>
+        <source>Starts another study that trains a whole network. It takes longer, and is better on some data. This study stays in File ▸ Recent.</source>
+        <translation>ネットワーク全体を学習する導入評価を新しく始めます。時間はかかりますが、データによっては良くなります。今回の結果は「ファイル」メニューから開けます。</translation>
     </message>
     <message>
-        <source>The PCs have finished %1 of at least %2 training runs.</source>
-        <translation>%2回以上の学習のうち、%1回が終わりました。</translation>
+        <source>Every model is tested on parts that it has not seen. Sites train alone, together and centralized.</source>
+        <translation>どのモデルも、学習していない部品でテストします。拠点がある場合は、単独、共同、集約を比べます。</translation>
+    </message>
+    <message>
+        <source>Repeat with a neural network</source>
+        <translation>ニューラルネットワークでやり直す</translation>
     </message>
 </context>
 <context>
@@ -9482,10 +9450,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source> · </source>
         <translation>・</translation>
-    </message>
-    <message>
-        <source>Prices…</source>
-        <translation>単価を入力…</translation>
     </message>
     <message>
         <source>Lets you enter your production volume and the cost of errors. The study then shows the cost per year without retraining.</source>
@@ -9500,12 +9464,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>次のステップ：</translation>
     </message>
     <message>
-        <source>Cost of errors per year</source>
-        <translation>誤判定による年間費用</translation>
+        <source>Enter prices…</source>
+        <translation>単価を入力…</translation>
     </message>
     <message>
-        <source>Needs your volume and prices</source>
-        <translation>生産数と単価が必要です</translation>
+        <source>Results per site, evidence and assumptions</source>
+        <translation>拠点別の結果、根拠と前提</translation>
     </message>
 </context>
 <context>
@@ -9606,24 +9570,8 @@ They are preprocessed like the training data and stay on this PC.</source>
 <context>
     <name>gossip::ui::ThresholdPanel</name>
     <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>Reset</source>
         <translation>リセット</translation>
-    </message>
-    <message>
-        <source>Threshold</source>
-        <translation>判定しきい値</translation>
-    </message>
-    <message>
-        <source>A sample is NG if its defect score reaches the threshold. A lower threshold misses fewer defects and gives more false alarms.</source>
-        <translation>不良スコアが判定しきい値以上ならNGと判定します。下げると見逃しが減り、過検出が増えます。</translation>
     </message>
     <message>
         <source>Missed defects</source>
@@ -9638,20 +9586,35 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>誤判定による年間費用</translation>
     </message>
     <message>
-        <source>Misclassified</source>
-        <translation>誤判定</translation>
+        <source>The more good parts the model may reject, the fewer defects it misses.</source>
+        <translation>過検出を多く許すほど、不良の見逃しは減ります。</translation>
     </message>
     <message>
-        <source>Threshold: %1</source>
-        <translation>判定しきい値：%1</translation>
+        <source>Balanced accuracy</source>
+        <translation>クラス平均正解率</translation>
     </message>
     <message>
-        <source>Set by hand. It changes the trial and the export, but not the result.</source>
-        <translation>手動で設定しています。下の判定とエクスポートに反映され、「結果」は変わりません。</translation>
+        <source>False alarms to expect</source>
+        <translation>見込まれる過検出</translation>
     </message>
     <message>
-        <source>The threshold that the study reports.</source>
-        <translation>導入評価の結果と同じ判定しきい値です。</translation>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>Cost per year, all sites</source>
+        <translation>全拠点の年間費用</translation>
+    </message>
+    <message>
+        <source>Reject %1 of the good parts (score from %2)</source>
+        <translation>良品の%1を過検出（スコア%2以上）</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::TimeChart</name>
+    <message>
+        <source>target %1</source>
+        <translation>目標%1</translation>
     </message>
 </context>
 <context>
@@ -9723,14 +9686,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>同じ名前を付けたクラスは統合されます。名前を空にしたクラスは使用しません。</translation>
     </message>
     <message>
-        <source>Number of simulated sites</source>
-        <translation>仮想拠点の数</translation>
-    </message>
-    <message>
-        <source>Your data name no sites, so they are divided at random.</source>
-        <translation>データに拠点の情報がないため、ランダムに振り分けます。</translation>
-    </message>
-    <message>
         <source>Image size</source>
         <translation>画像サイズ</translation>
     </message>
@@ -9741,6 +9696,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>automatic</source>
         <translation>自動</translation>
+    </message>
+    <message>
+        <source>False alarms</source>
+        <translation>過検出</translation>
     </message>
 </context>
 <context>

@@ -28,7 +28,7 @@ CONFINED = [
     (r"#include <Q(tWidgets|tCharts|Widget|Chart|Application)\b", r"app/gui/|ui/(?!report/|plot_layout/)",
      ("ui/report/a.h", "#include <QWidget>"), "reports are typeset without a window"),
     (r"#include <(dnnl|oneapi/dnnl|omp\.h)", r"engine/learning/nn/", ("engine/run/a.h", "#include <dnnl.hpp>"), "oneDNN belongs to nn"),
-    (r"#include <(oneapi/)?tbb/(?!version)", r"engine/(core/executor|learning/backbone/feature_extractor)\.cpp", ("ui/plot/a.h", "#include <tbb/task.h>"),
+    (r"#include <(oneapi/)?tbb/(?!version)", r"engine/core/executor\.cpp", ("ui/plot/a.h", "#include <tbb/task.h>"),
      "parallel work goes through Executor"),
     (r"#include <onnx", r"engine/learning/model_files/", ("engine/learning/nn/a.h", "#include <onnx/onnx_pb.h>"), "ONNX belongs to model_files"),
     (r"#include <Eigen", r"engine/exchange/topology/", ("engine/learning/nn/a.h", "#include <Eigen/Core>"), "Eigen belongs to topology"),

@@ -64,29 +64,6 @@ void inference(benchmark::State& state, const Model& model)
     state.SetItemsProcessed(state.iterations() * count);
 }
 
-/// Times the layers of the pretrained backbone on one image.
-void resnet18(benchmark::State& state)
-{
-    std::vector<LayerSpec> layers{
-        {.kind = LayerKind::convolution, .filters = 64, .kernel = 7, .stride = 2, .padding = 3},
-        {.kind = LayerKind::frozenBatchNorm},
-        {.kind = LayerKind::relu},
-        {.kind = LayerKind::maxPool, .kernel = 3, .stride = 2, .padding = 1}};
-    for (const int filters : {64, 128, 256}) {
-        layers.push_back({.kind = LayerKind::residual, .filters = filters, .stride = filters == 64 ? 1 : 2});
-        layers.push_back({.kind = LayerKind::residual, .filters = filters});
-    }
-    nn::useOneThread();
-    const auto net = *nn::Net::compile(
-        {.layers = layers, .input = {3, 224, 224}, .batch = 1, .inferenceBatch = 1, .isFrozen = true});
-    nn::ExecutionSlot slot(net);
-    FlatArray x(net->flatSize());
-    net->initialize(1, x);
-    for (auto turn : state) {
-        benchmark::DoNotOptimize(slot.infer(x, 1).data());
-    }
-}
-
 void gather(benchmark::State& state, const Model& model)
 {
     LabeledSamples images;
@@ -193,7 +170,6 @@ int main(int argc, char** argv)
         add("inference", inference)->Unit(benchmark::kMillisecond);
         add("gather", gather)->Unit(benchmark::kMicrosecond);
     }
-    benchmark::RegisterBenchmark("inference/resnet18", resnet18)->Unit(benchmark::kMillisecond);
     benchmark::RegisterBenchmark("scoring", scoring);
     benchmark::RegisterBenchmark("philox", philox);
     registerPasses();

@@ -140,7 +140,7 @@ def main():
     parser.add_argument("--cases", nargs="+", choices=CASES, default=list(CASES))
     parser.add_argument("--seeds", nargs="+", type=int, default=[1, 2, 3])
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", help="changes the proposal")
-    parser.add_argument("--backbone", help='resnet18, or "" to train from scratch; by default the proposal decides')
+    parser.add_argument("--backbone", help='dinov2-small, or "" to train from scratch; by default the proposal decides')
     parser.add_argument("--probe", action="store_true", help="scores a linear probe on the backbone's features instead; "
                         "needs onnx, onnxruntime, Pillow and scikit-learn")
     arguments = parser.parse_args()

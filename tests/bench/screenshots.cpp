@@ -191,7 +191,7 @@ void captureYourData(MainWindow& window, bool isJapanese)
     capture(window, QStringLiteral("result"));
 
     yourData.setStep(DataSession::Step::use);
-    yourData.modelChoice().choose(study.models().front());
+    yourData.modelChoice().choose(0);
     auto* trial = window.findChild<PredictionPanel*>();
     dropOn(*trial, newImages);
     waitUntil([&] { return user::visibleText(*trial).contains(u"NG"); });

@@ -5,6 +5,7 @@
 #include "engine/learning/model_files/onnx_writer.h"
 #include "tests/support/random_backbone.h"
 
+#include <cmath>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -12,19 +13,19 @@
 
 namespace gossip::test {
 
-/// Returns a model for three classes, with a random linear head on the backbone in \p file.
+/// Returns a model for three classes, with a random patch head on the backbone in \p file.
 inline io::TrainedModel modelWithBackbone(const std::string& file, const ImageShape& images)
 {
     io::TrainedModel model;
     model.backbone = *loadBackbone(file);
-    const int features = (*FeatureExtractor::compile(*model.backbone, images))->featureCount();
-    model.layers = {{.kind = LayerKind::linear, .units = 3}};
+    model.input = model.backbone->featureShape(images);
+    const int features = model.input.channels;
+    model.layers = {{.kind = LayerKind::patchHead, .units = 3, .goodUnit = 1}};
     model.sampleShape = images;
-    model.input = {features, 1, 1};
-    model.dims = {{3, features}, {3}};
+    model.dims = {{3, features, 1, 1}, {3}};
     RandomStream random(3, RandomPurpose::init, 0);
     for (int i = 0; i < 3 * features + 3; ++i) {
-        model.parameters.push_back(float(4.0 * random.normal() / features));
+        model.parameters.push_back(float(random.normal() / std::sqrt(features)));
     }
     for (int i = 0; i < features; ++i) {
         model.mean.push_back(float(random.uniform()));
@@ -52,15 +53,30 @@ inline LabeledSamples randomImages(const ImageShape& shape, std::size_t count)
 /// Applies the head of modelWithBackbone() by hand to the features of the first image in \p pixels.
 inline std::vector<double> logitsOf(const io::TrainedModel& model, std::span<const std::uint8_t> pixels)
 {
-    std::vector<float> features(model.mean.size());
-    (*FeatureExtractor::compile(*model.backbone, model.sampleShape))
-        ->extract(pixels.first(model.sampleShape.size()), features);
-    std::vector<double> logits(model.parameters.end() - 3, model.parameters.end());
-    for (std::size_t i = 0; i < 3 * features.size(); ++i) {
-        const std::size_t k = i % features.size();
-        logits[i / features.size()] += double(model.parameters[i] * (features[k] - model.mean[k]) / model.deviation[k]);
+    const PatchFeatures image =
+        FeatureExtractor(model.backbone, model.sampleShape).extract(pixels.first(model.sampleShape.size()));
+    const std::size_t features = model.mean.size();
+    const std::size_t patches = image.values.size() / features;
+    const auto scoreOf = [&](std::size_t row, std::size_t patch) {
+        double score = 4.0 * double(model.parameters[3 * features + row]);
+        for (std::size_t i = 0; i < features; ++i) {
+            const double value = image.values[patch * features + i] / 1600.0;
+            score += double(model.parameters[row * features + i]) * (value - double(model.mean[i])) /
+                     double(model.deviation[i]);
+        }
+        return score;
+    };
+    double odds = 0.0;
+    double dent = 0.0;
+    double scratch = 0.0;
+    for (std::size_t patch = 0; patch < patches; ++patch) {
+        const double own = std::exp(scoreOf(0, patch));
+        odds += own;
+        dent += own * scoreOf(1, patch);
+        scratch += own * scoreOf(2, patch);
     }
-    return logits;
+    return {std::log((std::exp(dent / odds) + std::exp(scratch / odds)) * double(patches) / odds), dent / odds,
+            scratch / odds};
 }
 
 }  // namespace gossip::test

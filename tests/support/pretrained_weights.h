@@ -8,11 +8,11 @@
 
 namespace gossip::test {
 
-/// Returns the path of the real ResNet-18 weights, which tests/run.sh downloads, or an empty string if they are
+/// Returns the path of the real DINOv2-small weights, which tests/run.sh downloads, or an empty string if they are
 /// missing. The test should then call QSKIP. In CI, missing weights end the test as a failure.
 inline std::string pretrainedWeights()
 {
-    const char* file = GOSSIP_SOURCE_DIR "/build/pretrained/gossiplab/models/resnet18.safetensors";
+    const char* file = GOSSIP_SOURCE_DIR "/build/pretrained/gossiplab/models/dinov2-small.safetensors";
     if (QFile::exists(QString::fromUtf8(file))) {
         return file;
     }

@@ -14,9 +14,9 @@
 namespace gossip::test {
 
 /// The number of features of the backbone that writeRandomBackbone() writes.
-inline constexpr int kRandomBackboneFeatures = 2 * (8 + 12);
+inline constexpr int kRandomBackboneFeatures = 3 * 64;
 
-/// Writes a narrow ResNet-18 with random weights as timm would save it, and returns \p path.
+/// Writes a narrow DINOv2-small with random weights as the transformers library would save it, and returns \p path.
 inline std::string writeRandomBackbone(const std::string& path, std::uint64_t seed = 1, const std::string& prefix = "")
 {
     RandomStream random(seed, RandomPurpose::init, 0);
@@ -33,30 +33,27 @@ inline std::string writeRandomBackbone(const std::string& path, std::uint64_t se
         }
         header[prefix + name] = {{"dtype", "F32"}, {"shape", dims}, {"data_offsets", {4 * first, 4 * values.size()}}};
     };
-    const auto addConvolution = [&](const std::string& name, const std::string& norm, int out, int in, int kernel) {
-        addTensor(name + ".weight", {out, in, kernel, kernel}, 0.0, std::sqrt(4.0 / (in * kernel * kernel)));
-        addTensor(norm + ".weight", {out}, 1.0, 0.2);
-        addTensor(norm + ".bias", {out}, 0.1, 0.1);
-        addTensor(norm + ".running_mean", {out}, 0.0, 0.1);
-        addTensor(norm + ".running_var", {out}, 1.0, 0.2);
+    constexpr int kWidth = 64;
+    const auto addLinear = [&](const std::string& name, int out, int in) {
+        addTensor(name + ".weight", {out, in}, 0.0, std::sqrt(3.0 / in));
+        addTensor(name + ".bias", {out}, 0.0, 0.1);
     };
-    int channels = 4;
-    addConvolution("conv1", "bn1", channels, 3, 7);
-    for (int stage = 1; stage <= 4; ++stage) {
-        for (const char* block : {".0.", ".1."}) {
-            const std::string name = "layer" + std::to_string(stage) + block;
-            const int filters = 4 * stage;
-            addConvolution(name + "conv1", name + "bn1", filters, channels, 3);
-            addConvolution(name + "conv2", name + "bn2", filters, filters, 3);
-            if (filters != channels) {
-                addConvolution(name + "downsample.0", name + "downsample.1", filters, channels, 1);
-            }
-            channels = filters;
+    addTensor("embeddings.cls_token", {1, 1, kWidth}, 0.0, 1.0);
+    addTensor("embeddings.position_embeddings", {1, 1 + 37 * 37, kWidth}, 0.0, 0.1);
+    addLinear("embeddings.patch_embeddings.projection", kWidth, 3 * 14 * 14);
+    for (int index = 0; index < 12; ++index) {
+        const std::string block = "encoder.layer." + std::to_string(index) + ".";
+        for (const char* name : {"attention.query", "attention.key", "attention.value", "output.dense"}) {
+            addLinear(block + "attention." + name, kWidth, kWidth);
+        }
+        addLinear(block + "mlp.fc1", 4 * kWidth, kWidth);
+        addLinear(block + "mlp.fc2", kWidth, 4 * kWidth);
+        for (const char* number : {"1", "2"}) {
+            addTensor(block + "norm" + number + ".weight", {kWidth}, 1.0, 0.2);
+            addTensor(block + "norm" + number + ".bias", {kWidth}, 0.0, 0.1);
+            addTensor(block + "layer_scale" + number + ".lambda1", {kWidth}, 0.5, 0.2);
         }
     }
-    addTensor("fc.weight", {10, channels}, 0.0, 1.0);
-    addTensor("fc.bias", {10}, 0.0, 1.0);
-
     const std::string text = header.dump();
     const std::uint64_t length = text.size();
     std::ofstream file(path, std::ios::binary);

@@ -69,15 +69,20 @@ Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& a
     if (!arms.contains(arguments.model)) {
         return error("A study has no model %1. Choose --model alone, together or centralized", {arguments.model});
     }
+    std::vector<std::string> sites(study.data.sites.size());
+    std::ranges::transform(study.data.sites, sites.begin(), &SiteCounts::name);
+    const std::optional<std::size_t> named = findClassName(sites, arguments.site);
     std::vector<StudyModel> models = studyModels(study, arguments.folder);
-    std::erase_if(models, [&](const StudyModel& each) { return each.arm != arms.at(arguments.model); });
+    std::erase_if(models, [&](const StudyModel& each) {
+        return each.arm != arms.at(arguments.model) || (named && each.site != *named);
+    });
     if (models.empty()) {
         return error(!study.isComplete()         ? "The study is unfinished"
                      : study.data.isOnSeveralPcs ? "This model has stayed on the nodes (policy.share_lone_model). "
                                                    "Export it there, or choose another --model"
                                                  : "The study does not have this model");
     }
-    std::vector<std::string> sites;
+    sites.clear();
     for (const StudyModel& each : models) {
         sites.push_back(study.data.sites[each.site].name);
     }

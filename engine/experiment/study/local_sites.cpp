@@ -6,8 +6,6 @@
 #include "engine/experiment/study/study_training.h"
 
 #include <algorithm>
-#include <array>
-#include <map>
 #include <optional>
 
 namespace gossip {
@@ -48,8 +46,8 @@ public:
         for (std::size_t site = 0; site < (isAlone ? study.data.sites.size() : 1); ++site) {
             const DatasetPtr data = m_folds.trainingSet(training.fold, isAlone ? std::optional(site) : std::nullopt);
             const Result<study::TrainedArm> trained =
-                study::train(study::armScenario(scenario, training.arm), data, threadBudget() / concurrentTrainings(),
-                             m_options.shouldContinue);
+                study::train(study::armScenario(scenario, training.arm, study.hasSites()), data,
+                             threadBudget() / concurrentTrainings(), m_options.shouldContinue);
             GOSSIP_TRY(trained);
             GOSSIP_TRY(study::writeFoldModel(trained->model, scenario, modelPath(m_options.folder, training, site)));
             bytes += trained->bytesSent;
@@ -72,27 +70,7 @@ public:
         return tallies;
     }
 
-    /// Takes the sites and their classes in turn.
-    StudyImages examples() override
-    {
-        std::multimap<std::tuple<StudyImage::Outcome, int, int>, StudyImage> ordered;
-        for (const study::SiteTest& site : m_tests) {
-            std::map<std::pair<StudyImage::Outcome, std::string>, int> ofClass;
-            std::map<std::pair<StudyImage::Outcome, int>, int> ofRound;
-            for (const StudyImage& image : site.examples()) {
-                const int round = ofClass[{image.outcome, image.caption}]++;
-                ordered.emplace(std::tuple(image.outcome, round, ofRound[{image.outcome, round}]++), image);
-            }
-        }
-        std::array room{4, 2, 2};
-        StudyImages images;
-        for (const auto& [place, image] : ordered) {
-            if (room[std::size_t(image.outcome)]-- > 0) {
-                images.push_back(image);
-            }
-        }
-        return images;
-    }
+    StudyImages examples() override { return study::chooseExamples(m_tests); }
 
 private:
     const StudyOptions& m_options;

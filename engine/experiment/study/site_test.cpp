@@ -186,4 +186,25 @@ StudyImages SiteTest::examples() const
     return images;
 }
 
+StudyImages chooseExamples(std::span<const SiteTest> sites)
+{
+    std::multimap<std::tuple<StudyImage::Outcome, int, int>, StudyImage> ordered;
+    for (const SiteTest& site : sites) {
+        std::map<std::pair<StudyImage::Outcome, std::string>, int> ofClass;
+        std::map<std::pair<StudyImage::Outcome, int>, int> ofRound;
+        for (const StudyImage& image : site.examples()) {
+            const int round = ofClass[{image.outcome, image.caption}]++;
+            ordered.emplace(std::tuple(image.outcome, round, ofRound[{image.outcome, round}]++), image);
+        }
+    }
+    std::array room{4, 2, 2};
+    StudyImages images;
+    for (const auto& [place, image] : ordered) {
+        if (room[std::size_t(image.outcome)]-- > 0) {
+            images.push_back(image);
+        }
+    }
+    return images;
+}
+
 }  // namespace gossip::study

@@ -36,4 +36,7 @@ private:
 
 std::string scoresCsvHeader(const Study& study);
 
+/// Returns the images of the page, taking the sites and their classes in turn.
+StudyImages chooseExamples(std::span<const SiteTest> sites);
+
 }  // namespace gossip::study

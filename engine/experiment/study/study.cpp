@@ -31,7 +31,7 @@ double StudyData::defects(std::size_t site) const
 
 bool StudyData::hasThreshold(std::size_t site) const
 {
-    return !goodClass || sites[site].testParts[std::size_t(*goodClass)] >= kStudyFolds;
+    return !goodClass ? defects(site) > 0 : sites[site].testParts[std::size_t(*goodClass)] >= kStudyFolds;
 }
 
 std::vector<std::uint16_t> StudyData::lackedKinds(std::size_t site) const

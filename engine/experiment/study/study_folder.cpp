@@ -77,9 +77,9 @@ StudyImages readStudyImages(const std::string& folder)
 /// The time has a file of its own, so that the same data and seed give the same study.json.
 Result<void> study::writeStudy(const Study& study, const std::string& folder)
 {
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/prices.json", pricesJson(study.prices)));
     GOSSIP_TRY(platform::writeFileAtomically(folder + "/scenario.json", toPortableJson(study.scenario, folder)));
     GOSSIP_TRY(platform::writeFileAtomically(folder + "/study.json", studyJson(study)));
-    GOSSIP_TRY(platform::writeFileAtomically(folder + "/prices.json", pricesJson(study.prices)));
     return platform::writeFileAtomically(folder + "/seconds.txt", formatFixed(study.seconds, 1));
 }
 

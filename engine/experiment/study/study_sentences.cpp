@@ -149,7 +149,7 @@ const char* armLabel(const Study& study, StudyArm arm)
 std::string roundedPercent(double rate)
 {
     const double distanceFromEnd = std::fmin(rate, 1.0 - rate);
-    return formatPercent(rate, distanceFromEnd > 0.0 && distanceFromEnd < 0.0095 ? 1 : 0);
+    return formatPercent(rate, distanceFromEnd >= 0.0005 && distanceFromEnd < 0.0095 ? 1 : 0);
 }
 
 std::string shownPercent(const Study& study, double error)
@@ -171,7 +171,7 @@ LocalizedText warning(const Study& study)
     for (std::size_t site = 0; study.hasSites() && site < data.sites.size(); ++site) {
         // At the last stop, guessing misses half of the defects.
         const auto errorOf = [&](StudyArm arm) { return study.arm(arm)->bySite[site].curve.back().error; };
-        if (!data.hasThreshold(site)) {
+        if (!data.hasThreshold(site) && data.defects(site) > 0) {
             text = joined(text, {GOSSIP_TEXT("%1 is not scored, because it has fewer than five good parts."),
                                  {data.sites[site].name}});
         } else if (data.defects(site) >= 10 && errorOf(StudyArm::local) < kPoorError &&

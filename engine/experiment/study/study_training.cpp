@@ -94,11 +94,18 @@ double bytesSentBy(const Study& study, StudyArm arm)
     return 0.0;
 }
 
-Scenario armScenario(Scenario scenario, StudyArm arm)
+Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
 {
     scenario.evaluation.everyS = 3600.0;  // Only the final model counts.
     scenario.dataset.partition = {};
-    if (arm == StudyArm::gossip) {
+    if (hasSites && arm == StudyArm::centralized) {
+        scenario.protocol = {};
+        scenario.protocol.id = "allreduce";
+        scenario.network = {};
+        scenario.topology = {};
+        scenario.topologyChanges.clear();
+    }
+    if (hasSites && arm != StudyArm::local) {
         scenario.dataset.partition.kind = scenario.nodes.hosts.empty() ? PartitionKind::sites : PartitionKind::iid;
         return scenario;
     }
@@ -113,7 +120,7 @@ Scenario armScenario(Scenario scenario, StudyArm arm)
     single.stop = {.epochs = scenario.stop.epochs,
                    .steps = scenario.stop.steps / std::uint64_t(scenario.workers.count)};
     if (arm == StudyArm::centralized) {
-        // With the batches of all sites in one, the same learning rate suits centralized training as suits gossip.
+        // A single site gets the budget of all workers, with their batches in one.
         constexpr int kMaxBatch = 512;
         const int batches = std::clamp(kMaxBatch / scenario.training.batch, 1, scenario.workers.count);
         single.training.batch *= batches;

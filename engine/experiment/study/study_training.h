@@ -19,9 +19,10 @@ std::vector<Training> trainingsOf(const Study& study);
 /// Returns the traffic of the training of \p arm whose model is exported.
 double bytesSentBy(const Study& study, StudyArm arm);
 
-/// Returns the scenario for a training of \p arm on one PC. Every arm sees equally many samples per site.
+/// Returns the scenario for a training of \p arm. In every arm, each site supplies equally many batches, in which it
+/// balances its classes. Centralized training is all-reduce, which computes the same as one PC with all those batches.
 /// \param scenario  The study's scenario.
-Scenario armScenario(Scenario scenario, StudyArm arm);
+Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites = true);
 
 struct TrainedArm {
     io::TrainedModel model;

@@ -144,8 +144,8 @@ Result<std::string> SiteTester::test(const std::string& json) const
     const Result<Study> earlier = readStudy(studyFolder());
     Study own = ownStudy();
     if (!asked || asked->data.sites.size() != own.scenario.nodes.hosts.size() ||
-        asked->data.sites[ownHost()] != own.data.sites.front() ||
-        (earlier && earlier->falseAlarmRate != asked->falseAlarmRate)) {
+        asked->data.sites[ownHost()] != own.data.sites.front() || asked->data.classes != own.data.classes ||
+        (isStudyFolder(studyFolder()) && (!earlier || earlier->falseAlarmRate != asked->falseAlarmRate))) {
         return study::changedDataError();
     }
     own.falseAlarmRate = asked->falseAlarmRate;
@@ -156,8 +156,18 @@ Result<std::string> SiteTester::test(const std::string& json) const
     GOSSIP_TRY(tally);
     GOSSIP_TRY(local(platform::writeFileAtomically(studyFolder() + study::kScoresFile,
                                                    study::scoresCsvHeader(own) + tested.csvLines())));
+    // The folder becomes a study in which only this site has tested, so that it can export the models that stay here.
+    std::vector<study::SiteTally> tallies(own.data.sites.size());
+    tallies[ownHost()] = *tally;
+    for (SiteCounts& site : own.data.sites) {
+        site.testSamples = site.name == m_name ? site.testSamples : std::vector<std::uint32_t>(own.data.classes.size());
+        site.testParts = site.name == m_name ? site.testParts : site.testSamples;
+    }
+    conclude(own, tallies);  // Without defects here, there is no result.
+    GOSSIP_TRY(local(platform::writeFileAtomically(studyFolder() + study::kImagesFile,
+                                                   toBytes(study::chooseExamples({&tested, 1})))));
     GOSSIP_TRY(local(study::writeStudy(own, studyFolder())));
-    m_options.notify({GOSSIP_TEXT("This site's scores and models are in %1."), {studyFolder()}});
+    m_options.notify({GOSSIP_TEXT("This site's result, scores and models are in %1."), {studyFolder()}});
     return toBytes(*tally);
 }
 

@@ -140,12 +140,8 @@ Result<StudyData> StudyLeader::open(Scenario& scenario)
 
 Result<StudyData> StudyLeader::runTogether(study::Training training, const DatasetPtr& localData)
 {
-    Scenario scenario = study::armScenario(m_scenario, StudyArm::gossip);
+    Scenario scenario = study::armScenario(m_scenario, training.arm);
     scenario.seed += std::uint64_t(training.fold);
-    if (training.arm == StudyArm::centralized) {
-        scenario.protocol = {};
-        scenario.protocol.id = "allreduce";
-    }
     GOSSIP_TRY(m_agent.start(scenario, m_options.shouldContinue, {.localData = localData, .studyFold = training.fold}));
     m_run = m_impl.commandLog();
     m_training = training;

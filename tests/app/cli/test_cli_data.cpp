@@ -184,7 +184,7 @@ void TestCliData::twoProgramsMayOpenOneFolderAtOnce()
 
 void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
 {
-    QVERIFY(run({"data", m_data}).out.simplified().contains("To get it: gossiplab-cli models download resnet18"));
+    QVERIFY(run({"data", m_data}).out.simplified().contains("To get it: gossiplab-cli models download dinov2-small"));
     const auto modelWith = [this](const QString& setting) {
         return QJsonDocument::fromJson(run({"data", m_data, "--json", "--set", setting}).out.toUtf8())["model"];
     };
@@ -232,12 +232,12 @@ void TestCliData::theInstalledBackboneIsUsedAndNamed()
     if (weights.isEmpty()) {
         QSKIP("The pretrained weights are missing");
     }
-    QCOMPARE(run({"models", "install", "resnet18", weights}).code, 0);
+    QCOMPARE(run({"models", "install", "dinov2-small", weights}).code, 0);
     const QString file = m_folder->filePath("ours.json");
     const test::Ended ended = run({"data", m_data, "--scenario", file});
-    QVERIFY2(ended.out.simplified().contains("ResNet-18 (pretrained)"), qPrintable(ended.out + ended.err));
+    QVERIFY2(ended.out.simplified().contains("DINOv2-small (pretrained)"), qPrintable(ended.out + ended.err));
     const QJsonObject scenario = test::jsonFile(file);
-    QCOMPARE(scenario["model"]["backbone"].toString(), QString("resnet18"));
+    QCOMPARE(scenario["model"]["backbone"].toString(), QString("dinov2-small"));
 }
 
 void TestCliData::aMissingPathGivesOneError()

@@ -21,7 +21,7 @@ QJsonObject listedBackbone()
 /// Runs the download on a terminal and types \p answer.
 Ended downloadOnTerminal(const QString& answer, const QString& options = {})
 {
-    return shell("echo " + answer + " | script -qec \"'$0' models download resnet18 " + options + "\" /dev/null");
+    return shell("echo " + answer + " | script -qec \"'$0' models download dinov2-small " + options + "\" /dev/null");
 }
 
 }  // namespace
@@ -56,11 +56,11 @@ void TestCliModels::theListShowsSizeSourceAndLicense()
 {
     const Ended list = cli({"models"});
     QCOMPARE(list.code, 0);
-    for (const char* part : {"46.8 MB", "/timm/resnet18.a1_in1k/", "ImageNet", "not installed", "models download"}) {
+    for (const char* part : {"88.2 MB", "/facebook/dinov2-small/", "Apache-2.0", "not installed", "models download"}) {
         QVERIFY2(list.out.contains(part), qPrintable(list.out));
     }
     const QJsonObject listed = listedBackbone();
-    QCOMPARE(listed["id"].toString(), "resnet18");
+    QCOMPARE(listed["id"].toString(), "dinov2-small");
     QCOMPARE(listed["status"].toString(), "not installed");
     QVERIFY(listed["path"].isNull());
     QCOMPARE(m_server->requests(), "");
@@ -68,21 +68,22 @@ void TestCliModels::theListShowsSizeSourceAndLicense()
 
 void TestCliModels::mistakesAreExplained()
 {
-    for (const QString line : {"remove", "download resnet20", "download resnet18 file", "download --json", "install"}) {
+    for (const QString line :
+         {"remove", "download resnet20", "download dinov2-small file", "download --json", "install"}) {
         const Ended ended = shell("\"$0\" models " + line);
         QVERIFY2(ended.code == 2 && !ended.err.isEmpty(), qPrintable(line));
     }
-    const Ended wrong = cli({"models", "install", "resnet18", m_server->weightsFile()});
-    QVERIFY2(wrong.code == 1 && wrong.err.contains("is not the file of ResNet-18"), qPrintable(wrong.err));
+    const Ended wrong = cli({"models", "install", "dinov2-small", m_server->weightsFile()});
+    QVERIFY2(wrong.code == 1 && wrong.err.contains("is not the file of DINOv2-small"), qPrintable(wrong.err));
     QCOMPARE(m_server->requests(), "");
 }
 
 void TestCliModels::aFailedDownloadNamesTheWayWithoutInternet()
 {
-    const Ended ended = cli({"models", "download", "resnet18", "--quiet"});
+    const Ended ended = cli({"models", "download", "dinov2-small", "--quiet"});
     QCOMPARE(ended.code, 1);
     QCOMPARE(ended.out, "");
-    for (const char* part : {"46.8 MB", "ImageNet", "HTTP status 404", "models install resnet18"}) {
+    for (const char* part : {"88.2 MB", "Apache-2.0", "HTTP status 404", "models install dinov2-small"}) {
         QVERIFY2(ended.err.contains(part), qPrintable(ended.err));
     }
 }
@@ -93,7 +94,7 @@ void TestCliModels::aTerminalUserIsAskedFirst()
         QSKIP("No terminal can be created with script");
     }
     const Ended declined = downloadOnTerminal("n");
-    QVERIFY2(declined.code == 1 && declined.out.contains("ImageNet") && declined.out.contains("[y/N]"),
+    QVERIFY2(declined.code == 1 && declined.out.contains("Apache-2.0") && declined.out.contains("[y/N]"),
              qPrintable(declined.out));
     QCOMPARE(m_server->requests(), "");
     QVERIFY(downloadOnTerminal("Y").out.contains("HTTP status 404"));
@@ -105,7 +106,7 @@ void TestCliModels::ctrlCCancels()
 {
     qputenv("HF_ENDPOINT", m_server->endpoint("stalled"));
     QProcess process;
-    process.start(program(), {"models", "download", "resnet18"});
+    process.start(program(), {"models", "download", "dinov2-small"});
     QTRY_VERIFY_WITH_TIMEOUT(!m_server->requests().isEmpty(), kProgramTimeoutMs);
     QCOMPARE(shell("kill -INT $0", QString::number(process.processId())).code, 0);
     QVERIFY(process.waitForFinished());
@@ -122,9 +123,9 @@ void TestCliModels::theRealWeightsAreDownloadedRepairedAndInstalled()
     const QByteArray weights = contentOf(QString::fromStdString(pretrainedWeights()));
     const ModelServer server(weights);
     qputenv("HF_ENDPOINT", server.endpoint("good"));
-    const QString file = m_folder->filePath("user/gossiplab/models/resnet18.safetensors");
+    const QString file = m_folder->filePath("user/gossiplab/models/dinov2-small.safetensors");
     for (int round = 0; round < 2; ++round) {
-        QCOMPARE(cli({"models", "download", "resnet18"}).out, "resnet18 is installed: " + file + "\n");
+        QCOMPARE(cli({"models", "download", "dinov2-small"}).out, "dinov2-small is installed: " + file + "\n");
         QCOMPARE(server.requests().count('\n'), 1);
     }
     QCOMPARE(listedBackbone()["status"].toString(), "installed");
@@ -132,11 +133,11 @@ void TestCliModels::theRealWeightsAreDownloadedRepairedAndInstalled()
 
     QVERIFY(QFile::resize(file, 1000));
     QCOMPARE(listedBackbone()["status"].toString(), "damaged");
-    QCOMPARE(cli({"models", "download", "resnet18"}).code, 0);
+    QCOMPARE(cli({"models", "download", "dinov2-small"}).code, 0);
     QVERIFY(contentOf(file) == weights);
 
     QVERIFY(QFile::remove(file));
-    QCOMPARE(cli({"models", "install", "resnet18", server.weightsFile()}).code, 0);
+    QCOMPARE(cli({"models", "install", "dinov2-small", server.weightsFile()}).code, 0);
     QVERIFY(contentOf(file) == weights);
     QCOMPARE(server.requests().count('\n'), 2);
 }

@@ -3,6 +3,7 @@
 #include "engine/learning/model_files/model_export.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/learning/model_files/onnx_reader.h"
+#include "tests/support/model_with_rule.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
 
@@ -183,8 +184,8 @@ void TestCliPredict::verdictsFollowTheThreshold()
     QVERIFY(QFile::copy(m_model, modelCopy));
     const Ended without = cli({"predict", m_model, "pictures", "--threshold", "0.5"});
     QCOMPARE(without.code, 2);
-    QVERIFY(bool(ModelFile::convert(modelCopy.toStdString(), modelCopy.toStdString(),
-                                    InspectionRule{stripes()->classNames[1], 0.3})));
+    QVERIFY(bool(gossip::test::copyWithRule(modelCopy.toStdString(), modelCopy.toStdString(),
+                                            InspectionRule{stripes()->classNames[1], 0.3})));
     const auto count = [&](const QStringList& more, const char* verdict) {
         return linesOf(cli(QStringList{"predict", modelCopy, "pictures", "--quiet"} + more))
             .filter(QLatin1String(verdict))

@@ -2,8 +2,8 @@
 // The Python script beside an exported model gives the answers of `predict`, with Pillow and onnxruntime alone.
 #include "datasets/tables/csv_table.h"
 #include "engine/core/philox.h"
-#include "engine/experiment/study/study.h"
 #include "engine/learning/model_files/model_file.h"
+#include "tests/support/model_with_rule.h"
 #include "tests/support/onnx_runtime.h"
 #include "tests/support/programs.h"
 #include "tests/support/random_backbone.h"
@@ -116,34 +116,6 @@ void compareWithPredict(const QString& model, const QString& files, qsizetype co
     QVERIFY2(100 * equal >= 99 * count, qPrintable(QString::number(equal)));
 }
 
-/// Writes sites.csv, in which the classes of three sites overlap, and the test rows of each site and class to a file
-/// such as A-good.csv.
-void writeSiteTables(int testRowsPerFile)
-{
-    RandomStream random(1, RandomPurpose::noise, 0);
-    QByteArray all = "site,split,class,x,y\n";
-    for (const QByteArray site : {"A", "B", "C"}) {
-        for (const QByteArray label : {"good", "bad"}) {
-            QByteArray tested = "x,y\n";
-            for (int row = 0; row < 5 * testRowsPerFile; ++row) {
-                const double x = random.normal() + (label == "bad" ? 2.0 : 0.0);
-                const QByteArray values = QByteArray::number(x) + ',' + QByteArray::number(random.normal()) + '\n';
-                const bool isTested = row < testRowsPerFile;
-                all += site + (isTested ? ",test," : ",train,") + label + ',' + values;
-                tested += isTested ? values : QByteArray();
-            }
-            write(QString::fromLatin1(site + '-' + label + ".csv"), tested);
-        }
-    }
-    write("sites.csv", all);
-}
-
-std::uint64_t countVerdicts(const Answers& answers, const char* verdict)
-{
-    return std::uint64_t(std::count_if(answers.begin(), answers.end(),
-                                       [verdict](const Answer& each) { return each.verdict.startsWith(verdict); }));
-}
-
 }  // namespace
 
 class TestExportedScript : public QObject {
@@ -157,7 +129,6 @@ private Q_SLOTS:
     void aModelOfABuiltInDatasetPadsImages();
     void aBlankFrameIsNeverAPlainOk();
     void tableRowsGetTheAnswersOfPredict();
-    void aStudyExportsTheDecisionsThatItReports();
     void problemsAreReported();
 
 private:
@@ -197,8 +168,8 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
     const QString folder = QString::fromLatin1(QTest::currentDataTag());
     const Ended trained = train(folder, settings + QStringList{"dataset.path=training", "dataset.import.size=[18,24]"});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
-    QVERIFY(bool(ModelFile::convert((folder + "/model.onnx").toStdString(), (folder + "/model.onnx").toStdString(),
-                                    InspectionRule{"good", 0.1})));
+    QVERIFY(bool(gossip::test::copyWithRule((folder + "/model.onnx").toStdString(),
+                                            (folder + "/model.onnx").toStdString(), InspectionRule{"good", 0.1})));
     const QString model = folder + " 1.onnx";
     QCOMPARE(cli({"export", folder, model}).code, 0);
 
@@ -342,36 +313,6 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     for (const Ended& ended : {python({"table/model.onnx.py", "thousands.csv"}),
                                cli({"predict", "table/model.onnx", "thousands.csv", "--csv"})}) {
         QCOMPARE(answersOf(ended).keys(), QStringList{"thousands.csv3"});
-    }
-}
-
-void TestExportedScript::aStudyExportsTheDecisionsThatItReports()
-{
-    constexpr int kRows = 80;  // With fewer than 100, compareWithPredict() allows no difference.
-    writeSiteTables(kRows);
-    // These prices move the thresholds far from 50 %.
-    write("prices.json", R"({"parts_per_month": 1000, "defect_rate_percent": 1, "missed_defect_cost": 50000,
-                             "false_alarm_cost": 100})");
-    const Ended studied = cli({"study", "sites.csv", "--seeds", "1,2", "--set", "stop.steps=600", "--prices",
-                               "prices.json", "--out", "study", "--quiet"});
-    QVERIFY2(studied.code == 0, qPrintable(studied.err));
-    const Result<Study> study = parseStudyJson(test::contentOf(QStringLiteral("study/study.json")).toStdString());
-    QVERIFY(study && study->hasTunedThresholds);
-
-    for (const StudyArm arm : {StudyArm::local, StudyArm::gossip}) {
-        const bool isAlone = arm == StudyArm::local;
-        const Ended exported = cli({"export", "study", "chosen.onnx", "--model", isAlone ? "alone" : "together"});
-        const QStringList models = exported.out.split('\n', Qt::SkipEmptyParts);
-        QVERIFY2(models.size() == (isAlone ? 3 : 1), qPrintable(exported.out + exported.err));
-        for (std::size_t site = 0; site < 3; ++site) {
-            const QString model = models.at(isAlone ? qsizetype(site) : 0);
-            const QString name = QString::fromStdString(study->data.sites.at(site));
-            Answers answers;
-            compareWithPredict(model, name + "-bad.csv", kRows, answers);
-            QCOMPARE(countVerdicts(answers, "OK"), study->arm(arm).bySite.at(site).errors.count);
-            compareWithPredict(model, name + "-good.csv", kRows, answers);
-            QCOMPARE(countVerdicts(answers, "NG"), study->arm(arm).bySite.at(site).falseAlarms.count);
-        }
     }
 }
 

@@ -167,7 +167,7 @@ void TestPackage::completionAsksTheProgram()
              QStringLiteral("training.learning_rate="));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli help co")), QStringLiteral("compare"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli models d")), QStringLiteral("download"));
-    QCOMPARE(offered(QStringLiteral("gossiplab-cli models download r")), QStringLiteral("resnet18"));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli models download d")), QStringLiteral("dinov2-small"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli compare straggler --protocols gosgd,elast")),
              QStringLiteral("gosgd,elastic-gossip"));

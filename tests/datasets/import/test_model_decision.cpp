@@ -5,15 +5,12 @@
 #include "engine/experiment/proposal/model_decision.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "tests/datasets/support/user_files.h"
-#include "tests/support/pretrained_weights.h"
 #include "tests/support/random_backbone.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <fstream>
 #include <memory>
-#include <random>
 
 namespace test_model_decision {
 
@@ -38,12 +35,7 @@ private Q_SLOTS:
         QVERIFY(!decision.offersBackbone);
     }
 
-    void aMissingBackboneIsOfferedOnlyForFewImages()
-    {
-        QVERIFY(decideModel(inspect(10).report, kDefaultBackbone).offersBackbone);
-        const ModelDecision many = decideModel(inspect(320).report, kDefaultBackbone);
-        QVERIFY(!many.offersBackbone && many.reason.text.empty());
-    }
+    void aMissingBackboneIsOffered() { QVERIFY(decideModel(inspect(10).report, kDefaultBackbone).offersBackbone); }
 
     void withTheBackboneEachWorkerPushesFiftyTimes()
     {
@@ -52,12 +44,6 @@ private Q_SLOTS:
             inspectDataset(requestModel(report.proposal, report, kDefaultBackbone))->report.proposal;
         QCOMPARE(proposal.protocol.parameters.at("probability") * double(proposal.stop.steps),
                  50.0 * proposal.workers.count);
-    }
-
-    void aTableGetsTheMlpOnlyIfItIsClearlyBetter()
-    {
-        QCOMPARE(modelForTable("sum.csv", [](double x, double y) { return x + y > 0.0; }), std::string("softmax"));
-        QCOMPARE(modelForTable("product.csv", [](double x, double y) { return x * y > 0.0; }), std::string("mlp"));
     }
 
     void bothRecipesSplitAlikeAndKeepTheUsersSize()
@@ -76,15 +62,6 @@ private Q_SLOTS:
         QVERIFY(other->data->test.names == found.data->test.names);
     }
 
-    void theListedFeatureCountIsThatOfTheWeights()
-    {
-        if (test::pretrainedWeights().empty()) {
-            QSKIP("The pretrained weights are missing");
-        }
-        const auto extractor = FeatureExtractor::compile(**loadBackbone(test::pretrainedWeights()), {3, 64, 64});
-        QCOMPARE((*extractor)->featureCount(), findPretrainedBackbone(kDefaultBackbone)->featureCount);
-    }
-
 private:
     [[nodiscard]] std::string path(const char* name) const { return m_folder->filePath(name).toStdString(); }
     /// Adds \p count dark and as many bright images to the data, and inspects them.
@@ -95,24 +72,6 @@ private:
         Scenario asked;
         asked.dataset.path = path("data");
         return *inspectDataset(asked, {}, ValidationPolicy::proposed);
-    }
-
-    /// Returns the model that is proposed for a table whose two columns decide the class through \p isDefect.
-    [[nodiscard]] std::string modelForTable(const char* name, bool (*isDefect)(double, double)) const
-    {
-        std::ofstream table(path(name));
-        table << "x,y,class\n";
-        std::mt19937 random(1);
-        std::normal_distribution noise;
-        for (int row = 0; row < 1000; ++row) {
-            const double x = noise(random);
-            const double y = noise(random);
-            table << x << ',' << y << (isDefect(x, y) ? ",bad\n" : ",good\n");
-        }
-        table.close();
-        Scenario asked;
-        asked.dataset.path = path(name);
-        return inspectDataset(asked, {}, ValidationPolicy::proposed)->report.proposal.model.id;
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

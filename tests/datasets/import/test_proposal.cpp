@@ -118,7 +118,7 @@ void TestProposal::theDurationIsNearTheMeasuredOne()
         const double ratio = datasets::estimateStudyCpuSeconds(scenario, data) / measured;
         return ratio > 0.7 && ratio < 1.3;
     };
-    scenario.model.backbone = "resnet18";
+    scenario.model.backbone = "dinov2-small";
     scenario.stop.steps = 1500;
     data.train.labels.resize(996);
     data.shape = {1, 200, 200};

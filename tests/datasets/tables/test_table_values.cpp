@@ -34,7 +34,7 @@ private Q_SLOTS:
             test::trainingSetFromTable("x,kind,split,class\n1,k,train,a\n5,m,train,b\n,,train,a\n900,new,test,b\n");
         QCOMPARE(data.train.values, (Values{1, 1, 0, 5, 0, 1, 3, 1, 0}));
         QCOMPARE(data.test.values, (Values{900, 0, 0}));
-        QVERIFY(data.isImputed.size() == 9 && data.isImputed[6] && !data.isImputed[0]);
+        QVERIFY(data.train.isImputed.size() == 9 && data.train.isImputed[6] && !data.train.isImputed[0]);
         QCOMPARE(data.labelColumn, std::string("class"));
     }
 

@@ -215,7 +215,7 @@ private Q_SLOTS:
 
     void aBackboneIsNamedByItsIdAndNeverByAPath()
     {
-        Scenario scenario = *parseScenario(R"({"schema_version": 1, "model": {"backbone": "resnet18"}})");
+        Scenario scenario = *parseScenario(R"({"schema_version": 1, "model": {"backbone": "dinov2-small"}})");
         Scenario hostile = *makeDistributedScenario(scenario, {"A"});
         QVERIFY(CommandLog::create(1, {1, toJson(hostile)}));
         scenario.model.backbone = hostile.model.backbone = "/etc/passwd";
@@ -242,20 +242,20 @@ private Q_SLOTS:
                         const std::vector<float> values{isB ? 2.0F : 0.0F, 0.0F, isB ? 6.0F : 0.0F, 0.0F};
                         images.features =
                             std::make_shared<Dataset>(Dataset{"", {2, 1, 1}, {}, {{}, {0, 0}, values}, {}});
-                        images.backbone = std::make_shared<Backbone>(Backbone{"", isB ? checksumOfB : "1", {}, {}, {}});
+                        images.backbone = std::make_shared<Backbone>(Backbone{"", isB ? checksumOfB : "1"});
                     }
                     const std::string sent = encodeEnvelope({1, ProposalReply{profileDataset(images, {})}});
                     replies[isB ? "B" : "A"] = {1, std::get<ProposalReply>(decodeEnvelope(sent)->payload)};
                 }
                 return replies;
             };
-            const Scenario scenario = *parseScenario(R"({"schema_version": 1, "model": {"backbone": "resnet18"}})");
+            const Scenario scenario = *parseScenario(R"({"schema_version": 1, "model": {"backbone": "dinov2-small"}})");
             return negotiateRun({1, toJson(*makeDistributedScenario(scenario, {"A", "B"})), true}, ask);
         };
         const Result<RunManifest> agreed = negotiate("1");
         QVERIFY2(agreed, agreed ? "" : agreed.error().str().c_str());
         QVERIFY(proposed.size() == 2 && proposed[0].model.backbone.empty());
-        QVERIFY(proposed[1].model.backbone == "resnet18" && proposed[1].dataset.import.height == 8);
+        QVERIFY(proposed[1].model.backbone == "dinov2-small" && proposed[1].dataset.import.height == 8);
         QCOMPARE(agreed->data.scaling.mean, (std::vector{2.0F, 0.0F}));
         QCOMPARE(agreed->data.scaling.deviation, (std::vector{std::sqrt(6.0F), 1.0F}));
         QCOMPARE(agreed->data.pixelStatistics.mean, std::vector{100.0F});

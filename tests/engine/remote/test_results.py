@@ -38,18 +38,18 @@ def fetch(c, out, member="plant.net/owner", code=0):
 
 
 class Backbone(unittest.TestCase):
-    @unittest.skipUnless("CI" in os.environ or any(PRETRAINED.glob("*/models/resnet18.safetensors")), "the pretrained weights are not installed")
+    @unittest.skipUnless("CI" in os.environ or any(PRETRAINED.glob("*/models/dinov2-small.safetensors")), "the pretrained weights are not installed")
     def test_only_the_head_travels(self):
         with Cluster("AB", lines=lan.HAS_NAMESPACES, nodes=False) as c, unittest.mock.patch.dict(
                 os.environ, XDG_DATA_HOME=str(c.folder / "data"), XDG_CACHE_HOME=str(c.folder / "cache"), XDG_DATA_DIRS=str(PRETRAINED)):
             write_pictures(c.folder / "a", CLASSES[:2])
             write_pictures(c.folder / "b", CLASSES[:2], brightness=20, side=12)
-            scenario = {**OWN, "dataset": {"path": "a"}, "model": {"backbone": "resnet18"}, "training": {"clip_norm": 0, "batch": 16},
+            scenario = {**OWN, "dataset": {"path": "a"}, "model": {"backbone": "dinov2-small"}, "training": {"clip_norm": 0, "batch": 16},
                         "workers": {"count": 2, "step_ms": 5}, "protocol": {"id": "gosgd", "probability": 0.05}, "stop": {"steps": 600}}
             c.node("A", "--data=a")
             c.node("B", "--data=b", XDG_DATA_DIRS="/nowhere")
             self.assertIn("names a file", c.start(scenario, "model.backbone=net.safetensors", code=2))
-            self.assertRegex(" ".join(c.start(scenario, code=2).split()), "B does not have the pretrained model resnet18.*models download resnet18")
+            self.assertRegex(" ".join(c.start(scenario, code=2).split()), "B does not have the pretrained model dinov2-small.*models download dinov2-small")
             c.kill("B")
             c.node("B", "--data=b")
             if c.switch:

@@ -2,6 +2,7 @@
 """Tests the study on several PCs against the study of the same data on one. Usage: test_site_study.py [Class[.test]]"""
 import json
 import random
+import shutil
 import subprocess
 import unittest
 
@@ -60,8 +61,8 @@ def contents(folder):
 
 
 def finished_runs(c):
-    record = c.folder / "sites/site-counts.json"
-    return [run["id"] for run in json.loads(record.read_text())["runs"]] if record.exists() else []
+    record = c.folder / "sites/study.json"
+    return [each for each in json.loads(record.read_text())["bytes_sent"] if each is not None] if record.exists() else []
 
 
 class SiteStudy(unittest.TestCase):
@@ -71,35 +72,36 @@ class SiteStudy(unittest.TestCase):
             packets = []
             if c.switch:
                 c.switch.capture = packets
-            several = json.loads(c.call("study", "all/A", JOIN, *c.finding(), *SETTINGS, "--seeds=1-3", "--out=sites", "--json"))
-            one = json.loads(c.call("study", "all", *SETTINGS, "--seeds=1-3", "--out=one", "--json"))
+            several = json.loads(c.call("study", "all/A", JOIN, *c.finding(), *SETTINGS, "--out=sites", "--json"))
+            one = json.loads(c.call("study", "all", *SETTINGS, "--out=one", "--json"))
 
             self.assertEqual(several, json.loads((c.folder / "sites/study.json").read_text()))
             self.assertEqual(several.keys(), one.keys())
-            self.assertEqual((several["data"]["sites"], several["data"]["classes"]), (["A", "B", "C"], ["dent", "good", "scratch"]))
+            self.assertEqual(several["data"]["sites"], one["data"]["sites"])
+            self.assertEqual(several["arms"]["local"], one["arms"]["local"])
             for arm in "local", "gossip", "centralized":
-                for test in "own", "other":
-                    here, there = (study["arms"][arm][test]["score"] for study in (several, one))
+                for test in "own", "unseen":
+                    here, there = (study["arms"][arm][test]["missed"] for study in (several, one))
                     self.assertLessEqual(max(here["low"], there["low"]), min(here["high"], there["high"]), (arm, test, here, there))
-            self.assertGreater(several["other_gain"]["low"], 0)  # No site can know the defects of the others alone.
+            self.assertGreater(several["unseen_gain"]["low"], 0)  # No site can know the defects of the others alone.
             self.assertRegex(c.call("study", "sites"), "(?s)^A, B, C\n.*All-reduce")
-            self.assertEqual(len(c.call("export", "sites", "lone.onnx", "--model=alone").split()), 3)
-            c.call("export", "sites", "together.onnx", "--model=together")
+            c.call("export", "sites", "lone.onnx", "--model=alone", "--site=B")
+            c.call("export", "sites", "together.onnx", "--model=together", "--site=B")
             self.assertEqual(c.call("predict", "together.onnx", "all/C/dent", "--csv").count("canary"), 100)
 
             # The links are encrypted, so what the receivers have stored is searched too.
             led, wire = contents(c.folder / "sites"), b"".join(packets)
-            self.assertTrue(any(pixels in led for pixels in images["A"]), "the images of the owner's PC")
+            self.assertEqual(len(lan.rows(next(c.folder.glob("B/studies/*/scores.csv")))), 200)
             for text in led, wire:
                 self.assertFalse(b"canary" in text)
-            for site, others in ("A", [wire]), ("B", [wire, led]), ("C", [wire, led]):
-                seen = b"".join([*others, *(contents(c.folder / other) for other in "ABC" if other != site)])
+            for site in "ABC":
+                seen = b"".join([wire, led, *(contents(c.folder / other) for other in "ABC" if other != site)])
                 self.assertFalse(any(pixels[:32] in seen for pixels in images[site][::5]), site)
 
     def test_it_resumes_and_keeps_lone_models_without_consent(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
             start_sites(c, consenting="AC", late="B")  # All-reduce must wait for B.
-            leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *c.finding(), *SETTINGS, "--seeds=1", "--out=sites"],
+            leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *c.finding(), *SETTINGS, "--out=sites"],
                                cwd=c.folder, stdout=subprocess.DEVNULL)
             until(lambda: len(finished_runs(c)) >= 4 or leader.poll() is not None, "four runs", 180)
             leader.kill()
@@ -112,18 +114,27 @@ class SiteStudy(unittest.TestCase):
 
             self.assertIn("--join", c.call("study", "sites", "--resume", code=2))
             text = " ".join(c.call("study", "sites", "--resume", JOIN, *c.finding()).split())
-            self.assertIn("was not made", text)
+            self.assertIn("were not tested", text)
             self.assertEqual(finished_runs(c)[:len(before)], before)
-            self.assertEqual(len(finished_runs(c)), 9)  # Three arms try three learning rates each.
+            self.assertEqual(len(finished_runs(c)), 15)
             study = json.loads((c.folder / "sites/study.json").read_text())
             self.assertTrue(study["is_complete"])
-            self.assertIsNone(study["arms"]["local"]["other"])
-            self.assertIn("share_lone_model", c.call("export", "sites", "lone.onnx", "--model=alone", code=2))
-            for site in "ABC":  # Only the models of the six runs in which the sites trained together were fetched.
-                lines = [json.loads(line) for line in (c.folder / site / "audit.jsonl").read_text().splitlines()]
-                fetched = {line["run"] for line in lines if line["request"] == "study-model"}
-                self.assertFalse(fetched & {str(run) for run in before[:3]})
-                self.assertGreaterEqual(len(fetched), 6)
+            self.assertIsNone(study["arms"]["local"]["unseen"])
+            self.assertFalse([*c.folder.glob("sites/models/local2-*"), *c.folder.glob("[AC]/studies/*/models/local2-*")])
+            self.assertIn("share_lone_model", c.call("export", "sites", "lone.onnx", "--model=alone", "--site=B", code=2))
+            c.call("export", str(next(c.folder.glob("B/studies/*"))), "lone.onnx", "--model=alone")
+
+    def test_it_does_not_start_on_doubtful_data(self):
+        with Cluster("ABC", nodes=False) as c:
+            start_sites(c, consenting="")
+            command = "study", "all/A", JOIN, *c.finding(), *SETTINGS, "--out=sites"
+            shutil.copytree(c.folder / "all/B/scratch", c.folder / "all/C/missing_label")
+            why = " ".join(c.call(*command, code=1).split())
+            self.assertRegex(why, "C has an open question.*masks")
+            self.assertNotIn("canary", why)
+            shutil.rmtree(c.folder / "all/C/missing_label")
+            (c.folder / "all/C/good").rename(c.folder / "all/C/OK")
+            self.assertIn("The classes differ", c.call(*command, code=1))
 
     def test_a_table_is_studied_and_its_cells_stay(self):
         with Cluster("AB", nodes=False) as c:
@@ -131,12 +142,12 @@ class SiteStudy(unittest.TestCase):
                 write_table(c.folder / f"{site}.csv", ["ohm", "volt", "result"], ["m1"], lambda r: r.gauss(700, 20))
                 c.node(site, f"--data={site}.csv")
             wait_for_nodes(c)
-            command = "study", "A.csv", JOIN, *c.finding(), "--set=stop.steps=150", "--seeds=1", "--out=sites", "--json"
+            command = "study", "A.csv", JOIN, *c.finding(), "--set=stop.steps=150", "--out=sites", "--json"
             listed = options_in(c.call(*command, code=1))  # The class names are cells, so the user must list them.
             study = json.loads(c.call(*command, *(f"--set={each}" for each in listed)))
             self.assertTrue(study["is_complete"] and study["data"]["is_table"])
-            self.assertGreater(study["arms"]["gossip"]["own"]["score"]["mean"], 0.9)  # The classes are 10 deviations apart.
-            c.call("export", "sites", "together.onnx", "--model=together")
+            self.assertLess(study["arms"]["gossip"]["own"]["missed"]["mean"], 0.1)  # The classes are 10 deviations apart.
+            c.call("export", "sites", "together.onnx", "--model=together", "--site=B")
             self.assertGreater(c.call("predict", "together.onnx", "B.csv", "--csv").count("\n"), 200)
             led = contents(c.folder / "sites")
             self.assertFalse([row for row in lan.rows(c.folder / "B.csv") if row["volt"].encode() in led])
@@ -148,12 +159,12 @@ class SiteStudy(unittest.TestCase):
             c.switch.mbps = 2  # Every site tries to send 12 kB per millisecond.
             hasty = [f"--set={each}" for each in (
                 "dataset.import.size=[32,32]", "network.compression=none", "stop.steps=600", "workers.step_ms=1", "protocol.probability=1")]
-            leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *SETTINGS, *hasty, "--seeds=1", "--out=sites"],
+            leader = lan.spawn([*c.on("owner"), "study", "all/A", JOIN, *SETTINGS, *hasty, "--out=sites"],
                                cwd=c.folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
-            until(lambda: len(finished_runs(c)) >= 4 or leader.poll() is not None, "the first run of gossip", 180)
+            until(lambda: len(finished_runs(c)) >= 1 or leader.poll() is not None, "the first run of gossip", 180)
             leader.terminate()
             # It is a warning in the study, or an error if the link has also spoiled the final averaging.
-            self.assertIn("Fewer than half of the models", leader.communicate()[1] + c.call("study", "sites", "--json"))
+            self.assertIn("Fewer than half of the models", leader.communicate()[1] + contents(c.folder / "sites").decode(errors="replace"))
 
     def test_a_run_without_progress_ends_it(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:

@@ -429,7 +429,7 @@ void TestReport::withoutATargetNoneIsMentioned()
         const QStringList texts = textsOf(document);
         QCOMPARE(texts.filter(mention).join(u'\n'), QString());
         QVERIFY2(!texts.filter(QLatin1String(answer)).isEmpty(), answer);
-        QVERIFY(!keyMetricsOf(document).empty() || experimentKindOf(folder));
+        QVERIFY(!keyMetricsOf(document).empty() || isComparisonFolder(folder));
         QVERIFY(isWhole(document));
     }
 }

@@ -75,7 +75,7 @@ void TestBackboneDialog::nothingIsSentUntilTheUserClicks()
     for (const QLabel* label : m_dialog->findChildren<QLabel*>()) {
         shown += label->isVisible() ? label->text() : QString();
     }
-    for (const char* part : {"ResNet-18", "46.8", "/timm/resnet18.a1_in1k/", "ImageNet"}) {
+    for (const char* part : {"DINOv2-small", "88.2", "/facebook/dinov2-small/", "Apache-2.0"}) {
         QVERIFY2(shown.contains(part), qPrintable(shown));
     }
     QVERIFY(button("Download")->isDefault() && button("Download")->isEnabled());

@@ -19,6 +19,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMessageBox>
+#include <QRegularExpression>
 #include <QScopeGuard>
 #include <QSlider>
 #include <QTimer>
@@ -88,7 +89,7 @@ private Q_SLOTS:
 
     // The first test runs the study that the later ones reopen.
     void aDroppedFolderBecomesAResult();
-    void theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight();
+    void theDownloadIsOfferedAndTheStudyButtonAlwaysInSight();
     void aCanceledStudyIsResumedAfterARestart();
     void aStudyReopensFromRecentWithoutItsData();
     void theResultFitsTheWindowInJapanese();
@@ -96,7 +97,7 @@ private Q_SLOTS:
     void pricesThatCannotBeSavedAreNotShown();
     void nothingBelongsToOtherData();
     void aThresholdSetByHandSurvivesARestart();
-    void thePageTheTrialAndTheExportDecideAlike();
+    void theTrialAndTheExportDecideAlike();
     void watchingTrainsTheGossipArm();
     void aStudyRunsOnSeveralPcs();
     void theOtherVerdictsAreShown_data();
@@ -108,8 +109,13 @@ private:
     [[nodiscard]] StudySession& session() { return yourData().study(); }
     [[nodiscard]] bool isAtRest() { return !session().isActive() && !session().isReading() && session().study(); }
     [[nodiscard]] QString images() const { return m_folder.filePath(QStringLiteral("parts")); }
-    [[nodiscard]] QString resultText() { return user::visibleText(*window().findChild<StudyView*>()); }
+    /// Leaves out how long the study took.
+    [[nodiscard]] QString resultText()
+    {
+        return user::visibleText(*window().findChild<StudyView*>()).remove(QRegularExpression("\\d+.(s|min)\\b"));
+    }
     [[nodiscard]] bool shows(const QString& text) { return user::visibleText(window()).contains(text); }
+    [[nodiscard]] bool canReset() { return user::control<QPushButton>(window(), "Reset").isEnabled(); }
     void click(const QString& name) { user::click(window(), name); }
     void dropImages(const QString& subfolder = {});
     void openStudy(const QString& folder);
@@ -187,7 +193,7 @@ QString TestStudyScreen::copyOfStudy(const QString& name) const
 
 void TestStudyScreen::enterPrices()
 {
-    click("Prices…");
+    click("Enter prices…");
     const std::map<QString, QString> typed = {{"Parts per month", "10000"},
                                               {"Defect rate", "1"},
                                               {"Cost of a missed defect", "5000"},
@@ -203,11 +209,8 @@ void TestStudyScreen::enterPrices()
 void TestStudyScreen::useTheModel()
 {
     click("Use the model");
-    const bool isNamed = recommendedArm(*session().study()).has_value();
-    QCOMPARE(user::control<QPushButton>(window(), "Export the model").isEnabled(), isNamed);
-    if (!isNamed) {
-        user::choose(window(), "Model", "The model trained together");
-    }
+    QVERIFY(!user::control<QPushButton>(window(), "Export the model").isEnabled());
+    user::choose(window(), "Model", "B: the shared model");
 }
 
 void TestStudyScreen::dropOnTrial(const QStringList& files)
@@ -258,13 +261,13 @@ void TestStudyScreen::aDroppedFolderBecomesAResult()
     processPendingEvents();
     m_study = session().folder();
     m_text = resultText();
-    QVERIFY(session().study()->isComplete);
+    QVERIFY(session().study()->isComplete());
     for (const char* name : {"Cancel", "Resume", "Repeat with training from scratch"}) {
         QVERIFY2(user::findIn<QPushButton>(window(), name) == nullptr, name);
     }
 
     const StudyPage page = studyPage(*readStudy(m_study.toStdString()));
-    for (const LocalizedText& sentence : {page.headline, page.explanation, page.nextStep, page.sitesTitle}) {
+    for (const LocalizedText& sentence : {page.headline, page.explanation, page.nextStep, page.factsTitle}) {
         QVERIFY2(m_text.contains(engineText(sentence)), sentence.text.c_str());
     }
     for (const StudyPage::Chart& chart : page.charts) {
@@ -272,13 +275,13 @@ void TestStudyScreen::aDroppedFolderBecomesAResult()
     }
     QVERIFY(shows("parts · 3 sites"));
     QVERIFY(!shows(engineText(page.evidence.front())));
-    click("Evidence and assumptions");
+    click("Results per site, evidence and assumptions");
     QVERIFY(shows(engineText(page.evidence.front())));
     click("Make a report");
     QVERIFY(window().findChild<ReportDialog*>()->isVisible());
 }
 
-void TestStudyScreen::theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight()
+void TestStudyScreen::theDownloadIsOfferedAndTheStudyButtonAlwaysInSight()
 {
     dropImages();
     const QPushButton* start = &user::control<QPushButton>(window(), "Start the study");
@@ -288,7 +291,7 @@ void TestStudyScreen::theStudyButtonIsTheOnlyPrimaryOneAndAlwaysInSight()
         processPendingEvents();
         for (const QPushButton* button : m_rig.window->findChildren<QPushButton*>()) {
             const bool isPrimary = button->isVisible() && button->property("role") == QStringLiteral("primary");
-            QCOMPARE(isPrimary, button == start);
+            QCOMPARE(isPrimary, button->text() == "Get the pretrained model…");
         }
         QVERIFY(isEntirelyVisible(start));
     }
@@ -298,19 +301,18 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
 {
     dropImages();
     const auto whenRunning = [this](const std::function<void()>& act) {
-        return connect(&session().experiment(), &ExperimentController::phaseChanged, this,
-                       [act](ExperimentController::Phase phase) {
-                           if (phase == ExperimentController::Phase::running) {
-                               act();
-                           }
-                       });
+        return connect(&session(), &StudySession::progressed, this, [this, act, isDue = true]() mutable {
+            if (session().progress().stage == StudySession::Progress::Stage::training && std::exchange(isDue, false)) {
+                act();
+            }
+        });
     };
     const QMetaObject::Connection canceling =
         whenRunning([this] { user::control<QPushButton>(window(), "Cancel").click(); });
     click("Start the study");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     disconnect(canceling);
-    QVERIFY(!session().study()->isComplete);
+    QVERIFY(!session().study()->isComplete());
     const QString folder = session().folder();
     QCOMPARE(recentFiles(RecentKind::experiments), QStringList(folder));
 
@@ -337,7 +339,7 @@ void TestStudyScreen::aCanceledStudyIsResumedAfterARestart()
     chooseMenuItem(*m_rig.window, {"File", "Recent", recentFileLabel(folder)});
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     click("Resume");
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->isComplete, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->isComplete(), kPatienceMs);
     processPendingEvents();
     QCOMPARE(resultText(), m_text);
 }
@@ -379,7 +381,7 @@ void TestStudyScreen::pricesBelongToTheStudyThatIsShown()
     QVERIFY(withCosts != m_text);
     QCOMPARE(readStudy(priced.toStdString())->prices.missPrice, 5000.0);
     useTheModel();
-    QVERIFY(shows("Cost of errors per year"));
+    QVERIFY(shows("Cost per year, all sites") && shows("At your prices"));
 
     openStudy(m_study);
     QCOMPARE(resultText(), m_text);
@@ -405,12 +407,12 @@ void TestStudyScreen::nothingBelongsToOtherData()
     openStudy(copyOfStudy("one"));
     useTheModel();
     dropOnTrial({images() + "/A/good/0.png"});
-    auto& slider = user::control<QSlider>(window(), "Threshold");
+    auto& slider = user::control<QSlider>(window(), "False alarms");
     slider.setValue(slider.value() == 0 ? slider.maximum() : 0);
-    QVERIFY(shows("Set by hand"));
+    QVERIFY(canReset());
     openStudy(copyOfStudy("another"));
     useTheModel();
-    QVERIFY(!shows("Set by hand") && !shows("NG: "));
+    QVERIFY(!canReset() && !shows("NG: "));
 
     dropFiles(window(), {images() + "/A"});
     for (const char* step : {"2 Result", "3 Use the model"}) {
@@ -424,7 +426,7 @@ void TestStudyScreen::aThresholdSetByHandSurvivesARestart()
     const QString folder = copyOfStudy("remembered");
     openStudy(folder);
     useTheModel();
-    const auto slider = [this]() -> QSlider& { return user::control<QSlider>(window(), "Threshold"); };
+    const auto slider = [this]() -> QSlider& { return user::control<QSlider>(window(), "False alarms"); };
     const auto reopen = [&] {
         m_rig.restart();
         openStudy(folder);
@@ -435,24 +437,22 @@ void TestStudyScreen::aThresholdSetByHandSurvivesARestart()
     slider().setValue(byHand);
     reopen();
     QCOMPARE(slider().value(), byHand);
-    QVERIFY(shows("Set by hand"));
+    QVERIFY(canReset());
 
     click("Reset");
     reopen();
     QCOMPARE(slider().value(), studied);
-    QVERIFY(!shows("Set by hand"));
+    QVERIFY(!canReset());
 }
 
-void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
+void TestStudyScreen::theTrialAndTheExportDecideAlike()
 {
     openStudy(copyOfStudy("exported"));
     useTheModel();
-    const std::optional<std::size_t> site = yourData().modelChoice().model()->site;
-    const QString prefix = site ? QString::fromStdString(session().study()->data.sites[*site]) + u'/' : QString();
     const DatasetPtr dataset = *datasets::load(session().study()->scenario.dataset);
     QStringList files;
     for (const std::string& name : dataset->test.names) {
-        if (QString::fromStdString(name).startsWith(prefix)) {
+        if (QString::fromStdString(name).startsWith("B/")) {
             files << QDir(images()).filePath(QString::fromStdString(name));
         }
     }
@@ -468,30 +468,26 @@ void TestStudyScreen::thePageTheTrialAndTheExportDecideAlike()
             QVERIFY(tiles.item(i)->text().endsWith(files[i].right(5)));
         }
         QVERIFY(shows(QString("OK: %1 · NG: %2").arg(decisions.count("OK")).arg(decisions.count("NG"))));
-        int missed = 0;
-        int falseAlarms = 0;
-        for (qsizetype i = 0; i < files.size(); ++i) {
-            missed += files[i].contains("/scratch/") && decisions[i] == "OK" ? 1 : 0;
-            falseAlarms += files[i].contains("/good/") && decisions[i] == "NG" ? 1 : 0;
-        }
-        QVERIFY(shows(QString("Missed defects\n%1 of %2 ").arg(missed).arg(files.filter("/scratch/").size())));
-        QVERIFY(shows(QString("False alarms\n%1 of %2 ").arg(falseAlarms).arg(files.filter("/good/").size())));
     };
+    auto& grid = user::control<QListWidget>(window(), "Predictions");
+    QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, grid.visualItemRect(grid.item(0)).center());
+    QVERIFY(QApplication::activePopupWidget() != nullptr && QApplication::activePopupWidget()->height() > 400);
+    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
+    QVERIFY(QApplication::activePopupWidget() == nullptr);
     compareDecisions("as-studied");
-    QVERIFY(!shows("Set by hand"));
+    QVERIFY(!canReset());
 
-    auto& slider = user::control<QSlider>(window(), "Threshold");
+    auto& slider = user::control<QSlider>(window(), "False alarms");
     const int studied = slider.value();
-    slider.setValue(studied == 0 ? slider.maximum() : 0);
-    QVERIFY(shows("Set by hand"));
+    slider.setValue(slider.maximum());
+    QVERIFY(canReset());
     compareDecisions("by-hand");
     QCOMPARE(resultText(), m_text);
     click("Reset");
     QCOMPARE(slider.value(), studied);
-    QVERIFY(!shows("Set by hand"));
+    QVERIFY(!canReset());
 }
 
-/// The study is canceled after its first seed, because the others would only take time.
 void TestStudyScreen::aStudyRunsOnSeveralPcs()
 {
     const QString start = "Run the study on these PCs";
@@ -510,36 +506,26 @@ void TestStudyScreen::aStudyRunsOnSeveralPcs()
     const test::NodeThread b(path("B.member"), {a.address}, {}, path("parts/B"));
     QTest::keyClicks(&user::control<QLineEdit>(*dialog, "Address of a PC"), QString::fromStdString(a.address) + u'\r');
     QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
-    enterPrices();
     click(start);
-    QVERIFY(shows("Training on several PCs…"));
-    QTRY_VERIFY_WITH_TIMEOUT(shows("The PCs have finished"), kPatienceMs);
-
+    QTRY_VERIFY_WITH_TIMEOUT(shows("Training…") || !session().isActive(), kPatienceMs);
     m_rig.language().setChoice("ja");
     processPendingEvents();
     m_rig.language().setChoice("en");
-    QTRY_VERIFY_WITH_TIMEOUT(session().hasResults() || !session().isActive(), kPatienceMs);
+    processPendingEvents();
     QCOMPARE(session().failure(), QString());
     click("Cancel");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    QVERIFY(shows("A, B · 2 sites · 240 images") && shows("Provisional result") && shows("was not made"));
-    QVERIFY(user::findIn<QPushButton>(window(), "Watch it train") == nullptr);
-    QVERIFY(shows("Cost of errors per year") && !shows("not chosen at these prices"));
-    QVERIFY(user::findIn<QPushButton>(window(), "Prices…") == nullptr);
-    QVERIFY(QDir(session().folder()).dirName().startsWith("study-plant-"));
-    click("Use the model");
-    user::choose(window(), "Model", "The model trained by all-reduce");
-    QVERIFY(user::findIn<QPushButton>(window(), "Reset") == nullptr);
-    QVERIFY(QFile::exists(exportTo("from-pcs")));
-
-    click("2 Result");
     click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
     click(start);
-    QVERIFY(shows("Training on several PCs…"));
-    click("Cancel");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     QCOMPARE(session().failure(), QString());
+    enterPrices();
+    QVERIFY(shows("A, B · 2 sites · 240 images") && shows("a year for errors"));
+    QVERIFY(user::findIn<QPushButton>(window(), "Watch it train") == nullptr);
+    QVERIFY(QDir(session().folder()).dirName().startsWith("study-plant-"));
+    useTheModel();
+    QVERIFY(QFile::exists(exportTo("from-pcs")));
 }
 
 void TestStudyScreen::watchingTrainsTheGossipArm()
@@ -550,7 +536,6 @@ void TestStudyScreen::watchingTrainsTheGossipArm()
     const RunSession& run = m_rig.lab().control();
     QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
     QCOMPARE(run.scenario().protocol.id, session().study()->scenario.protocol.id);
-    QCOMPARE(run.scenario().training.learningRate, session().study()->arm(StudyArm::gossip).learningRates.front());
     QCOMPARE(run.summary()->outcome, RunState::finished);
 }
 
@@ -558,23 +543,17 @@ void TestStudyScreen::theOtherVerdictsAreShown_data()
 {
     QTest::addColumn<QByteArray>("table");
     QTest::addColumn<QStringList>("sentences");
-    QTest::addColumn<QString>("model");  // The headline of step 3.
-    const QString none = "The study recommends no model.";
     QTest::newRow("check the data") << easyTable(300, true)
-                                    << QStringList{"Check the data before", "really a class?", "correct the data"}
-                                    << none;
+                                    << QStringList{"Check the data before", "really a class?", "correct the data"};
     QTest::newRow("alone") << easyTable(1500, false)
-                           << QStringList{"Training alone is enough", "Try each site’s own model"}
-                           << QString("The model that A trained alone");
-    QTest::newRow("open") << easyTable(150, false)
-                          << QStringList{"Too early to tell", "The likely gain", "Collect more test samples"} << none;
+                           << QStringList{"A site’s own model misses 0 %", "little or nothing"};
+    QTest::newRow("open") << easyTable(42, false) << QStringList{"The shared model", "too few samples to tell"};
 }
 
 void TestStudyScreen::theOtherVerdictsAreShown()
 {
     QFETCH(QByteArray, table);
     QFETCH(QStringList, sentences);
-    QFETCH(QString, model);
     const QTemporaryDir folder;
     user_files::write(folder.path(), {{"parts.csv", table}});
     dropFiles(window(), {folder.filePath("parts.csv")});
@@ -588,10 +567,10 @@ void TestStudyScreen::theOtherVerdictsAreShown()
     }
     QVERIFY(!resultText().contains("--set"));
     QCOMPARE(clippedTexts(&window()), QStringList());
-    click("Use the model");
-    QVERIFY(shows(model));
-
-    click("2 Result");
+    if (session().study()->verdict == StudyVerdict::open) {
+        click("Repeat with a neural network");
+        QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->scenario.model.id == "mlp", kPatienceMs);
+    }
     m_rig.language().setChoice("ja");
     processPendingEvents();
     QVERIFY(isEntirelyVisible(window().findChild<StudyView*>()));

@@ -2,6 +2,7 @@
 // Tests the report and the workbook of a study by reading them back with poppler and openpyxl.
 #include "datasets/catalog/catalog.h"
 #include "engine/experiment/experiment.h"
+#include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/report/study_report.h"
 #include "tests/support/programs.h"
@@ -55,6 +56,9 @@ QStringList textsOf(const StudyPage& page, const ReportLanguage& language)
             all.insert(all.end(), {bar.label, bar.text});
         }
     }
+    for (const StudyPage::Fact& fact : page.facts) {
+        all.insert(all.end(), {fact.value, fact.meaning});
+    }
     QStringList texts;
     for (const LocalizedText& text : all) {
         texts << language.text(text);
@@ -65,15 +69,14 @@ QStringList textsOf(const StudyPage& page, const ReportLanguage& language)
 /// Returns a study with 50 sites and 30 warnings, all with long names.
 Study largeStudy(const std::string& name)
 {
-    Study study = sampleStudy({.hasPrices = true});
-    study.data.sites.assign(50, name);
+    Study study = sampleStudy({.defects = 10, .sites = 50});
     study.data.doubts.isSynthetic = true;
     study.data.doubts.warnings.assign(
         30, {"A warning of the import that names %1 and %2, and then goes on to explain at some length what the "
              "consequences are and what the user should do about them.",
              {name, name}});
-    for (StudyArmResult& arm : study.arms) {
-        arm.bySite.resize(50, {{1, 10}, {1, 10}});
+    for (SiteCounts& site : study.data.sites) {
+        site.name = name;
     }
     return study;
 }
@@ -128,24 +131,19 @@ void TestStudyReport::initTestCase()
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_dir.filePath("settings"));
     qputenv("HOME", m_dir.path().toUtf8());
     qunsetenv("XDG_CONFIG_HOME");
-    const Scenario scenario = studyScenario(scenarioFrom(
+    const Scenario scenario = scenarioFrom(
         R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes", "train_limit": 600, "test_limit": 200,
         "import": {"good_class": "rising"}},
-        "model": {"id": "softmax"}, "workers": {"count": 3}, "training": {"batch": 8}, "stop": {"epochs": 1}})"));
+        "model": {"id": "softmax"}, "workers": {"count": 3}, "training": {"batch": 8}, "stop": {"epochs": 1}})");
     const Result<DatasetPtr> data = datasets::load(scenario.dataset);
     QVERIFY(data);
-    const Result<ExperimentPlan> plan = planStudy(scenario, *data, {});
-    QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-    const auto study =
-        Experiment::start(*plan, [&](const Scenario&) { return data; }, {.folder = m_folder, .threads = 1});
-    QVERIFY(study);
-    QVERIFY((*study)->wait().isComplete);
+    QVERIFY(runStudy({.folder = m_folder, .scenario = scenario, .load = [&data](const Scenario&) { return data; }}));
 }
 
 void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
 {
-    for (const StudyVerdict verdict : kAllStudyVerdicts) {
-        const Study study = sampleStudy({.verdict = verdict, .hasPrices = true});
+    for (const SampleStudyKind& kind : kSampleStudyKinds) {
+        const Study study = sampleStudy(kind);
         const report::Document document = report::buildStudyReport(study, sampleStudyImages(), {});
         for (const char* code : {"en", "ja"}) {
             const QString pdf = write(document, "report.pdf", code);
@@ -159,7 +157,7 @@ void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
             for (const QString& text : textsOf(studyPage(study), language)) {
                 QVERIFY2(withoutSpaces(pages.front()).contains(withoutSpaces(text)), qPrintable(text));
             }
-            QVERIFY(shows(pages[1], {"Only models travel", {}}));
+            QCOMPARE(shows(pages[1], {"Only models travel", {}}), study.hasSites());
             QVERIFY(shows(pages.back(), studyPage(study).evidence.back()));
         }
     }
@@ -186,8 +184,7 @@ void TestStudyReport::theCommandAddsImagesOnlyOnRequest()
     QCOMPARE(cli(command + QStringList{"--images", "--title", "Line 4", "--author", "A. Sato"}).code, 0);
     const QString first = withoutSpaces(pagesOf(path).value(0));
     QVERIFY2(first.contains("Line4") && first.contains("A.Sato"), qPrintable(first));
-    const Study study = *readStudy(m_folder);
-    QCOMPARE(hasImages(path), !study.foundOnlyTogether.empty() || !study.stillMissed.empty());
+    QVERIFY(hasImages(path));
 }
 
 void TestStudyReport::amountsAreSaidAsInJapanese()
@@ -256,16 +253,15 @@ void TestStudyReport::theWorkbookBeginsWithTheStudyPage()
             return row["A"].toString() == japanese.text(chart.title);
         });
         QVERIFY(title != first.end());
-        const QJsonValue together = first[title - first.begin() + 2];
-        QCOMPARE(together["A"].toString(), japanese.text(chart.bars[1].label));
-        QCOMPARE(together["C"].toDouble(-1.0), chart.bars[1].value.mean);
-        QCOMPARE(together["E"].toDouble(-1.0), chart.bars[1].value.interval->high);
+        const QJsonValue bar = first[title - first.begin() + 1];
+        QCOMPARE(bar["A"].toString(), japanese.text(chart.bars[0].label));
+        QCOMPARE(bar["C"].toDouble(-1.0), chart.bars[0].value.mean);
+        QCOMPARE(bar["E"].toDouble(-1.0), chart.bars[0].value.interval->high);
     }
 
     const QJsonArray counts = sheet(1);
-    QCOMPARE(counts[2]["C"].toInteger(), qint64(study.data.training[1][1]));
-    QCOMPARE(counts[5]["B"].toInteger(), qint64(study.data.test[0]));
-    QCOMPARE(sheet(3).size(), qsizetype(1 + readExperimentFolder(m_folder)->rows.size()));
+    QCOMPARE(counts[1]["C"].toInteger(), qint64(study.data.sites[0].testSamples[1]));
+    QCOMPARE(book["sheets"]["scores"].toArray().size(), 201);
 }
 
 void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()

@@ -86,7 +86,7 @@ void StudyScreen::refresh()
             tr("Every model is tested on parts that it has not seen. Sites train alone, together and centralized."),
             found ? imagesToWaitWith(*found->data) : StudyImages());
     } else {
-        m_view->setQuestion(shown.failure().isEmpty() ? tr("Reading the study…") : QString(), {});
+        m_view->setQuestion(shown.isReading() ? tr("Reading the study…") : QString(), {});
     }
     m_view->setOffersPrices(hasResults && shown.study()->data.goodClass);
     m_failure->setText(shown.failure());

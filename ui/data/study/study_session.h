@@ -48,6 +48,7 @@ public:
     [[nodiscard]] const QString& failure() const { return m_failure; }  ///< Empty unless something went wrong.
     [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
     [[nodiscard]] bool isActive() const { return m_running.isBusy(); }
+    [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] const Progress& progress() const { return m_progress; }
     [[nodiscard]] bool canResume() const { return !isActive() && study() && !hasResults(); }
 

@@ -3,6 +3,7 @@
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/nn/net.h"
 #include "tests/support/pretrained_weights.h"
 #include "tests/support/random_backbone.h"
 #include "tests/support/run_files.h"
@@ -64,11 +65,17 @@ class TestBackbone : public QObject {
             "stop": {"steps": 800}})",
             settings);
     }
-    /// Returns the number of times that the progress was reported, which is 0 if no feature had to be computed.
-    static int addCountedFeatures(Dataset& dataset, const BackbonePtr& backbone)
+    /// Returns the features of the training images, and releases their files.
+    [[nodiscard]] std::vector<std::int16_t> featuresBy(const Backbone& backbone) const
     {
-        int reports = 0;
-        return addFeatures(dataset, backbone, [&](double) { return ++reports > 0; }) ? reports : -1;
+        Dataset copy = m_images;
+        std::vector<std::int16_t> values;
+        if (addFeatures(copy, std::make_shared<Backbone>(backbone))) {
+            for (const PatchFeatures& image : copy.features->train.patches) {
+                values.insert(values.end(), image.values.begin(), image.values.end());
+            }
+        }
+        return values;
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -95,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE((*wrapped)->parameters, m_backbone->parameters);
     }
 
-    void featuresMatchTimm()
+    void featuresMatchPyTorch()
     {
         if (pretrainedWeights().empty()) {
             QSKIP("The pretrained weights are missing; tests/run.sh downloads them.");
@@ -105,78 +112,93 @@ private Q_SLOTS:
         QVERIFY(backbone);
         for (const auto& golden : nlohmann::json::parse(std::ifstream(GOSSIP_TEST_DATA "/backbone_golden.json"))) {
             const ImageShape shape{golden["shape"][0], golden["shape"][1], golden["shape"][2]};
-            const auto extractor = FeatureExtractor::compile(**backbone, shape);
-            QVERIFY(extractor);
-            QCOMPARE((*extractor)->featureCount(), 768);
-            std::vector<float> features(768);
-            (*extractor)->extract(patternImage(shape), features);
+            const PatchFeatures features = FeatureExtractor(*backbone, shape).extract(patternImage(shape));
+            QCOMPARE(features.values.size(), golden["count"].get<std::size_t>());
             double worst = 0.0;
-            for (std::size_t i = 0; i < features.size(); i += 7) {
-                worst = std::max(worst, std::abs(features[i] - golden["features"].at(i / 7).get<double>()));
+            for (std::size_t i = 0; i < features.values.size(); i += 499) {
+                worst = std::max(worst, std::abs(features.values[i] * double(PatchFeatures::kUnit) -
+                                                 golden["features"].at(i / 499).get<double>()));
             }
             qInfo("%d × %d: the largest difference is %.2g", shape.width, shape.height, worst);
-            QVERIFY(worst < 1e-4);
+            QVERIFY(worst < 1e-3);
         }
     }
 
     void unusableWeightsAreRefused()
     {
-        QVERIFY(failsWith(loadBackbone(kDefaultBackbone), "models download resnet18"));
+        QVERIFY(failsWith(loadBackbone(kDefaultBackbone), "models download dinov2-small"));
         fs::create_directories(path("data/gossiplab/models"));
-        writeRandomBackbone(path("data/gossiplab/models/resnet18.safetensors"));
+        writeRandomBackbone(path("data/gossiplab/models/dinov2-small.safetensors"));
         QVERIFY(failsWith(loadBackbone(kDefaultBackbone), "damaged"));
         QVERIFY(failsWith(loadBackbone("resnet50"), "cannot read resnet50"));
         QCOMPARE(mkfifo(path("pipe").c_str(), 0600), 0);
         QVERIFY(failsWith(loadBackbone(path("pipe")), "cannot read"));
 
-        // A deeper network must not be cut down to a ResNet-18 silently.
         std::ofstream(path("other"), std::ios::binary)
-            << contentOf(path("random.safetensors")).replace("\"fc.weight\"", "\"layer3.2.\"").toStdString();
-        QVERIFY(failsWith(loadBackbone(path("other")), "does not hold a ResNet-18"));
+            << contentOf(path("random.safetensors")).replace("11.mlp.fc2", "11.mlp.fc3").toStdString();
+        QVERIFY(failsWith(loadBackbone(path("other")), "does not hold DINOv2-small"));
     }
 
     void inconsistentBackbonesAreRefused()
     {
-        const std::size_t all = m_backbone->layers.size();
-        for (const std::vector<std::size_t>& ends :
-             std::vector<std::vector<std::size_t>>{{}, {0, all}, {all, all}, {all + 1, all}, {all - 1}}) {
-            Backbone broken = *m_backbone;
-            broken.stageEnds = ends;
-            QVERIFY(!FeatureExtractor::compile(broken, m_images.shape));
-        }
         Backbone truncated = *m_backbone;
         truncated.parameters.pop_back();
-        QVERIFY(!FeatureExtractor::compile(truncated, m_images.shape));
-        QVERIFY(!FeatureExtractor::compile(*m_backbone, {2, 32, 32}));
+        QVERIFY(m_backbone->isConsistent() && !truncated.isConsistent());
+        QVERIFY(!checkBackboneImages({2, 32, 32}) && !checkBackboneImages({3, 600, 600}));
     }
 
     void featuresAreComputedOnce()
     {
-        Dataset again = m_images;
-        QVERIFY(addCountedFeatures(m_images, m_backbone) > 0);
-        QCOMPARE(m_images.features->shape, (ImageShape{kRandomBackboneFeatures, 1, 1}));
-        std::swap(again.train, again.test);
-        QCOMPARE(addCountedFeatures(again, m_backbone), 0);
-        QCOMPARE(again.features->train.values, m_images.features->test.values);
+        const auto first = featuresBy(*m_backbone);
+        Backbone other = **loadBackbone(writeRandomBackbone(path("other"), 2));
+        QVERIFY(featuresBy(other) != first);
+        other.checksum = m_backbone->checksum;  // Only the cache can now give the first features.
+        QVERIFY(featuresBy(other) == first);
+    }
 
-        QVERIFY(addCountedFeatures(again, *loadBackbone(writeRandomBackbone(path("other"), 2))) > 0);
-        QVERIFY(again.features->train.values != m_images.features->test.values);
+    /// The heat map's row is checked on "good or not" alone, and the other rows on the whole loss.
+    void theHeadsGradientIsThatOfItsLoss()
+    {
+        QVERIFY(addFeatures(m_images, m_backbone));
+        const Dataset& features = *m_images.features;
+        const data::Standardization scaling = data::computeStandardization(features.train, features.shape);
+        const std::array samples{5U, 9U};
+        for (const auto& [classes, goodUnit, row] : {std::array{2, 2, 1}, {3, 2, 0}, {3, 0, 2}}) {
+            const auto net =
+                *nn::Net::compile({.layers = {{.kind = LayerKind::patchHead, .units = classes, .goodUnit = goodUnit}},
+                                   .input = features.shape,
+                                   .batch = 2,
+                                   .labelSmoothing = 0.1});
+            nn::ExecutionSlot slot(net);
+            slot.setPatches(features.train, samples, scaling);
+            FlatArray x(net->flatSize());
+            FlatArray gradient(x.size());
+            std::ranges::generate(x, [i = 0.0F]() mutable { return 0.1F * std::sin(++i); });
+            for (const std::size_t i :
+                 {std::size_t(row * kRandomBackboneFeatures + 7), net->parameters()[1].offset + std::size_t(row)}) {
+                const auto lossAfter = [&](float step) {
+                    x[i] += step;
+                    return slot.gradient(x, gradient, std::array<std::uint16_t, 2>{0, 1}, {});
+                };
+                const float above = lossAfter(0.01F);
+                const float slope = (above - lossAfter(-0.02F)) / 0.02F;
+                lossAfter(0.01F);
+                QVERIFY(std::abs(gradient[i] - slope) < 0.01F * std::abs(slope));
+            }
+        }
     }
 
     void damagedCacheFilesAreReplaced()
     {
-        Dataset again = m_images;
-        QVERIFY(addFeatures(m_images, m_backbone));
+        m_images.test = {};
+        const auto first = featuresBy(*m_backbone);
         const std::vector<fs::path> files = cacheFiles();
         fs::resize_file(files[0], 10);
-        std::fstream(files[1], std::ios::in | std::ios::out | std::ios::binary) << "junk";
-        QVERIFY(addCountedFeatures(again, m_backbone) > 0);
-        QCOMPARE(again.features->train.values, m_images.features->train.values);
-        QCOMPARE(again.features->test.values, m_images.features->test.values);
-        QCOMPARE(addCountedFeatures(again, m_backbone), 0);
+        std::fstream(files[1], std::ios::in | std::ios::out | std::ios::binary).seekp(2000) << "junk";
+        QVERIFY(featuresBy(*m_backbone) == first);
 
         fs::last_write_time(files[5], fs::file_time_type::clock::now() + std::chrono::hours(1));
-        FeatureCache(*m_backbone, m_images.shape).trim(1);
+        FeatureCache(m_backbone, m_images.shape).trim(0, fs::file_size(files[5]));
         QCOMPARE(cacheFiles(), std::vector{files[5]});
     }
 
@@ -189,19 +211,19 @@ private Q_SLOTS:
     void canceledWorkIsKept()
     {
         m_images = *stripes();
-        QVERIFY(failsWith(addFeatures(m_images, m_backbone, [](double share) { return share == 0.0; }), "canceled"));
+        QVERIFY(failsWith(addFeatures(m_images, m_backbone, [](double share) { return share < 0.1; }), "canceled"));
         QVERIFY(!m_images.features);
         QVERIFY(!cacheFiles().empty());
     }
 
     void settingsThatNeedPixelsAreRefused()
     {
-        QCOMPARE(headScenario().model.id, std::string("softmax"));
-        QCOMPARE(headScenario({"model.id=mlp"}).model.backbone, path("random.safetensors"));
+        QCOMPARE(headScenario().model.id, std::string("patch-head"));
         const auto parse = [](const char* setting) {
-            return parseScenario(R"({"model": {"backbone": "resnet18"}})", {setting});
+            return parseScenario(R"({"model": {"backbone": "dinov2-small"}})", {setting});
         };
-        QVERIFY(failsWith(parse("model.id=compact-cnn"), "softmax, mlp"));
+        QVERIFY(failsWith(parse("model.id=compact-cnn"), "patch-head"));
+        QVERIFY(failsWith(parse("model.backbone=resnet18"), "still works"));
         QVERIFY(failsWith(parse("training.augment.flip=true"), "training.augment"));
         QVERIFY(failsWith(Run::start(headScenario(), stripes(), {}), "model.backbone"));
 
@@ -211,9 +233,9 @@ private Q_SLOTS:
 
     void headLearnsAlikeOnAnyNumberOfThreads()
     {
-        // The features of a random backbone are weak, so the head needs all images.
+        // The features of a random backbone are weak, so the head needs more images.
         const Scenario scenario =
-            headScenario({"dataset.train_limit=0", "training.learning_rate=0.05", "stop.steps=4000"});
+            headScenario({"dataset.train_limit=300", "training.learning_rate=0.05", "stop.steps=4000"});
         const Result<DatasetPtr> data = datasets::loadForTraining(scenario);
         QVERIFY(data);
         std::vector<double> losses;

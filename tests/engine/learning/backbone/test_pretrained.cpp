@@ -93,7 +93,7 @@ void TestPretrained::theEndpointCanBeReplaced()
 {
     QVERIFY(findPretrainedBackbone("resnet") == nullptr);
     QCOMPARE(downloadUrl(*findPretrainedBackbone(kDefaultBackbone)),
-             "https://huggingface.co/timm/resnet18.a1_in1k/resolve/main/model.safetensors");
+             "https://huggingface.co/facebook/dinov2-small/resolve/main/model.safetensors");
     qputenv("HF_ENDPOINT", "https://user:secret@mirror.example/hub/");
     QCOMPARE(downloadUrl(m_small), "https://mirror.example/hub/lab/small/resolve/main/model.safetensors");
 }

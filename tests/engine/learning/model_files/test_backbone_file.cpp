@@ -61,13 +61,13 @@ private Q_SLOTS:
     void aCompleteFileNeedsNoBackboneOnThisPc()
     {
         QVERIFY(std::filesystem::remove(path("net.safetensors")));
-        QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx"), InspectionRule{"good", 0.25}));
+        QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx")));
         const Result<io::TrainedModel> back = io::fromOnnx(contentOf(path("model.onnx")), "model.onnx");
-        QVERIFY(back && back->backbone->parameters == m_model.backbone->parameters);
+        QVERIFY(back && back->backbone->positions(kImages) == m_model.backbone->positions(kImages));
         QCOMPARE(back->backbone->checksum, m_model.backbone->checksum);
 
         const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
-        QVERIFY(model->shape() == kImages && !model->isTabular() && model->inspection().threshold == 0.25);
+        QVERIFY(model->shape() == kImages && !model->isTabular());
         const LabeledSamples images = test::randomImages(kImages, 3);
         for (std::size_t i = 0; i < images.count(); ++i) {
             const auto logits = test::logitsOf(m_model, std::span(images.pixels).subspan(i * kImages.size()));
@@ -126,17 +126,26 @@ private Q_SLOTS:
     {
         m_model.backboneSource = path("net.safetensors");
         m_model.input.channels = 2;
-        m_model.dims = {{3, 2}, {3}};
+        m_model.dims = {{3, 2, 1, 1}, {3}};
         m_model.parameters.resize(9);
         m_model.mean = m_model.deviation = {1.0F, 1.0F};
         QVERIFY(io::writeModel(m_model, path("head.onnx")));
         QVERIFY(!ModelFile::read(path("head.onnx")));
     }
 
+    void aModelOnResNetIsRefusedInOneSentence()
+    {
+        onnx::ModelProto change;
+        change.add_metadata_props()->set_key("layers");
+        change.mutable_metadata_props(0)->set_value(R"([{"kind": "linear", "units": 3}])");
+        const std::string bytes = contentOf(path("model.onnx")) + change.SerializeAsString();
+        QVERIFY(io::fromOnnx(bytes + io::checksumTrailer(bytes), "old.onnx").error().str().ends_with("still works."));
+    }
+
     void weightsThatAreNotFiniteAreRefused()
     {
         Backbone damaged = *m_model.backbone;
-        damaged.parameters.back() = std::numeric_limits<float>::infinity();
+        damaged.parameters.front() = std::numeric_limits<float>::infinity();
         m_model.backbone = std::make_shared<Backbone>(damaged);
         QVERIFY(io::writeModel(m_model, path("model.onnx")));
         QVERIFY(!ModelFile::read(path("model.onnx")));
@@ -155,15 +164,9 @@ private Q_SLOTS:
         row("backbone", "", "[]", "backbone");
         row("backbone", "net.", "\\u001b[2J", "backbone");
         row("backbone_source", "", "\x1b[2J", "backbone_source");
-        row("backbone_layers", "", "[]", "backbone_layers");
-        row("backbone_layers", "", QString(99999, '['), "backbone_layers");
-        row("backbone_layers", "\"filters\":12", "\"filters\":4000", "parameters");
-        row("backbone_layers", "\"kernel\":7", "\"kernel\":5", "parameters");
-        row("backbone_stages", "", "{}", "backbone_stages");
-        row("backbone_stages", "", "[8,10,-1]", "backbone_stages");
-        for (const char* stages : {"[]", "[0,8,10]", "[8,11]", "[10,8,10]", "[8]", "[10]"}) {
-            row("backbone_stages", "", stages, "parameters");
-        }
+        row("layers", "\"good_unit\":1", "\"good_unit\":4", "parameters");
+        row("input", "[192,5,8]", "[192,8,5]", "parameters");
+        row("sites", "", "[1]", "sites");
         row("pixel_statistics", "", R"({"mean": [1], "deviation": [1]})", "pixel_statistics");
         row("pixel_statistics", "[10.0,", "[0,", "pixel_statistics");
         row("input", "[3,20,30]", "[1,20,30]", "pixel_statistics");

@@ -6,6 +6,7 @@
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/run/scenario/parser.h"
+#include "tests/support/model_with_rule.h"
 #include "tests/support/watched_run.h"
 
 #include <QTemporaryDir>
@@ -170,7 +171,7 @@ void TestModelFile::aPartialModelKeepsItsMark()
     }
     write(file() + ".source", partial[0].bytes);
     QVERIFY(bool(ModelFile::convert(file() + ".source", file())));
-    QVERIFY(bool(ModelFile::convert(file(), file(), InspectionRule{"good", 0.3})));
+    QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"good", 0.3})));
     QCOMPARE(read()->missingSites(), model.missingSites);
     QCOMPARE(description().at("missing_sites").get<std::vector<std::string>>(), model.missingSites);
     QVERIFY(bool(ModelFile::convert(file(), file() + ".safetensors")));
@@ -244,7 +245,7 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
 {
     TrainedModel model = linearModel();
     write(file(), bytesOf(model));
-    QVERIFY(bool(ModelFile::convert(file(), file(), InspectionRule{"きず", 0.75})));
+    QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"きず", 0.75})));
     QCOMPARE(read()->inspection().goodClass, std::string("きず"));
     model.inspection = {"きず", 0.75};
     QCOMPARE(contentOf(file()).toStdString(), bytesOf(model));
@@ -268,7 +269,7 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(!script.isEmpty());
     QCOMPARE(contentOf(file() + ".py"), script);
 
-    QVERIFY(bool(ModelFile::convert(file(), file(), InspectionRule{"きず", 0.75})));
+    QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"きず", 0.75})));
     QVERIFY(description()["good_class"] == "きず" && description()["threshold"] == 0.75);
 
     model.classNames[0] = "\xFF";

@@ -127,6 +127,8 @@ private:
         case LayerKind::globalMaxPool:
         case LayerKind::globalAverageMaxPool:
             return globalPool(layer, src);
+        case LayerKind::hinges:  // These two have tests of their own.
+        case LayerKind::patchHead:
         case LayerKind::flatten: {
             Values dst(src.n, {int(src.shape.size()), 1, 1});
             dst.v = src.v;
@@ -392,6 +394,8 @@ private:
             residualBackward(layer, src, diffDst, first, diffSrc);
             return diffSrc;
         case LayerKind::frozenBatchNorm:
+        case LayerKind::hinges:  // These two have tests of their own.
+        case LayerKind::patchHead:
         case LayerKind::flatten:
         case LayerKind::dropout:
             break;

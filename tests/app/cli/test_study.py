@@ -1,0 +1,236 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Takes studies from the data to the exported model, and checks them against the oracle. Usage: test_study.py [Class[.test]]"""
+import csv
+import json
+import os
+import pathlib
+import pty
+import random
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+VENV, WEIGHTS = ROOT / "build/venv", ROOT / "build/pretrained/gossiplab/models/dinov2-small.safetensors"
+if not VENV.exists():
+    print("SKIP: onnxruntime and Pillow are not installed (tests/run.sh installs them)")
+    sys.exit("CI" in os.environ)
+if pathlib.Path(sys.prefix).resolve() != VENV.resolve():
+    os.execv(VENV / "bin/python", [VENV / "bin/python", "-B", *sys.argv])
+sys.path.append(str(ROOT / "tests/support"))
+
+import cv2
+import numpy as np
+import study_oracle
+from PIL import Image
+
+CLI = os.environ["GOSSIP_CLI"]
+
+
+def run(*command, code=0, **options):
+    ended = subprocess.run(command, capture_output=True, text=True, **options)
+    assert ended.returncode == code, (command, ended.returncode, ended.stderr)
+    return ended.stderr if code == 2 else ended.stdout
+
+
+def study(data, out, *options):
+    return json.loads(run(CLI, "study", data, "-o", out, "--json", "-q", *options))
+
+
+def rows_of(text):
+    return list(csv.DictReader(text.lstrip("\ufeff").splitlines()))
+
+
+def write_csv(path, rows, header=("site", "width", "height", "depth", "result")):
+    with open(path, "w", newline="") as file:
+        csv.writer(file).writerows([header, *rows])
+
+
+def parts(site, count=300, nominal=20, shift=2.5, good="good", seed=0):
+    """Each site has its own kind of defect: one size that is too large or too small."""
+    draw, kind, rows = random.Random(f"{site}{seed}"), "ABC".index(site), []
+    for _ in range(count):
+        sizes, is_bad = [draw.gauss(0, 1) for _ in range(3)], draw.random() < 0.3
+        sizes[kind] += is_bad * draw.choice([-shift, shift])
+        rows.append([site, *(f"{nominal + 0.02 * size:.5f}" for size in sizes), ["wide", "tall", "deep"][kind] if is_bad else good])
+    return rows
+
+
+def write_images(folder, count, spotted=False):
+    """Returns the row and the column of each spot, in the order of the names."""
+    os.makedirs(folder)
+    draw = np.random.default_rng(list(folder.encode()))
+    spots = draw.integers(3, 21, (count, 2))
+    for number, (y, x) in enumerate(spots):
+        pixels = draw.normal(120, 12, (24, 28))
+        pixels[y - 2:y + 2, x - 2:x + 2] += spotted * np.array([80, 80, -80, -80])
+        Image.fromarray(pixels.clip(0, 255).astype(np.uint8)).save(f"{folder}/{number:03}.png")
+    return spots
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        os.chdir(folder.name)
+
+    def check_against_oracle(self, folder):
+        ours = json.loads(pathlib.Path(folder, "study.json").read_text())
+        page = study_oracle.study(*study_oracle.read(pathlib.Path(folder)))
+        shared = ours["arms"].get("gossip", ours["arms"]["centralized"])
+        self.assertEqual(ours["recommendation"], page["verdict"] or "single-site")
+        for test in "own", "unseen":
+            self.assertEqual(page[test] is None, shared[test] is None)
+            for name, expected in (page[test] or {}).items():
+                (found,) = [ours[f"{test}_gain"]] if name == "gain" else (ours["arms"]["local"] if name == "alone" else shared)[test].values()
+                self.assertAlmostEqual(found["mean"], expected["mean"], 9)
+                for end in "low", "high":
+                    self.assertAlmostEqual(found[end], expected[end], delta=0.12 * (expected["high"] - expected["low"]))
+        for site, threshold in page["thresholds"].items():
+            point = shared["by_site"][site]["curve"][ours["stops"].index(ours["false_alarm_rate"])]
+            self.assertAlmostEqual(point["threshold"], threshold, 9)
+            self.assertAlmostEqual(point["false_alarms"], page["false_alarms"][site], 9)
+        return page
+
+    def predict_both_ways(self, files, *options):
+        """Returns the verdicts, in which the script must agree with the command."""
+        ours, script = rows_of(run(CLI, "predict", "m.onnx", files, "--csv")), rows_of(run(sys.executable, "m.onnx.py", files, *options))
+        self.assertEqual([row["verdict"] for row in ours], [row["verdict"] for row in script])
+        np.testing.assert_allclose(*([float(row["probability"]) for row in rows] for rows in (ours, script)), atol=1e-3)
+        return [row["verdict"] for row in ours]
+
+
+class Tables(InFolder):
+    def test_the_page_follows_from_the_scores(self):
+        rows = parts("A") + parts("B", 600) + parts("C", 40)
+        write_csv("t.csv", [[f"{row[0]}{i // 3}", *row] for i, row in enumerate(rows)], ["lot", "site", "w", "h", "d", "result"])
+        pathlib.Path("p.json").write_text('{"parts_per_month": 1e5, "defect_rate_percent": 2, "missed_defect_cost": 500, "false_alarm_cost": 50}')
+        result = study("t.csv", "r", "--set=dataset.import.part_column=lot", "--false-alarms=3%", "--prices=p.json")
+        page = self.check_against_oracle("r")
+        self.assertGreater(page["unseen"]["gain"]["low"], 0)
+        scores = rows_of(pathlib.Path("r/scores.csv").read_text())
+        self.assertEqual(len(scores), len(rows))
+        self.assertEqual(len({(row["site"], row["part"], row["fold"]) for row in scores}), len({(row["site"], row["part"]) for row in scores}))
+        self.assertEqual(json.loads(run(CLI, "study", "r", "--json")), result)
+        arm = "alone" if page["verdict"] == "alone" else "together"
+        self.assertIn(f"misses {100 * page['own'][arm]['mean']:.0f} %", result["headline"])
+
+        write_csv("one.csv", [row[1:] for row in parts("A", 900)], ["w", "h", "d", "result"])
+        self.assertEqual(list(study("one.csv", "one", "--prices=p.json")["arms"]), ["centralized"])
+        self.check_against_oracle("one")
+        costs, cheapest = study_oracle.costs(*study_oracle.read(pathlib.Path("one"))[1:4], 0.02, 500, 50)
+        self.assertIn(f"{100 * cheapest:g} % false alarms cost least: ¥{1.2 * costs[cheapest]:.2g} million", run(CLI, "study", "one"))
+
+        write_csv("kinds.csv", [row for site in "ABC" for row in parts(site, good="round")])
+        study("kinds.csv", "kinds")
+        self.check_against_oracle("kinds")
+
+    def test_alone_depends_neither_on_other_sites_nor_on_the_order(self):
+        own = parts("A")
+        own[7][2] = ""
+        write_csv("1.csv", own + parts("B"))
+        write_csv("2.csv", (own + parts("B", 900, 25) + parts("C", 500, 30))[::-1])
+        write_csv("3.csv", (own + parts("B"))[::-1])
+        first, others, reversed_rows = (study(f"{n}.csv", f"r{n}", f"--threads={n}")["arms"] for n in (1, 2, 3))
+        self.assertEqual(first["local"]["by_site"][0], others["local"]["by_site"][0])
+        self.assertEqual(first, reversed_rows)
+
+    def test_the_export_keeps_its_promise_at_each_site(self):
+        write_csv("t.csv", parts("A", 1500, 20, 5) + parts("B", 1500, 30, 5))
+        for model in "piecewise-linear", "mlp":
+            study("t.csv", model, f"--set=model.id={model}", "--set=stop.steps=600")
+            self.assertIn("--site", run(CLI, "export", model, "m.onnx", code=2))
+            for site, nominal in ("A", 20), ("B", 30):
+                new = parts(site, 1000, nominal, 5, seed=1)
+                write_csv("new.csv", new)
+                if site == "B":
+                    switched = rows_of(run(CLI, "predict", "m.onnx", "new.csv", "--csv", "--site=B"))
+                run(CLI, "export", model, "m.onnx", "--model=together", "--site", site)
+                verdicts = self.predict_both_ways("new.csv")
+                rejected, good = np.char.startswith(verdicts, "NG"), np.array([row[-1] == "good" for row in new])
+                self.assertTrue(0.02 < rejected[good].mean() < 0.1 and rejected[~good].mean() > 0.95, (model, site, rejected[good].mean()))
+            self.assertEqual([row["verdict"] for row in switched], verdicts)
+            net = cv2.dnn.readNetFromONNX("m.onnx")
+            net.setInput(np.float32([row[1:4] for row in new]))
+            np.testing.assert_allclose(net.forward()[:, 0], [float(row["p(good)"]) for row in switched], atol=5e-3)
+
+    def test_noise_and_leaks_get_no_verdict(self):
+        rows = [row for site in "ABC" for row in parts(site, shift=0)]
+        write_csv("noise.csv", rows)
+        self.assertEqual(study("noise.csv", "r")["recommendation"], "not-usable")
+        write_csv("leak.csv", [[*row[:3], "OK" if row[4] == "good" else "NG", row[4]] for row in rows], ["site", "w", "h", "judged", "defect"])
+        self.assertEqual(study("leak.csv", "leak")["recommendation"], "check-data")
+
+    def test_rows_in_time_order_make_one_fold(self):
+        write_csv("t.csv", parts("A") + parts("B"))
+        self.assertEqual(study("t.csv", "r", "--set=dataset.split.time_order=yes")["data"]["folds"], 1)
+        self.check_against_oracle("r")
+
+    def test_refusals_change_nothing(self):
+        write_csv("t.csv", parts("A"))
+        study("t.csv", "r")
+        run(CLI, "export", "r", "m.onnx")
+        os.symlink("t.csv", "link.csv")
+        os.mkdir("old")
+        pathlib.Path("old/study.json").write_text('{"schema_version": 2}')
+        before = {path: path.read_bytes() for path in pathlib.Path().rglob("*.*")}
+        for command, words in {"export r t.csv": "input", "export r ./link.csv": "input", "data t.csv --csv t.csv": "input",
+                               "data t.csv --scenario t.csv": "input", "export r r/models/centralized-all.onnx": "input",
+                               "predict r t.csv": "gossiplab-cli export", "study t.csv -o r": "--resume", "study r --set seed=2": "existing",
+                               "study t.csv --set model.init=m.onnx -o n": "model.init", "study old": "still works",
+                               "export old m.onnx": "still works"}.items():
+            self.assertIn(words, run(CLI, *command.split(), code=2), command)
+        self.assertEqual({path: path.read_bytes() for path in pathlib.Path().rglob("*.*")}, before)
+
+
+class Images(InFolder):
+    @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
+    def test_the_heat_map_lies_on_the_defect(self):
+        write_images("data/良品", 40)
+        write_images("data/不良", 30, True)
+        spots = write_images("new", 10, True)
+        study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=stop.steps=600")
+        self.check_against_oracle("r")
+        run(CLI, "export", "r", "m.onnx", "--heat-map")
+        answers = json.loads(run(CLI, "predict", "m.onnx", "new", "--json", "--heat-maps=ours"))["answers"]
+        peaks = np.array([np.unravel_index(np.argmax(each["heat_map"]), (6, 7)) for each in answers])
+        self.assertGreaterEqual((abs(4 * peaks + 2 - spots).max(1) <= 4).sum(), 8)
+        self.assertEqual(self.predict_both_ways("new", "--heat-maps=script"), ["NG"] * 10)
+        for name in (f"{n + 1}-{n:03}.png" for n in range(10)):
+            np.testing.assert_allclose(*(np.asarray(Image.open(f"{way}/{name}"), int) for way in ("ours", "script")), atol=2)
+
+    def test_questions_are_asked_on_a_terminal_and_blank_frames_are_doubted(self):
+        for name in "OK", "OK_added", "NG":
+            write_images(f"data/{name}", 20, name == "NG")
+        short = "--set=model.id=softmax", "--set=stop.steps=90"
+        self.assertEqual(study("data", "script", *short)["recommendation"], "check-data")
+        keyboard, terminal = pty.openpty()
+        os.write(keyboard, b"nonsense\n2\n\x04")
+        data = json.loads(subprocess.check_output([CLI, "study", "data", "-o", "r", "--json", "-q", *short], stdin=terminal, stderr=terminal))["data"]
+        self.assertEqual((data["classes"], data["sites"][0]["test_samples"], data["to_fix"]), (["NG", "OK"], [20, 40], []))
+
+        run(CLI, "export", "r", "m.onnx")
+        os.mkdir("new")
+        for noise in 0, 1, 3, 12:
+            Image.fromarray(np.random.default_rng(0).normal(120, noise, (24, 28)).astype(np.uint8)).save(f"new/{noise:02}.png")
+        self.assertEqual([verdict.endswith("?") for verdict in self.predict_both_ways("new")], [True, True, True, False])
+        pathlib.Path("new/phone.heic").write_bytes(b"\0\0\0\x18ftypheic")
+        self.assertRegex(run(sys.executable, "m.onnx.py", "new", code=1), "(?s)^\ufefffile.*phone.heic")
+
+    def test_a_refusal_says_what_was_found(self):
+        for split in "train", "valid":
+            write_images(f"text/{split}/images", 6)
+            write_images(f"columns/{split}", 6)
+            write_csv(f"columns/{split}/_classes.csv", [[f"{n:03}.png", n % 2, 1 - n % 2] for n in range(6)], ["filename", "OK", "dent"])
+        self.assertRegex(" ".join(run(CLI, "data", "text", code=2).split()), "Taken as classes: .?images")
+        for image in pathlib.Path("text").rglob("*.png"):
+            image.with_suffix(".txt").write_text("0 0.5 0.5 0.1 0.1")
+        write_images("boxes", 6)
+        write_csv("boxes/list.csv", [[f"{n:03}.png", "ab"[n % 2], n, n, 9, 9] for n in range(6)], ["file", "class", "xmin", "ymin", "xmax", "ymax"])
+        for folder, words in ("text", "object detection"), ("boxes", "object detection"), ("columns", "one column per class"):
+            self.assertIn(words, run(CLI, "data", folder, code=2))
+
+
+if __name__ == "__main__":
+    unittest.main()

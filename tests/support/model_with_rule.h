@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/learning/model_files/model_export.h"
+#include "engine/learning/model_files/onnx_reader.h"
+
+namespace gossip::test {
+
+/// Copies a model file, and gives the copy another decision rule.
+inline Result<void> copyWithRule(const std::string& from, const std::string& to, const InspectionRule& rule)
+{
+    Result<io::TrainedModel> model = io::readModel(from);
+    GOSSIP_TRY(model);
+    model->inspection = rule;
+    return io::writeModel(*model, to);
+}
+
+}  // namespace gossip::test
