@@ -38,7 +38,7 @@ struct ImportReport {
     std::vector<std::string> foundClasses;  ///< Before merging.
     std::vector<ClassReport> classes;       ///< After merging.
     std::string goodClass;                  ///< The defect-free class; empty if there is none.
-    std::vector<std::string> sites;         ///< Empty if the data name none, so that sites are simulated.
+    std::vector<std::string> sites;         ///< Empty if the data name none.
     std::vector<SizeReport> sizes;          ///< Original image sizes, most frequent first.
     std::vector<Sample> samples;
     std::vector<Question> questions;  ///< Those that are open; the ones that block come first.

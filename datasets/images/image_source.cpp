@@ -236,12 +236,12 @@ Result<void> ImageReading::readFolders()
     }
     // In a set for object detection, all images lie in folders of one name, and each has a file of annotations.
     const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
-    const auto isAnnotation = [](const TreeFile& file) {
-        return file.name.ends_with(".txt") || file.name.ends_with(".xml") || file.name.ends_with(".json");
+    const auto isAnnotation = [](const std::string& name) {
+        return name.ends_with(".txt") || name.ends_with(".xml") || name.ends_with(".json");
     };
     const bool isAnnotated =
         std::ranges::all_of(manifest.samples, isAlike) &&
-        4 * std::ranges::count_if(m_scan.tree->listing().files, isAnnotation) > std::ssize(m_paths) + 4;
+        4 * std::ranges::count_if(m_scan.tree->listing().otherFiles, isAnnotation) > std::ssize(m_paths) + 4;
     return hasClasses && !isAnnotated ? Result<void>() : noClassesError();
 }
 

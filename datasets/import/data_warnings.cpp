@@ -95,15 +95,19 @@ std::string classCountsText(std::span<const ClassReport> classes)
     return text + (classes.size() > kShown ? ", …" : "");
 }
 
-void addClassWarnings(ImportReport& report)
+void addClassWarnings(ImportReport& report, bool hasGivenTest)
 {
+    // Over its five folds, a study tests every sample.
+    const auto tested = [hasGivenTest](const ClassReport& counts) {
+        return counts.test + (hasGivenTest ? 0 : counts.training + counts.validation);
+    };
     const std::size_t earlierWarnings = report.warnings.size();
     const bool warnedOfDefects = addDefectCountWarning(report);
     std::size_t largest = 0;
     std::size_t testedDefects = 0;
     for (const ClassReport& counts : report.classes) {
         largest = std::max(largest, counts.training);
-        testedDefects += counts.name == report.goodClass ? 0 : counts.test;
+        testedDefects += counts.name == report.goodClass ? 0 : tested(counts);
     }
     std::vector<ClassReport> tooFew;
     std::vector<std::string> few;
@@ -116,7 +120,7 @@ void addClassWarnings(ImportReport& report)
         }
         if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {
             tooFew.push_back(counts);
-        } else if ((isDefect ? testedDefects : counts.test) < kMinReliableTestSamples) {
+        } else if ((isDefect ? testedDefects : tested(counts)) < kMinReliableTestSamples) {
             few.push_back(counts.name);
         }
     }
@@ -219,7 +223,7 @@ LocalizedText summarizeReport(const ImportReport& report)
     }
     if (trainingSites.size() < 2) {
         const auto used = std::ranges::count_if(report.samples, [](const Sample& each) { return each.label >= 0; });
-        return {GOSSIP_TEXT("%1 samples, %2. The data are not divided into sites, so sites are simulated."),
+        return {GOSSIP_TEXT("%1 samples, %2. The data are not divided into sites."),
                 {formatCount(std::size_t(used)), classes}};
     }
     std::size_t completeSites = 0;
@@ -239,10 +243,10 @@ LocalizedText summarizeReport(const ImportReport& report)
 
 }  // namespace
 
-void finishReport(ImportReport& report)
+void finishReport(ImportReport& report, bool hasGivenTest)
 {
     addConflictWarning(report);
-    addClassWarnings(report);
+    addClassWarnings(report, hasGivenTest);
     addIdleSiteWarning(report);
     addSiteWarnings(report);
     report.warnings = joinByKind(std::move(report.warnings));

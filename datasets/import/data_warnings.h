@@ -8,7 +8,7 @@ namespace gossip::datasets {
 
 /// Adds the warnings about conflicting labels and too few samples, brings the warnings and questions into the order
 /// that ImportReport describes, and writes the summary.
-void finishReport(ImportReport& report);
+void finishReport(ImportReport& report, bool hasGivenTest);
 
 /// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
 /// are the serious ones, any sign that a model could score well without looking at the defects, and the confirmed

@@ -11,12 +11,12 @@
 namespace gossip::datasets {
 namespace {
 
-// These are CPU-seconds from the measurements in resources/docs/results/recipe.md. A step is one of `stop.steps`, with
+// These are CPU-seconds from the measurements in resources/docs/results/study.md. A step is one of `stop.steps`, with
 // the proposed batch size, and its time covers all runs of the study.
 constexpr double kBackboneSecondsPerPatch = 0.7e-3;
-constexpr double kHeadSecondsPerStepAndPatch = 0.12e-3;
+constexpr double kHeadSecondsPerStepAndPatch = 0.14e-3;
 constexpr double kSoftmaxSecondsPerStep = 0.5e-3;
-constexpr double kMlpSecondsPerStep = 2.9e-3;
+constexpr double kMlpSecondsPerStep = 10e-3;
 constexpr double kCnnSecondsPerStepAndPixel = 36e-6;
 
 }  // namespace
@@ -40,7 +40,7 @@ double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
 
 LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data)
 {
-    constexpr int kMaxParallelRuns = 12;  // A round of a study has about this many runs.
+    constexpr int kMaxParallelRuns = 12;  // A study keeps about this many threads busy.
     const double minutes = estimateStudyCpuSeconds(scenario, data) / std::min(threadBudget(), kMaxParallelRuns) / 60.0;
     if (minutes < 1.0) {
         return {GOSSIP_TEXT("Takes less than a minute"), {}};

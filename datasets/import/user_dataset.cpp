@@ -212,7 +212,7 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     data->labelColumn = labelSourceOf(m_layout);
     report.sizes = countImageSizes(m_decoded->metadata);
     addImageWarnings(report, *found->files, *m_decoded, spec.import);
-    finishReport(report);
+    finishReport(report, data->hasGivenTest);
     return LoadedData{std::move(*data), std::move(report), found->files};
 }
 
@@ -226,7 +226,7 @@ Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
         return withAssumptions(data.error(), report);
     }
     GOSSIP_TRY(encodeTable(*data, *m_tables, spec, report.samples));
-    finishReport(report);
+    finishReport(report, data->hasGivenTest);
     return LoadedData{std::move(*data), std::move(report)};
 }
 

@@ -169,7 +169,7 @@ void RoleChooser::proposeSite()
         m_roles.questions.push_back(
             {Question::Kind::sites,
              {GOSSIP_TEXT("Does the column \"%1\" name the site?"), {nameOf(*site)}},
-             {GOSSIP_TEXT("Each site trains on its own rows. Without sites, they are simulated."), {}},
+             {GOSSIP_TEXT("Each site trains on its own rows. Without sites, only one model is trained."), {}},
              {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("site_column", nameOf(*site))}},
               {{GOSSIP_TEXT("No"), {}}, {tableSetting("site_column", kNone)}}}});
     }
@@ -287,7 +287,7 @@ void RoleChooser::offerSiteColumns()
 {
     Question question{Question::Kind::sites,
                       {GOSSIP_TEXT("Does a column name the site?"), {}},
-                      {GOSSIP_TEXT("Each site trains on its own rows. Without sites, they are simulated."), {}},
+                      {GOSSIP_TEXT("Each site trains on its own rows. Without sites, only one model is trained."), {}},
                       {{{GOSSIP_TEXT("No such column"), {}}, {tableSetting("site_column", kNone)}}}};
     question.isSafe = true;
     for (const std::size_t column : m_open) {

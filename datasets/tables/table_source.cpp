@@ -73,13 +73,12 @@ void settleFileSites(std::vector<TableOrigin>& origins, const TableRows& rows, A
         }
     }
     if (!sites.empty() && answer == Answer::unanswered) {
-        manifest.questions.push_back(
-            {Question::Kind::sites,
-             {GOSSIP_TEXT("Is each file one site?"), {}},
-             {GOSSIP_TEXT("The sites would be %1. Otherwise the rows are combined, and sites are simulated."),
-              {formatNameList(std::vector<std::string>(sites.begin(), sites.end()))}},
-             {{{GOSSIP_TEXT("Yes"), {}}, {"dataset.import.files_are_sites=yes"}},
-              {{GOSSIP_TEXT("No"), {}}, {"dataset.import.files_are_sites=no"}}}});
+        manifest.questions.push_back({Question::Kind::sites,
+                                      {GOSSIP_TEXT("Is each file one site?"), {}},
+                                      {GOSSIP_TEXT("The sites would be %1. Otherwise the rows are combined."),
+                                       {formatNameList(std::vector<std::string>(sites.begin(), sites.end()))}},
+                                      {{{GOSSIP_TEXT("Yes"), {}}, {"dataset.import.files_are_sites=yes"}},
+                                       {{GOSSIP_TEXT("No"), {}}, {"dataset.import.files_are_sites=no"}}}});
     }
 }
 

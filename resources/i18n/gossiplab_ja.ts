@@ -5414,10 +5414,6 @@
         <translation>良品と不良品</translation>
     </message>
     <message>
-        <source>%1 samples, %2. The data are not divided into sites, so sites are simulated.</source>
-        <translation>サンプル%1件、%2です。データが拠点に分かれていないため、仮想の拠点に分けます。</translation>
-    </message>
-    <message>
         <source>%1 sites, %2.</source>
         <translation>%1拠点、%2です。</translation>
     </message>
@@ -5496,10 +5492,6 @@
     <message>
         <source>Does the column &quot;%1&quot; name the site?</source>
         <translation>列「%1」は拠点を表しますか？</translation>
-    </message>
-    <message>
-        <source>Each site trains on its own rows. Without sites, they are simulated.</source>
-        <translation>各拠点は自拠点のデータで学習します。拠点がない場合は、仮想の拠点に分けます。</translation>
     </message>
     <message>
         <source>Yes</source>
@@ -5648,10 +5640,6 @@
     <message>
         <source>Is each file one site?</source>
         <translation>1つのファイルが1つの拠点ですか？</translation>
-    </message>
-    <message>
-        <source>The sites would be %1. Otherwise the rows are combined, and sites are simulated.</source>
-        <translation>拠点は%1になります。そうでない場合は、行をまとめてから仮想の拠点に分けます。</translation>
     </message>
     <message>
         <source>%1, row %2: the column &quot;%3&quot; names no split. Write train, validation or test in all its cells</source>
@@ -6431,7 +6419,7 @@
     </message>
     <message>
         <source>Classified correctly</source>
-        <translation>正しく分類</translation>
+        <translation>正解</translation>
     </message>
     <message>
         <source>For its own kinds, there are too few samples to tell.</source>
@@ -6551,11 +6539,11 @@
     </message>
     <message>
         <source>On new parts like these, expect it to miss %1 to %2.</source>
-        <translation>同様の新しい部品では、見逃しは%1～%2と見込まれます。</translation>
+        <translation>同様の新しい部品では、見逃しは%1から%2と見込まれます。</translation>
     </message>
     <message>
         <source>On new samples like these, expect %1 to %2.</source>
-        <translation>同様の新しいサンプルでは、%1～%2と見込まれます。</translation>
+        <translation>同様の新しいサンプルでは、%1から%2と見込まれます。</translation>
     </message>
     <message>
         <source>The kinds that a site has not seen were not tested.</source>
@@ -6672,6 +6660,18 @@
     <message>
         <source>A frozen network that turns each image into features: dinov2-small, or the path of a safetensors file with such a model. The workers then train and exchange only the model on top of it, the head.</source>
         <translation>画像を特徴量に変換する、固定されたネットワークです。dinov2-small、または同じ形式のsafetensorsファイルのパスを指定します。学習と交換の対象は、その上のヘッドだけです。</translation>
+    </message>
+    <message>
+        <source>%1 samples, %2. The data are not divided into sites.</source>
+        <translation>サンプル%1件、%2です。データは拠点に分かれていません。</translation>
+    </message>
+    <message>
+        <source>Each site trains on its own rows. Without sites, only one model is trained.</source>
+        <translation>各拠点は自拠点のデータで学習します。拠点がない場合は、モデルを1つだけ学習します。</translation>
+    </message>
+    <message>
+        <source>The sites would be %1. Otherwise the rows are combined.</source>
+        <translation>拠点は%1になります。そうでない場合は、行を1つにまとめます。</translation>
     </message>
 </context>
 <context>
@@ -6825,18 +6825,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>例</translation>
     </message>
     <message>
-        <source>Training</source>
-        <translation>学習</translation>
-    </message>
-    <message>
-        <source>Validation</source>
-        <translation>検証データ</translation>
-    </message>
-    <message>
-        <source>Test</source>
-        <translation>テスト</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>なし</translation>
     </message>
@@ -6855,6 +6843,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Missed defects and false alarms are counted against the good class.</source>
         <translation>見逃しと過検出は、良品クラスを基準に数えます。</translation>
+    </message>
+    <message>
+        <source>Samples</source>
+        <translation>サンプル数</translation>
     </message>
 </context>
 <context>

@@ -86,33 +86,6 @@ CASES = {"neu": neu(240), "neu-30": neu(30), "neu-10": neu(10), "infrared-900": 
          "infrared-all": infrared_all, "ai4i": ai4i}
 
 
-def linear_probe(model, images):
-    """Returns the balanced accuracy [%] of scikit-learn's logistic regression on the features inside an exported model.
-
-    It is trained centrally on all training images, and its regularization is chosen by cross-validation.
-    """
-    import numpy
-    import onnx
-    import onnxruntime
-    from PIL import Image
-    from sklearn import linear_model, metrics, pipeline, preprocessing
-
-    graph = onnx.load(model)
-    features = [node.output[0] for node in graph.graph.node if node.op_type == "Concat"][-1]
-    graph.graph.output.append(onnx.ValueInfoProto(name=features))
-    session = onnxruntime.InferenceSession(graph.SerializeToString())
-    splits = {"train": ([], []), "test": ([], [])}
-    with open(images, newline="") as rows:
-        for row in csv.DictReader(rows):
-            pixels = numpy.asarray(Image.open(images.parent / row["file"]).convert("L"), numpy.float32)[None, None]
-            splits[row["split"]][0].append(session.run([features], {"images": pixels})[0].ravel())
-            splits[row["split"]][1].append(row["class"])
-    probe = pipeline.make_pipeline(preprocessing.StandardScaler(), linear_model.LogisticRegressionCV(
-        Cs=[0.001, 0.01, 0.1, 1], cv=3, class_weight="balanced", scoring="balanced_accuracy", max_iter=300))
-    probe.fit(*map(numpy.array, splits["train"]))
-    return 100 * metrics.balanced_accuracy_score(splits["test"][1], probe.predict(numpy.array(splits["test"][0])))
-
-
 def train(arguments, case, seed):
     """Returns the balanced accuracy [%], the wall-clock time of the run [s] and its traffic [MB]."""
     with tempfile.TemporaryDirectory() as temporary:
@@ -128,8 +101,6 @@ def train(arguments, case, seed):
                         "--out", folder / "run", *settings], check=True, stdout=subprocess.DEVNULL)
         seconds = time.monotonic() - start
         summary = json.loads((folder / "run/summary.json").read_text())
-        if arguments.probe:
-            return linear_probe(folder / "run/model.onnx", source[0]), 0, 0
     return 100 * summary["evaluation"]["balanced_accuracy"], seconds, summary["final"]["bytes_sent"] / 1e6
 
 
@@ -141,8 +112,6 @@ def main():
     parser.add_argument("--seeds", nargs="+", type=int, default=[1, 2, 3])
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", help="changes the proposal")
     parser.add_argument("--backbone", help='dinov2-small, or "" to train from scratch; by default the proposal decides')
-    parser.add_argument("--probe", action="store_true", help="scores a linear probe on the backbone's features instead; "
-                        "needs onnx, onnxruntime, Pillow and scikit-learn")
     arguments = parser.parse_args()
 
     print("| data | balanced accuracy, % | by seed | seconds | MB |\n|---|--:|---|--:|--:|")

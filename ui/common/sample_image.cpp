@@ -5,6 +5,18 @@
 
 namespace gossip::ui {
 
+namespace {
+
+class EnlargedImage : public QPushButton {
+public:
+    using QPushButton::QPushButton;
+
+protected:
+    void keyPressEvent(QKeyEvent*) override { close(); }
+};
+
+}  // namespace
+
 QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number)
 {
     if (split.pixels.empty()) {
@@ -29,13 +41,14 @@ void showEnlarged(const QImage& image, QWidget* parent)
 {
     const QWidget* window = parent->window();
     const QImage large = image.scaled(0.85 * window->size(), Qt::KeepAspectRatio, Qt::SmoothTransformation);
-    auto* popup = new QPushButton(QPixmap::fromImage(large), {}, parent);
+    auto* popup = new EnlargedImage(QPixmap::fromImage(large), {}, parent);
     popup->setWindowFlags(Qt::Popup);
     popup->setAttribute(Qt::WA_DeleteOnClose);
     popup->setIconSize(large.size());
     popup->adjustSize();
     popup->move(window->geometry().center() - popup->rect().center());
     QObject::connect(popup, &QPushButton::clicked, popup, &QWidget::close);
+    popup->setFocus();
     popup->show();
 }
 

@@ -11,7 +11,7 @@ namespace gossip::ui {
 /// Returns one image of a dataset split, grayscale or RGB. Returns a null image for tabular data.
 QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number);
 
-/// Shows \p image large above the window of \p parent, until the next click or Escape.
+/// Shows \p image large above the window of \p parent, until the next click or key.
 void showEnlarged(const QImage& image, QWidget* parent);
 
 }  // namespace gossip::ui

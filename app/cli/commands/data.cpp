@@ -122,7 +122,7 @@ std::string sitesText(const ImportReport& report)
         }
         sites.push_back(elided(report.sites[site]) + " " + formatCount(count));
     }
-    return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data, so they are simulated" : withCommas(sites));
+    return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data" : withCommas(sites));
 }
 
 std::string proposalText(const UserData& user, const DataArguments& arguments)
@@ -146,7 +146,8 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
     if (const std::string reason = decisionText(user.decision); !reason.empty()) {
         text += wrapWithPrefix("Model     ", reason);
     }
-    text += "Study     " + datasets::studyDurationText(proposal, data).str() + "\n";
+    text += "Study     " + datasets::studyDurationText(proposal, data).str() +
+            (data.hasGivenTest ? "\n" : ", and tests every sample in five folds\n");
     if (arguments.scenario.empty()) {
         text += "\nTo train: repeat this command with --scenario FILE, then gossiplab-cli run FILE\n";
     } else {

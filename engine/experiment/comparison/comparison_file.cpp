@@ -136,10 +136,10 @@ public:
 private:
     Result<void> readHeader()
     {
-        GOSSIP_TRY(
-            scenario::requireObject(m_file, "",
-                                    {"schema_version", "experiment", "scenario", "set", "protocols", "vary", "random",
-                                     "arms", "match_traffic", "seeds", "tune", "learning_rates", "equal"}));
+        GOSSIP_TRY(scenario::requireObject(m_file, "",
+                                           {"schema_version", "experiment", "description", "scenario", "set",
+                                            "protocols", "vary", "random", "arms", "match_traffic", "seeds", "tune",
+                                            "learning_rates", "equal"}));
         if (m_file.value("schema_version", Json(1)) != 1) {
             return scenario::notAllowed("schema_version", m_file["schema_version"], {"1"});
         }
@@ -449,6 +449,9 @@ private:
                 Json{{"name", draft.name}, {"set", draft.settings}, {"traffic_budget", draft.trafficBudget}});
         }
         scenario::normalizeWholeNumbers(all);
+        if (m_file.contains("description")) {
+            all["description"] = m_file["description"];
+        }
 
         m_plan.scenario = all["scenario"].dump();
         m_plan.specification = all.dump();

@@ -321,7 +321,7 @@ Result<void> GraphBuilder::build()
     }
     addInputsAndOutputs();
     if (m_model.repeatsRows()) {
-        addConcat({m_current, addWithConstant("Mul", {1.0F}).output(0)});
+        addConcat({m_current, m_current});
     } else if (!m_model.backbone) {
         addCenterCrop();
     } else if (m_model.backboneSource.empty()) {

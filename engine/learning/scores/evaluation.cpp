@@ -53,17 +53,4 @@ double scoreOf(const std::vector<std::vector<std::uint64_t>>& confusion, Metric 
     return sum / double(recalls.size());
 }
 
-ConfidenceInterval scoreInterval(const std::vector<std::vector<std::uint64_t>>& confusion, Metric metric)
-{
-    const std::vector<Proportion> recalls = recallCounts(confusion);
-    if (metric == Metric::accuracy) {
-        return confidenceIntervalOf(pooledCounts(recalls));
-    }
-    std::vector<std::pair<double, double>> counts;
-    for (const Proportion& recall : recalls) {
-        counts.emplace_back(double(recall.count), double(recall.total));
-    }
-    return meanOfRatesInterval(counts);
-}
-
 }  // namespace gossip

@@ -49,8 +49,4 @@ struct Evaluation {
 /// samples do not count, and a matrix without samples scores 0.
 double scoreOf(const std::vector<std::vector<std::uint64_t>>& confusion, Metric metric);
 
-/// Returns the 95 % interval for the score on other samples from the same source. For balanced accuracy it follows from
-/// the per-class counts, so that a small class widens it however many samples the others have.
-ConfidenceInterval scoreInterval(const std::vector<std::vector<std::uint64_t>>& confusion, Metric metric);
-
 }  // namespace gossip

@@ -196,7 +196,7 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     const QString own =
         "model.backbone=" +
         QString::fromStdString(test::writeRandomBackbone(m_folder->filePath("ours.safetensors").toStdString()));
-    const QString name = "ours.safetensors (pretrained) + softmax regression";
+    const QString name = "ours.safetensors (pretrained) + patch head";
     QCOMPARE(modelWith(own)["name"].toString(), name);
     const QString folder = m_folder->filePath("study");
     const test::Ended study =

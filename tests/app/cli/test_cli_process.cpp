@@ -318,14 +318,14 @@ void TestCliProcess::aStudySavesDespiteARepeatedSigterm()
 {
     QProcess process;
     process.start(program(), {"study", "small.json", "--out", "r", "--quiet", "--set", "stop.steps=1000000"});
-    QTRY_VERIFY_WITH_TIMEOUT(!QDir("r/runs").entryList(QDir::Dirs | QDir::NoDotAndDotDot).isEmpty(), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists("r/study.json"), kProgramTimeoutMs);
     const auto pid = pid_t(process.processId());
     ::kill(pid, SIGTERM);
     QTest::qSleep(2);  // Signals that arrive together count as one.
     ::kill(pid, SIGTERM);
     QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     QCOMPARE(process.exitCode(), 128 + SIGTERM);
-    QVERIFY(process.readAllStandardOutput().contains("--resume"));
+    QVERIFY(process.readAllStandardError().contains("--resume"));
 }
 
 void TestCliProcess::tasksThatMpiHasNotConnectedAreRefused()

@@ -201,7 +201,7 @@ void TestExportedScript::aModelWithABackboneIsSelfContained()
     write("dark.pgm", "P5 24 18 255\n" + QByteArray(24 * 18, 0));
     const QString backbone = m_folder.filePath("canary/net.safetensors");
     test::writeRandomBackbone(backbone.toStdString());
-    const QString setting = "model.backbone=" + backbone;
+    const QString setting = R"(model={"backbone": ")" + backbone + "\"}";
     const Ended trained = train("single", {"dataset.path=parts", setting});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
 

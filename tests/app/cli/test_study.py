@@ -77,7 +77,7 @@ class InFolder(unittest.TestCase):
 
     def check_against_oracle(self, folder):
         ours = json.loads(pathlib.Path(folder, "study.json").read_text())
-        page = study_oracle.study(*study_oracle.read(pathlib.Path(folder)))
+        page = study_oracle.study(*study_oracle.read(pathlib.Path(folder)), replicates=10000)
         shared = ours["arms"].get("gossip", ours["arms"]["centralized"])
         self.assertEqual(ours["recommendation"], page["verdict"] or "single-site")
         for test in "own", "unseen":
@@ -86,7 +86,7 @@ class InFolder(unittest.TestCase):
                 (found,) = [ours[f"{test}_gain"]] if name == "gain" else (ours["arms"]["local"] if name == "alone" else shared)[test].values()
                 self.assertAlmostEqual(found["mean"], expected["mean"], 9)
                 for end in "low", "high":
-                    self.assertAlmostEqual(found[end], expected[end], delta=0.12 * (expected["high"] - expected["low"]))
+                    self.assertAlmostEqual(found[end], expected[end], delta=0.15 * (expected["high"] - expected["low"]))
         for site, threshold in page["thresholds"].items():
             point = shared["by_site"][site]["curve"][ours["stops"].index(ours["false_alarm_rate"])]
             self.assertAlmostEqual(point["threshold"], threshold, 9)

@@ -127,7 +127,7 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
     report.warnings.assign(5, DataWarning{Kind::changedData, false, {"A cell was filled in", {}}});
     report.warnings.push_back({Kind::shortcut, false, {"The lamp", {}}});
     report.warnings.push_back({Kind::unusedSamples, true, {"Half of the rows", {}}});
-    finishReport(report);
+    finishReport(report, true);
     std::vector<Kind> kinds;
     for (const DataWarning& warning : report.warnings) {
         kinds.push_back(warning.kind);
@@ -168,7 +168,7 @@ void TestDataWarnings::defectsAreTestedTogether()
     ImportReport report;
     report.classes = {{"good", 100, 0, 30}, {"dent", 60, 0, 15}, {"pit", 60, 0, 15}};
     report.goodClass = "good";
-    finishReport(report);
+    finishReport(report, true);
     QVERIFY(report.warnings.empty());
 }
 

@@ -109,7 +109,7 @@ void TestProposal::theBudgetIsInSteps()
     QCOMPARE(scenario.protocol.parameters.at("probability") * steps, 1500.0);  // The traffic stays the same.
 }
 
-/// The expected CPU-seconds are those of resources/docs/results/recipe.md.
+/// The expected CPU-seconds are those of resources/docs/results/study.md.
 void TestProposal::theDurationIsNearTheMeasuredOne()
 {
     Scenario scenario;
@@ -120,18 +120,18 @@ void TestProposal::theDurationIsNearTheMeasuredOne()
     };
     scenario.model.backbone = "dinov2-small";
     scenario.stop.steps = 1500;
-    data.train.labels.resize(996);
+    data.hasGivenTest = false;
+    data.train.labels.resize(1002);
     data.shape = {1, 200, 200};
-    QVERIFY(isNear(28.0));
-    data.shape = {1, 40, 24};
-    QVERIFY(isNear(9.8));
-    QCOMPARE(datasets::studyDurationText(scenario, data).str(), std::string("Takes less than a minute"));
+    QVERIFY(isNear(229.0));
 
     scenario.model = {};
-    scenario.model.id = "mlp";
-    scenario.stop.steps = 6000;
-    data.train.values.resize(996);
-    QVERIFY(isNear(17.4));
+    scenario.model.id = "piecewise-linear";
+    scenario.stop.steps = 3000;
+    data.groupNames = {"A", "B", "C"};
+    data.train.values.resize(1002);
+    QVERIFY(isNear(1.7));
+    QCOMPARE(datasets::studyDurationText(scenario, data).str(), std::string("Takes less than a minute"));
     scenario.stop.steps *= 1000;
     QVERIFY(datasets::studyDurationText(scenario, data).str().starts_with("Takes about "));
 }

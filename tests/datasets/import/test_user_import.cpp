@@ -562,7 +562,7 @@ void TestUserImport::theSummaryDescribesTheSites()
              std::string("2 sites, 2 kinds of defects. No site has seen all of them."));
     QVERIFY(inspected({R"(dataset.import.levels=["ignore", "class"])"})
                 .report.summary.str()
-                .ends_with("sites are simulated."));
+                .ends_with("not divided into sites."));
 }
 
 void TestUserImport::aSiteThatOnlyTestsIsNamed()

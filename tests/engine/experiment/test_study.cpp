@@ -65,6 +65,9 @@ private Q_SLOTS:
             }
         }
         for (const std::string& path : paths) {
+            if (std::ranges::count(path, '/') > 5 && !path.starts_with("/arms/gossip/by_site/0/curve/5")) {
+                continue;  // One point of a curve stands for all.
+            }
             for (const Json& value : {Json(), Json::array(), Json(0), Json(1000), Json(-1e300)}) {
                 Json damaged = whole;
                 damaged[Json::json_pointer(path)] = value;

@@ -239,9 +239,10 @@ private Q_SLOTS:
                     images.train.pixels.resize(2 * images.shape.size(), isB ? 130 : 70);
                     if (!scenario.model.backbone.empty()) {
                         // The first feature is constant at A, and the second everywhere.
-                        const std::vector<float> values{isB ? 2.0F : 0.0F, 0.0F, isB ? 6.0F : 0.0F, 0.0F};
-                        images.features =
-                            std::make_shared<Dataset>(Dataset{"", {2, 1, 1}, {}, {{}, {0, 0}, values}, {}});
+                        static constexpr float kMoments[2][4] = {{}, {4.0F, 0.0F, 20.0F, 0.0F}};
+                        Dataset features{"", {2, 1, 1}, {}, {}, {}};
+                        features.train.patches = {{nullptr, kMoments[isB ? 1 : 0], {}}};
+                        images.features = std::make_shared<Dataset>(features);
                         images.backbone = std::make_shared<Backbone>(Backbone{"", isB ? checksumOfB : "1"});
                     }
                     const std::string sent = encodeEnvelope({1, ProposalReply{profileDataset(images, {})}});
@@ -257,7 +258,7 @@ private Q_SLOTS:
         QVERIFY(proposed.size() == 2 && proposed[0].model.backbone.empty());
         QVERIFY(proposed[1].model.backbone == "dinov2-small" && proposed[1].dataset.import.height == 8);
         QCOMPARE(agreed->data.scaling.mean, (std::vector{2.0F, 0.0F}));
-        QCOMPARE(agreed->data.scaling.deviation, (std::vector{std::sqrt(6.0F), 1.0F}));
+        QCOMPARE(agreed->data.scaling.deviation, (std::vector{std::sqrt(6.0F), float(std::sqrt(1e-9))}));
         QCOMPARE(agreed->data.pixelStatistics.mean, std::vector{100.0F});
         QCOMPARE(agreed->data.pixelStatistics.deviation, std::vector{std::sqrt(500.0F)});
         const Result<RunManifest> refused = negotiate("2");

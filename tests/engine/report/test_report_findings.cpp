@@ -132,7 +132,7 @@ void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
 void TestReportFindings::fewImagesAreCalledFew()
 {
     const auto sentence = [](std::uint64_t images) {
-        return describeSampleSize(Metric::accuracy, images, scoreInterval({{1800, 200}, {0, 0}}, Metric::accuracy));
+        return describeSampleSize(Metric::accuracy, images, wilsonInterval(0.9, 2000.0));
     };
     QVERIFY(containsText(sentence(299), "only 299"));
     QVERIFY(!containsText(sentence(300), "only"));

@@ -273,11 +273,11 @@ private Q_SLOTS:
                            [&](Dataset& data) { QVERIFY(addFeatures(data, *loadBackbone(file))); });
         };
         const DatasetPtr data = withBackbone(1);
-        const Settings head{"model.backbone=" + path("backbone.safetensors")};
+        const Settings head{"model.backbone=" + path("backbone.safetensors"), "model.id=patch-head"};
         const MetricsRow earlier = train("head", data, head);
         QVERIFY(ModelFile::convert(path("head/model.onnx"), path("head.safetensors")));
         for (const std::string init : {"head", "head.safetensors"}) {
-            train("from " + init, data, {head[0], "model.init=" + path(init)});
+            train("from " + init, data, {head[0], head[1], "model.init=" + path(init)});
             const MetricsRow first = readRunFolder(path("from " + init))->records.front().metrics;
             QVERIFY(std::abs(*first.testLoss - *earlier.testLoss) < 1e-4);
         }

@@ -167,14 +167,12 @@ private Q_SLOTS:
         drop(images("good", 20, 1) + images("scratch", 20, 2) + images("dent", 20, 3));
         user::click(window(), "Change…");
         const auto& dialog = *window().findChild<TrainingDialog*>();
-        auto& sites = user::control<QLineEdit>(dialog, "Number of simulated sites");
-        sites.setText("4");
-        QTest::keyClick(&sites, Qt::Key_Return);
+        user::choose(dialog, "False alarms", "2 %");
         user::choose(dialog, "Image size", "32 × 32");
         settle();
-        QCOMPARE(session().scenario().workers.count, 4);
+        QCOMPARE(session().falseAlarmRate(), 0.02);
         QCOMPARE(session().found()->data->shape.width, 32);
-        QVERIFY(user::visibleText(window()).contains("4 simulated sites"));
+        QVERIFY(user::visibleText(window()).contains("2 % false alarms"));
 
         const auto& merging = user::control<QTableWidget>(dialog, "Merge classes");
         for (int row = 0; row < merging.rowCount(); ++row) {

@@ -36,8 +36,7 @@ struct ExperimentController::Impl {
 
     void setPhase(Phase next);
     void prepare(std::function<PreparedExperiment(const std::stop_token&)> work);
-    void begin(gossip::ExperimentPlan first, bool resumes);
-    void beginInNewFolder(const gossip::ExperimentPlan& first);
+    void begin(gossip::ExperimentPlan first);
     void onPrepared(PreparedExperiment prepared);
     void showOutcome(gossip::ExperimentOutcome outcome);
     void poll();
@@ -53,8 +52,6 @@ struct ExperimentController::Impl {
     gossip::ExperimentProgress progress;
     QString folder;
     gossip::FolderReservation reservation;
-    bool hasFolder = false;  ///< An experiment cannot be continued until its folder exists.
-    bool isComplete = false;
     QTimer timer;
     std::unique_ptr<gossip::Experiment> experiment;
     // The job is declared last, so that its task ends before the other members are destroyed.
@@ -100,10 +97,13 @@ void ExperimentController::Impl::prepare(std::function<PreparedExperiment(const 
     }
 }
 
-void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resumes)
+void ExperimentController::Impl::begin(gossip::ExperimentPlan first)
 {
-    const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(),
-                                            .resume = resumes};
+    folder = reserveRunFolder(reservation, first.firstScenario, "comparison-");
+    plan = std::make_shared<const gossip::ExperimentPlan>(first);
+    rows.clear();
+    progress = {};
+    const gossip::ExperimentOptions options{.folder = QDir::toNativeSeparators(folder).toStdString()};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
         PreparedExperiment prepared;
         auto started = gossip::Experiment::start(first, loader(stop), options);
@@ -116,17 +116,6 @@ void ExperimentController::Impl::begin(gossip::ExperimentPlan first, bool resume
     });
 }
 
-void ExperimentController::Impl::beginInNewFolder(const gossip::ExperimentPlan& first)
-{
-    folder = reserveRunFolder(reservation, first.firstScenario, "comparison-");
-    plan = std::make_shared<const gossip::ExperimentPlan>(first);
-    rows.clear();
-    progress = {};
-    hasFolder = false;
-    isComplete = false;
-    begin(first, false);
-}
-
 void ExperimentController::Impl::onPrepared(PreparedExperiment prepared)
 {
     if (prepared.error) {
@@ -136,7 +125,7 @@ void ExperimentController::Impl::onPrepared(PreparedExperiment prepared)
         return wasStopped ? void() : Q_EMIT controller->failed(engineText(*prepared.error));
     }
     if (prepared.plan) {
-        return phase == Phase::stopping ? setPhase(Phase::idle) : beginInNewFolder(*prepared.plan);
+        return phase == Phase::stopping ? setPhase(Phase::idle) : begin(*prepared.plan);
     }
     if (prepared.outcome) {
         folder = prepared.folder;
@@ -159,8 +148,6 @@ void ExperimentController::Impl::showOutcome(gossip::ExperimentOutcome outcome)
 {
     plan = std::make_shared<const gossip::ExperimentPlan>(std::move(outcome.plan));
     rows = std::move(outcome.rows);
-    hasFolder = true;
-    isComplete = outcome.isComplete;
     setPhase(Phase::idle);
     Q_EMIT controller->updated();
 }
@@ -243,13 +230,6 @@ void ExperimentController::planAndStart(const Planner& planner)
         }
         return prepared;
     });
-}
-
-void ExperimentController::runRemaining()
-{
-    if (!isActive() && m_impl->hasFolder && !m_impl->isComplete) {
-        m_impl->begin(*m_impl->plan, true);
-    }
 }
 
 void ExperimentController::open(const QString& folder)

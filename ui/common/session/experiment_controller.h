@@ -42,7 +42,6 @@ public:
     void planAndStart(const Planner& planner);
 
 public Q_SLOTS:
-    void runRemaining();               ///< Executes the runs that are missing from folder().
     void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
     void stop();
 

@@ -65,6 +65,9 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
 {
     nn::useOneThread();
     for (const nn::LayerDescriptor& descriptor : nn::layerDescriptors()) {
+        if (descriptor.kind == LayerKind::hinges || descriptor.kind == LayerKind::patchHead) {
+            continue;  // They cannot follow other layers. The tests of the study export both.
+        }
         io::TrainedModel model;
         model.layers = layersWith(descriptor);
         model.sampleShape = model.input = kInput;

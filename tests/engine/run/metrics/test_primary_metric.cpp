@@ -8,6 +8,7 @@
 #include <cmath>
 #include <cstdint>
 #include <memory>
+#include <numeric>
 #include <random>
 #include <vector>
 
@@ -38,6 +39,15 @@ std::vector<Counts> confusionOf(const Counts& correct, const Counts& sizes)
         confusion[k][(k + 1) % sizes.size()] = sizes[k] - correct[k];
     }
     return confusion;
+}
+
+ConfidenceInterval balancedInterval(const std::vector<std::vector<std::uint64_t>>& confusion)
+{
+    std::vector<std::pair<double, double>> counts;
+    for (std::size_t i = 0; i < confusion.size(); ++i) {
+        counts.emplace_back(confusion[i][i], std::reduce(confusion[i].begin(), confusion[i].end()));
+    }
+    return meanOfRatesInterval(counts);
 }
 
 }  // namespace
@@ -88,7 +98,7 @@ void TestPrimaryMetric::theIntervalCoversTheTrueBalancedAccuracy()
                 correct[k] += double(random()) < recalls[k] * double(std::mt19937::max()) ? 1 : 0;
             }
         }
-        const ConfidenceInterval interval = scoreInterval(confusionOf(correct, sizes), kBalanced);
+        const ConfidenceInterval interval = balancedInterval(confusionOf(correct, sizes));
         covered += interval.low <= truth && truth <= interval.high ? 1 : 0;
     }
     QVERIFY2(covered >= 0.94 * kTrials, qPrintable(QString::number(covered)));  // Two standard errors below 95 %.
@@ -97,14 +107,13 @@ void TestPrimaryMetric::theIntervalCoversTheTrueBalancedAccuracy()
 void TestPrimaryMetric::twoDefectsMakeAWideIntervalHoweverManyGoodSamplesThereAre()
 {
     const auto confusion = confusionOf({2, 100'000}, {2, 100'000});
-    QVERIFY(scoreInterval(confusion, Metric::accuracy).low > 0.999);
     // Two hits in two trials have a chance of 2.5 % if the recall is the square root of that.
-    QVERIFY(std::abs(scoreInterval(confusion, kBalanced).low - (std::sqrt(0.025) + 1.0) / 2.0) < 1e-3);
+    QVERIFY(std::abs(balancedInterval(confusion).low - (std::sqrt(0.025) + 1.0) / 2.0) < 1e-3);
 }
 
 void TestPrimaryMetric::theIntervalIsAsWideAsTheSpreadOfLargeClasses()
 {
-    const ConfidenceInterval interval = scoreInterval(confusionOf({120, 1600}, {300, 2000}), kBalanced);
+    const ConfidenceInterval interval = balancedInterval(confusionOf({120, 1600}, {300, 2000}));
     const double margin = 1.96 * std::sqrt(0.4 * 0.6 / 300.0 + 0.8 * 0.2 / 2000.0) / 2.0;
     QVERIFY(std::abs(interval.low - (0.6 - margin)) < 0.05 * margin);
     QVERIFY(std::abs(interval.high - (0.6 + margin)) < 0.05 * margin);
@@ -113,13 +122,13 @@ void TestPrimaryMetric::theIntervalIsAsWideAsTheSpreadOfLargeClasses()
 void TestPrimaryMetric::recallsOfZeroAndOneLeaveAnInterval()
 {
     const Counts sizes{5, 0, 50};  // The empty class does not count.
-    const ConfidenceInterval perfect = scoreInterval(confusionOf(sizes, sizes), kBalanced);
+    const ConfidenceInterval perfect = balancedInterval(confusionOf(sizes, sizes));
     QVERIFY(perfect.low > 0.5 && perfect.low < 0.8 && perfect.high == 1.0);
-    const ConfidenceInterval wrong = scoreInterval(confusionOf({0, 0, 0}, sizes), kBalanced);
+    const ConfidenceInterval wrong = balancedInterval(confusionOf({0, 0, 0}, sizes));
     QVERIFY(wrong.low == 0.0 && wrong.high > 0.2 && wrong.high < 0.5);
     const auto constant = confusionOf({0, 0, 50}, sizes);
     QCOMPARE(scoreOf(constant, kBalanced), 0.5);
-    QVERIFY(scoreInterval(constant, kBalanced).low < 0.5 && scoreInterval(constant, kBalanced).high > 0.7);
+    QVERIFY(balancedInterval(constant).low < 0.5 && balancedInterval(constant).high > 0.7);
 }
 
 void TestPrimaryMetric::theResultIsThatOfTheLocalModels()
