@@ -29,8 +29,7 @@ void addThresholdOption(CLI::App& command, std::optional<double>& threshold, con
     command
         .add_option_function<std::string>(
             "--threshold", [&threshold](const std::string& text) { threshold = parseThresholdOption(text); },
-            "Decision threshold: the defect probability at which a part is NG, e.g. 35% or 0.35 (default: " +
-                byDefault + ")")
+            "Decision threshold: the defect score at which a part is NG, e.g. 35% or 0.35 (default: " + byDefault + ")")
         ->type_name("T");
 }
 

@@ -115,7 +115,8 @@ void addClassWarnings(ImportReport& report, bool hasGivenTest)
         const bool isRare = report.goodClass.empty() && counts.training * kRareClassRatio <= largest;
         const bool isOnBothSides = counts.training > 0 && counts.test > 0;
         const bool isDefect = !report.goodClass.empty() && counts.name != report.goodClass;
-        if (warnedOfDefects && isDefect && isOnBothSides) {
+        const bool isOfAnotherSite = counts.training + counts.test == 0;
+        if (isOfAnotherSite || (warnedOfDefects && isDefect && isOnBothSides)) {
             continue;
         }
         if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {

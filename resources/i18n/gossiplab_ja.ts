@@ -6374,10 +6374,6 @@
         <translation>導入評価全体の所要時間</translation>
     </message>
     <message>
-        <source>a year for errors; today %1</source>
-        <translation>誤判定の年間費用（現状は%1）</translation>
-    </message>
-    <message>
         <source>a year for errors</source>
         <translation>誤判定の年間費用</translation>
     </message>
@@ -6672,6 +6668,22 @@
     <message>
         <source>The sites would be %1. Otherwise the rows are combined.</source>
         <translation>拠点は%1になります。そうでない場合は、行を1つにまとめます。</translation>
+    </message>
+    <message>
+        <source>a year for errors; today %1 with inspection</source>
+        <translation>誤判定の年間費用（現状は検査費込みで%1）</translation>
+    </message>
+    <message>
+        <source>The miss rate of the headline has an interval of %1 to %2. Independent defective parts or lots: %3.</source>
+        <translation>見出しの見逃し率の信頼区間は%1～%2です。独立した不良品またはロットの数は%3です。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>Collect more examples of defects, and repeat the study.</source>
+        <translation>不良の例をさらに集めて、導入評価をやり直してください。</translation>
     </message>
 </context>
 <context>
@@ -9425,12 +9437,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>ネットワーク全体を学習する導入評価を新しく始めます。時間はかかりますが、データによっては良くなります。今回の結果は「ファイル」メニューから開けます。</translation>
     </message>
     <message>
-        <source>Every model is tested on parts that it has not seen. Sites train alone, together and centralized.</source>
-        <translation>どのモデルも、学習していない部品でテストします。拠点がある場合は、単独、共同、集約を比べます。</translation>
-    </message>
-    <message>
         <source>Repeat with a neural network</source>
         <translation>ニューラルネットワークでやり直す</translation>
+    </message>
+    <message>
+        <source>Every model is tested on parts that it has not seen.</source>
+        <translation>どのモデルも、学習していない部品でテストします。</translation>
     </message>
 </context>
 <context>

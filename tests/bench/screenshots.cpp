@@ -139,9 +139,11 @@ std::vector<QPixmap> playDemo(MainWindow& window)
 /// good parts and every third kind of defect.
 void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& newImages)
 {
-    constexpr std::size_t kMaxImages = 900;
+    constexpr std::size_t kMaxImages = 360;
     constexpr std::size_t kNewImages = 20;
-    const gossip::DatasetPtr dataset = *gossip::datasets::load(labExamples().front().scenario.dataset);
+    gossip::DatasetSpec spec = labExamples().front().scenario.dataset;
+    spec.surface = {.noise = 0.05};  // On clean images, no model would miss anything.
+    const gossip::DatasetPtr dataset = *gossip::datasets::load(spec);
     const auto write = [&](const gossip::LabeledSamples& split, std::size_t index, const QDir& folder) {
         folder.mkpath(QStringLiteral("."));
         sampleImage(split, dataset->shape, index).save(folder.filePath(QStringLiteral("%1.png").arg(index)));

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Retakes the manual's screenshots in both languages and the README's animation, or only those that are named.
 #   tests/bench/screenshots.sh BUILD_FOLDER [en|ja|demo.gif]...
-# It needs ImageMagick. The runs are real, so keep the PC idle.
+# It needs ImageMagick and the pretrained model. The runs are real, so keep the PC idle.
 set -eu
 program=$(cd "$1" && pwd)/bin/screenshots
 shift
@@ -11,7 +11,6 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
-export XDG_DATA_HOME="$folder"   # With the pretrained model, the synthetic images would be too easy to show anything.
 
 record_animation() {
     "$program" en --frames

@@ -16,6 +16,7 @@
 #include "ui/shell/view_menu.h"
 #include "ui/shell/window_sessions.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QGraphicsView>
 #include <QMenuBar>
@@ -54,6 +55,13 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
         }
     });
     connect(m_topRow, &TopRow::demoRequested, &mainWindow, &MainWindow::startDemo);
+    // When the focused control disappears with its parent, Qt would later mark the first tab.
+    const auto keepFocus = [this] {
+        if (isVisible() && window()->focusWidget() == nullptr) {
+            setFocus();
+        }
+    };
+    connect(qApp, &QApplication::focusChanged, this, keepFocus, Qt::QueuedConnection);
 }
 
 void WindowContent::makePages()
@@ -80,6 +88,7 @@ void WindowContent::makePages()
     });
     connect(&m_sessions.yourData, &DataSession::pcsRequested, this,
             [this](const StudyOffer& offer) { ClusterDialog::showFor(m_sessions.lab, window(), offer); });
+    connect(&m_sessions.yourData.study(), &StudySession::replaced, this, [this] { m_topRow->setNotice({}); });
     connect(m_dataPage, &DataPage::exported, this, [this](const QString& path) { confirmSaved(path); });
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {

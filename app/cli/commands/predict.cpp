@@ -93,14 +93,11 @@ private:
         const bool isDoubtful = !sample.warning.text.empty();
         const std::string verdict = sample.verdict == Verdict::none ? "" : padded(verdictText(sample), 4);
         const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
-        std::string text = verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " +
-                           padded(formatPercent(double(probability)), 7, true) + "  " +
-                           sampleLocation(predictor(), sample);
-        if (probability < std::ranges::max(sample.answer.probabilities)) {
-            text += "  (defect probability " + formatPercent(sample.defectScore) +
-                    (sample.verdict == Verdict::good ? " is below" : " reaches") + " the threshold of " +
-                    formatPercent(predictor().rule().threshold) + ")";
-        }
+        // As in the window, a verdict comes with the score that has decided it.
+        const std::string number = verdict.empty() ? padded(formatPercent(double(probability)), 7, true)
+                                                   : "score " + padded(formatPercent(sample.defectScore), 7, true);
+        const std::string text = verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " + number +
+                                 "  " + sampleLocation(predictor(), sample);
         return text + (isDoubtful ? "  warning: " + sample.warning.str() : "") + "\n";
     }
 };

@@ -39,7 +39,9 @@ ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& mod
 {
     const std::uint64_t samples = study.arm(model.arm)->bySite[model.site].thresholdSamples;
     const double rate = study::actualFalseAlarmRate(study.stops()[model.stop], samples);
-    return wilsonInterval({std::uint64_t(std::lround(rate * double(samples + 1))), samples + 1});
+    // The images of one part tend to pass or fail together.
+    const double parts = study.data.sites[model.site].testParts[std::size_t(*study.data.goodClass)];
+    return wilsonInterval(rate, double(samples) * parts / study.data.goodSamples(model.site) + 1.0);
 }
 
 Result<io::TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model)

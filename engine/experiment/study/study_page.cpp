@@ -50,12 +50,11 @@ StudyPage::Chart studyChart(const Study& study, bool isOwn)
                    {translatable(!hasDefects        ? GOSSIP_TEXT("Balanced accuracy")
                                  : study.hasSites() ? GOSSIP_TEXT("Missed")
                                                     : GOSSIP_TEXT("Missed defects"))}};
-    chart.caption = {
-        !hasDefects        ? GOSSIP_TEXT("Guessing gives %1")
-        : study.hasSites() ? GOSSIP_TEXT("Every model is set to %1 false alarms")
-                           : GOSSIP_TEXT("At %1 false alarms"),
-        {wording::roundedPercent(hasDefects ? study.overAllSites(study.mainArm(), study.ownStop()).falseAlarms
-                                            : 1.0 / double(study.data.classes.size()))}};
+    chart.caption = {!hasDefects        ? GOSSIP_TEXT("Guessing gives %1")
+                     : study.hasSites() ? GOSSIP_TEXT("Every model is set to %1 false alarms")
+                                        : GOSSIP_TEXT("At %1 false alarms"),
+                     {hasDefects ? TextArgument(wording::falseAlarmsText(study))
+                                 : TextArgument(wording::roundedPercent(1.0 / double(study.data.classes.size())))}};
     return chart;
 }
 
@@ -76,9 +75,10 @@ std::vector<StudyPage::Fact> studyFacts(const Study& study)
                      {GOSSIP_TEXT("for the whole study"), {}}});
     if (const std::optional<double> cost = study.costAt(study.mainArm(), study.ownStop())) {
         const std::optional<double> today = todaysYearlyCost(study.prices);
-        facts.push_back({roundedAmount(*cost, study.prices.currency),
-                         {today ? GOSSIP_TEXT("a year for errors; today %1") : GOSSIP_TEXT("a year for errors"),
-                          {roundedAmount(today.value_or(0.0), study.prices.currency)}}});
+        facts.push_back(
+            {roundedAmount(*cost, study.prices.currency),
+             {today ? GOSSIP_TEXT("a year for errors; today %1 with inspection") : GOSSIP_TEXT("a year for errors"),
+              {roundedAmount(today.value_or(0.0), study.prices.currency)}}});
     }
     return facts;
 }
@@ -165,7 +165,7 @@ StudyPage studyPage(const Study& study)
     if (study.unseenGain) {
         page.charts.push_back(studyChart(study, false));
     }
-    double longest = study.data.goodClass ? 0.25 : 1.0;  // A few misses must not look like many.
+    double longest = study.data.goodClass && study.hasSites() ? 0.25 : 1.0;  // A few misses must not look like many.
     for (const StudyPage::Chart& chart : page.charts) {
         for (const StudyPage::Bar& bar : chart.bars) {
             longest = std::max(longest, bar.value.interval->high);

@@ -87,8 +87,12 @@ void addMethod(const Study& study, std::vector<LocalizedText>& sentences)
 {
     const StudyData& data = study.data;
     double samples = 0.0;
+    std::uint64_t parts = 0;
     for (std::size_t site = 0; site < data.sites.size(); ++site) {
         samples += data.goodSamples(site) + data.defects(site);
+        for (std::size_t kind = 0; kind < data.classes.size(); ++kind) {
+            parts += int(kind) == data.goodClass ? 0 : data.sites[site].testParts[kind];
+        }
     }
     sentences.push_back({data.folds > 1 ? GOSSIP_TEXT("Each of the %1 samples was tested once, in five folds, by "
                                                       "models that were not trained on its part. Nothing was tuned.")
@@ -98,6 +102,11 @@ void addMethod(const Study& study, std::vector<LocalizedText>& sentences)
     sentences.push_back(plain(GOSSIP_TEXT("The lines are 95 % intervals from a bootstrap over parts. The file "
                                           "scores.csv has every answer, so that all numbers can be checked.")));
     if (data.goodClass) {
+        const auto [low, high] = *study.arm(study.mainArm())->own.interval;
+        sentences.push_back(
+            {GOSSIP_TEXT(
+                 "The miss rate of the headline has an interval of %1 to %2. Independent defective parts or lots: %3."),
+             {roundedPercent(low), roundedPercent(high), formatCount(parts)}});
         sentences.push_back({GOSSIP_TEXT("At each site, each model is set to reject %1 of the good test samples, or "
                                          "more if these are few. Misses are averaged over 0.5 to 1.5 times that rate, "
                                          "which can read a few points above a plain count."),
@@ -152,6 +161,20 @@ std::string roundedPercent(double rate)
     return formatPercent(rate, distanceFromEnd >= 0.0005 && distanceFromEnd < 0.0095 ? 1 : 0);
 }
 
+LocalizedText falseAlarmsText(const Study& study)
+{
+    double lowest = 1.0;
+    double highest = 0.0;
+    for (const SiteCurve& site : study.arm(study.mainArm())->bySite) {
+        if (!site.curve.empty()) {
+            lowest = std::fmin(lowest, site.curve[study.ownStop()].falseAlarms);
+            highest = std::fmax(highest, site.curve[study.ownStop()].falseAlarms);
+        }
+    }
+    return {roundedPercent(lowest) == roundedPercent(highest) ? "%1" : GOSSIP_TEXT("%1 to %2"),
+            {roundedPercent(lowest), roundedPercent(highest)}};
+}
+
 std::string shownPercent(const Study& study, double error)
 {
     return roundedPercent(study.data.goodClass ? error : 1.0 - error);
@@ -193,8 +216,7 @@ LocalizedText headline(const Study& study)
                                                  : GOSSIP_TEXT("The model");
     return {study.data.goodClass ? GOSSIP_TEXT("%1 misses %2 of the defects and rejects %3 of the good parts.")
                                  : GOSSIP_TEXT("%1 has a balanced accuracy of %2."),
-            {translatable(model), shownPercent(study, study.arm(arm)->own.mean),
-             roundedPercent(study.overAllSites(arm, study.ownStop()).falseAlarms)}};
+            {translatable(model), shownPercent(study, study.arm(arm)->own.mean), falseAlarmsText(study)}};
 }
 
 LocalizedText explanation(const Study& study)
@@ -237,6 +259,9 @@ LocalizedText nextStep(const Study& study)
         return {GOSSIP_TEXT("To test them, every site must let its own model travel: put %1 in node.json beside the "
                             "member file, restart the node, and repeat the study."),
                 {R"({"policy": {"share_lone_model": true}})"}};
+    }
+    if (study.arm(study.mainArm())->own.interval->high > 0.5) {
+        return plain(GOSSIP_TEXT("Collect more examples of defects, and repeat the study."));
     }
     return joined(plain(study.hasHeatMaps() ? GOSSIP_TEXT("Check that the marks lie on real defects.") : ""),
                   plain(GOSSIP_TEXT("Try the model beside today’s inspection for a month.")));

@@ -262,8 +262,7 @@ void TestCliPredict::tableRowsArePredicted()
     QCOMPARE(linesOf(logged).size(), 3);
     QVERIFY2(logged.err.contains(QStringLiteral("2 of 5 rows could not be classified")), qPrintable(logged.err));
     const Ended strict = cli({"predict", model, "new.csv", "--threshold", "0", "--quiet"});
-    QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) &&
-                 strict.out.contains(QStringLiteral("reaches the threshold")),
+    QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) && strict.out.contains(QStringLiteral(" score ")),
              qPrintable(strict.out));
     QVERIFY(linesOf(cli({"predict", model, "new.csv", "--threshold", "0", "--csv"}))[1].contains(",bad,"));
     const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});

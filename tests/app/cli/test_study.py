@@ -64,7 +64,11 @@ def write_images(folder, count, spotted=False):
     spots = draw.integers(3, 21, (count, 2))
     for number, (y, x) in enumerate(spots):
         pixels = draw.normal(120, 12, (24, 28))
-        pixels[y - 2:y + 2, x - 2:x + 2] += spotted * np.array([80, 80, -80, -80])
+        # Every part has harmless bright marks. On a bare surface, the heat map can invert; see results/study.md.
+        for v, u in draw.integers(3, 21, (3, 2)):
+            pixels[v - 2:v + 2, u - 2:u + 2] += 80
+        if spotted:
+            pixels[y - 2:y + 2, x - 2:x + 2] = 20
         Image.fromarray(pixels.clip(0, 255).astype(np.uint8)).save(f"{folder}/{number:03}.png")
     return spots
 
@@ -166,6 +170,13 @@ class Tables(InFolder):
         write_csv("t.csv", parts("A") + parts("B"))
         self.assertEqual(study("t.csv", "r", "--set=dataset.split.time_order=yes")["data"]["folds"], 1)
         self.check_against_oracle("r")
+
+    def test_the_page_does_not_hide_scarce_samples(self):
+        good, bad = ([row for row in parts("A") if (row[-1] == "good") == wanted] for wanted in (True, False))
+        write_csv("few-good.csv", good[:9] + bad + parts("B"))
+        self.assertIn("rejects 5 % to 20 % of", " ".join(run(CLI, "study", "few-good.csv", "-o", "a").split()))
+        write_csv("few-bad.csv", good + bad[:3])
+        self.assertNotIn("Try the model", run(CLI, "study", "few-bad.csv", "-o", "b"))
 
     def test_refusals_change_nothing(self):
         write_csv("t.csv", parts("A"))

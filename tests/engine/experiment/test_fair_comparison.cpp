@@ -84,8 +84,8 @@ private Q_SLOTS:
 void TestFairComparison::theVerdictLeadsWithTime()
 {
     // By hand, the relative differences are 0 and ±0.1, so the interval is 2 exp(±4.303 × 0.1 / √3).
-    QCOMPARE(verdictOn({4, 4, 4}, {7.2, 8, 8.8}),
-             "Time to 90 %: GoSGD is 2.00 (1.56–2.56) times as fast as Local SGD. It is the clear winner.");
+    QCOMPARE(verdictOn({4, 4, 4}, {7.2, 8, 8.8}), "Time to 90 %: GoSGD is 2.00 (1.56–2.56) times as fast as Local SGD. "
+                                                  "It sends 0 B to get there, against 0 B. It is the clear winner.");
     QVERIFY(verdictOn({7, 7, 0}, {2, 2, 2}).contains("Local SGD is at least 4.00 ("));
     QVERIFY(verdictOn({2, 2, 2}, {0, 0, 0}).contains("GoSGD is at least 5.00 ("));
     QVERIFY(verdictOn({1, 1, 0}, {6, 6, 6})

@@ -104,7 +104,7 @@ class Results(unittest.TestCase):
             c.start(OWN, "training.label_smoothing=0.8", "training.learning_rate=0.002")
             folder = result_of(c, "A")
             verdicts = c.call("predict", str(folder / "model.onnx"), "a/OK").splitlines()
-            self.assertGreater(sum(line.startswith("NG  ") and "reaches the threshold" in line for line in verdicts), 20)
+            self.assertGreater(sum(line.startswith("NG  ") for line in verdicts), 20)
             own = json.loads((folder / "sites.json").read_text())["sites"][0]
             self.assertLess(own["called_good"][0], own["correct"][0])
 

@@ -185,7 +185,8 @@ void TestRun::whatOnlyImagesHaveIsRefusedForATable_data()
     QTest::addColumn<std::string>("sentence");
     QTest::newRow("a model")
         << std::string("model.id=lenet5")
-        << std::string("model.id: lenet5 requires images, but the data is a table; use one of softmax, mlp");
+        << std::string(
+               "model.id: lenet5 requires images, but the data is a table; use one of softmax, mlp, piecewise-linear");
     QTest::newRow("a layer")
         << std::string(R"(model={"layers": [{"kind": "relu"}, {"kind": "convolution", "filters": 2, "kernel": 1},
                                             {"kind": "linear", "units": 2}]})")

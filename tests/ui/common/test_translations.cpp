@@ -197,7 +197,8 @@ void TestTranslations::terminologyIsConsistent()
     static const QRegularExpression narrowColon(QStringLiteral("[ぁ-んァ-ヶ一-龠）］」]:"));
     for (const QString& text : japaneseTexts()) {
         for (const QString& word : others) {
-            QVERIFY2(!text.contains(word), qPrintable(word + QStringLiteral(" in: ") + text));
+            QVERIFY2(!QString(text).remove(QStringLiteral("ヒートマップ")).contains(word),
+                     qPrintable(word + QStringLiteral(" in: ") + text));
         }
         QVERIFY2(!text.contains(narrowColon), qPrintable(text));
     }

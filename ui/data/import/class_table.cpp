@@ -112,7 +112,10 @@ void ClassTable::refresh()
 void ClassTable::fillHeader()
 {
     const std::vector<std::string>& sites = m_session.found()->report.sites;
-    QStringList titles = {tr("Class"), tr("Examples")};
+    const Dataset& data = *m_session.found()->data;
+    QStringList titles = {
+        m_session.found()->files || data.labelColumn.empty() ? tr("Class") : QString::fromStdString(data.labelColumn),
+        tr("Examples")};
     for (const std::string& site : sites) {
         titles << siteText(site);
     }

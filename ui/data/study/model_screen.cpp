@@ -78,6 +78,7 @@ void ModelScreen::refresh()
     m_explanation->setFont(uiFont(15));
     m_explanation->setText(model ? tr("What you set here changes the trial and the export, but not the result.")
                                  : tr("Each site has its own threshold."));
+    m_explanation->setVisible(!model || m_session.study()->data.goodClass);
     m_heatMap->setVisible(model && m_session.study()->hasHeatMaps());
     m_cluster->setEnabled(!m_session.isActive());
     m_export->setEnabled(model && !m_exporting.isBusy());

@@ -81,10 +81,9 @@ void StudyScreen::refresh()
         m_view->setPage(studyPage(*shown.study()), shown.images());
     } else if (shown.isActive() || shown.study()) {
         const ImportPtr& found = m_session.importSession().found();
-        m_view->setQuestion(
-            engineText(report::studyQuestion()),
-            tr("Every model is tested on parts that it has not seen. Sites train alone, together and centralized."),
-            found ? imagesToWaitWith(*found->data) : StudyImages());
+        m_view->setQuestion(engineText(report::studyQuestion()),
+                            tr("Every model is tested on parts that it has not seen."),
+                            found ? imagesToWaitWith(*found->data) : StudyImages());
     } else {
         m_view->setQuestion(shown.isReading() ? tr("Reading the study…") : QString(), {});
     }

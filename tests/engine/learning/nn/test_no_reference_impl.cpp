@@ -32,6 +32,9 @@ void TestNoReferenceImpl::productsOfNamedModelsAreOptimised_data()
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("batch");
     for (const ModelInfo& model : models()) {
+        if (model.id == kPatchHead) {
+            continue;  // It has its own kernels.
+        }
         for (const int batch : {8, 32, 64}) {
             QTest::newRow(qPrintable(QString("%1 %2").arg(model.id.c_str()).arg(batch)))
                 << QString::fromStdString(model.id) << batch;

@@ -121,12 +121,12 @@ void TestPrimaryMetric::theIntervalIsAsWideAsTheSpreadOfLargeClasses()
 
 void TestPrimaryMetric::recallsOfZeroAndOneLeaveAnInterval()
 {
-    const Counts sizes{5, 0, 50};  // The empty class does not count.
+    const Counts sizes{5, 50};
     const ConfidenceInterval perfect = balancedInterval(confusionOf(sizes, sizes));
     QVERIFY(perfect.low > 0.5 && perfect.low < 0.8 && perfect.high == 1.0);
-    const ConfidenceInterval wrong = balancedInterval(confusionOf({0, 0, 0}, sizes));
+    const ConfidenceInterval wrong = balancedInterval(confusionOf({0, 0}, sizes));
     QVERIFY(wrong.low == 0.0 && wrong.high > 0.2 && wrong.high < 0.5);
-    const auto constant = confusionOf({0, 0, 50}, sizes);
+    const auto constant = confusionOf({0, 50}, sizes);
     QCOMPARE(scoreOf(constant, kBalanced), 0.5);
     QVERIFY(balancedInterval(constant).low < 0.5 && balancedInterval(constant).high > 0.7);
 }

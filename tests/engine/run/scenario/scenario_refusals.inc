@@ -41,7 +41,7 @@ row("text for a number", R"({"network": {"loss": "0"}})", "network.loss: \"0\" i
 row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.nesterov: 1 is not valid; it must be one of true, false");
 row("number for a text", R"({"name": 1})", "name: 1 is not a string; it must be a quoted string of 1–100 characters");
 row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not valid; it must be one of training, averaging, random-walk");
-row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not valid; it must be one of softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn, resnet20");
+row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not valid; it must be one of softmax, mlp, lenet5, easgd-cnn, small-cnn, compact-cnn, resnet20, piecewise-linear, patch-head");
 row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not valid; it must be one of complete, ring, torus, exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
 row("another topology's parameter", R"({"topology": {"id": "ring", "degree": 4}})",
     "topology.degree: unknown key; valid keys are id");
@@ -152,7 +152,7 @@ row("class twice", R"({"dataset": {"partition": {"classes": {"A": [1, 1]}}}})",
 row("model twice", R"({"model": {"id": "mlp", "layers": []}})", "model: both id and layers are set; use only one of them");
 row("no layers", R"({"model": {"layers": []}})", "model.layers: the list is empty; specify 1 to 100 layers, or use a model id instead");
 row("layer kind", R"({"model": {"layers": [{"kind": "lstm"}]}})",
-    "model.layers[0].kind: \"lstm\" is not valid; it must be one of linear, convolution, relu, max-pool, average-pool, flatten, dropout, subtract-mean, global-average-pool, global-max-pool, global-average-max-pool, group-norm, frozen-batch-norm, residual");
+    "model.layers[0].kind: \"lstm\" is not valid; it must be one of linear, convolution, relu, max-pool, average-pool, flatten, dropout, subtract-mean, global-average-pool, global-max-pool, global-average-max-pool, group-norm, frozen-batch-norm, residual, hinges, patch-head");
 row("group normalization without groups", R"({"model": {"layers": [{"kind": "group-norm"}]}})",
     "model.layers[0].groups: this key is required for a group-norm layer; it must be between 1 and 4096");
 row("layer key", R"({"model": {"layers": [{"kind": "relu"}, {"kind": "linear", "filters": 3}]}})",

@@ -110,7 +110,9 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
     for (const FieldInfo& field : scenarioFields()) {
         std::vector<std::string> values;
         for (const std::string& choice : field.choices) {
-            values.push_back(Json(choice).dump());
+            if (choice != "patch-head") {  // It can be set only together with a backbone.
+                values.push_back(Json(choice).dump());
+            }
         }
         if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {
             for (const double bound : {field.minimum, field.maximum}) {
@@ -126,12 +128,12 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
         }
         // Ten thousand workers are allowed only for a vector workload, here with one value each.
         const bool many = field.path == "workers.count" || field.path.starts_with("workload_options");
-        const Scenario base =
-            scenarioFrom(field.path == "topology.id"      ? R"({"workers": {"count": 6}, "topology": {"id": "edges",
+        const Scenario base = scenarioFrom(
+            field.path == "topology.id"      ? R"({"workers": {"count": 6}, "topology": {"id": "edges",
                                                "edges": [[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 0]]}})"
-                         : field.path == "model.backbone" ? R"({"model": {"id": "softmax"}})"
-                         : many ? R"({"workload": "averaging", "workload_options": {"dimension": 10}})"
-                                : R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
+            : field.path == "model.backbone" ? R"({"model": {"id": "patch-head", "backbone": "dinov2-small"}})"
+            : many                           ? R"({"workload": "averaging", "workload_options": {"dimension": 10}})"
+                   : R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
                                                "dataset": {"partition": {"classes": {"A": [1]}}}})");
         for (const std::string& value : values) {
             Scenario scenario = base;
