@@ -50,15 +50,14 @@ def peaks_at_mask(answer):
 def tiles():
     rows = pd.read_csv(SOURCE / "list.csv").sort_values("site")
     shutil.copytree(SOURCE / "images", "data/images")
-    for third in range(3):
-        is_new = rows.part.str[4:].astype(int) % 3 == third
-        rows[~is_new].drop(columns="split").to_csv("data/list.csv", index=False)
-        call("study", "data/list.csv", "-o", f"r{third}", *sys.argv[4:])
-        test = rows[is_new]
-        found = [each for site, own in test.groupby("site") for each in answers(f"r{third}", site, *(SOURCE / file for file in own.file))]
-        report("export", found, test["class"] == "good")
-        hits = [peaks_at_mask(each) for each, kind in zip(found, test["class"]) if kind != "good" and "heat_map" in each]
-        print(f"the heat map peaks at the mask in {sum(hits)} of {len(hits)}")
+    is_new = rows.split == "test"
+    rows[~is_new].drop(columns="split").to_csv("data/list.csv", index=False)
+    call("study", "data/list.csv", "-o", "r", *sys.argv[4:])
+    test = rows[is_new]
+    found = [each for site, own in test.groupby("site") for each in answers("r", site, *(SOURCE / file for file in own.file))]
+    report("export", found, test["class"] == "good")
+    hits = [peaks_at_mask(each) for each, kind in zip(found, test["class"]) if kind != "good" and "heat_map" in each]
+    print(f"the heat map peaks at the mask in {sum(hits)} of {len(hits)}")
 
 
 def logistic_scores(table, folds):

@@ -36,11 +36,11 @@ Scenario requestModel(Scenario asked, const ImportReport& report, const std::str
 {
     ImportSpec& import = asked.dataset.import;
     const ImportSpec before = suggestedImageSize(report, asked.model.backbone);
+    const ImportSpec after = suggestedImageSize(report, backbone);
+    import.fit = import.fit == before.fit ? after.fit : import.fit;
     if (import.height == 0 || (import.height == before.height && import.width == before.width)) {
-        const ImportSpec after = suggestedImageSize(report, backbone);
         import.height = after.height;
         import.width = after.width;
-        import.fit = import.fit == before.fit ? after.fit : import.fit;
     }
     asked.model.backbone = backbone;
     return asked;

@@ -80,7 +80,10 @@ bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, 
             m_shared.steps.end();
             m_shared.lastProgressS.store(nowS, std::memory_order_relaxed);
             if (worker.isPrivate()) {
-                --worker.privateStepsLeft;
+                // Protocols that exchange only updates would otherwise keep the differences of these steps for good.
+                if (--worker.privateStepsLeft == 0) {
+                    m_shared.inform(worker, {Notice::corruptionEnded}, nowS);
+                }
             } else {
                 view.reportingMix([&, &protocol = *worker.protocol] { protocol.afterStep(view); });
             }

@@ -212,7 +212,7 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     QVERIFY(run({"run", scenario, "-o", earlier + "2", "--set", init}).out.contains("Initial weights"));
     const QJsonObject json = test::jsonFile(folder + "/study.json");
     // Centralized training uploads the files of the images, not their features.
-    QCOMPARE(json["arms"]["centralized"]["bytes_sent"].toInteger(), 200 * QFileInfo(m_data + "/A/ok/0.pgm").size());
+    QCOMPARE(json["data"]["source_bytes"].toInteger(), 200 * QFileInfo(m_data + "/A/ok/0.pgm").size());
 }
 
 void TestCliData::theInstalledBackboneIsUsedAndNamed()

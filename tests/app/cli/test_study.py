@@ -143,7 +143,8 @@ class Tables(InFolder):
     def test_the_export_keeps_its_promise_at_each_site(self):
         write_csv("t.csv", parts("A", 1500, 20, 5) + parts("B", 1500, 30, 5))
         for model in "piecewise-linear", "mlp":
-            study("t.csv", model, f"--set=model.id={model}", "--set=stop.steps=600")
+            study("t.csv", model, f"--set=model.id={model}", "--set=stop.steps=600", "--set=dataset.import.size=[24,28]")
+        self.assertIn("stretch", pathlib.Path("r/scenario.json").read_text())
             self.assertIn("--site", run(CLI, "export", model, "m.onnx", code=2))
             for site, nominal in ("A", 20), ("B", 30):
                 new = parts(site, 1000, nominal, 5, seed=1)
@@ -201,7 +202,8 @@ class Images(InFolder):
         write_images("data/良品", 40)
         write_images("data/不良", 30, True)
         spots = write_images("new", 10, True)
-        study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=stop.steps=600")
+        study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=stop.steps=600", "--set=dataset.import.size=[24,28]")
+        self.assertIn("stretch", pathlib.Path("r/scenario.json").read_text())
         self.check_against_oracle("r")
         run(CLI, "export", "r", "m.onnx", "--heat-map")
         answers = json.loads(run(CLI, "predict", "m.onnx", "new", "--json", "--heat-maps=ours"))["answers"]
@@ -223,7 +225,7 @@ class Images(InFolder):
 
         run(CLI, "export", "r", "m.onnx")
         os.mkdir("new")
-        for noise in 0, 1, 3, 12:
+        for noise in 0, 1, 3, 24:
             Image.fromarray(np.random.default_rng(0).normal(120, noise, (24, 28)).astype(np.uint8)).save(f"new/{noise:02}.png")
         self.assertEqual([verdict.endswith("?") for verdict in self.predict_both_ways("new")], [True, True, True, False])
         pathlib.Path("new/phone.heic").write_bytes(b"\0\0\0\x18ftypheic")

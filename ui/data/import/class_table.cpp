@@ -112,10 +112,9 @@ void ClassTable::refresh()
 void ClassTable::fillHeader()
 {
     const std::vector<std::string>& sites = m_session.found()->report.sites;
-    const Dataset& data = *m_session.found()->data;
-    QStringList titles = {
-        m_session.found()->files || data.labelColumn.empty() ? tr("Class") : QString::fromStdString(data.labelColumn),
-        tr("Examples")};
+    const std::string& column = m_session.found()->data->labelColumn;
+    QStringList titles = {m_session.found()->files || column.empty() ? tr("Class") : QString::fromStdString(column),
+                          tr("Examples")};
     for (const std::string& site : sites) {
         titles << siteText(site);
     }
