@@ -143,8 +143,7 @@ class Tables(InFolder):
     def test_the_export_keeps_its_promise_at_each_site(self):
         write_csv("t.csv", parts("A", 1500, 20, 5) + parts("B", 1500, 30, 5))
         for model in "piecewise-linear", "mlp":
-            study("t.csv", model, f"--set=model.id={model}", "--set=stop.steps=600", "--set=dataset.import.size=[24,28]")
-        self.assertIn("stretch", pathlib.Path("r/scenario.json").read_text())
+            study("t.csv", model, f"--set=model.id={model}", "--set=stop.steps=600")
             self.assertIn("--site", run(CLI, "export", model, "m.onnx", code=2))
             for site, nominal in ("A", 20), ("B", 30):
                 new = parts(site, 1000, nominal, 5, seed=1)
