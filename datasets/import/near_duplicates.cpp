@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <random>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -75,7 +76,7 @@ public:
           m_progress(progress)
     {}
 
-    bool describeImages(const DecodedImages& images, ImportFit fit);
+    bool describeImages(const DecodedImages& images, ImportFit fit, std::string_view site);
     bool findCandidates();
     bool verifyCandidates(std::vector<SamplePair>& found);
 
@@ -101,10 +102,10 @@ private:
     std::vector<std::optional<double>> m_individuality;
 };
 
-bool SimilarImageSearch::describeImages(const DecodedImages& images, ImportFit fit)
+bool SimilarImageSearch::describeImages(const DecodedImages& images, ImportFit fit, std::string_view site)
 {
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
-        if (m_input[i].isUsable()) {
+        if (m_input[i].isUsable() && m_input[i].site == site) {
             m_samples.push_back(i);
         }
     }
@@ -300,10 +301,16 @@ bool SimilarImageSearch::verifyCandidates(std::vector<SamplePair>& found)
 Result<std::vector<SamplePair>> findSimilarImages(std::span<const Sample> samples, const DecodedImages& images,
                                                   ImportFit fit, const LoadProgress& progress)
 {
-    SimilarImageSearch search(samples, progress);
+    std::set<std::string_view> sites;
+    for (const Sample& sample : samples) {
+        sites.insert(sample.site);
+    }
     std::vector<SamplePair> found;
-    if (!search.describeImages(images, fit) || !search.findCandidates() || !search.verifyCandidates(found)) {
-        return loadCancelled();
+    for (const std::string_view site : sites) {
+        SimilarImageSearch search(samples, progress);
+        if (!search.describeImages(images, fit, site) || !search.findCandidates() || !search.verifyCandidates(found)) {
+            return loadCancelled();
+        }
     }
     return found;
 }

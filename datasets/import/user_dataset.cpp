@@ -171,7 +171,7 @@ Result<void> UserSource::findSimilar(const std::vector<Sample>& samples, const L
 {
     std::vector<std::string> classes;
     for (const Sample& sample : samples) {
-        classes.push_back(sample.isUsable() ? sample.foundClass : std::string());
+        classes.push_back(sample.isUsable() ? sample.site + "/" + sample.foundClass : std::string());
     }
     if (classes != m_searchedClasses) {
         Result<std::vector<SamplePair>> similar = findSimilarImages(samples, *m_decoded, m_decodedWith.fit, progress);

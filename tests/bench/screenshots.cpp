@@ -29,6 +29,7 @@
 #include <QDropEvent>
 #include <QElapsedTimer>
 #include <QMimeData>
+#include <QPainter>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTemporaryFile>
@@ -142,11 +143,19 @@ void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& ne
     constexpr std::size_t kMaxImages = 360;
     constexpr std::size_t kNewImages = 20;
     gossip::DatasetSpec spec = labExamples().front().scenario.dataset;
-    spec.surface = {.noise = 0.05};  // On clean images, no model would miss anything.
+    spec.surface = {.sites = 1, .noise = 0.03};
     const gossip::DatasetPtr dataset = *gossip::datasets::load(spec);
+    std::size_t spare = kMaxImages;
     const auto write = [&](const gossip::LabeledSamples& split, std::size_t index, const QDir& folder) {
         folder.mkpath(QStringLiteral("."));
-        sampleImage(split, dataset->shape, index).save(folder.filePath(QStringLiteral("%1.png").arg(index)));
+        // No model misses the generator's plain defects, so every image is blended with a good one.
+        QImage image = sampleImage(split, dataset->shape, index).convertToFormat(QImage::Format_RGB32);
+        while (dataset->train.labels[++spare] != 0) {}
+        QPainter painter(&image);
+        painter.setOpacity(0.3 + 0.06 * double(index % 11));
+        painter.drawImage(0, 0, sampleImage(dataset->train, dataset->shape, spare));
+        painter.end();
+        image.save(folder.filePath(QStringLiteral("%1.png").arg(index)));
     };
     for (std::size_t i = 0; i < std::min(kMaxImages, dataset->train.count()); ++i) {
         const auto label = std::size_t(dataset->train.labels[i]);
