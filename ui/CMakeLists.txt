@@ -8,6 +8,8 @@ gossip_add_module(gossip_ui_plot_layout plot_layout
 gossip_add_module(gossip_ui_report report
     MODULES gossip_engine gossip_ui_plot_layout
     LIBRARIES Qt6::Gui Qt6::Svg)
+# On Windows, Qt's offscreen platform has no fonts, and the native one needs no display.
+target_compile_definitions(gossip_ui_report PRIVATE GOSSIP_TYPESETTING_PLATFORM="$<IF:$<PLATFORM_ID:Windows>,windows,offscreen>")
 
 function(gossip_ui_module folder)
     string(REPLACE "/" "_" target gossip_ui_${folder})

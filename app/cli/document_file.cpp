@@ -3,27 +3,20 @@
 
 #ifdef GOSSIP_REPORTS
 
+#include "engine/core/system/system_info.h"
 #include "ui/report/report_file.h"
-
-#include <cstdlib>
-#include <string_view>
 
 namespace gossip::cli {
 
 namespace {
 
-/// Returns \p language or, if it is empty, the language of the POSIX locale variables.
+/// Returns \p language or, if it is empty, that of the user.
 std::string orSystemLanguage(const std::string& language)
 {
     if (!language.empty()) {
         return language;
     }
-    for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-        if (const char* value = std::getenv(name); value != nullptr && *value != '\0') {
-            return std::string_view(value).starts_with("ja") ? "ja" : "en";
-        }
-    }
-    return "en";
+    return platform::userLocale().starts_with("ja") ? "ja" : "en";
 }
 
 }  // namespace

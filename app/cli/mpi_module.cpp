@@ -2,8 +2,7 @@
 #include "cli/mpi_module.h"
 
 #include "engine/core/system/process.h"
-
-#include <dlfcn.h>
+#include "engine/core/system/system_info.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -46,14 +45,12 @@ Result<std::unique_ptr<RankLink>> openMpiLink()
     }
     const std::filesystem::path prefix = std::filesystem::path(resourceFolder()).parent_path().parent_path();
     const std::string path = (prefix / "lib" / "gossiplab" / "gossiplab-mpi.so").string();
-    // The plugins of MPI need its symbols to be global. The module is never unloaded.
-    void* handle = ::dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL);
-    void* entry = handle == nullptr ? nullptr : ::dlsym(handle, "gossiplabOpenMpiLink");
+    std::string cause;
+    void* entry = platform::loadSymbol(path, "gossiplabOpenMpiLink", cause);
     if (entry == nullptr) {
-        const char* cause = ::dlerror();
         return error("MPI is not available; install the package gossiplab-mpi, or build Gossip Lab with OpenMPI. To "
                      "run this process by itself, add --no-mpi. (%1)",
-                     {cause == nullptr ? "" : cause});
+                     {cause});
     }
     std::unique_ptr<RankLink> link(reinterpret_cast<RankLink* (*)()>(entry)());
     if (link->size() != launched) {

@@ -16,6 +16,12 @@ elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         add_compile_options(-Wno-subobject-linkage)
     endif()
 endif()
+if(WIN32)
+    add_compile_definitions(NTDDI_VERSION=NTDDI_WIN10_19H1 WIN32_LEAN_AND_MEAN NOGDI LIBARCHIVE_STATIC)
+    # GCC cannot align the stack of Windows for AVX (GCC bug 54412), and unity builds have very many sections.
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wa,-muse-unaligned-vector-move,-mbig-obj>)
+    add_link_options(LINKER:--stack,8388608)   # The limits on nested input assume the stack size of Linux.
+endif()
 if(GOSSIP_WERROR)
     add_compile_options(-Werror)
 endif()

@@ -19,7 +19,6 @@ find_package(TBB REQUIRED)
 find_package(Threads REQUIRED)
 find_package(TIFF 4.5 REQUIRED)
 find_package(ZLIB REQUIRED)
-find_package(Iconv REQUIRED)   # It is part of glibc, but conda-forge has a library of its own.
 
 # Defines the target gossip::<name> for a library that has no usable CMake package.
 function(gossip_import_library name header)
@@ -32,11 +31,18 @@ function(gossip_import_library name header)
     endforeach()
 endfunction()
 
-# Debian's dnnl-config.cmake insists on OpenCL headers, which the CPU library does not need. oneDNN runs on libgomp;
-# with clang, OpenMP::OpenMP_CXX would add libomp as a second runtime.
-gossip_import_library(dnnl dnnl.hpp dnnl libgomp.so.1)
+# Debian's dnnl-config.cmake insists on OpenCL headers, which the CPU library does not need. We link the OpenMP runtime
+# that oneDNN runs on; OpenMP::OpenMP_CXX could add a second one.
+if(WIN32)
+    gossip_import_library(dnnl dnnl.hpp dnnl vcomp)
+    gossip_import_library(gsl gsl/gsl_cdf.h gsl)
+else()
+    gossip_import_library(dnnl dnnl.hpp dnnl libgomp.so.1)
+    gossip_import_library(gsl gsl/gsl_cdf.h gsl gslcblas)
+    find_package(Iconv REQUIRED)   # It is part of glibc, but conda-forge has a library of its own.
+endif()
 
-gossip_import_library(onnx onnx/onnx_pb.h onnx onnx_proto)
+gossip_import_library(onnx onnx/onnx_pb.h onnx_proto)
 target_link_libraries(gossip::onnx INTERFACE protobuf::libprotobuf)
 target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
 
@@ -44,7 +50,6 @@ target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
 gossip_import_library(zip zip.h zip)
 
 gossip_import_library(xxhash xxhash.h xxhash)
-gossip_import_library(gsl gsl/gsl_cdf.h gsl gslcblas)
 gossip_import_library(sodium sodium.h sodium)
 gossip_import_library(utf8proc utf8proc.h utf8proc)
 gossip_import_library(zeromq zmq.hpp zmq sodium)   # The header is that of cppzmq.

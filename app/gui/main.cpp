@@ -6,6 +6,7 @@
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/help/manual.h"
+#include "ui/report/report_file.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/termination_notifier.h"
 
@@ -104,6 +105,7 @@ int main(int argc, char** argv)
     QGuiApplication::setApplicationDisplayName(QStringLiteral("Gossip Lab"));
     QGuiApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/gossiplab.svg")));
 
+    gossip::ui::loadBundledFonts();
     gossip::ui::Language language;
     gossip::ui::ThemeStore themes;
 

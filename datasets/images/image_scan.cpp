@@ -21,7 +21,7 @@ public:
         for (std::size_t i = 0; i < all.size(); ++i) {
             if (looksLikeImage(all[i].name)) {
                 m_treeIndices.push_back(i);
-                m_files.push_back({all[i].name, all[i].bytes, all[i].modifiedNs, all[i].changedNs});
+                m_files.push_back({all[i].name, all[i].bytes, all[i].modifiedNs, all[i].changeTime});
             }
         }
     }

@@ -294,7 +294,7 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
         addText(file.name);
         hash.add(file.bytes);
         hash.add(std::uint64_t(file.modifiedNs));
-        hash.add(std::uint64_t(file.changedNs));
+        hash.add(std::uint64_t(file.changeTime));
     }
     return hash.value();
 }

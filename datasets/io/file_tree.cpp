@@ -8,10 +8,6 @@
 #include <optional>
 #include <utility>
 
-#ifdef __linux__
-#include <sys/stat.h>
-#endif
-
 namespace gossip::datasets {
 namespace {
 
@@ -36,29 +32,19 @@ std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBacksla
 
 }  // namespace
 
-std::int64_t changeTimeNs([[maybe_unused]] const std::string& path)
-{
-#ifdef __linux__
-    if (struct stat status{}; ::stat(path.c_str(), &status) == 0) {
-        return std::int64_t(status.st_ctim.tv_sec) * 1'000'000'000 + status.st_ctim.tv_nsec;
-    }
-#endif
-    return 0;
-}
-
 Error fileTooLargeError()
 {
     return error(GOSSIP_TEXT("it is larger than %1 bytes"), {std::to_string(kMaxSourceFileBytes)});
 }
 
 Result<void> ListingBuilder::addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs,
-                                     std::size_t entry, std::int64_t changedNs)
+                                     std::size_t entry, std::int64_t changeTime)
 {
     if (m_entries.size() >= kMaxEntries) {
         return error(GOSSIP_TEXT("There are more than %1 files; choose a folder that contains only the images"),
                      {std::to_string(kMaxEntries)});
     }
-    m_entries.push_back({place, bytes, modifiedNs, entry, changedNs});
+    m_entries.push_back({place, bytes, modifiedNs, entry, changeTime});
     return {};
 }
 

@@ -20,7 +20,7 @@ struct TreeFile {
     std::uint64_t bytes = 0;
     std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
     std::size_t entry = 0;        ///< Index in the folder's or archive's own order.
-    std::int64_t changedNs = 0;   ///< See changeTimeNs(); 0 if a checksum tells the versions apart.
+    std::int64_t changeTime = 0;  ///< See platform::changeTime(); 0 if a checksum tells the versions apart.
 };
 
 /// The files of a source, without their content.
@@ -72,7 +72,7 @@ public:
     /// \param place  Raw path in the container, in any encoding.
     /// \param entry  See TreeFile::entry.
     Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry,
-                         std::int64_t changedNs = 0);
+                         std::int64_t changeTime = 0);
     void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
     /// Normalizes and sorts the names and returns the listing.
     /// \param source  Name of the source in error messages.
@@ -83,10 +83,6 @@ private:
     std::vector<TreeFile> m_entries;  ///< With their raw names.
     std::vector<LocalizedText> m_folderErrors;
 };
-
-/// Returns when a file was last written or replaced, in nanoseconds since 1970, or 0 if that is unknown. Unlike the
-/// modification time, this is not preserved by copying.
-std::int64_t changeTimeNs(const std::string& path);
 
 /// Reads a whole file. The error message does not include the file name.
 Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path);

@@ -2,6 +2,7 @@
 #include "datasets/io/file_tree.h"
 
 #include "datasets/io/file_names.h"
+#include "engine/core/system/file_handle.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -82,7 +83,7 @@ private:
         }
         filePaths.push_back(place.string());
         return builder.addFile(filePaths.back(), bytes, modificationTimeNs(entry.path()), filePaths.size() - 1,
-                               changeTimeNs(entry.path().string()));
+                               platform::changeTime(entry.path().string()));
     }
 
     fs::path m_root;

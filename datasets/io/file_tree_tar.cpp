@@ -2,6 +2,7 @@
 #include "datasets/io/file_tree.h"
 
 #include "datasets/io/tar_reader.h"
+#include "engine/core/system/file_handle.h"
 
 #include <algorithm>
 #include <map>
@@ -74,7 +75,7 @@ Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const Loa
     const auto archive = TarReader::open(path, kUserTarLimits);
     GOSSIP_TRY(archive);
     // An entry has no checksum, so only the archive itself shows that the content has changed.
-    const std::int64_t changedNs = changeTimeNs(path);
+    const std::int64_t changeTime = platform::changeTime(path);
     ListingBuilder builder;
     for (std::size_t entry = 0;; ++entry) {
         if (entry % kTarCancelCheckInterval == 0 && progress && !progress(0.0)) {
@@ -86,7 +87,7 @@ Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const Loa
             break;
         }
         if (const TarEntry& found = **next; !found.folder) {
-            GOSSIP_TRY(builder.addFile(found.path, found.size, found.modifiedNs, entry, changedNs));
+            GOSSIP_TRY(builder.addFile(found.path, found.size, found.modifiedNs, entry, changeTime));
         }
     }
     return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));

@@ -19,7 +19,7 @@ struct ImageFile {
     /// Modification time in nanoseconds since 1970. Zip archives store whole seconds, so there the fraction is used to
     /// distinguish versions.
     std::int64_t modifiedNs = 0;
-    std::int64_t changedNs = 0;  ///< See TreeFile::changedNs.
+    std::int64_t changeTime = 0;  ///< See TreeFile::changeTime.
 };
 
 /// The images of a folder, list or archive, which are listed up front and read on demand.

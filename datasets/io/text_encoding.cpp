@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/text_encoding.h"
 
-#include <iconv.h>
+#include "engine/core/system/system_info.h"
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
-#include <array>
-#include <cerrno>
 #include <cstddef>
-#include <memory>
-#include <type_traits>
 #include <utility>
 
 namespace gossip::datasets {
@@ -22,36 +19,26 @@ std::string_view charactersOf(Bytes bytes)
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
-struct CloseConverter {
-    void operator()(iconv_t converter) const { iconv_close(converter); }
-};
-using Converter = std::unique_ptr<std::remove_pointer_t<iconv_t>, CloseConverter>;
-
-struct ConversionResult {
-    std::string text;
-    bool isComplete = false;  ///< False if the text stops before the first invalid byte.
-};
-
-ConversionResult convertToUtf8(Bytes bytes, iconv_t converter)
+std::optional<std::string> convertToUtf8(std::string_view text, const std::string& encoding)
 {
-    ConversionResult converted;
-    converted.text.reserve(bytes.size() + bytes.size() / 2);
-    // iconv does not write to the input despite the non-const parameter.
-    char* from = const_cast<char*>(charactersOf(bytes).data());
-    std::size_t left = bytes.size();
-    std::array<char, 65536> buffer{};
-    while (left > 0) {
-        char* to = buffer.data();
-        std::size_t outputLeft = buffer.size();
-        const std::size_t status = iconv(converter, &from, &left, &to, &outputLeft);
-        const int problem = errno;
-        converted.text.append(buffer.data(), std::size_t(to - buffer.data()));
-        if (status == std::size_t(-1) && problem != E2BIG) {
-            return converted;
-        }
+    if (encoding == "UTF-8") {
+        return validUtf8Length(text) == text.size() ? std::optional<std::string>(text) : std::nullopt;
     }
-    converted.isComplete = true;
-    return converted;
+    return platform::decodeCodePage(text, encoding == "CP932" ? 932 : 1252);
+}
+
+/// Bisects an invalid text at its line feeds, which are never part of another character. Lines count from 1.
+std::ptrdiff_t firstInvalidLine(std::string_view text, const std::string& encoding)
+{
+    const std::string_view inner = text.substr(0, text.size() - 1);
+    const std::size_t end = std::min(inner.find('\n', inner.size() / 2), inner.rfind('\n'));
+    if (end == std::string_view::npos) {
+        return 1;
+    }
+    const std::string_view head = text.substr(0, end + 1);
+    const bool isHeadValid = convertToUtf8(head, encoding).has_value();
+    return isHeadValid ? std::ranges::count(head, '\n') + firstInvalidLine(text.substr(end + 1), encoding)
+                       : firstInvalidLine(head, encoding);
 }
 
 /// Statistics of a run of consecutive non-ASCII Shift_JIS characters.
@@ -97,21 +84,18 @@ std::int64_t scoreAsJapanese(Bytes bytes)
 Result<std::string> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
 {
     const std::string name = encoding != "auto" ? encoding : scoreAsJapanese(bytes) > 0 ? "CP932" : "CP1252";
-    ConversionResult converted;
-    if (iconv_t const opened = iconv_open("UTF-8", name.c_str()); opened != iconv_t(-1)) {
-        converted = convertToUtf8(bytes, Converter(opened).get());
-    }
-    if (!converted.isComplete) {
+    std::optional<std::string> converted = convertToUtf8(charactersOf(bytes), name);
+    if (!converted) {
         return error(GOSSIP_TEXT("%1, line %2: the text is not valid %3. Save the file as UTF-8"),
-                     {source, std::to_string(1 + std::ranges::count(converted.text, '\n')), name});
+                     {source, std::to_string(firstInvalidLine(charactersOf(bytes), name)), name});
     }
     // Some files have several byte order marks, because programs prepend one without checking.
     std::size_t marks = 0;
-    while (std::string_view(converted.text).substr(marks).starts_with(kByteOrderMark)) {
+    while (std::string_view(*converted).substr(marks).starts_with(kByteOrderMark)) {
         marks += kByteOrderMark.size();
     }
-    converted.text.erase(0, marks);
-    return std::move(converted.text);
+    converted->erase(0, marks);
+    return std::move(*converted);
 }
 
 }  // namespace gossip::datasets

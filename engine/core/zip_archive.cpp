@@ -5,11 +5,13 @@
 #include "engine/core/inflate.h"
 #include "engine/core/little_endian.h"
 #include "engine/core/system/files.h"
+#include "engine/core/system/system_info.h"
 
 #include <zip.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <ctime>
 #include <fstream>
 #include <optional>
@@ -105,12 +107,10 @@ Result<std::uint64_t> checkZipEndRecords(std::istream& file, std::uint64_t fileS
 /// Undoes libzip's conversion from this computer's time zone, so that an entry's time is the same everywhere.
 std::int64_t withoutTimeZone(std::time_t time)
 {
-    std::tm local{};
-#ifdef _WIN32
-    return localtime_s(&local, &time) == 0 ? _mkgmtime(&local) : 0;
-#else
-    return localtime_r(&time, &local) != nullptr ? timegm(&local) : 0;
-#endif
+    using namespace std::chrono;
+    const std::tm local = platform::localTime(time);
+    const sys_seconds midnight = sys_days(year(1900 + local.tm_year) / (local.tm_mon + 1) / local.tm_mday);
+    return midnight.time_since_epoch().count() + 3600 * local.tm_hour + 60 * local.tm_min + local.tm_sec;
 }
 
 bool isZipLink(zip_t* archive, zip_uint64_t index)

@@ -2,6 +2,7 @@
 #include "engine/report/report_format.h"
 
 #include "engine/core/spec/fault_kinds.h"
+#include "engine/core/system/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -46,9 +47,9 @@ LocalizedText bytesMessage(double bytes)
 std::string formatLocalDate(std::chrono::system_clock::time_point time)
 {
     const std::time_t seconds = std::chrono::system_clock::to_time_t(time);
-    std::tm local{};
+    const std::tm local = platform::localTime(seconds);
     char text[32];
-    const bool isValid = localtime_r(&seconds, &local) != nullptr && std::strftime(text, sizeof text, "%F", &local) > 0;
+    const bool isValid = std::strftime(text, sizeof text, "%Y-%m-%d", &local) > 0;
     return isValid ? text : "";
 }
 

@@ -9,9 +9,11 @@ import sys
 
 import cv2
 import numpy
+import onnx
 import onnxruntime
 
 model, samples_file, channels, height, width, out = sys.argv[1:]
+onnx.checker.check_model(model, full_check=True)
 # The logits allow a stricter comparison. Protobuf merges messages, so these bytes, graph { output { name: "logits" } },
 # make them a second output.
 LOGITS_OUTPUT = b"\x3a\x0a\x62\x08\x0a\x06logits"

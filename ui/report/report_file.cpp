@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/report_file.h"
 
+#include "engine/core/system/process.h"
 #include "engine/run/scenario/provenance.h"
 #include "ui/report/pdf_report.h"
 #include "ui/report/slide.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QFontDatabase>
 #include <QGuiApplication>
@@ -24,13 +26,15 @@ std::unique_ptr<QGuiApplication> ensureOffscreenApplication()
     if (QCoreApplication::instance() != nullptr) {
         return nullptr;
     }
-    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qputenv("QT_QPA_PLATFORM", GOSSIP_TYPESETTING_PLATFORM);
     // Silence warnings about missing desktop directories.
     QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));
     static int count = 1;
     static char name[] = "gossiplab";
     static char* arguments[] = {name, nullptr};
-    return std::make_unique<QGuiApplication>(count, arguments);
+    auto application = std::make_unique<QGuiApplication>(count, arguments);
+    loadBundledFonts();
+    return application;
 }
 
 bool endsWith(const std::string& path, const char* ending)
@@ -71,6 +75,13 @@ Result<void> writeRendered(const report::Document& document, const std::string& 
 }
 
 }  // namespace
+
+void loadBundledFonts()
+{
+    for (const QFileInfo& font : QDir(QString::fromStdString(resourceFolder() + "/fonts")).entryInfoList(QDir::Files)) {
+        QFontDatabase::addApplicationFont(font.filePath());
+    }
+}
 
 TextTranslator translatorFor(const std::string& language)
 {

@@ -25,4 +25,7 @@ TextTranslator translatorFor(const std::string& language);
 /// Returns true if \p path has the extension of a report, .pdf.
 bool hasReportExtension(const std::string& path);
 
+/// Makes the fonts of the Windows zip available. Call it once, after the application has been created.
+void loadBundledFonts();
+
 }  // namespace gossip::ui

@@ -2,16 +2,15 @@
 #include "cli/common/prompt.h"
 
 #include "cli/common/output.h"
-#include "cli/common/terminal_format.h"
+#include "cli/common/signals.h"
 
 #include <iostream>
-#include <unistd.h>
 
 namespace gossip::cli {
 
 std::optional<std::size_t> askOnTerminal(const std::string& question, const std::vector<std::string>& choices)
 {
-    if (::isatty(STDIN_FILENO) == 0 || !isStderrTerminal()) {
+    if (!canAskUser()) {
         return std::nullopt;
     }
     std::string text = question;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/signals.h"
 
+#include "engine/core/system/system_info.h"
+
 #include <atomic>
 #include <csignal>
 #include <cstdlib>
-
-#include <unistd.h>
 
 namespace gossip::cli {
 namespace {
@@ -28,12 +28,7 @@ extern "C" void onSignal(int number)
 
 void installSignalHandlers()
 {
-    std::signal(SIGINT, onSignal);
-    std::signal(SIGTERM, onSignal);
-    // Closing the terminal also stops the run cleanly, unless the process was started with nohup.
-    if (std::signal(SIGHUP, onSignal) == SIG_IGN) {
-        std::signal(SIGHUP, SIG_IGN);
-    }
+    platform::catchStopSignals(onSignal);
 }
 
 bool stopRequested()
@@ -48,12 +43,12 @@ int signalExitCodeOr(int otherwise)
 
 bool isStderrTerminal()
 {
-    return isatty(STDERR_FILENO) != 0;
+    return platform::isTerminal(2);
 }
 
 bool canAskUser()
 {
-    return isatty(STDIN_FILENO) != 0 && isStderrTerminal();
+    return platform::isTerminal(0) && isStderrTerminal();
 }
 
 }  // namespace gossip::cli

@@ -2,10 +2,9 @@
 #include "cli/common/terminal_format.h"
 
 #include "cli/common/numbers.h"
+#include "engine/core/system/system_info.h"
 #include "engine/core/text/utf8.h"
 
-#include <sys/ioctl.h>
-#include <unistd.h>
 #include <utf8proc.h>
 
 #include <algorithm>
@@ -62,8 +61,8 @@ int outputWidth(int otherwise)
     const char* const stated = std::getenv("COLUMNS");
     if (const Result<double> columns = readNumber(stated != nullptr ? stated : "", {1, 10000})) {
         width = int(*columns);
-    } else if (winsize size{}; ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) {
-        width = size.ws_col;
+    } else if (const int actual = platform::terminalColumns(); actual > 0) {
+        width = actual;
     }
     return std::clamp(width, kMinWidth, kMaxTableWidth);
 }

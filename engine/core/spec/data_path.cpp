@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/data_path.h"
 
-#include <cstdlib>
+#include "engine/core/system/standard_folders.h"
+
 #include <filesystem>
 
 namespace gossip {
@@ -9,12 +10,6 @@ namespace gossip {
 namespace {
 
 namespace fs = std::filesystem;
-
-fs::path homeFolder()
-{
-    const char* home = std::getenv("HOME");
-    return home != nullptr ? home : "";
-}
 
 /// Returns the normalized absolute path without a trailing slash, so that its last component is the file or directory
 /// name.
@@ -35,7 +30,7 @@ fs::path relativePathInside(const fs::path& folder, const fs::path& path)
 
 bool holdsPath(std::string_view key, const std::string& value)
 {
-    return key == "model.backbone" ? value.find_first_of("./") != std::string::npos : !value.empty();
+    return key == "model.backbone" ? value.find_first_of("./\\") != std::string::npos : !value.empty();
 }
 
 std::vector<std::pair<std::string, std::string*>> pathsOf(Scenario& scenario)
@@ -80,10 +75,10 @@ Scenario withoutFolders(Scenario scenario)
 std::string portablePath(const std::string& path, const std::string& folder)
 {
     if (const fs::path inFolder = relativePathInside(normalizedAbsolutePath(folder), path); !inFolder.empty()) {
-        return inFolder.string();
+        return inFolder.generic_string();
     }
     const fs::path inHome = relativePathInside(homeFolder(), path);
-    return inHome.empty() ? path : ("~" / inHome).string();
+    return inHome.empty() ? path : ("~" / inHome).generic_string();
 }
 
 }  // namespace gossip

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <system_error>
 
-/// Thin wrappers around platform-specific file calls.
+/// Thin wrappers around the file calls of the operating system; see linux.cpp and windows.cpp.
 namespace gossip::platform {
 
 /// An operating system file handle, or kNoHandle if no file is open.
@@ -32,5 +32,16 @@ void truncateTo(Handle handle, std::uint64_t size);
 /// Flushes written data to disk, so that it survives a power failure.
 bool flush(Handle handle);
 bool close(Handle handle);
+
+/// Renames a file, replacing \p to, in a way that survives a power failure.
+bool replaceFile(const std::string& from, const std::string& to);
+/// Returns a number that changes whenever a file is written or replaced, or 0 if that is unknown. Unlike the
+/// modification time, it is not preserved by copying.
+std::int64_t changeTime(const std::string& path);
+
+/// Creates or opens a file and locks it. Returns kNoHandle on failure, and sets \p isTaken if it is locked already.
+Handle openLocked(const std::string& path, bool& isTaken);
+bool isLocked(const std::string& path);
+void unlockAndRemove(Handle handle, const std::string& path);
 
 }  // namespace gossip::platform

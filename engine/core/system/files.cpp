@@ -5,52 +5,14 @@
 #include "engine/core/system/file_handle.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <random>
 #include <system_error>
 #include <utility>
 
-#ifdef _WIN32
-#define NOMINMAX
-#include <windows.h>
-#else
-#include <fcntl.h>
-#include <unistd.h>
-#endif
-
 namespace gossip::platform {
-
-namespace {
-
-#ifdef _WIN32
-
-bool replaceFile(const std::string& from, const std::string& to)
-{
-    return ::MoveFileExW(std::filesystem::u8path(from).c_str(), std::filesystem::u8path(to).c_str(),
-                         MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH) != 0;
-}
-
-#else
-
-/// Renames a file and makes the rename durable. Without an fsync of the folder, a power failure could undo it.
-bool replaceFile(const std::string& from, const std::string& to)
-{
-    if (::rename(from.c_str(), to.c_str()) != 0) {
-        return false;
-    }
-    const std::string parent = std::filesystem::path(to).parent_path().string();
-    const int folder = ::open(parent.empty() ? "." : parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder >= 0) {
-        ::fsync(folder);  // best effort: some file systems refuse it for folders
-        ::close(folder);
-    }
-    return true;
-}
-
-#endif
-
-}  // namespace
 
 std::optional<std::string> readFile(const std::string& path, std::size_t maxBytes)
 {
@@ -122,7 +84,7 @@ Result<void> AppendFile::verify(const std::string& path, const FileMark& mark)
 {
     std::ifstream file(path, std::ios::binary);
     if (!file) {
-        return fileError(path, lastError());
+        return fileError(path, {errno, std::generic_category()});
     }
     std::string chunk(std::size_t{1} << 20U, '\0');
     FileMark found;

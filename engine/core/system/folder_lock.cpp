@@ -2,9 +2,9 @@
 #include "engine/core/system/folder_lock.h"
 
 #include "engine/core/system/file_handle.h"
+#include "engine/core/system/system_info.h"
 
 #include <array>
-#include <cerrno>
 #include <chrono>
 #include <ctime>
 #include <filesystem>
@@ -12,133 +12,11 @@
 #include <thread>
 #include <utility>
 
-#ifdef _WIN32
-#define NOMINMAX
-#include <windows.h>
-#else
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
-#endif
-
 namespace gossip::platform {
 
 namespace {
 
 constexpr int kLockRetries = 5;  ///< Retries when the lock is held, 10 ms apart.
-
-#ifdef _WIN32
-
-/// Opens the file with read-only sharing, which acts as a lock on Windows.
-/// \return kNoHandle if the lock is already held or on failure
-Handle openLocked(const std::string& path, bool& isTaken)
-{
-    const Handle handle = openNew(path, true);
-    isTaken = handle == kNoHandle && ::GetLastError() == ERROR_SHARING_VIOLATION;
-    return handle;
-}
-
-bool isLocked(const std::string& path)
-{
-    const Handle handle = openExisting(path);
-    const bool isTaken = handle == kNoHandle && ::GetLastError() == ERROR_SHARING_VIOLATION;
-    if (handle != kNoHandle) {
-        close(handle);
-    }
-    return isTaken;
-}
-
-/// Windows cannot delete an open file, so it is closed first. A process that locks it in between keeps the lock.
-void unlockAndRemove(Handle handle, const std::string& path)
-{
-    close(handle);
-    ::DeleteFileW(std::filesystem::u8path(path).c_str());
-}
-
-std::string programName()
-{
-    std::array<wchar_t, MAX_PATH> path{};
-    ::GetModuleFileNameW(nullptr, path.data(), DWORD(path.size()));
-    return std::filesystem::path(path.data()).stem().u8string();
-}
-
-long processNumber()
-{
-    return long(::GetCurrentProcessId());
-}
-
-std::tm localTime(std::time_t time)
-{
-    std::tm parts{};
-    ::localtime_s(&parts, &time);
-    return parts;
-}
-
-#else
-
-/// Opens and locks the file. This uses flock because fcntl record locks do not exclude the same process and are
-/// released as soon as it closes any descriptor of the file.
-/// \return kNoHandle if the lock is already held or on failure
-Handle openLocked(const std::string& path, bool& isTaken)
-{
-    for (;;) {
-        const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-        // Other errors indicate a file system without locks. An unguarded run is better than no run.
-        isTaken = file >= 0 && ::flock(file, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-        struct stat opened {};
-        struct stat named {};
-        const bool isGone = !isTaken && file >= 0 && ::fstat(file, &opened) == 0 &&
-                            (::stat(path.c_str(), &named) != 0 || named.st_ino != opened.st_ino);
-        if (file < 0 || (!isTaken && !isGone)) {
-            return file;
-        }
-        ::close(file);
-        if (isTaken) {
-            return kNoHandle;
-        }
-        // The previous owner removed the file after it was opened here. Retry with a new file of the same name.
-    }
-}
-
-bool isLocked(const std::string& path)
-{
-    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    const bool isTaken = file >= 0 && ::flock(file, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-    if (file >= 0) {
-        ::close(file);
-    }
-    return isTaken;
-}
-
-void unlockAndRemove(Handle handle, const std::string& path)
-{
-    ::unlink(path.c_str());  // Unlink while still locked, so that another owner's file cannot be removed.
-    ::close(int(handle));
-}
-
-std::string programName()
-{
-#ifdef __linux__
-    return ::program_invocation_short_name;
-#else
-    return ::getprogname();
-#endif
-}
-
-long processNumber()
-{
-    return long(::getpid());
-}
-
-std::tm localTime(std::time_t time)
-{
-    std::tm parts{};
-    ::localtime_r(&time, &parts);
-    return parts;
-}
-
-#endif
 
 }  // namespace
 
@@ -173,7 +51,8 @@ Result<FolderLock> FolderLock::acquire(const std::string& folder)
     std::strftime(since.data(), since.size(), "%Y-%m-%d %H:%M", &now);
     // Record the owner for error messages. This is best effort; the lock works without it.
     truncateTo(handle, 0);
-    writeAll(handle, programName() + "\n" + std::to_string(processNumber()) + "\n" + since.data() + "\n");
+    writeAll(handle,
+             executablePath().stem().string() + "\n" + std::to_string(processNumber()) + "\n" + since.data() + "\n");
     return FolderLock(path, handle);
 }
 

@@ -6,20 +6,10 @@
 
 #include <algorithm>
 #include <atomic>
-#include <cerrno>
-#include <csignal>
 #include <filesystem>
 #include <system_error>
 #include <thread>
 #include <vector>
-
-#ifdef _WIN32
-#define NOMINMAX
-#include <windows.h>
-#else
-#include <fcntl.h>
-#include <sys/resource.h>
-#endif
 
 namespace gossip {
 
@@ -27,33 +17,7 @@ namespace {
 
 std::atomic<int> g_threadBudgetLimit = 0;
 
-std::filesystem::path executablePath()
-{
-#ifdef _WIN32
-    std::wstring name(32768, L'\0');  // The maximum path length.
-    name.resize(::GetModuleFileNameW(nullptr, name.data(), DWORD(name.size())));
-    return name;
-#else
-    std::error_code unknown;
-    return std::filesystem::read_symlink("/proc/self/exe", unknown);
-#endif
-}
-
 }  // namespace
-
-void prepareProcess()
-{
-#ifndef _WIN32
-    for (int stream = 0; stream <= 2; ++stream) {
-        if (::fcntl(stream, F_GETFD) < 0 && errno == EBADF) {
-            // open() returns the lowest free descriptor.
-            [[maybe_unused]] const int same = ::open("/dev/null", O_RDWR);
-        }
-    }
-    std::signal(SIGPIPE, SIG_IGN);
-    std::signal(SIGXFSZ, SIG_IGN);
-#endif
-}
 
 void limitThreadBudget(int threads)
 {
@@ -83,21 +47,18 @@ Result<void> checkThreadsAvailable(int count)
 
 Error threadLimitError()
 {
-#ifndef _WIN32
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NPROC, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY) {
+    if (const std::optional<std::uint64_t> limit = platform::userThreadLimit()) {
         return error(GOSSIP_TEXT("Cannot create another thread: this user is limited to %1 processes and threads "
                                  "(ulimit -u). Close other programs, raise the limit, or use fewer threads."),
-                     {std::to_string(limit.rlim_cur)});
+                     {std::to_string(*limit)});
     }
-#endif
     return error(GOSSIP_TEXT("Cannot create another thread: the system or container limit has been reached. Close "
                              "other programs, raise the limit, or use fewer threads."));
 }
 
 std::string resourceFolder()
 {
-    return (executablePath().parent_path().parent_path() / "share" / "gossiplab").string();
+    return (platform::executablePath().parent_path().parent_path() / "share" / "gossiplab").string();
 }
 
 }  // namespace gossip

@@ -9,9 +9,10 @@
 namespace gossip {
 
 /// Must be called first in every main().
-/// Opens /dev/null for any of the file descriptors 0 to 2 that is closed, so that no file of a run can receive one of
-/// those numbers. Also ignores SIGPIPE and SIGXFSZ, so that writing to a closed pipe or beyond the file size limit
-/// returns an error instead of terminating the process.
+/// On Windows, prepares the console, the timers and the sockets.
+/// On Linux, opens /dev/null for any of the file descriptors 0 to 2 that is closed, so that no file of a run can
+/// receive one of those numbers. Also ignores SIGPIPE and SIGXFSZ, so that writing to a closed pipe or beyond the file
+/// size limit returns an error instead of terminating the process.
 void prepareProcess();
 
 /// Limits threadBudget() for the whole process. Zero removes the limit.

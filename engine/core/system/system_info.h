@@ -3,9 +3,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
+#include <filesystem>
+#include <optional>
 #include <string>
+#include <string_view>
 
-/// Information about threads, processor time and memory, as reported by the operating system.
+/// What the operating system knows and does for this process; see linux.cpp and windows.cpp.
 namespace gossip::platform {
 
 /// Lowers the priority of the calling thread below that of the GUI thread. Best effort.
@@ -33,7 +37,38 @@ struct SystemMemory {
 };
 SystemMemory systemMemory();
 
+/// Returns freed memory to the system, so that it no longer counts as resident.
+void releaseFreedMemory();
+
+std::string processorName();
 /// The processor's name and the number of cores, e.g. "AMD EPYC, 2 cores".
 std::string cpuDescription();
+
+/// Returns how many processes and threads the user may have, if that is limited.
+std::optional<std::uint64_t> userThreadLimit();
+long processNumber();
+std::filesystem::path executablePath();
+/// Loads a library for good, and returns the address of a symbol in it. On failure, returns null and sets \p reason.
+void* loadSymbol(const std::string& library, const char* symbol, std::string& reason);
+
+/// Calls \p handler with the signal's number on Ctrl-C, on a request to terminate, and when the terminal is closed. It
+/// may run on any thread, and may do only what a signal handler may.
+void catchStopSignals(void (*handler)(int));
+/// Returns true if the standard stream 0, 1 or 2 is a terminal.
+bool isTerminal(int stream);
+/// Returns the number of columns of the standard output, or 0 if it is no terminal.
+int terminalColumns();
+
+/// Converts to the user's time zone.
+std::tm localTime(std::time_t time);
+/// Returns the name of the user's locale, which starts with the language, such as "ja". It may be empty.
+std::string userLocale();
+/// Converts text from a Windows code page, 932 or 1252, to UTF-8. Returns nullopt if it is invalid.
+std::optional<std::string> decodeCodePage(std::string_view text, int codePage);
+
+/// Returns the proxy for HTTPS in the system's settings, or an empty string. Configuration scripts are not run.
+std::string systemProxy();
+/// Returns the file of trusted certificates, or an empty string if the system has none or keeps them elsewhere.
+std::string systemCertificates();
 
 }  // namespace gossip::platform

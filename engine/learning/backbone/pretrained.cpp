@@ -4,6 +4,7 @@
 #include "engine/core/system/file_handle.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/standard_folders.h"
+#include "engine/core/system/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 
@@ -47,9 +48,12 @@ DownloadSetting firstSetting(std::initializer_list<const char*> names)
 /// libcurl would choose the proxy by itself, but it ignores HTTP_PROXY in upper case. It still applies NO_PROXY.
 DownloadSetting proxyFor(const std::string& url)
 {
-    return toLowerAscii(url).starts_with("https:")
-               ? firstSetting({"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"})
-               : firstSetting({"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"});
+    const DownloadSetting stated = toLowerAscii(url).starts_with("https:")
+                                       ? firstSetting({"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"})
+                                       : firstSetting({"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"});
+    // A mirror usually lies on this side of the system's proxy.
+    const std::string system = firstSetting({"HF_ENDPOINT"}).value.empty() ? platform::systemProxy() : "";
+    return stated.value.empty() && !system.empty() ? DownloadSetting{"Windows", system} : stated;
 }
 
 DownloadSetting certificateBundle()
@@ -120,7 +124,8 @@ void configureRequest(CURL* request, HttpReply& reply)
     curl_easy_setopt(request, CURLOPT_USERAGENT, "gossiplab");
     curl_easy_setopt(request, CURLOPT_PROXY, proxyFor(reply.url).value.c_str());
     curl_easy_setopt(request, CURLOPT_PROXYAUTH, CURLAUTH_ANY);
-    if (const std::string file = certificateBundle().value; !file.empty()) {
+    const std::string stated = certificateBundle().value;
+    if (const std::string file = stated.empty() ? platform::systemCertificates() : stated; !file.empty()) {
         curl_easy_setopt(request, CURLOPT_CAINFO, file.c_str());
         curl_easy_setopt(request, CURLOPT_PROXY_CAINFO, file.c_str());
     }

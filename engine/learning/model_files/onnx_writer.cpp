@@ -9,9 +9,7 @@
 #include "engine/learning/nn/layers/residual.h"
 #include "engine/learning/nn/shapes.h"
 
-#include <onnx/checker.h>
 #include <onnx/onnx_pb.h>
-#include <onnx/shape_inference/implementation.h>
 
 #include <algorithm>
 #include <array>
@@ -418,14 +416,6 @@ Result<std::string> toOnnx(const TrainedModel& model)
         onnx::StringStringEntryProto& entry = *proto.add_metadata_props();
         entry.set_key(key);
         entry.set_value(value);
-    }
-    try {
-        onnx::checker::check_model(proto);
-        // Strict mode (1) also verifies that the outputs have the declared shapes.
-        onnx::shape_inference::InferShapes(proto, onnx::OpSchemaRegistry::Instance(),
-                                           onnx::ShapeInferenceOptions(true, 1));
-    } catch (const std::exception& exception) {
-        return onnxExportError(exception.what());
     }
     std::string bytes;
     if (!proto.SerializeToString(&bytes)) {

@@ -17,12 +17,8 @@ bool isCallerOwned(MemoryRegion slotFrame)
 
 AlignedBuffer::AlignedBuffer(std::size_t bytes)
 {
-    constexpr std::size_t kAlignment = 64;
     const std::size_t size = (std::max<std::size_t>(bytes, 1) + kAlignment - 1) / kAlignment * kAlignment;
-    m_data.reset(static_cast<std::byte*>(std::aligned_alloc(kAlignment, size)));
-    if (!m_data) {
-        throw std::bad_alloc();
-    }
+    m_data.reset(static_cast<std::byte*>(::operator new(size, std::align_val_t(kAlignment))));
     std::memset(m_data.get(), 0, size);
 }
 

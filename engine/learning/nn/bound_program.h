@@ -3,7 +3,7 @@
 
 #include "engine/learning/nn/program.h"
 
-#include <cstdlib>
+#include <new>
 
 namespace gossip::nn {
 
@@ -18,8 +18,9 @@ public:
     }
 
 private:
+    static constexpr std::size_t kAlignment = 64;
     struct Free {
-        void operator()(std::byte* data) const { std::free(data); }
+        void operator()(std::byte* data) const { ::operator delete(data, std::align_val_t(kAlignment)); }
     };
     std::unique_ptr<std::byte[], Free> m_data;
 };

@@ -14,10 +14,6 @@
 #include <cmath>
 #include <utility>
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-
 namespace gossip::remote {
 
 namespace {
@@ -193,9 +189,7 @@ void SiteGuard::makeRoomFor(double bytes)
     if (residentBytesNow() + kAnyRunBytes + bytes > m_limitBytes) {
         m_releaseEndedRun();
     }
-#ifdef __GLIBC__
-    ::malloc_trim(0);  // Otherwise what earlier runs have freed would count against this one.
-#endif
+    platform::releaseFreedMemory();  // Otherwise what earlier runs have freed would count against this one.
 }
 
 Result<void> SiteGuard::checkRunning(const CommandLog& runLog)

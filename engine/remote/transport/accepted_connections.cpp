@@ -14,18 +14,18 @@ namespace gossip::transport {
 void AcceptedConnections::recordEvent(const Socket::Event& event)
 {
     if (event.kind == ZMQ_EVENT_ACCEPTED) {
-        const TcpConnection tcp(event.value);
+        const platform::TcpConnection tcp(event.value);
         m_entries[event.value] = {tcp, tcp.peerIp(), steadyS()};
     } else if (event.kind == ZMQ_EVENT_DISCONNECTED) {
         m_entries.erase(event.value);
     }
 }
 
-TcpConnection AcceptedConnections::identify(int descriptor)
+platform::TcpConnection AcceptedConnections::identify(int descriptor)
 {
     const auto found = m_entries.find(descriptor);
     return found != m_entries.end() && std::exchange(found->second.isAnonymous, false) ? found->second.tcp
-                                                                                       : TcpConnection();
+                                                                                       : platform::TcpConnection();
 }
 
 void AcceptedConnections::shutDown(int descriptor)

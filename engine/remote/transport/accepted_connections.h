@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
+#include "engine/core/system/sockets.h"
 #include "engine/remote/transport/socket.h"
-#include "engine/remote/transport/tcp_connection.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -23,7 +23,7 @@ public:
 
     void recordEvent(const Socket::Event& event);
     /// Records that a member has sent a frame on the connection \p descriptor, and returns that connection.
-    TcpConnection identify(int descriptor);
+    platform::TcpConnection identify(int descriptor);
     /// Shuts down the connection \p descriptor, if it is an accepted one.
     void shutDown(int descriptor);
     [[nodiscard]] std::size_t countAnonymous() const;
@@ -38,7 +38,7 @@ public:
 
 private:
     struct Entry {
-        TcpConnection tcp;
+        platform::TcpConnection tcp;
         std::string peerIp;
         double acceptedS = 0.0;
         bool isAnonymous = true;

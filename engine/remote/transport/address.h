@@ -2,11 +2,10 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/core/system/sockets.h"
 
 #include <string>
 #include <vector>
-
-struct sockaddr;
 
 /// Network addresses as text. A host is a name or an IP address without brackets. An address is HOST:PORT, with
 /// brackets around an IPv6 address.
@@ -20,20 +19,12 @@ std::string joinAddress(const std::string& host, const std::string& port);
 std::string hostOf(const std::string& address);
 std::string portOf(const std::string& address);
 
-/// Returns the canonical spelling of an IP address, or an empty string if \p host is none. An IPv4-mapped address
-/// becomes the plain IPv4 address. A link-local address keeps its zone, as in fe80::1%eth0.
-std::string canonicalIp(const std::string& host);
-/// Returns canonicalIp() of an IPv4 or IPv6 socket address, and an empty string for any other.
-std::string ipOf(const sockaddr& address);
+using platform::canonicalIp;
 bool isIpv6(const std::string& host);
 
 /// Translates an address that the PC at \p senderIp has passed on into this PC's view: a loopback address means the
 /// sender's PC, and a link-local one is on the link to the sender. Returns an empty string if it is of no use here.
 std::string translatePassedAddress(const std::string& text, const std::string& senderIp);
-
-/// Returns the IP addresses of \p host, the most promising first. May block for a long time; left to ZeroMQ, the lookup
-/// would stall all connections.
-std::vector<std::string> resolveHostName(const std::string& host);
 
 /// One IP address of a network interface that is up.
 struct LocalAddress {

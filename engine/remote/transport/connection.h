@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/system/sockets.h"
 #include "engine/remote/transport/buffer_pool.h"
 #include "engine/remote/transport/send_budget.h"
 #include "engine/remote/transport/socket.h"
-#include "engine/remote/transport/tcp_connection.h"
 #include "engine/remote/transport/wire.h"
 
 #include <map>
@@ -75,8 +75,8 @@ public:
 
     std::string key;  ///< Public key of the peer, authenticated by the handshake.
     std::string host;
-    bool isAccepted = false;  ///< False for an outgoing connection.
-    TcpConnection tcp;        ///< Set once the connection is established.
+    bool isAccepted = false;      ///< False for an outgoing connection.
+    platform::TcpConnection tcp;  ///< Set once the connection is established.
     bool wasEstablished = false;
     std::uint64_t deliveredBytes = 0;  ///< The sum of wireBytesOf() of the frames received.
     SendBudget sendBudget;             ///< Sending beyond it breaks the connection.

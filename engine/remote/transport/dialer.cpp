@@ -121,7 +121,7 @@ void Dialer::resolveHost(const std::string& address, DialTarget& dial)
         dial.nextLookupS = steadyS() + kLookupIntervalS;
     } else if (!dial.pendingLookup.valid() && !dial.lanes.back() && steadyS() >= dial.nextLookupS &&
                (dial.isConfigured || !dial.key.empty())) {
-        dial.pendingLookup = std::async(std::launch::async | std::launch::deferred, resolveHostName, host);
+        dial.pendingLookup = std::async(std::launch::async | std::launch::deferred, platform::resolveHostName, host);
     }
 }
 

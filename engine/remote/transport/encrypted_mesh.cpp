@@ -261,7 +261,7 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
         m_accepted.recordEvent(event);
     } else if (event.kind == ZMQ_EVENT_CONNECTED) {
         Connection& connection = m_connections.outgoing(socket);
-        connection.tcp = TcpConnection(event.value);
+        connection.tcp = platform::TcpConnection(event.value);
         connection.wasEstablished = true;
     }
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to

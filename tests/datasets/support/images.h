@@ -45,9 +45,9 @@ inline QImage colourful(int width, int height, int seed = 0)
 /// An image source whose files are held in memory.
 class MemoryFiles final : public datasets::ImageFiles {
 public:
-    void add(const std::string& name, const QByteArray& content, std::int64_t changedNs = 1)
+    void add(const std::string& name, const QByteArray& content, std::int64_t changeTime = 1)
     {
-        m_files.push_back({name, std::uint64_t(content.size()), changedNs});
+        m_files.push_back({name, std::uint64_t(content.size()), changeTime});
         m_contents.push_back(content);
     }
     /// Makes a file look as if it had been deleted after it was listed.

@@ -147,7 +147,7 @@ private Q_SLOTS:
             QVERIFY(client.send({}, std::string(size, 'x')));
             std::vector<zmq::message_t> frames;
             QVERIFY(rig.until([&] { return !(frames = server.receive()).empty(); }));
-            const std::uint64_t read = TcpConnection(descriptorOf(frames.back())).bytesRead();
+            const std::uint64_t read = platform::TcpConnection(descriptorOf(frames.back())).bytesRead();
             QVERIFY(before == 0 ? read > 0 : read - before == wireBytesOf(frames.back()));
             before = read;
         }

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+struct sockaddr;
+
+/// The network calls that ZeroMQ does not offer. Only the transport may use them.
+namespace gossip::platform {
+
+/// Returns the canonical spelling of an IP address, or an empty string if \p host is none. An IPv4-mapped address
+/// becomes the plain IPv4 address. A link-local address keeps its zone, as in fe80::1%eth0.
+std::string canonicalIp(const std::string& host);
+/// Returns canonicalIp() of an IPv4 or IPv6 socket address, and an empty string for any other.
+std::string ipOf(const sockaddr& address);
+bool isHostOrInterfaceName(std::string_view text);
+/// Returns the IP addresses of \p host, the most promising first. May block for a long time; left to ZeroMQ, the lookup
+/// would stall all connections.
+std::vector<std::string> resolveHostName(const std::string& host);
+
+/// One IP address of a network interface that is up.
+struct InterfaceAddress {
+    std::string name;
+    unsigned index = 0;
+    std::string ip;
+    bool canBroadcast = false;
+};
+std::vector<InterfaceAddress> interfaceAddresses();
+
+/// Returns an unbound, non-blocking UDP socket that learns on which interface a datagram arrives, or -1.
+int createUdpSocket(bool isIpv6);
+/// Returns such a socket that is bound to \p ip and \p port, or -1. It may broadcast, and shares the port.
+int openUdpSocket(const std::string& ip, int port);
+void closeSocket(int descriptor);
+
+struct Datagram {
+    std::string bytes;
+    std::string senderIp;
+    unsigned interfaceIndex = 0;
+};
+/// Returns the next datagram, cut to \p maxBytes, or nullopt if none waits.
+std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes);
+void sendDatagram(int descriptor, std::string_view bytes, const std::string& ip, int port);
+
+/// Looks at a TCP connection that ZeroMQ owns, for which ZeroMQ has no calls. ZeroMQ may close the descriptor at any
+/// time, and the system may reuse its number; the object then acts like a default-constructed one and does nothing.
+class TcpConnection {
+public:
+    TcpConnection() = default;
+    explicit TcpConnection(int descriptor);
+
+    /// Returns true until ZeroMQ closes the descriptor.
+    [[nodiscard]] bool exists() const;
+    [[nodiscard]] std::string peerIp() const;
+    /// Returns how many bytes ZeroMQ has read from the connection so far. It may be too low, but never too high.
+    [[nodiscard]] std::uint64_t bytesRead() const;
+    /// Ends the connection, upon which ZeroMQ frees what it holds for it.
+    void shutDown() const;
+
+private:
+    int m_descriptor = -1;
+    std::uint64_t m_identity = 0;  ///< Tells this connection from a later one with the same descriptor.
+};
+
+}  // namespace gossip::platform
